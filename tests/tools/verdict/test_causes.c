@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "sim/check/checks.h"
-#include "tools/command/verdict/causes.h"
+#include "tools/command/verdict/verdict.h"
 
 #define MAX_FINDINGS 3u
 

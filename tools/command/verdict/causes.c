@@ -1,8 +1,10 @@
-#include "tools/command/verdict/causes.h"
-
+/* Groups the findings of a test by cause. Two have the same cause if the same
+ * statement led to both; or else, where that is not known, the same broken
+ * rule; or else the same harm. */
 #include <string.h>
 
 #include "sim/check/checks.h"
+#include "tools/command/verdict/verdict.h"
 
 bool test_is_same_harm(const struct test_finding *a,
                        const struct test_finding *b)

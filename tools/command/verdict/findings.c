@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/verdict/causes.h"
+#include "tools/command/verdict/verdict.h"
 
 static void free_example(struct test_example *example)
 {

@@ -1,7 +1,5 @@
 #include "tools/command/verdict/pairs.h"
 
-#include <inttypes.h>
-
 void test_pairs_add_run(struct test_pairs *pairs,
                         const struct composition *composition,
                         struct sim_struck struck)
@@ -24,7 +22,7 @@ void test_pairs_merge(struct test_pairs *pairs, const struct test_pairs *other)
     }
 }
 
-static uint64_t count_reached(const struct test_pairs *pairs)
+uint64_t test_pairs_reached(const struct test_pairs *pairs)
 {
     uint64_t count = 0;
     for (uint64_t first = 0; first < pairs->n_kinds; first++) {
@@ -42,7 +40,7 @@ void test_pairs_put(struct sim_json_writer *json,
         return;
     }
     sim_json_open_object(json, "pairs");
-    sim_json_put_number(json, "reached", count_reached(pairs));
+    sim_json_put_number(json, "reached", test_pairs_reached(pairs));
     sim_json_put_number(json, "of", pairs->n_kinds * pairs->n_kinds);
     sim_json_put_number(json, "runs_for_all", pairs->runs_for_all);
     sim_json_open_list(json, "followers");
@@ -66,31 +64,4 @@ struct test_pairs test_pairs_read(const cJSON *report)
         }
     }
     return pairs;
-}
-
-void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
-                         uint64_t runs)
-{
-    uint64_t all = pairs->n_kinds * pairs->n_kinds;
-    uint64_t reached = count_reached(pairs);
-    if (all == 0) {
-        return;
-    }
-    if (reached == all) {
-        sim_text_add(text,
-                     "The search reached all %" PRIu64 " pairs of fault kinds.",
-                     all);
-        return;
-    }
-    sim_text_add(text,
-                 "The search reached %" PRIu64 " of %" PRIu64
-                 " pairs of fault kinds; ",
-                 reached, all);
-    if (runs < pairs->runs_for_all) {
-        sim_text_add(text, "--runs %" PRIu64 " tries them all.",
-                     pairs->runs_for_all);
-    } else { /* A fault that found nothing to act on comes again in the next
-                cycle. */
-        sim_text_put(text, "more runs retry the rest.");
-    }
 }

@@ -4,7 +4,6 @@
 #define TOOLS_TEST_PAIRS_H
 
 #include "sim/base/json_write.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/compose/compose.h"
 
@@ -22,14 +21,11 @@ void test_pairs_add_run(struct test_pairs *pairs,
 
 void test_pairs_merge(struct test_pairs *pairs, const struct test_pairs *other);
 
+uint64_t test_pairs_reached(const struct test_pairs *pairs);
+
 /* Write and read the member "pairs" of a report, which older ones lack. */
 void test_pairs_put(struct sim_json_writer *json,
                     const struct test_pairs *pairs);
 struct test_pairs test_pairs_read(const cJSON *report);
-
-/* Appends a sentence on the pairs of a test that has made so many runs, or
- * nothing if its plan has no composed ones. */
-void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
-                         uint64_t runs);
 
 #endif

@@ -111,3 +111,27 @@ void test_add_why_undecided(struct sim_text *text,
         break;
     }
 }
+
+void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
+{
+    const struct test_pairs *pairs = &verdict->pairs;
+    uint64_t all = pairs->n_kinds * pairs->n_kinds;
+    uint64_t reached = test_pairs_reached(pairs);
+    /* A failure cuts runs short, and a shard has only a part of the seeds. */
+    if (all == 0 || test_verdict_failures(verdict) > 0 ||
+        verdict->shards.count > 1) {
+        return;
+    }
+    sim_text_add(text, "The search reached %s %" PRIu64 " pairs of fault kinds",
+                 reached < all ? sim_phrase("%" PRIu64 " of", reached).text
+                               : "all",
+                 all);
+    if (reached == all) {
+        sim_text_put(text, ".");
+    } else if (test_verdict_runs(verdict) < pairs->runs_for_all) {
+        sim_text_add(text, "; --runs %" PRIu64 " tries them all.",
+                     pairs->runs_for_all);
+    } else { /* A fault that found nothing to act on comes again later. */
+        sim_text_put(text, "; more runs retry the rest.");
+    }
+}

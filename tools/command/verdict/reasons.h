@@ -1,5 +1,5 @@
-/* Sentences that say why a topic was not tested, and why a test is undecided.
- * The screen and all reports use the same ones. */
+/* Sentences on what a verdict leaves open, and why. The screen and all reports
+ * use the same ones. */
 #ifndef TOOLS_TEST_REASONS_H
 #define TOOLS_TEST_REASONS_H
 
@@ -17,5 +17,8 @@ void test_add_why_untested(struct sim_text *text,
 /* Appends why the test is undecided, and what to do about it. */
 void test_add_why_undecided(struct sim_text *text,
                             const struct test_verdict *verdict);
+
+/* Appends how many pairs of faults a whole test that has not failed reached. */
+void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict);
 
 #endif

@@ -203,7 +203,7 @@ size_t test_verdict_failures(const struct test_verdict *verdict)
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         count += test_finding_fails(verdict, finding) &&
-                 test_cause_of(verdict, finding) == finding;
+                 test_is_cause(verdict, finding);
     }
     return count;
 }

@@ -181,6 +181,10 @@ void test_verdict_add(struct test_verdict *verdict,
  * by their causes. */
 void test_verdict_sort(struct test_verdict *verdict);
 
+/* Sets the `cause` of each finding. Call it again when their examples have been
+ * explained (causes.c). */
+void test_find_causes(struct test_verdict *verdict);
+
 /* Adds the shards of `other`, which was read from `path`, and empties it of its
  * findings. Returns false, after printing why, if they do not belong
  * together. */
@@ -202,6 +206,18 @@ bool test_finding_fails(const struct test_verdict *verdict,
  * itself. */
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
+
+/* Returns whether the finding is the first with its cause, and stands for it.
+ */
+static inline bool test_is_cause(const struct test_verdict *verdict,
+                                 const struct test_finding *finding)
+{
+    return test_cause_of(verdict, finding) == finding;
+}
+
+/* Returns whether both failed the same check, with the same kind of stall. */
+bool test_is_same_harm(const struct test_finding *a,
+                       const struct test_finding *b);
 
 /* Returns the runs with the finding that count against a topic: see `owns`. */
 uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);

@@ -164,7 +164,8 @@ static enum exit_code merge_tests(const struct command *command,
         if (command->verbose) {
             test_print(&all, program, out);
         } else {
-            test_print_short(&all, program, false, out);
+            test_print_short_causes(&all, program, false, out);
+            test_print_short_rest(&all, program, false, out);
         }
         if (test_publish(&all, &command->files, program)) {
             code = test_verdict_exit_code(&all);

@@ -20,7 +20,6 @@
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"
 #include "tools/command/subcommands/test/evidence.h"
-#include "tools/command/subcommands/test/help.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
 
@@ -370,6 +369,8 @@ static enum exit_code cmd_test(const struct command_line *line)
     free(path);
     return code;
 }
+
+extern const struct help_section test_page[];
 
 const struct help_page help_test = {
     .name = "test",

@@ -21,7 +21,6 @@
 #include "tools/command/program/program.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/verdict/causes.h"
 #include "tools/command/verdict/stage.h"
 
 /* Shrinking gets this much more time to write its result. */
@@ -206,7 +205,7 @@ static bool is_saved_cause(const struct test *test,
                            const struct test_finding *finding)
 {
     return finding->example.run.saved != NULL &&
-           test_cause_of(&test->verdict, finding) == finding;
+           test_is_cause(&test->verdict, finding);
 }
 
 /* With --time, the rates get half of what is left. A timeout that only the

@@ -1,12 +1,11 @@
-#include "tools/command/subcommands/test/help.h"
-
+/* The page 'raftsim help test', and its tables for the manual. */
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
+#include "tools/command/cli/help.h"
 #include "tools/command/report/features.h"
+#include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/attacks.h"
-#include "tools/command/verdict/topics.h"
 
 static const struct help_line description[] = {
     {NULL,

@@ -4,23 +4,6 @@
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/test/screen.h"
 
-/* Appends the causes of the topic's findings, as on the screen. */
-static void add_causes(struct sim_text *text,
-                       const struct test_verdict *verdict, uint32_t topic,
-                       const char *program)
-{
-    struct output_capture lines;
-    output_capture_begin(&lines);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        if (test_cause_runs(verdict, &verdict->findings[i], topic) > 0) {
-            test_print_cause(verdict, &verdict->findings[i], program,
-                             lines.file);
-        }
-    }
-    sim_text_put(text, output_capture_end(&lines));
-    free(lines.text);
-}
-
 /* Returns the worst finding for which the topic fails, or NULL. */
 static const struct test_finding *failure_in(const struct test_verdict *verdict,
                                              uint32_t topic)
@@ -59,7 +42,16 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
         test_add_why_untested(&one.message, verdict, topic);
     }
-    add_causes(&one.text, verdict, topic, program);
+    struct output_capture causes; /* as on the screen */
+    output_capture_begin(&causes);
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *cause = &verdict->findings[i];
+        if (test_cause_runs(verdict, cause, topic) > 0) {
+            test_print_cause(verdict, cause, program, causes.file);
+        }
+    }
+    sim_text_put(&one.text, output_capture_end(&causes));
+    free(causes.text);
     return one;
 }
 

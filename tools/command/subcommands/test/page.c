@@ -143,9 +143,7 @@ static void add_files(struct sim_text *html, const struct test_verdict *verdict,
         add_link(html, example->page);
     }
     if (example->run.saved != NULL) {
-        char *command = test_command_for(
-            verdict, example, program,
-            test_is_unexplainable(cause) ? "replay" : "explain");
+        char *command = test_next_command(verdict, cause, program);
         char *repeat = test_repeat_command(verdict, cause, program);
         html_add_text(html, "<dl><dt>Repeat<dd><code>", repeat, "</code>\n");
         free(repeat);
@@ -215,9 +213,7 @@ static void add_topics(struct sim_text *html,
     sim_text_put(html, "</table>\n");
     struct sim_text pairs = {0};
     test_add_pairs(&pairs, verdict);
-    if (pairs.size > 0) {
-        take_text(html, "<p>", &pairs, "</p>\n");
-    }
+    take_text(html, "<p>", &pairs, "</p>\n");
 }
 
 static void add_caveats(struct sim_text *html,
@@ -253,7 +249,7 @@ char *test_verdict_page(const struct test_verdict *verdict, const char *program)
     sim_text_put(&html, "<main>\n");
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (test_cause_of(verdict, finding) == finding) {
+        if (test_is_cause(verdict, finding)) {
             add_cause(&html, verdict, finding, program);
         }
     }

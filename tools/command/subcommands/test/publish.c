@@ -9,12 +9,10 @@ static void annotate(const struct test_verdict *verdict, const char *program,
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (finding->is_allowed || test_cause_of(verdict, finding) != finding) {
+        if (finding->is_allowed || !test_is_cause(verdict, finding)) {
             continue;
         }
-        char *command = test_command_for(
-            verdict, &finding->example, program,
-            finding->result == TEST_UNDECIDED ? "replay" : "explain");
+        char *command = test_next_command(verdict, finding, program);
         const char *title = failure_check_name(&finding->id);
         const struct diagnosis_location *location =
             diagnosis_guilty_location(&finding->example.diagnosis);

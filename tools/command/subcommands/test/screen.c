@@ -61,13 +61,13 @@ static void print_replay(const struct test_verdict *verdict,
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out)
 {
-    struct sim_text reason = {0};
+    struct sim_text text = {0};
     fputs("raftsim test", out);
     implementation_end_line(verdict->node, &verdict->substituted, out);
     fputc('\n', out);
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (test_cause_of(verdict, finding) == finding) {
+        if (test_is_cause(verdict, finding)) {
             test_print_cause(verdict, finding, program, out);
             fputc('\n', out);
         }
@@ -76,13 +76,14 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_print_properties(verdict, out);
     test_print_topics(verdict, out);
     fputc('\n', out);
-    test_print_pairs(verdict, out);
+    test_add_pairs(&text, verdict);
+    test_print_paragraph(&text, 0, out);
     test_print_line_coverage(&verdict->lines, true, out);
     test_print_scope(verdict, out);
     implementation_print_guesses(&verdict->guesses, out);
     test_print_shards(verdict, out);
-    test_add_why_undecided(&reason, verdict);
-    test_print_paragraph(&reason, 0, out);
+    test_add_why_undecided(&text, verdict);
+    test_print_paragraph(&text, 0, out);
     struct test_last_line end = test_last_line_of(verdict, SIZE_MAX);
     test_print_last_line(&end, out);
     test_last_line_clear(&end);

@@ -25,13 +25,9 @@ size_t test_count_rows(struct output_capture *capture);
 /* Returns what the Raft did wrong if that is known, or else the harm. */
 const char *test_title_of(const struct test_finding *cause);
 
-/* Prints the verdict for one screen. If `is_quiet`, it has only the causes that
- * fail the test, why it is undecided, and the end. */
-void test_print_short(const struct test_verdict *verdict, const char *program,
-                      bool is_quiet, FILE *out);
-
-/* Print the same in two parts, between which the failures are shrunk. The first
- * has the causes of a test that failed, and is empty for any other. */
+/* These print the verdict for one screen, in two parts between which the
+ * failures are shrunk. The first has the causes of a test that failed. With
+ * `is_quiet`, they print only what keeps it from passing, and the last line. */
 void test_print_short_causes(const struct test_verdict *verdict,
                              const char *program, bool is_quiet, FILE *out);
 void test_print_short_rest(const struct test_verdict *verdict,
@@ -88,9 +84,6 @@ void test_print_cause(const struct test_verdict *verdict,
 bool test_is_warning(const struct test_verdict *verdict,
                      const struct test_finding *finding);
 
-/* Returns whether `explain` can say nothing about it. */
-bool test_is_unexplainable(const struct test_finding *finding);
-
 /* Returns what CI shows for such a finding, to be freed. */
 char *test_warning(const struct test_finding *finding);
 
@@ -103,6 +96,10 @@ char *test_command_for(const struct test_verdict *verdict,
                        const struct test_example *example, const char *program,
                        const char *command);
 
+/* Returns that of `explain`, or of `replay` if there is nothing to explain. */
+char *test_next_command(const struct test_verdict *verdict,
+                        const struct test_finding *cause, const char *program);
+
 /* Returns the command that repeats the example from its scenario and seed, to
  * be freed. If an attack has made the scenario, the command replays the saved
  * file, and is NULL without one. */
@@ -113,10 +110,6 @@ char *test_repeat_command(const struct test_verdict *verdict,
 /* --- screen_topics.c ------------------------------------------------------ */
 
 void test_print_topics(const struct test_verdict *verdict, FILE *out);
-
-/* Say how far a whole test that has not failed has searched. */
-void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict);
-void test_print_pairs(const struct test_verdict *verdict, FILE *out);
 
 /* Returns whether the topic has a line. Those of missing features share one. */
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic);
@@ -166,5 +159,9 @@ char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program);
 char *test_verdict_page(const struct test_verdict *verdict,
                         const char *program);
+
+/* Prints the manual's table "floor" or "attacks". Returns false, after printing
+ * why, for any other name (help.c). */
+bool test_print_table(const char *name, FILE *out);
 
 #endif

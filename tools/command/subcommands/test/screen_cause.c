@@ -14,7 +14,7 @@ size_t test_cause_number(const struct test_verdict *verdict,
 {
     size_t number = 0;
     for (const struct test_finding *at = verdict->findings; at <= cause; at++) {
-        number += test_cause_of(verdict, at) == at ? 1 : 0;
+        number += test_is_cause(verdict, at) ? 1 : 0;
     }
     return number;
 }
@@ -102,10 +102,18 @@ static void print_size(const struct test_example *example, FILE *out)
     }
 }
 
-bool test_is_unexplainable(const struct test_finding *finding)
+/* Returns whether `explain` can say nothing about it. */
+static bool is_unexplainable(const struct test_finding *finding)
 {
     return finding->id.type == FAILURE_NOT_REPEATABLE ||
            finding->result == TEST_UNDECIDED || failure_is_hang(&finding->id);
+}
+
+char *test_next_command(const struct test_verdict *verdict,
+                        const struct test_finding *cause, const char *program)
+{
+    return test_command_for(verdict, &cause->example, program,
+                            is_unexplainable(cause) ? "replay" : "explain");
 }
 
 static void print_files(const struct test_verdict *verdict,
@@ -124,7 +132,7 @@ static void print_files(const struct test_verdict *verdict,
     print_fact("shrunk", example->shrunk, out);
     print_size(example, out);
     print_fact("page", example->page, out);
-    if (test_is_unexplainable(cause)) {
+    if (is_unexplainable(cause)) {
         print_command(verdict, example, program, "replay", out);
         return;
     }
@@ -166,7 +174,7 @@ bool test_is_warning(const struct test_verdict *verdict,
 {
     return finding->result == TEST_DEVIATES && !finding->is_allowed &&
            !test_finding_fails(verdict, finding) &&
-           test_cause_of(verdict, finding) == finding;
+           test_is_cause(verdict, finding);
 }
 
 char *test_warning(const struct test_finding *finding)

@@ -133,21 +133,12 @@ void test_print_scope(const struct test_verdict *verdict, FILE *out)
     strvec_free(&caveats);
 }
 
-static void add_gap(struct strvec *gaps, uint64_t count, const char *one,
+static void add_gap(struct strvec *gaps, int count, const char *one,
                     const char *several)
 {
     if (count > 0) {
-        strvec_add(gaps, "%" PRIu64 " %s", count, count == 1 ? one : several);
+        strvec_add(gaps, "%d %s", count, count == 1 ? one : several);
     }
-}
-
-static uint64_t count_bits(uint32_t bits)
-{
-    uint64_t count = 0;
-    for (; bits != 0; bits &= bits - 1) {
-        count++;
-    }
-    return count;
 }
 
 static void list_gaps_without_state(struct strvec *gaps,
@@ -168,7 +159,9 @@ static void list_gaps_without_state(struct strvec *gaps,
         strvec_add(gaps, "deletes");
     }
     add_gap(gaps,
-            scope->claims_lead ? count_bits(lacks & PROGRAM_ADMIN_FEATURES) : 0,
+            scope->claims_lead
+                ? __builtin_popcount(lacks & PROGRAM_ADMIN_FEATURES)
+                : 0,
             "feature", "features");
 }
 
@@ -176,7 +169,7 @@ static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
 {
     const struct scope *scope = &verdict->scope;
     uint32_t lacks = verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES;
-    uint64_t topics = 0;
+    int topics = 0;
     const char *name = NULL;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         if (test_is_listed(verdict, topic) &&
@@ -196,10 +189,12 @@ static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
         if (scope_missing(scope, lacks) != lacks) {
             strvec_add(gaps, "drifting clocks");
         }
-        add_gap(gaps, count_bits(scope_missing(scope, lacks)), "feature",
-                "features");
-        add_gap(gaps, count_bits(verdict->unchecked), "property", "properties");
-        add_gap(gaps, scope_count_rules_off(scope, false), "rule", "rules");
+        add_gap(gaps, __builtin_popcount(scope_missing(scope, lacks)),
+                "feature", "features");
+        add_gap(gaps, __builtin_popcount(verdict->unchecked), "property",
+                "properties");
+        add_gap(gaps, (int)scope_count_rules_off(scope, false), "rule",
+                "rules");
     }
     /* The faults of a composed run may leave no time for any write. */
     const uint64_t *untaken = verdict->counts[RUN_COUNT_NO_LARGE_VALUE];
@@ -222,11 +217,10 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
     struct strvec gaps = {0};
     struct sim_text text = {0};
     list_gaps(&gaps, verdict);
-    for (size_t i = 0; i < gaps.count; i++) {
-        bool is_last = i + 1 == gaps.count;
-        const char *joint = is_last ? " and " : ", ";
-        sim_text_add(&text, "%s%s%s", i == 0 ? "Not tested: " : joint,
-                     gaps.items[i], is_last ? ". -v has the details." : "");
+    if (gaps.count > 0) {
+        sim_text_put(&text, "Not tested: ");
+        strvec_enumerate(&text, &gaps);
+        sim_text_put(&text, ". -v has the details.");
     }
     test_print_paragraph(&text, 0, out);
     add_uninterpreted(&text, verdict);

@@ -116,7 +116,7 @@ static void print_briefly(const struct screen *screen,
 static const struct test_finding *worst_of(const struct test_verdict *verdict)
 {
     const struct test_finding *finding = verdict->findings;
-    while (test_cause_of(verdict, finding) != finding ||
+    while (!test_is_cause(verdict, finding) ||
            !test_finding_fails(verdict, finding)) {
         finding++;
     }
@@ -164,9 +164,8 @@ static void print_next(const struct screen *screen,
         free(command);
     }
     if (example->run.saved != NULL) {
-        char *command = test_command_for(
-            screen->verdict, example, screen->program,
-            test_is_unexplainable(cause) ? "replay" : "explain");
+        char *command =
+            test_next_command(screen->verdict, cause, screen->program);
         fprintf(out, "Next: %s\n", command);
         free(command);
     }
@@ -253,7 +252,7 @@ static void print_failed(const struct screen *screen, FILE *out)
     test_print_shards(verdict, out);
     for (size_t i = verdict->n_findings; i-- > 0;) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (finding != worst && test_cause_of(verdict, finding) == finding &&
+        if (finding != worst && test_is_cause(verdict, finding) &&
             (!screen->is_quiet || test_finding_fails(verdict, finding))) {
             print_briefly(screen, finding, true, out);
             fputc('\n', out);
@@ -300,7 +299,7 @@ static void print_harmless(const struct screen *screen, size_t most,
     size_t count = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (test_cause_of(verdict, finding) == finding && ++count <= most) {
+        if (test_is_cause(verdict, finding) && ++count <= most) {
             print_briefly(screen, finding, has_sentences, out);
         }
     }
@@ -317,7 +316,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
                            FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
-    struct sim_text reason = {0};
+    struct sim_text text = {0};
     print_raft(screen, out);
     if (!screen->is_quiet) {
         print_harmless(screen,
@@ -325,15 +324,16 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
                        brevity < 2, out);
         if (!test_verdict_is_undecided(verdict)) {
             print_held(verdict, brevity == 0, out);
-            test_print_pairs(verdict, out);
+            test_add_pairs(&text, verdict);
+            test_print_paragraph(&text, 0, out);
             test_print_line_coverage(&verdict->lines, false, out);
             test_print_scope_briefly(verdict, out);
         }
         implementation_print_guesses(&verdict->guesses, out);
         test_print_shards(verdict, out);
     }
-    test_add_why_undecided(&reason, verdict);
-    test_print_paragraph(&reason, 0, out);
+    test_add_why_undecided(&text, verdict);
+    test_print_paragraph(&text, 0, out);
     test_print_last_line(&screen->end, out);
 }
 
@@ -374,11 +374,4 @@ void test_print_short_rest(const struct test_verdict *verdict,
         print_unfailed(&screen, brevity_for(&screen), out);
     }
     test_last_line_clear(&screen.end);
-}
-
-void test_print_short(const struct test_verdict *verdict, const char *program,
-                      bool is_quiet, FILE *out)
-{
-    test_print_short_causes(verdict, program, is_quiet, out);
-    test_print_short_rest(verdict, program, is_quiet, out);
 }

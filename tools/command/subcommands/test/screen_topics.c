@@ -81,21 +81,6 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
     free(text.bytes);
 }
 
-void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
-{
-    /* A failure cuts runs short, and a shard has only a part of the seeds. */
-    if (test_verdict_failures(verdict) == 0 && verdict->shards.count == 1) {
-        test_pairs_describe(text, &verdict->pairs, test_verdict_runs(verdict));
-    }
-}
-
-void test_print_pairs(const struct test_verdict *verdict, FILE *out)
-{
-    struct sim_text text = {0};
-    test_add_pairs(&text, verdict);
-    test_print_paragraph(&text, 0, out);
-}
-
 void test_print_topics(const struct test_verdict *verdict, FILE *out)
 {
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
