@@ -14,7 +14,6 @@
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/process/jobs_option.h"
 #include "tools/command/report/files.h"
-#include "tools/command/subcommands/sweep/stream.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 struct command {
@@ -253,14 +252,6 @@ static void print_end(const struct sweep *sweep, FILE *out)
     }
 }
 
-static enum exit_code check_idle(const struct sweep *sweep, enum exit_code code)
-{
-    if (sweep->options.request.quiet) { /* Otherwise the summary has it. */
-        sweep_print_idle(&sweep->report, sweep->options.out);
-    }
-    return sweep_strict_exit_code(&sweep->report, code, sweep->options.out);
-}
-
 /* Makes the pictures. Returns false, after printing why, if a page fails. */
 static bool draw_failures(struct sweep *sweep, const char *pages)
 {
@@ -286,13 +277,18 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
         print_end(&sweep, command->sweep.out);
         code = sweep_report_code(&sweep.report);
         *failed = sweep_report_failed(&sweep.report) > 0;
-        if (command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED) {
-            code = check_idle(&sweep, code);
-        }
-        bool drawn = draw_failures(&sweep, command->pages);
         struct report_files files = command->files;
         files.strict =
             command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED;
+        if (files.strict && command->sweep.request.quiet) {
+            /* Otherwise the summary has it. */
+            sweep_print_idle(&sweep.report, command->sweep.out);
+        }
+        if (files.strict) {
+            code =
+                sweep_strict_exit_code(&sweep.report, code, command->sweep.out);
+        }
+        bool drawn = draw_failures(&sweep, command->pages);
         bool written = sweep_publish(&files, &sweep.report);
         if ((sweep.end == DRIVER_GIVEN_UP || !written || !drawn) &&
             code < EXIT_BAD_INPUT) {
@@ -301,19 +297,6 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
         code = sweep.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
     }
     sweep_free(&sweep);
-    return code;
-}
-
-static enum exit_code go(struct command *command)
-{
-    struct sweep_streams streams = {0};
-    enum exit_code code = EXIT_BAD_INPUT;
-    bool failed = false;
-    if (sweep_streams_save(&streams, &command->scenarios,
-                           &command->sweep.request)) {
-        code = run_sweep(command, &failed);
-    }
-    sweep_streams_end(&streams, command->sweep.request.failures, failed);
     return code;
 }
 
@@ -334,7 +317,13 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         char *path = self_path(sweep->program);
         sweep->plan.executable = path;
         sweep->out = report_files_out(&command->files);
-        code = go(command);
+        struct sweep_streams streams = {0};
+        bool failed = false;
+        code =
+            sweep_streams_save(&streams, &command->scenarios, &sweep->request)
+                ? run_sweep(command, &failed)
+                : EXIT_BAD_INPUT;
+        sweep_streams_end(&streams, sweep->request.failures, failed);
         free(path);
     }
     strvec_free(&command->scenarios);

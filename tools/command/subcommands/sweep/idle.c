@@ -17,16 +17,6 @@ bool sweep_scenario_is_idle(const struct sweep_report *report,
                                 ranges_size(&scenario->done)) > 0;
 }
 
-static bool is_idle(const struct sweep_report *report)
-{
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        if (sweep_scenario_is_idle(report, &report->scenarios[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void sweep_print_idle(const struct sweep_report *report, FILE *out)
 {
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
@@ -44,7 +34,11 @@ void sweep_print_idle(const struct sweep_report *report, FILE *out)
 enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
                                       enum exit_code code, FILE *out)
 {
-    if (!is_idle(report)) {
+    bool is_idle = false;
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        is_idle |= sweep_scenario_is_idle(report, &report->scenarios[i]);
+    }
+    if (!is_idle) {
         return code;
     }
     fputs(

@@ -11,6 +11,9 @@
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
+#define SWEEP_FORMAT "raftsim sweep"
+#define SWEEP_FORMAT_VERSION 1u
+
 /* --- the plain fields ----------------------------------------------------- */
 
 #define AT(field) FIELD_AT(struct sweep_report, field)

@@ -25,9 +25,6 @@
 #include "tools/command/subcommands/sweep/kept.h"
 #include "tools/command/subcommands/sweep/ranges.h"
 
-#define SWEEP_FORMAT "raftsim sweep"
-#define SWEEP_FORMAT_VERSION 1u
-
 /* Only a batch that was run as a whole has a digest. */
 struct sweep_digest {
     uint64_t batch, value;

@@ -1,10 +1,10 @@
+/* Saves the scenarios that come from a stream, such as standard input, because
+ * workers read each scenario again and again. Such a file is named stdin-HASH,
+ * and stays beside the failures if one of them needs it. */
 #define _POSIX_C_SOURCE 200809L
-
-#include "tools/command/subcommands/sweep/stream.h"
 
 #include <errno.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -12,10 +12,10 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/strvec.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/subcommands/sweep/sweep.h"
 
 static bool make_folder(struct sweep_streams *streams, const char *folder)
 {
@@ -99,5 +99,4 @@ void sweep_streams_end(struct sweep_streams *streams, const char *folder,
         rmdir(folder); /* It stays if something else is in it by now. */
     }
     strvec_free(&streams->paths);
-    *streams = (struct sweep_streams){0};
 }

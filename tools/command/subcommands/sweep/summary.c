@@ -86,20 +86,6 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
     free(seeds);
 }
 
-/* Returns the failure that one seed at a time would have come to first. */
-static const struct failed_run *first_failure(const struct sweep_report *report)
-{
-    const struct failed_run *first = NULL;
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        const struct sweep_scenario *scenario = &report->scenarios[i];
-        if (scenario->n_failures > 0 &&
-            (first == NULL || scenario->failures[0].seed < first->seed)) {
-            first = &scenario->failures[0];
-        }
-    }
-    return first;
-}
-
 /* Prints how many failures of each kind were not listed. */
 static void print_alike(const struct sweep_report *report,
                         const struct sweep_summary *summary,
@@ -170,7 +156,15 @@ void sweep_print_summary(const struct sweep_report *report,
 
 void sweep_print_first(const struct sweep_report *report, FILE *out)
 {
-    const struct failed_run *first = first_failure(report);
+    /* This is the failure that one seed at a time would have come to first. */
+    const struct failed_run *first = NULL;
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        if (scenario->n_failures > 0 &&
+            (first == NULL || scenario->failures[0].seed < first->seed)) {
+            first = &scenario->failures[0];
+        }
+    }
     if (first != NULL) {
         fprintf(out, "To reproduce the first failure: %s\n", first->repeat);
     }

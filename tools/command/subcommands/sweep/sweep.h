@@ -63,6 +63,21 @@ char *sweep_draw_first(const struct sweep *sweep);
 
 void sweep_free(struct sweep *sweep);
 
+/* The files that stream.c has made for scenarios from standard input. */
+struct sweep_streams {
+    struct strvec paths;
+    bool made_folder;
+};
+
+/* Replaces each stream in `files` by a saved file. Returns false, after
+ * printing why, if a scenario is not valid or cannot be saved. */
+bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
+                        const struct run_request *request);
+
+/* Frees the struct, and removes what was made unless `keep` is set. */
+void sweep_streams_end(struct sweep_streams *streams, const char *folder,
+                       bool keep);
+
 /* --- inside the sweep ----------------------------------------------------- */
 
 /* Gives up the sweep, and says so, if a file has changed meanwhile and so was
