@@ -182,8 +182,7 @@ const char *test_write_scratch(struct test *test, const char *name,
     if (test_scratch_folder(test) == NULL) {
         return NULL;
     }
-    strvec_add(files, "%s/%s-%zu.json", test->scratch, strrchr(name, '/') + 1,
-               files->count + 1);
+    strvec_add(files, "%s/%s-%zu.json", test->scratch, name, files->count + 1);
     const char *path = files->items[files->count - 1];
     return atomic_file_write(path, text, strlen(text)) ? path : NULL;
 }
@@ -229,13 +228,14 @@ static bool add_appended_attack(struct attack_series *series,
     struct test *test = series->stage.test;
     struct test_source source = {test_topic_of(TOPIC_FOLLOW_UP),
                                  .name = attack->name};
+    const char *name = strrchr(attack->name, '/') + 1;
     char *plan = test_read_adapted(test, &source, origin->seed, false);
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
         char *text = test_attack_append(base, origin->seed, &origin->violation,
                                         plan, rival);
         source.file =
-            text != NULL ? test_write_scratch(test, attack->name, text) : NULL;
+            text != NULL ? test_write_scratch(test, name, text) : NULL;
         good = text == NULL || source.file != NULL;
         if (source.file != NULL) {
             test_stage_add(&series->stage, source, origin->seed, 1);

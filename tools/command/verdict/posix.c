@@ -91,7 +91,7 @@ static const char *write_scenario(struct test *test,
         cJSON_DeleteItemFromObjectCaseSensitive(json_member(tree, "disk"),
                                                 "fsync_keeps_names");
         char *changed = json_print(tree);
-        path = test_write_scratch(test, "/posix", changed);
+        path = test_write_scratch(test, "posix", changed);
         free(changed);
     }
     cJSON_Delete(tree);

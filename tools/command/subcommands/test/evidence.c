@@ -177,7 +177,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
     if (time_us >= MIN_SHRINK_US && artifact_read(saved, artifact) &&
         artifact->seed < UINT64_MAX - runs) {
         source.file =
-            test_write_scratch(test, "/rate", artifact->expanded.bytes);
+            test_write_scratch(test, "rate", artifact->expanded.bytes);
     }
     if (source.file != NULL) {
         struct plan_item item = test_item(test, &source);

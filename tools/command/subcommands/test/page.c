@@ -35,18 +35,6 @@ static void add_label(struct sim_text *html, const struct test_label *label)
                  label->word);
 }
 
-static void add_shards(struct sim_text *html,
-                       const struct test_verdict *verdict)
-{
-    struct output_capture line;
-    output_capture_begin(&line);
-    test_print_shards(verdict, line.file);
-    if (output_capture_end(&line)[0] != '\0') {
-        html_add_text(html, "<p>", line.text, "</p>\n");
-    }
-    free(line.text);
-}
-
 static void add_head(struct sim_text *html, const struct test_verdict *verdict)
 {
     struct test_last_line end = test_last_line_of(verdict, 0);
@@ -61,7 +49,8 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
     take_text(html, "", &end.line, "</h1>\n");
     html_add_text(html, "<p class=\"muted\">raftsim test (", whose, ")</p>\n");
     take_text(html, "<p>", &end.above, "</p>\n");
-    add_shards(html, verdict);
+    test_add_shards(&text, verdict);
+    take_text(html, "<p>", &text, "</p>\n");
     test_add_why_undecided(&text, verdict);
     take_text(html, "<p>", &text, "</p>\n");
     sim_text_put(html, "</header>\n");

@@ -79,9 +79,14 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_add_pairs(&text, verdict);
     test_print_paragraph(&text, 0, out);
     test_print_line_coverage(&verdict->lines, true, out);
-    test_print_scope(verdict, out);
+    struct strvec caveats = test_caveats(verdict, true);
+    for (size_t i = 0; i < caveats.count; i++) {
+        terminal_wrap(out, caveats.items[i], 0, terminal_width(out));
+    }
+    strvec_free(&caveats);
     implementation_print_guesses(&verdict->guesses, out);
-    test_print_shards(verdict, out);
+    test_add_shards(&text, verdict);
+    test_print_paragraph(&text, 0, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
     struct test_last_line end = test_last_line_of(verdict, SIZE_MAX);

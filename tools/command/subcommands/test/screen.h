@@ -138,14 +138,11 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
  * caller frees them. `has_rules` includes the list of rules that are off. */
 struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules);
 
-/* Prints these paragraphs. */
-void test_print_scope(const struct test_verdict *verdict, FILE *out);
-
 /* Prints the same in a few lines, with counts in place of names. */
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);
 
-/* Prints which shards the verdict covers, unless it covers all. */
-void test_print_shards(const struct test_verdict *verdict, FILE *out);
+/* Appends which shards the verdict covers, unless it covers all. */
+void test_add_shards(struct sim_text *text, const struct test_verdict *verdict);
 
 /* --- publish.c, junit.c and page.c ---------------------------------------- */
 

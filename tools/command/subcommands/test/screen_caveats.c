@@ -124,15 +124,6 @@ struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
     return caveats;
 }
 
-void test_print_scope(const struct test_verdict *verdict, FILE *out)
-{
-    struct strvec caveats = test_caveats(verdict, true);
-    for (size_t i = 0; i < caveats.count; i++) {
-        terminal_wrap(out, caveats.items[i], 0, terminal_width(out));
-    }
-    strvec_free(&caveats);
-}
-
 static void add_gap(struct strvec *gaps, int count, const char *one,
                     const char *several)
 {
@@ -230,20 +221,21 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
     strvec_free(&gaps);
 }
 
-void test_print_shards(const struct test_verdict *verdict, FILE *out)
+void test_add_shards(struct sim_text *text, const struct test_verdict *verdict)
 {
+    const struct shards *shards = &verdict->shards;
     const char *before = "This covers shard ";
-    if (verdict->shards.count == 1) {
+    if (shards->count == 1) {
         return;
     }
-    for (uint32_t i = 0; i < verdict->shards.count; i++) {
-        if (verdict->shards.has[i + 1]) {
-            fprintf(out, "%s%" PRIu32, before, i + 1);
+    for (uint32_t i = 1; i <= shards->count; i++) {
+        if (shards->has[i]) {
+            sim_text_add(text, "%s%" PRIu32, before, i);
             before = ", ";
         }
     }
-    fprintf(out, " of %" PRIu32 " only.%s\n", verdict->shards.count,
-            verdict->is_missing_shards
-                ? ""
-                : " 'raftsim merge' gives the verdict of all.");
+    sim_text_add(text, " of %" PRIu32 " only.", shards->count);
+    if (!verdict->is_missing_shards) {
+        sim_text_put(text, " 'raftsim merge' gives the verdict of all.");
+    }
 }

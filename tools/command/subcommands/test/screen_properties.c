@@ -1,5 +1,4 @@
 /* Says which properties held in a test, and how often each was evaluated. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/check/checks.h"
@@ -7,50 +6,37 @@
 #include "tools/command/subcommands/test/screen.h"
 
 /* Appends the title of a property without its source in parentheses. */
-static uint32_t count_with(const struct test_verdict *verdict,
-                           enum test_property_result result)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        count += test_property_result(verdict, i) == result;
-    }
-    return count;
-}
-
-/* Appends "A, B and C" for the properties with this result. Beyond `most`
- * names, it ends in "and 3 more". */
-static void add_names(struct sim_text *text, const struct test_verdict *verdict,
+/* Appends the lead and "A, B and C." for the properties with this result, if
+ * there are any. Beyond `most` names, it ends in "and 3 more". */
+static void add_names(struct sim_text *text, const char *lead,
+                      const struct test_verdict *verdict,
                       enum test_property_result result, uint32_t most)
 {
-    uint32_t count = count_with(verdict, result);
-    uint32_t n_named = 0;
-    for (uint32_t i = 0; i < sim_property_count() && n_named < most; i++) {
-        if (test_property_result(verdict, i) == result) {
-            n_named++;
-            sim_text_put(text, n_named == 1       ? ""
-                               : n_named == count ? " and "
-                                                  : ", ");
-            sim_text_put(text, sim_property_heading((enum sim_property)i));
+    struct strvec names = {0};
+    unsigned count = 0;
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if (test_property_result(verdict, i) == result && count++ < most) {
+            strvec_add(&names, "%s",
+                       sim_property_heading((enum sim_property)i));
         }
     }
-    if (n_named < count) {
-        sim_text_add(text, " and %u more", (unsigned)(count - n_named));
+    if (count > most) {
+        strvec_add(&names, "%u more", count - (unsigned)most);
     }
+    if (count > 0) {
+        sim_text_put(text, lead);
+        strvec_enumerate(text, &names);
+        sim_text_put(text, ".");
+    }
+    strvec_free(&names);
 }
 
 void test_add_held_properties(struct sim_text *text,
                               const struct test_verdict *verdict, uint32_t most)
 {
-    if (count_with(verdict, TEST_HELD) > 0) {
-        sim_text_put(text, " These properties held: ");
-        add_names(text, verdict, TEST_HELD, most);
-        sim_text_put(text, ".");
-    }
-    if (count_with(verdict, TEST_HELD_PARTLY) > 0) {
-        sim_text_put(text, " These held, but were tested only in part: ");
-        add_names(text, verdict, TEST_HELD_PARTLY, most);
-        sim_text_put(text, ".");
-    }
+    add_names(text, " These properties held: ", verdict, TEST_HELD, most);
+    add_names(text, " These held, but were tested only in part: ", verdict,
+              TEST_HELD_PARTLY, most);
 }
 
 void test_print_properties(const struct test_verdict *verdict, FILE *out)

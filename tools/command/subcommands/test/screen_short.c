@@ -247,9 +247,11 @@ static void print_failed(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     const struct test_finding *worst = worst_of(verdict);
+    struct sim_text text = {0};
     print_raft(screen, out);
     implementation_print_guesses(&verdict->guesses, out);
-    test_print_shards(verdict, out);
+    test_add_shards(&text, verdict);
+    test_print_paragraph(&text, 0, out);
     for (size_t i = verdict->n_findings; i-- > 0;) {
         const struct test_finding *finding = &verdict->findings[i];
         if (finding != worst && test_is_cause(verdict, finding) &&
@@ -330,7 +332,8 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
             test_print_scope_briefly(verdict, out);
         }
         implementation_print_guesses(&verdict->guesses, out);
-        test_print_shards(verdict, out);
+        test_add_shards(&text, verdict);
+        test_print_paragraph(&text, 0, out);
     }
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
