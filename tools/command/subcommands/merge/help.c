@@ -8,20 +8,17 @@ static const struct help_line description[] = {
      "joined result. Seeds that occur in several reports count once, so the "
      "order of the reports does not matter, and a report may be given twice or "
      "have been merged before. Missing shards and seeds are named."},
-    {NULL,
-     "When all shards are there, the joined report is byte-identical to that "
-     "of "
-     "the sweep without shards. The results of a corpus are joined by file "
-     "name."},
+    {NULL, "When all shards are there, the joined report is byte-identical to "
+           "that of the sweep without shards. The results of a corpus are "
+           "joined by file name."},
     {NULL,
      "The same scenario and seed must have given the same result everywhere. "
      "If they did not, nothing is joined, and 'merge' says so and exits with "
-     "3, "
-     "because a run that is not reproducible is a finding. Reports of other "
+     "3, because a run that is not reproducible is a finding. Reports of other "
      "scenarios, or of scenario files that changed in between, are rejected."},
-    {NULL, "The reports of the shards of 'raftsim test' are joined to one "
-           "verdict, with the exit codes of that command. Give each shard "
-           "once."},
+    {NULL,
+     "The reports of the shards of 'raftsim test' are joined to one verdict, "
+     "with the exit codes of that command. Give each shard once."},
     {NULL, NULL},
 };
 

@@ -53,8 +53,7 @@ static const struct option_row options[] = {
      .choices = start_from_choices,
      .help = "Begin at this seed; 'git' derives it from the hash of the "
              "checked-out commit. Each commit tests different seeds, and "
-             "always the same "
-             "ones."},
+             "always the same ones."},
     {.group = run_request_rows,
      .offset = offsetof(struct command, sweep.request)},
     {.group = plan_rows, .offset = offsetof(struct command, sweep.plan)},
@@ -161,9 +160,9 @@ static bool prepare(struct command *command, const struct command_line *line)
                               "a step test nothing");
     }
     if (command->corpus != NULL && request->failures != NULL) {
-        return options_usage_error(
-            "sweep", "--corpus and --failures both say where failures are "
-                     "saved; give one of them");
+        return options_usage_error("sweep",
+                                   "--corpus and --failures both say where "
+                                   "failures are saved; give one of them");
     }
     command->sweep.corpus = command->corpus != NULL;
     if (request->failures == NULL) {

@@ -2,30 +2,24 @@
 #include "tools/command/cli/help.h"
 
 static const struct help_line description[] = {
-    {NULL,
-     "Runs each FILE with each seed, as 'raftsim run' would. A folder stands "
-     "for the *.json files in it; '-' is standard input, which is saved beside "
-     "the failures. Workers get seeds "
-     "in batches of 25 (of 1, if nodes are programs): all files with one "
-     "batch, then all with the next. Each "
-     "worker is a process of its own, so a node that crashes, hangs or leaks "
-     "memory ends only that worker. The seed that was running counts as "
-     "failed, "
-     "with the signal or limit that ended it, and another worker continues "
-     "with "
-     "the seeds after it. The failed seed is run once more, alone, to get its "
-     "last steps."},
-    {NULL,
-     "Each run that fails is printed on one line, and the totals at the end. "
-     "Standard output and reports are ordered by seed and contain no timings, "
-     "so they are byte-identical for any -j. Progress, speed and elapsed time "
-     "go to standard error: as a bar on a terminal, otherwise as a line from "
-     "time to time. -j and --shard do not change which seeds --double-check "
-     "runs twice."},
-    {NULL,
-     "Each failure is saved in DIR before it is printed, so killing the sweep "
-     "loses no failure that was found. Ctrl-C ends the sweep in good order, "
-     "with totals and reports of the runs so far."},
+    {NULL, "Runs each FILE with each seed, as 'raftsim run' would. A folder "
+           "stands for the *.json files in it; '-' is standard input, which is "
+           "saved beside the failures. Workers get seeds in batches of 25 (of "
+           "1, if nodes are programs): all files with one batch, then all with "
+           "the next. Each worker is a process of its own, so a node that "
+           "crashes, hangs or leaks memory ends only that worker. The seed "
+           "that was running counts as failed, with the signal or limit that "
+           "ended it, and another worker continues with the seeds after it. "
+           "The failed seed is run once more, alone, to get its last steps."},
+    {NULL, "Each run that fails is printed on one line, and the totals at the "
+           "end. Standard output and reports are ordered by seed and contain "
+           "no timings, so they are byte-identical for any -j. Progress, speed "
+           "and elapsed time go to standard error: as a bar on a terminal, "
+           "otherwise as a line from time to time. -j and --shard do not "
+           "change which seeds --double-check runs twice."},
+    {NULL, "Each failure is saved in DIR before it is printed, so killing the "
+           "sweep loses no failure that was found. Ctrl-C ends the sweep in "
+           "good order, with totals and reports of the runs so far."},
     {NULL, NULL},
 };
 
@@ -46,10 +40,9 @@ static const struct help_line corpus[] = {
     {"undecided", "It does not fail, but the file has no steps to compare the "
                   "run with, as after the death of a worker; or it still "
                   "breaks the rule that led to the failure."},
-    {"outdated",
-     "It no longer repeats because raftsim has changed, which says nothing "
-     "about the defect. It counts as failing until you remove it; 'raftsim "
-     "replay' searches for the same failure."},
+    {"outdated", "It no longer repeats because raftsim has changed, which says "
+                 "nothing about the defect. It counts as failing until you "
+                 "remove it; 'raftsim replay' searches for the same failure."},
     {NULL,
      "A failure in the corpus that still fails counts like any other. A fixed "
      "one stays in DIR and is replayed the next time, until you remove it. The "
@@ -62,26 +55,20 @@ static const struct help_line corpus[] = {
 };
 
 static const struct help_line guided[] = {
-    {NULL,
-     "Before a run, a seed draws what the scenario leaves to it: each 'one_of' "
-     "and each 'chance' of a nemesis. With --guided, most runs take these "
-     "draws "
-     "from two of the best runs before them, a part of them drawn anew. Those "
-     "runs are best that reached many coverage points in few steps (see "
-     "'raftsim help situations'). What then happens in the run is decided by "
-     "its own seed."},
-    {NULL,
-     "Runs learn within batches of 250 seeds, in place of 25; each batch "
-     "begins "
-     "from nothing. So the results depend on the scenario, the node and the "
-     "seeds, not on -j, --shard or other batches. If a run ends its worker, "
-     "the "
-     "rest of its batch is not guided."},
-    {NULL,
-     "The command that reproduces a guided run has the option --draws. Saved "
-     "failures hold all that 'raftsim replay', 'explain' and 'shrink' need. "
-     "Guided runs are not a random sample, so a clean guided sweep does not "
-     "show how few seeds fail."},
+    {NULL, "Before a run, a seed draws what the scenario leaves to it: each "
+           "'one_of' and each 'chance' of a nemesis. With --guided, most runs "
+           "take these draws from two of the best runs before them, a part of "
+           "them drawn anew. Those runs are best that reached many coverage "
+           "points in few steps (see 'raftsim help situations'). What then "
+           "happens in the run is decided by its own seed."},
+    {NULL, "Runs learn within batches of 250 seeds, in place of 25; each batch "
+           "begins from nothing. So the results depend on the scenario, the "
+           "node and the seeds, not on -j, --shard or other batches. If a run "
+           "ends its worker, the rest of its batch is not guided."},
+    {NULL, "The command that reproduces a guided run has the option --draws. "
+           "Saved failures hold all that 'raftsim replay', 'explain' and "
+           "'shrink' need. Guided runs are not a random sample, so a clean "
+           "guided sweep does not show how few seeds fail."},
     {NULL, NULL},
 };
 
@@ -94,15 +81,14 @@ static const struct help_line proof[] = {
 };
 
 static const struct help_line reports[] = {
-    {NULL, "The JSON report contains no timings and does not depend on the "
-           "workers, so reports can be compared. Seeds and hashes are strings. "
-           "It has:"},
+    {NULL,
+     "The JSON report contains no timings and does not depend on the workers, "
+     "so reports can be compared. Seeds and hashes are strings. It has:"},
     {"done", "the seeds that were run, as ranges"},
-    {"failures",
-     "each failed seed with the property, the message, the hash and "
-     "the command that reproduces the run"},
-    {"batches", "for each batch that was run completely, a digest of its "
-                "results"},
+    {"failures", "each failed seed with the property, the message, the hash "
+                 "and the command that reproduces the run"},
+    {"batches",
+     "for each batch that was run completely, a digest of its results"},
     {"remarks", "what tested nothing, with the number of such seeds and the "
                 "first of them"},
     {"corpus", "the result of each failure in the corpus"},
@@ -115,10 +101,9 @@ static const struct help_line exit_status[] = {
           "corpus still fails."},
     {"1", "A run failed, or was stopped by --max-steps or --max-virtual-time; "
           "with --strict, also: a part of a scenario tested nothing."},
-    {"2",
-     "Wrong usage, a file that cannot be read or written, a scenario that "
-     "is invalid or changed during the sweep, a file in the corpus that is "
-     "not a failure, or workers that refused their work."},
+    {"2", "Wrong usage, a file that cannot be read or written, a scenario that "
+          "is invalid or changed during the sweep, a file in the corpus that "
+          "is not a failure, or workers that refused their work."},
     {"3", "A run broke a contract or was not reproducible, a worker died, or "
           "memory ran out."},
     {"130", "Interrupted (Ctrl-C). Totals and reports cover the runs so far."},

@@ -59,11 +59,11 @@ static const struct option_row options[] = {
      .type = &runs_type,
      .offset = offsetof(struct test, budget.runs),
      .choices = runs_choices,
-     .help = "Make N runs, in all shards together, and the attacks on broken "
-             "rules besides. 'required' makes exactly the runs that a pass "
-             "needs, whose number depends on the Raft and on the release. "
-             "Without --time, the result is the same for any -j and on any "
-             "machine."},
+     .help =
+         "Make N runs, in all shards together, and the attacks on broken rules "
+         "besides. 'required' makes exactly the runs that a pass needs, whose "
+         "number depends on the Raft and on the release. Without --time, the "
+         "result is the same for any -j and on any machine."},
     {.group = jobs_option, .offset = offsetof(struct test, workers.n_workers)},
     {.name = "start-from",
      .value = "git|SEED",
@@ -114,9 +114,9 @@ static const struct option_row options[] = {
      .type = &option_text,
      .offset = offsetof(struct test, pages),
      .hint = HINT_DIRECTORY,
-     .help = "Write the verdict as a web page, DIR/index.html, also after a "
-             "pass. It links to a page for each cause, as 'raftsim view' "
-             "makes it."},
+     .help =
+         "Write the verdict as a web page, DIR/index.html, also after a pass. "
+         "It links to a page for each cause, as 'raftsim view' makes it."},
     {.name = "verbose",
      .letter = 'v',
      .type = &option_flag,
@@ -275,8 +275,7 @@ static void advise_on_time(const struct test *test)
     if (program_is_type(test->type) && !program_stays_alive(test->type)) {
         fputs("raftsim: the program is started anew for each node and restart; "
               "if it declares stays_alive, it runs several times as fast "
-              "('raftsim "
-              "help protocol')\n",
+              "('raftsim help protocol')\n",
               stderr);
     }
 }

@@ -8,77 +8,63 @@
 #include "tools/command/verdict/attacks.h"
 
 static const struct help_line description[] = {
-    {NULL,
-     "Tests a Raft implementation without a scenario of yours. It begins with "
-     "churn: short runs in which each leader is deposed at once. Scripts then "
-     "stage the known hard cases of Raft and of each feature that the node "
-     "declares, and a majority has to work while a minority stays down, cut "
-     "off or slow. If the node keeps an election timeout of its own, all times "
-     "are scaled to that."},
+    {NULL, "Tests a Raft implementation without a scenario of yours. It begins "
+           "with churn: short runs in which each leader is deposed at once. "
+           "Scripts then stage the known hard cases of Raft and of each "
+           "feature that the node declares, and a majority has to work while a "
+           "minority stays down, cut off or slow. If the node keeps an "
+           "election timeout of its own, all times are scaled to that."},
     {NULL,
      "Many other runs are composed: each seed draws a workload, a sequence of "
      "overlapping faults, further faults at events, and an ending. Each kind "
-     "of "
-     "fault follows each other kind once before any such pair comes again. A "
-     "pass says how many pairs it has reached, and which --runs tries them "
-     "all. "
-     "A failure of such a run names the faults that had struck. The scripts "
-     "and the shipped swarms take turns with these runs."},
-    {NULL,
-     "A pass needs the floor: a fixed set of runs with most topics on 3, 4 "
-     "and 5 nodes. 'raftsim help --table test floor' lists it. Without --time "
-     "and --runs, the test takes as long as the floor needs, unless it has "
-     "failed already. If a budget ends first, the verdict is UNDECIDED. "
-     "--runs required makes the floor and no more."},
-    {NULL,
-     "If a step breaks a rule about safety and nothing comes of it, the test "
-     "follows it up: it attacks the cluster from that step on, to turn the "
-     "breach into a violation."},
-    {NULL,
-     "Only properties, promises and rules are checked. Being slow or lacking a "
-     "feature is not a failure."},
+     "of fault follows each other kind once before any such pair comes again. "
+     "A pass says how many pairs it has reached, and which --runs tries them "
+     "all. A failure of such a run names the faults that had struck. The "
+     "scripts and the shipped swarms take turns with these runs."},
+    {NULL, "A pass needs the floor: a fixed set of runs with most topics on 3, "
+           "4 and 5 nodes. 'raftsim help --table test floor' lists it. Without "
+           "--time and --runs, the test takes as long as the floor needs, "
+           "unless it has failed already. If a budget ends first, the verdict "
+           "is UNDECIDED. --runs required makes the floor and no more."},
+    {NULL, "If a step breaks a rule about safety and nothing comes of it, the "
+           "test follows it up: it attacks the cluster from that step on, to "
+           "turn the breach into a violation."},
+    {NULL, "Only properties, promises and rules are checked. Being slow or "
+           "lacking a feature is not a failure."},
     {NULL,
      "A black box, which declares that it shows nothing, is held to its "
-     "answers "
-     "alone: they are linearizable, and a write is answered with OK in time. "
-     "At "
-     "the end of each run, a client reads every key that has such a write. "
-     "Faults that aim at the leader hit the node that says that it leads, or "
-     "else the one that exchanges messages with "
-     "the most others; no check relies on that guess. Scenarios that need "
-     "exact "
-     "elections are left out, and a run does not count for its topic if no "
-     "write "
-     "was answered with OK before its faults ended."},
+     "answers alone: they are linearizable, and a write is answered with OK in "
+     "time. At the end of each run, a client reads every key that has such a "
+     "write. Faults that aim at the leader hit the node that says that it "
+     "leads, or else the one that exchanges messages with the most others; no "
+     "check relies on that guess. Scenarios that need exact elections are left "
+     "out, and a run does not count for its topic if no write was answered "
+     "with OK before its faults ended."},
     {NULL,
      "For a Raft in Python or Go, a pass says how many of its own lines have "
      "run. Those are the lines of its functions in which a statement begins, "
-     "in "
-     "the files that it has loaded. -v lists the others, and --html shows "
-     "their "
-     "text. A defect there cannot be found, so lower any threshold that keeps "
-     "the runs out. With --json, \"lines_ran\" and \"lines_with_code\" have "
-     "the "
-     "counts, and \"lines\" has the lines of each file as in 'raftsim help "
-     "protocol'."},
-    {NULL,
-     "A failure does not end the test. Failures are grouped by cause: the "
-     "statement of the Raft's source that led there, or else the broken rule, "
-     "or else the check that failed. In a long search, the first failure is "
-     "printed at once, on standard error. After the search, each cause is "
-     "saved and printed, and then shrunk. The worst one comes last: its "
-     "sentence, that statement if it is "
-     "known ('raftsim help explain'), and the command to type next."},
+     "in the files that it has loaded. -v lists the others, and --html shows "
+     "their text. A defect there cannot be found, so lower any threshold that "
+     "keeps the runs out. With --json, \"lines_ran\" and \"lines_with_code\" "
+     "have the counts, and \"lines\" has the lines of each file as in 'raftsim "
+     "help protocol'."},
+    {NULL, "A failure does not end the test. Failures are grouped by cause: "
+           "the statement of the Raft's source that led there, or else the "
+           "broken rule, or else the check that failed. In a long search, the "
+           "first failure is printed at once, on standard error. After the "
+           "search, each cause is saved and printed, and then shrunk. The "
+           "worst one comes last: its sentence, that statement if it is known "
+           "('raftsim help explain'), and the command to type next."},
     {NULL, "Every failure is explained, even after the time is up. Shrinking "
            "takes up to 30 seconds for each cause, or up to ten minutes with "
            "--runs. On a terminal, a bar shows its progress."},
     {NULL,
      "Before shrinking, each saved failure gets its rate, by which 'replay' "
-     "can confirm a fix: up to 150 other seeds of its scenario run, until "
-     "5 have failed. That takes up to 15 seconds for each, or with --time "
-     "half of what is left. With --runs, only the failure shown for each cause "
-     "gets one. With that or --no-shrink, it takes no more runs than the test "
-     "made. A node with an undeclared timeout of its own gets none."},
+     "can confirm a fix: up to 150 other seeds of its scenario run, until 5 "
+     "have failed. That takes up to 15 seconds for each, or with --time half "
+     "of what is left. With --runs, only the failure shown for each cause gets "
+     "one. With that or --no-shrink, it takes no more runs than the test made. "
+     "A node with an undeclared timeout of its own gets none."},
     {NULL, NULL},
 };
 
@@ -87,13 +73,13 @@ static const struct help_line results[] = {
     {"UNSAFE", "A safety property was violated."},
     {"STALLS", "The cluster made no progress, or left a request unanswered, "
                "although it could have."},
-    {"DISOBEYS", "The node did not obey a setting of a feature that it "
-                 "declares."},
+    {"DISOBEYS",
+     "The node did not obey a setting of a feature that it declares."},
     {"BROKEN", "The node died, hung or broke the contract with the simulator, "
                "or a run was not reproducible."},
-    {"deviates", "A step broke a rule of the paper, and no property was "
-                 "violated in that run. This fails with --rules, or if the "
-                 "follow-up does harm."},
+    {"deviates",
+     "A step broke a rule of the paper, and no property was violated in that "
+     "run. This fails with --rules, or if the follow-up does harm."},
     {"undecided", "A flood of messages stopped a run, but does not prove a "
                   "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
