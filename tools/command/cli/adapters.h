@@ -14,8 +14,7 @@ char *adapters_file(const char *name, const char *suffix);
  * freed. Returns NULL if there is no such file. */
 char *adapters_find(const char *word);
 
-/* Returns "builtin" and the name of each adapter, kit or server, to be freed.
- */
+/* Returns all names that --node takes, to be freed. */
 struct strvec adapters_names(void);
 
 #endif

@@ -1,4 +1,4 @@
-/* This header has a command's arguments, and the exit codes that all share. */
+/* Runs a subcommand, such as `raftsim run`, and defines the exit codes. */
 #ifndef TOOLS_COMMAND_H
 #define TOOLS_COMMAND_H
 
@@ -13,18 +13,17 @@ enum exit_code {
 /* Command lines and files call this project's own Raft by this name. */
 #define NODE_BUILTIN "builtin"
 
-/* This sentence says what this build lacks for 'view'. It may be NULL. */
+/* Sentence on what this build lacks for 'raftsim view', or NULL. */
 extern const char *const cmd_view_lacks;
 
-/* The options of this command line are valid. */
+/* A command line whose options have been parsed. */
 struct command_line {
-    /* The name is as typed, for commands that a person can paste. */
-    const char *program;
+    const char *program; /* raftsim's name as typed, for commands to paste. */
     const char *command;
-    void *values; /* The options have filled this struct of the command. */
+    void *values; /* The command's struct, which the options have filled. */
     char **operands;
     int n_operands;
-    char **argv; /* These follow the program's name, and NULL ends them. */
+    char **argv; /* All words after the program's name, and NULL. */
 };
 
 struct help_page;

@@ -7,23 +7,23 @@
 #include <stdio.h>
 
 enum file_kind {
-    FILE_OTHER,        /* This is usually a scenario. */
-    FILE_SWEEP_REPORT, /* 'raftsim sweep --json' wrote it. */
+    FILE_OTHER, /* Usually a scenario. */
+    FILE_SWEEP_REPORT,
     FILE_JUNIT,
     FILE_TRACE,
-    FILE_SHRUNK,
-    FILE_HUNT,
-    FILE_COMPARISON,
-    FILE_FAILURE,
-    FILE_RUNS, /* 'raftsim run --json' printed it. */
-    FILE_VIEW,
-    FILE_VERDICT,  /* 'raftsim test --json' wrote it. */
-    FILE_MEASURED, /* 'raftsim measure --json' wrote it. */
+    FILE_SHRUNK,     /* A scenario from 'raftsim shrink'. */
+    FILE_HUNT,       /* A table from 'raftsim hunt'. */
+    FILE_COMPARISON, /* A table from 'raftsim compare'. */
+    FILE_FAILURE,    /* A saved failure. */
+    FILE_RUNS,       /* From 'raftsim run --json'. */
+    FILE_VIEW,       /* A web page from 'raftsim view'. */
+    FILE_VERDICT,    /* From 'raftsim test --json'. */
+    FILE_MEASURED,   /* From 'raftsim measure --json'. */
     FILE_MEASURED_CSV,
     FILE_MEASURED_PAGE,
     FILE_VERDICT_PAGE,
     FILE_LCOV,
-    FILE_NATIVE, /* It tells the native kit how to run a server. */
+    FILE_NATIVE, /* The user's description of a server, for the native kit. */
 };
 
 /* Both return a file's kind, even if an earlier release wrote it. */

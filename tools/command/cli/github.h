@@ -1,5 +1,5 @@
-/* GitHub's runner looks for annotations in the output of a command that it
- * starts, and shows them beside the files of a change. */
+/* Reports to GitHub Actions. Its runner shows a summary of each step, and looks
+ * for annotations in the output, which it shows beside the changed files. */
 #ifndef TOOLS_GITHUB_H
 #define TOOLS_GITHUB_H
 

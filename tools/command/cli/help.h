@@ -28,45 +28,42 @@ struct help_section {
 
 struct help_format;
 
-/* A command takes these after its options, and shells complete them. */
+/* What a command takes besides options, for shell completions. */
 enum help_operands {
     OPERANDS_NONE,
-    OPERANDS_SCENARIOS, /* It takes JSON files and shipped scenarios. */
-    OPERANDS_FILES,     /* It takes JSON files. */
+    OPERANDS_SCENARIOS, /* JSON files and shipped scenarios. */
+    OPERANDS_FILES,     /* JSON files. */
     OPERANDS_FOLDER,
     OPERANDS_PAGES,
 };
 
+/* A page that is not a command's has no `run`, `usage` or `options`. */
 struct help_page {
-    const char *name; /* An example is "run". The overview has "". */
-    char man_section; /* Its man section is '1' (commands), '5' (files) or '7'.
-                       */
-    /* The purpose is a phrase like "run scenarios and report the results". */
-    const char *purpose;
-    /* A page that is not a command's has NULL, and no usage or options. */
+    const char *name;    /* Such as "run"; "" for the overview. */
+    char man_section;    /* '1' (commands), '5' (files) or '7'. */
+    const char *purpose; /* Such as "run scenarios and report the results". */
     enum exit_code (*run)(const struct command_line *line);
-    /* This follows the name on a command line. Options it omits are added. */
-    const char *usage;
+    const char *usage; /* Synopsis after the name; other options are added. */
     const struct option_row *options;
-    size_t size; /* The struct that they fill has this size. */
+    size_t size; /* Size of the struct that the options fill. */
     enum help_operands operands;
-    /* This ends the error "COMMAND needs ..." for a line without operands. With
+    /* End of the error "COMMAND needs ..." for a line without operands. With
      * NULL, that is not an error, or `run` decides. */
     const char *needs;
-    bool needs_one; /* Several operands are that error too. */
+    bool needs_one; /* Whether several operands are that error too. */
     const struct help_section *sections;
-    void (*verbatim)(FILE *out); /* If set, it prints in place of a page. */
-    /* If set, it prints sections from other tables, after the first one. */
-    void (*more)(const struct help_format *format, FILE *out);
-    /* If set, it prints the page's table for the manual. */
-    void (*markdown)(FILE *out);
-    /* Prints the table of this name, if the page has several. Returns false,
-     * after printing an error, if there is none. */
+
+    /* Optional callbacks that print generated text. */
+    void (*verbatim)(FILE *out); /* In place of the whole page. */
+    void (*brief)(FILE *out);    /* In place of what -h prints. */
+    void (*markdown)(FILE *out); /* The page's table for the manual. */
+    /* One of several such tables; false, after an error, for a wrong name. */
     bool (*table)(const char *name, FILE *out);
-    /* If set, it prints the answer to -h, in place of the usual options. */
-    void (*brief)(FILE *out);
+    /* Further sections, after the first one. */
+    void (*more)(const struct help_format *format, FILE *out);
 };
 
+/* The callbacks that print a page as text, or as a man page. */
 struct help_format {
     void (*begin)(const struct help_page *page, FILE *out);
     void (*heading)(const char *heading, FILE *out);

@@ -14,15 +14,13 @@ struct input_text {
     size_t size;
 };
 
-/* Reads and parses the scenario at `path` ("-": standard input). NULL if that
- * failed: a file that cannot be read is reported on stderr; what is wrong
- * within it is printed there too, one "FILE:LINE:COLUMN: /pointer:
- * message" a line. `seed` as in sim_scenario_parse(). */
+/* Reads and parses the scenario at `path` ("-" is standard input). Returns NULL
+ * after printing why not, as lines "FILE:LINE:COLUMN: /pointer: message".
+ * `seed` is as in sim_scenario_parse(). */
 struct sim_scenario *input_scenario(const char *path, const uint64_t *seed);
 
-/* The two halves of it, for who parses one file with many seeds. The bytes of
- * the file and a zero after them, to be freed; NULL if it cannot be read, which
- * is reported on stderr, and errno says why. */
+/* These are its two halves. The first returns the bytes and a zero, to be
+ * freed; or NULL and errno, after printing why. */
 char *input_read(const char *path, size_t *size);
 struct sim_scenario *input_parse(const char *path, const char *text,
                                  size_t size, const uint64_t *seed);
@@ -51,11 +49,10 @@ char *input_read_any(const char *path, size_t *size);
 /* Returns JSON as a tree, to be deleted, or NULL after printing its mistake. */
 cJSON *input_tree(const char *path, const char *text, size_t size);
 
-/* How messages call the file: the path, or "standard input". */
+/* Returns the name for messages: the path, or "standard input". */
 const char *input_name(const char *path);
 
-/* Whether both paths lead to one regular file: what is read must not be
- * overwritten. */
+/* Returns whether both paths lead to one regular file. */
 bool input_is_same_file(const char *a, const char *b);
 
 #endif

@@ -1,8 +1,7 @@
-/* Commands differ in their options, and some spellings have two meanings that
- * releases have fixed: --json takes a file or none, and -t is --time or
- * --trace. This module finds an option that was written as for another command,
- * or for a scenario, and explains the difference. It works from the rows of
- * options and keys, so a new one needs no change here. */
+/* Explains an option that was written as for another command, or for a
+ * scenario. Some spellings have two released meanings: --json takes a file or
+ * none, and -t is --time or --trace. It works from the rows of options and
+ * keys, so a new one needs no change here. */
 #ifndef TOOLS_MIX_UPS_H
 #define TOOLS_MIX_UPS_H
 

@@ -1,5 +1,5 @@
-/* These are the usual types of options. A field that is all zero means that the
- * option was not given. Choices, seeds, sizes and shares have no `write`,
+/* The common types of options (options.h). A field that is all zero means that
+ * the option was not given. Choices, seeds, sizes and shares have no `write`,
  * because no worker gets one of them. */
 #ifndef TOOLS_OPTION_TYPES_H
 #define TOOLS_OPTION_TYPES_H
@@ -18,31 +18,19 @@ struct option_number {
 
 struct option_seeds {
     bool given;
-    /* The value is "-", which only a worker takes: it reads its batches. */
+    /* Whether it is "-", for a worker that reads its batches. */
     bool from_input;
     struct seeds range;
 };
 
-/* It sets a bool. */
-extern const struct option_type option_flag;
-
-/* It sets a `const char *` to any text. */
-extern const struct option_type option_text;
-
-/* It adds any text to a struct strvec, each time that it is given. */
-extern const struct option_type option_list;
-
-/* It sets an enum to the position of the word among the row's `choices`. */
-extern const struct option_type option_choice;
-
-/* It sets a uint64_t, from 1 to the row's `max`. */
-extern const struct option_type option_count;
-
-/* It sets a struct option_number, from 0 to the row's `max`. */
-extern const struct option_type option_number;
-
-/* It sets a struct option_seeds from "A..B". */
-extern const struct option_type option_seeds;
+/* Each comment names the type of the field. */
+extern const struct option_type option_flag; /* bool */
+extern const struct option_type option_text; /* const char * */
+extern const struct option_type option_list; /* strvec with each value given */
+extern const struct option_type option_choice; /* enum, indexing `choices` */
+extern const struct option_type option_count;  /* uint64_t from 1 to `max` */
+extern const struct option_type option_number; /* its struct, from 0 to `max` */
+extern const struct option_type option_seeds;  /* its struct, from "A..B" */
 
 /* These read units (sim/scenario/units.h) into a uint64_t: microseconds above
  * 0, bytes from 1 MiB on, and parts per million up to 100%. */

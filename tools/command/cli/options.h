@@ -40,36 +40,37 @@ struct option_type {
 /* A hint says what a shell offers as the value, beside the row's choices. */
 enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 
-/* An option is passed on to these command lines. Each includes those before. */
+/* The command lines to which an option is passed on. Each value includes those
+ * before it. An option that can change a result needs the last one. */
 enum option_forwarding {
-    FORWARD_NEVER,      /* It is not passed on. */
-    FORWARD_TO_WORKERS, /* Workers get it. */
-    /* Commands that reproduce a run get it, because it can change a result. */
-    FORWARD_TO_REPEATS,
+    FORWARD_NEVER,
+    FORWARD_TO_WORKERS,
+    FORWARD_TO_REPEATS, /* Commands that reproduce a run. */
 };
 
 /* A row is an option or a group of them. An all-zero row ends a list. */
 struct option_row {
     const char *name;
-    char letter; /* It is 0 if the option has no short form. */
-    /* A release took these, and a later option would make them ambiguous. */
+    char letter; /* Short form, such as 's' for -s, or 0. */
+    /* Released prefixes that a later option would make ambiguous. */
     const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
-    const char *value; /* Help shows this, such as "N". A flag has NULL. */
+    const char *value; /* Its name in the help, such as "N"; NULL for a flag. */
     const struct option_type *type;
-    size_t offset; /* The field is here in the struct that the rows describe. */
-    const char *preset; /* It is the default, as typed. NULL leaves zero. */
-    uint64_t max;       /* No number may be larger. 0 means UINT64_MAX. */
-    const char *const *choices; /* These words are offered; NULL ends them. */
+    size_t offset;      /* Offset of the field in the command's struct. */
+    const char *preset; /* Default, as it would be typed; NULL leaves zero. */
+    uint64_t max;       /* Largest number; 0 means UINT64_MAX. */
+    const char *const *choices; /* Words to offer, and NULL. */
     enum option_hint hint;
     enum option_forwarding forwarding;
-    /* Only these commands take it, such as "run sweep". NULL means all. */
+    /* Those that take it, as in "run sweep"; NULL: all. */
     const char *commands;
-    const char *help; /* It is one paragraph, and the preset is appended. */
+    const char *help; /* One paragraph, to which the default is appended. */
     /* A group is not an option, but has the rows of the struct at `offset`,
      * which several commands share. Those rows have no groups themselves. */
     const struct option_row *group;
 };
 
+/* All options of one command. */
 struct option_table {
     struct option_row rows[OPTIONS_MAX];
     size_t count;
@@ -86,14 +87,13 @@ const struct option_row *options_find(const struct option_table *table,
 const struct option_row *options_find_spelled(const struct option_table *table,
                                               const char *word);
 
-/* A command line has this option or operand. */
+/* An option or operand as it was typed. */
 struct option_use {
     const char *word; /* the word in which it begins */
     bool is_operand;
     const struct option_row *row; /* the option; NULL if it is unknown */
     struct sim_phrase spelling; /* "-s", or "--seed" even if it is shortened */
-    /* the value or operand, or NULL; also what is joined to a flag, as in -j4
-     */
+    /* the value or operand, or what is joined to a flag as in -j4; or NULL */
     const char *value;
     bool is_joined; /* whether the value is in the option's word */
 };

@@ -1,6 +1,6 @@
-/* A command replaces an existing file only if that holds an earlier output of
- * the same kind, because `sweep --json *.json` names a scenario as the place
- * for a report, and the user may have no copy of it. */
+/* Writes the files that options name. An existing file is replaced only if it
+ * holds an earlier output of the same kind, because `sweep --json *.json` names
+ * a scenario as the report, and the user may have no copy of it. */
 #ifndef TOOLS_OUTPUT_H
 #define TOOLS_OUTPUT_H
 

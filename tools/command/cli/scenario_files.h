@@ -1,6 +1,6 @@
-/* A command line names scenario files or folders. A folder stands for its
- * *.json files, in the order of names, without its folders and hidden files.
- * For the names of shipped scenarios, see shipped.h. */
+/* Turns operands into scenario files. A folder stands for its *.json files, in
+ * the order of names, without its folders and hidden files. For the names of
+ * shipped scenarios, see shipped.h. */
 #ifndef TOOLS_SCENARIO_FILES_H
 #define TOOLS_SCENARIO_FILES_H
 

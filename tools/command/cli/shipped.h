@@ -1,5 +1,5 @@
-/* Some scenarios come with raftsim, and a command line names them without a
- * path: "leader-crash", "etcd/change-torn". */
+/* Finds the scenarios that come with raftsim. A command line names them without
+ * a path: "leader-crash", "etcd/change-torn". */
 #ifndef TOOLS_SHIPPED_H
 #define TOOLS_SHIPPED_H
 
@@ -27,7 +27,7 @@ struct strvec shipped_names(void);
 /* Returns those and then the names in subfolders, such as "test/churn". */
 struct strvec shipped_all_names(void);
 
-/* Returns the names of the swarms at the top. */
+/* Returns the names of the swarms: swarm*.json, which draw all from a seed. */
 struct strvec shipped_swarms(void);
 
 /* Suggests on stderr a shipped scenario with nearly the name of `path`. */

@@ -8,8 +8,7 @@
  * choices are drawn from the rows of tables.h.
  *
  * A scenario has only faults that a correct Raft survives. Where a fault stays
- * for good, the simulator decides whether progress is still due (majority.h).
- */
+ * for good, the simulator decides whether progress is due (majority.h). */
 #ifndef TOOLS_COMPOSE_H
 #define TOOLS_COMPOSE_H
 
@@ -18,19 +17,17 @@
 #include "sim/node.h"
 #include "sim/simulation.h"
 
-#define COMPOSE_FAULTS 3u
+#define COMPOSE_FAULTS 3u /* in the sequence */
 #define COMPOSE_MAX_KINDS 32u
 #define COMPOSE_MAX_PARTS 24u
 
-/* What a node must support for a row, besides the bits SIM_FEATURE_... */
-#define COMPOSE_STATE (UINT64_C(1) << 32) /* It shows its role and its log. */
-#define COMPOSE_DRIFT (UINT64_C(1) << 33) /* Its clocks may be wrong. */
-#define COMPOSE_FIVE_NODES                                                     \
-    (UINT64_C(1) << 34)                   /* It runs on up to five nodes. */
-#define COMPOSE_READS (UINT64_C(1) << 35) /* It reads without the log. */
-#define COMPOSE_LARGE                                                          \
-    (UINT64_C(1) << 36) /* It shows its state, and takes large values. */
-#define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* It has such a clock. */
+/* A `support` is a set of SIM_FEATURE_... and of these abilities of a node. */
+#define COMPOSE_STATE (UINT64_C(1) << 32) /* Shows its role and its log. */
+#define COMPOSE_DRIFT (UINT64_C(1) << 33) /* Tolerates wrong clock rates. */
+#define COMPOSE_FIVE_NODES (UINT64_C(1) << 34)
+#define COMPOSE_READS (UINT64_C(1) << 35)       /* Reads without the log. */
+#define COMPOSE_LARGE (UINT64_C(1) << 36)       /* Shows state; large values. */
+#define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* Has such a clock. */
 
 /* Returns what the type declares; runner/smoke.h also tries large values. */
 uint64_t compose_support(const struct sim_node_type *type);
@@ -38,8 +35,7 @@ uint64_t compose_support(const struct sim_node_type *type);
 /* Returns how many kinds of fault such a node gets. */
 uint32_t compose_n_kinds(uint64_t support);
 
-/* Returns how many seeds it takes to reach every ordered pair of so many kinds.
- */
+/* Returns the length of a cycle: the seeds that have all pairs of the kinds. */
 uint64_t compose_cycle(uint64_t n_kinds);
 
 /* Returns the first seed of a cycle, for any `number` from 1 on. */
@@ -48,26 +44,27 @@ uint64_t compose_cycle_start(uint64_t support, uint64_t number);
 /* One fault of a scenario, or its ending. */
 struct compose_part {
     char name[96];
-    bool is_nemesis;
-    uint32_t index; /* Its position in the scenario's "faults" or "nemeses". */
+    bool is_nemesis; /* Whether it recurs at an event, and is not a step. */
+    uint32_t index;  /* Its position in the scenario's "faults" or "nemeses". */
 };
 
 struct composition {
-    char *scenario; /* It is owned. Its description names all parts. */
+    char *scenario; /* Owned JSON, whose description names all parts. */
     struct compose_part parts[COMPOSE_MAX_PARTS]; /* The steps come first. */
     uint32_t n_parts;
-    uint32_t sequence; /* The first of the three faults in `parts`. */
-    uint32_t kinds[COMPOSE_FAULTS]; /* Theirs, below compose_n_kinds(). */
+    uint32_t sequence; /* Index in `parts` of the sequence's first fault. */
+    uint32_t kinds[COMPOSE_FAULTS]; /* Each is below compose_n_kinds(). */
 };
 
 struct composition composition_new(uint64_t support, uint64_t seed);
 void composition_clear(struct composition *composition);
 
+/* Returns whether the part took place in a run. */
 bool compose_has_struck(const struct compose_part *part,
                         struct sim_struck struck);
 
-/* Returns one line that names the parts that have struck, to be freed, or NULL
- * if none has. */
+/* Returns one line that names the parts that took place, to be freed, or NULL
+ * if none did. */
 char *compose_name_faults(const struct composition *composition,
                           struct sim_struck struck);
 

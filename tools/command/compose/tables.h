@@ -1,5 +1,5 @@
-/* All that the composer chooses from. A defect that it misses shows which row
- * is missing here.
+/* The tables from which compose.h draws a scenario. A defect that it misses
+ * shows which row is missing here.
  *
  * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
  * the default election timeout of 150 to 300 ms. In an action, $N stands for a
@@ -13,8 +13,7 @@
 
 /* The workload gives a run one of these aims, which a row can need like a
  * feature of the node. As in swarm testing, a run does few things often: faults
- * that keep a cluster without a leader would starve the writes and the reads.
- */
+ * that keep a cluster without a leader would starve writes and reads. */
 #define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
 #define COMPOSE_FOR_READS (UINT64_C(1) << 49)
 #define COMPOSE_FOR_WRITES (UINT64_C(1) << 50)
@@ -22,14 +21,13 @@
 
 /* Every row begins with this. */
 struct compose_row {
-    const char *name; /* Its words in the scenario's description. */
+    const char *name; /* Its text in the scenario's description. */
     uint64_t needs;   /* The node's support (compose.h), and the run's aim. */
     uint32_t weight;  /* Its share of the draws. */
     const char *json;
 };
 
-/* Each kind comes equally often in the sequences, and so does each of its rows.
- */
+/* The kinds of fault come equally often, and so do the rows of one kind. */
 enum compose_kind {
     COMPOSE_ISOLATION,
     COMPOSE_PARTITION,
@@ -50,6 +48,7 @@ enum compose_kind {
     COMPOSE_KINDS
 };
 
+/* How long a fault lasts. */
 enum compose_span {
     COMPOSE_INSTANT,  /* The action takes no "for". */
     COMPOSE_ENDS,     /* It ends by itself, perhaps while later faults act. */
@@ -57,8 +56,7 @@ enum compose_span {
     COMPOSE_GROWS, /* It lasts until then, and its strength rises in steps. */
 };
 
-/* The table is ordered by kind. A weight only counts for a start at an event.
- */
+/* Ordered by kind. The weight only counts for a start at an event. */
 struct compose_fault {
     struct compose_row row;
     enum compose_kind kind;
@@ -67,14 +65,14 @@ struct compose_fault {
 
 /* Up to two faults before the sequence, which leave it a state to act on. */
 struct compose_prelude {
-    struct compose_row row; /* It has neither a name nor a `json`. */
+    struct compose_row row; /* Without a name or a `json`. */
     uint32_t for_ms;    /* The duration of the prelude and its first fault. */
     uint32_t second_ms; /* The start of the second fault within that. */
     struct compose_fault faults[2];
 };
 
-/* The `json` is a nemesis without an action. The weight is the chance in
- * percent that a run has a fault at this event. */
+/* An event, such as an election, that starts a fault each time. The `json` is a
+ * nemesis without an action. The weight is the percentage of runs with it. */
 struct compose_event {
     struct compose_row row;
     enum compose_kind usual_kind; /* The kind of most of those faults. */
@@ -83,21 +81,21 @@ struct compose_event {
 
 struct compose_workload {
     struct compose_row row;
-    uint64_t aim; /* COMPOSE_FOR_... */
-    const char
-        *snapshots_every; /* The values that the run's seed draws from. */
+    uint64_t aim;                /* COMPOSE_FOR_... */
+    const char *snapshots_every; /* List of values that the seed draws from. */
 };
 
-/* The `json` is a step after the faults have ended, or NULL. */
+/* How a run ends. The `json` is a step after the faults have ended, or NULL. */
 struct compose_ending {
     struct compose_row row;
-    bool loses_unsynced; /* Every crash of the run is a power failure. */
-    bool is_permanent;   /* The step is never undone. */
-    bool has_trigger;    /* The step says when it happens. */
+    bool loses_unsynced; /* Whether each crash of the run is a power failure. */
+    bool is_permanent;   /* Whether the step is never undone. */
+    bool has_trigger;    /* Whether the step says when it happens. */
 };
 
+/* A size of cluster. */
 struct compose_size {
-    struct compose_row row; /* It has neither a name nor a `json`. */
+    struct compose_row row; /* Without a name or a `json`. */
     uint32_t nodes;
 };
 

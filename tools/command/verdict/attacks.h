@@ -1,21 +1,14 @@
-/* The attacks that turn a broken rule about safety into harm, as data. Each is
- * a shipped scenario, test/NAME.json. There are two kinds:
+/* A run may break a safety rule of Raft without any harm. An attack then tries
+ * to cause harm. It is a shipped scenario, test/NAME.json, of one of two kinds:
  *
- *   - Most begin at the step that broke the rule: their steps are added to the
- *     scenario of that run. Their steps all have "at", counted from the
- * violation, and all numbers in them are nodes. Node 1 stands for the node that
- * broke the rule, and node 2 for each other one in turn.
- *   - Some harm needs a stage that cannot be set afterwards, such as a rival
- *     that is still in an older term. A staged attack runs on a new cluster,
- * and provokes the violation again. The first kind then follows that violation,
- * too.
- */
+ * - Most are appended to the run, at the step that broke the rule. Their steps
+ *   all have "at", counted from there, and all numbers in them are nodes. Node
+ *   1 stands for the node that broke the rule, and node 2 for each other one.
+ * - Some harm needs a state that cannot be reached afterwards, such as a rival
+ *   that is still in an older term. Such an attack runs on a new cluster, and
+ *   provokes the violation again. The first kind then follows that one too. */
 #ifndef TOOLS_TEST_ATTACKS_H
 #define TOOLS_TEST_ATTACKS_H
-
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
 
 #include "tools/command/jobs/outcome.h"
 
@@ -23,11 +16,9 @@
 
 struct test_attack {
     const char *name;
-    uint32_t new_cluster_nodes; /* the fewest that a staged one needs; 0: not
-                                   staged */
-    uint32_t needs;             /* SIM_FEATURE_... that a staged one needs */
-    /* The rules that it is for. Without any, it is for every rule. */
-    const char *rules[TEST_MAX_ATTACKED_RULES];
+    uint32_t new_cluster_nodes; /* Fewest nodes; 0 for an appended attack. */
+    uint32_t needs;             /* SIM_FEATURE_... of a new cluster. */
+    const char *rules[TEST_MAX_ATTACKED_RULES]; /* None means every rule. */
 };
 
 extern const struct test_attack test_attacks[];

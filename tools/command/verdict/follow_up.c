@@ -46,7 +46,7 @@ struct attack_series {
     uint64_t n_runs;
     bool has_harmed;
     struct failure harm;
-    /* The first run of each staged attack that broke the rule again. */
+    /* For each attack on a new cluster, the first run that broke the rule. */
     struct attack_origin new_origins[MAX_ORIGINS];
     uint32_t n_new_origins;
 };

@@ -7,14 +7,15 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/compose/compose.h"
 
-/* It is all zero if the test has no composed runs. */
+/* All zero if the test has no composed runs (compose/compose.h). */
 struct test_pairs {
-    uint64_t n_kinds;
+    uint64_t n_kinds; /* Number of kinds of fault that the node can get. */
     /* For each kind, a bit for each kind that has followed it. */
     uint64_t followers[COMPOSE_MAX_KINDS];
     uint64_t runs_for_all; /* A value of --runs that tries every pair. */
 };
 
+/* Adds the pairs of a run, in which the faults in `struck` took place. */
 void test_pairs_add_run(struct test_pairs *pairs,
                         const struct composition *composition,
                         struct sim_struck struck);

@@ -1,7 +1,6 @@
 /* The plan of a test says which scenarios run on the Raft under test, how many
  * seeds of each a pass requires, and why each other scenario is left out. Only
- * plan.c decides that; the verdict records it, and all output only prints it.
- */
+ * plan.c decides that; the verdict records it, and output only prints it. */
 #ifndef TOOLS_TEST_PLAN_H
 #define TOOLS_TEST_PLAN_H
 

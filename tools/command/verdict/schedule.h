@@ -1,7 +1,6 @@
 /* Turns a plan and a budget into the runs of one shard. The required runs come
  * first. Rounds follow, in which the scenarios take turns with further seeds.
- * Runs are dealt to the shards like cards, so no two differ by more than one.
- */
+ * Runs are dealt to the shards like cards, so all get about the same number. */
 #ifndef TOOLS_TEST_SCHEDULE_H
 #define TOOLS_TEST_SCHEDULE_H
 

@@ -6,8 +6,7 @@
 
 #include "tools/command/verdict/test.h"
 
-/* A caller that needs more context makes this the first member of its struct.
- */
+/* A caller that needs more context makes this its first member. */
 struct test_stage {
     struct plan plan;
     struct test *test;
@@ -55,8 +54,7 @@ void test_take_run(struct test *test, const struct test_source *source,
 void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome);
 
-/* Notes a run that passed, if it left a folder unsynced, for test_try_posix().
- */
+/* Notes a passed run for test_try_posix(), if it left a folder unsynced. */
 void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 

@@ -48,8 +48,7 @@ struct test_scenario {
     enum test_visibility visibility;
 };
 
-/* Where the runs of a topic come from. Each kind but the first has one topic.
- */
+/* Where the runs of a topic come from. Most topics are scripted. */
 enum test_topic_kind {
     TOPIC_SCRIPTED,  /* Scenarios that were written for it. */
     TOPIC_COMPOSED,  /* The composer. */
@@ -82,8 +81,7 @@ uint32_t test_topic_of(enum test_topic_kind kind);
 /* Returns what precedes the names of its scenarios: "test/" or "". */
 const char *test_topic_folder(uint32_t topic);
 
-/* Returns how many seeds of it a pass requires, with or without composed runs.
- */
+/* Returns how many of its seeds a pass requires. */
 uint32_t test_required_seeds(const struct test_scenario *scenario,
                              bool has_composed_runs);
 

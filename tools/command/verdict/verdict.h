@@ -6,12 +6,11 @@
  * give the same verdict, in one test or in shards that were merged. Only the
  * attacks differ, because each shard makes its own.
  *
- * A pass needs the whole floor (topics.h), and a follow-up of each deviation.
- */
+ * A pass needs all required runs (plan.h), which the output calls the floor.
+ * It also needs a follow-up of each deviation, which is a broken rule of Raft
+ * that did no harm in its own run. */
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
-
-#include <stdio.h>
 
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
@@ -46,14 +45,14 @@ enum test_property_result {
     TEST_NOT_EVALUATED,
     TEST_HELD,
     TEST_HELD_PARTLY, /* In some runs, raftsim stood in for the node. */
-    TEST_VIOLATED,    /* This includes a violation that --allow waives. */
+    TEST_VIOLATED,    /* Even if --allow waives the violation. */
     TEST_PROPERTY_RESULTS,
 };
 
+/* How far a failure was made smaller. */
 struct test_shrinking {
     uint64_t steps_before, steps; /* Zero if shrinking gave no result. */
-    /* A limit or an interrupt ended it, or kept it from beginning. */
-    bool is_out_of_time;
+    bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
 };
 
 /* An example is the run that stands for a finding: the shortest one of the
@@ -63,35 +62,34 @@ struct test_example {
     uint32_t topic;
     uint64_t position; /* Rank of its scenario; the lower is the easier. */
     char *scenario;
-    char *text;          /* This sentence says what failed. */
-    char *faults;        /* This line names the faults of a composed run. */
-    char *rule;          /* A violation of this rule led to the failure. */
-    char *shrunk, *page; /* These are paths. */
+    char *text;          /* Sentence that says what failed. */
+    char *faults;        /* Line that names the faults of a composed run. */
+    char *rule;          /* Broken rule that led to the failure. */
+    char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
     struct diagnosis diagnosis;
     struct test_shrinking shrinking;
-    /* If an attack made the scenario, this is its path. It is not owned, and is
-     * in no report. */
-    const char *file;
-    bool is_on_new_cluster; /* It is an attack that has a shipped scenario. */
+    const char *file; /* Scenario that an attack made, or NULL. Not owned. */
+    bool is_on_new_cluster; /* Whether it is that kind of attack. */
 };
 
 /* A follow-up is the series of attacks on a deviation (attacks.h). */
 struct test_follow_up {
     uint64_t runs;
-    bool is_over; /* All attacks were made, or one did harm. */
-    char *harm;   /* That attack failed this check. It is owned, or NULL. */
+    bool is_over; /* Whether all attacks were made, or one did harm. */
+    char *harm;   /* Owned name of the check that an attack failed, or NULL. */
 };
 
+/* All runs that failed in the same way. */
 struct test_finding {
     struct failure id;
-    /* The runs of a violation broke this safety rule first. It may be empty. */
+    /* First rule that its runs broke, or "". */
     char first_rule[FAILURE_WHAT_SIZE];
     enum test_result result;
-    bool is_allowed;
+    bool is_allowed; /* Whether --allow waives it. */
     uint64_t runs[TEST_MAX_TOPICS];
     struct test_example example;
     struct test_follow_up follow_up;
-    size_t cause; /* The first finding with the same cause has this index. */
+    size_t cause; /* Index of the first finding with the same cause. */
 };
 
 /* Why the plan leaves a scenario out. A topic that loses all of its scenarios
@@ -120,44 +118,36 @@ struct test_omitted {
 
 /* A verdict that is all zero is empty. */
 struct test_verdict {
-    char *node;
-    struct strvec substituted;    /* implementation.h explains this list. */
-    struct strvec guesses;        /* The same for this one. */
-    struct strvec set;            /* These are the values of --set. */
-    struct strvec left_out;       /* --set does not fit these scenarios. */
+    char *node;                   /* Value of --node. */
+    struct strvec substituted;    /* Libraries that its build replaced. */
+    struct strvec guesses;        /* What raftsim guessed about the node. */
+    struct strvec set;            /* Values of --set. */
+    struct strvec left_out;       /* Scenarios that --set does not fit. */
     struct test_omitted *omitted; /* Each scenario that is not run. */
     size_t n_omitted, omitted_capacity;
     /* For each topic, why none of its scenarios is run, if that is so. */
     enum test_omission skipped[TEST_MAX_TOPICS];
-    struct scope scope;
-    /* Topics need these SIM_FEATURE_..., which the node lacks. */
-    uint32_t lacks;
-    uint32_t unchecked; /* Each property that the node hides has a bit. */
-    /* All times were scaled to this timeout, unless it is 0. */
-    uint64_t election_timeout_us;
-    bool cuts_commands; /* Its glue cuts large values, so it gets none. */
-    bool limits_values; /* It states a limit below the size of large values. */
-    bool rules;         /* A deviation fails the test. */
-    /* This is a hash of the options that shards must share. */
-    uint64_t settings;
+    struct scope scope; /* What no run can test with this node. */
+    uint32_t lacks;     /* SIM_FEATURE_... of topics that the node lacks. */
+    uint32_t unchecked; /* A bit for each property that the node hides. */
+    uint64_t election_timeout_us; /* Timeout that all was scaled to, or 0. */
+    bool cuts_commands; /* Whether its kit would truncate large values. */
+    bool limits_values; /* Whether it declares a limit below large values. */
+    bool rules;         /* Whether a deviation fails the test (--rules). */
+    uint64_t settings;  /* Hash of the options that shards must share. */
     struct shards shards;
-    /* `merge` did not get all shards. No report has this. */
-    bool is_missing_shards;
-    bool is_cut_short; /* An interrupt or an error ended the test. */
-    bool has_error;    /* An error did. */
+    bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
+    bool is_cut_short; /* Whether an interrupt or an error ended the test. */
+    bool has_error;    /* Whether an error did, such as a mistake in a file. */
     uint64_t runs[TEST_MAX_TOPICS];
-    struct property_counts
-        properties; /* Sums over the runs, without attacks. */
+    struct property_counts properties; /* Sums over runs, without attacks. */
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
-    /* The floor has these runs in all shards together. Older reports have none.
-     */
-    uint64_t required[TEST_MAX_TOPICS];
-    uint64_t required_made; /* The present shards made so many of them. */
-    uint64_t digest;        /* This is the sum of a hash of each run. */
-    struct lines lines;     /* Attacks do not count for them. */
+    uint64_t required[TEST_MAX_TOPICS]; /* Runs of all shards together. */
+    uint64_t required_made;             /* Number of those that were made. */
+    uint64_t digest;                    /* Sum of a hash of each run. */
+    struct lines lines;                 /* Line coverage, without attacks. */
     struct test_pairs pairs;
-    /* test_verdict_sort() puts the worst first. */
-    struct test_finding *findings;
+    struct test_finding *findings; /* The worst first, once sorted. */
     size_t n_findings, capacity;
 };
 
@@ -170,6 +160,7 @@ extern const struct test_label {
 /* Returns what a failure says of a Raft. */
 enum test_result test_result_of(const struct failure *failure);
 
+/* Records that the plan leaves a scenario out. */
 void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
                        const char *scenario, enum test_omission reason);
 
@@ -199,6 +190,7 @@ void test_verdict_clear(struct test_verdict *verdict);
 bool test_omits(const struct test_verdict *verdict, uint32_t topic,
                 enum test_omission reason);
 
+/* Returns whether the finding fails the test. */
 bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding);
 
@@ -219,7 +211,8 @@ static inline bool test_is_cause(const struct test_verdict *verdict,
 bool test_is_same_harm(const struct test_finding *a,
                        const struct test_finding *b);
 
-/* Returns the runs with the finding that count against a topic: see `owns`. */
+/* Returns the runs with the finding that count against a topic: see
+ * `owned_checks`. */
 uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 
 /* Returns a topic's runs that failed for this cause; 0 if it is not one. */
@@ -242,7 +235,7 @@ uint64_t test_verdict_runs(const struct test_verdict *verdict);
  * from 1. */
 uint64_t test_shard_runs(uint64_t runs, uint32_t shard, uint32_t shards);
 
-/* Returns how many runs of the floor belong to the shards that are present. */
+/* Returns how many required runs belong to the shards that are present. */
 uint64_t test_required_of_shards(const struct test_verdict *verdict);
 
 /* Returns whether it is a deviation with attacks still to be made. One that is
@@ -257,7 +250,7 @@ enum test_undecided_reason {
     TEST_DECIDED, /* The test has passed or failed. */
     TEST_CUT_SHORT,
     TEST_SHARDS_MISSING,
-    TEST_OLD_REPORT, /* The report is older than the floor. */
+    TEST_OLD_REPORT, /* Its release had no required runs. */
     TEST_REQUIRED_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
     TEST_RUN_UNDECIDED,
@@ -281,7 +274,7 @@ char *test_verdict_json(const struct test_verdict *verdict);
 extern const struct field test_verdict_fields[], test_shrinking_fields[],
     test_follow_up_fields[];
 
-/* This is the misfit of reports that are about different implementations. */
+/* The error for merging reports that are about different implementations. */
 extern const char test_other_node[];
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if

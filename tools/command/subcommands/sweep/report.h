@@ -12,9 +12,6 @@
 #ifndef TOOLS_SWEEP_REPORT_H
 #define TOOLS_SWEEP_REPORT_H
 
-#include <stdbool.h>
-#include <stdio.h>
-
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
@@ -25,45 +22,42 @@
 #include "tools/command/subcommands/sweep/kept.h"
 #include "tools/command/subcommands/sweep/ranges.h"
 
-/* Only a batch that was run as a whole has a digest. */
+/* A hash of how the runs of a whole batch ended. */
 struct sweep_digest {
     uint64_t batch, value;
 };
 
 struct sweep_scenario {
-    char *path;               /* It is as the user gave it. */
-    uint64_t hash;            /* It covers the file's bytes. */
-    char *shrunk_with;        /* It is that key of the file, or NULL. */
-    uint32_t machine_version; /* It is a key too, but reports omit it. */
-    bool preempts;            /* So is this. */
-    struct ranges done;
-    uint32_t lacks; /* Its runs wanted these SIM_FEATURE_... in vain. */
-    struct failed_run *failures; /* They are ordered by seed. */
+    char *path;               /* As the user gave it. */
+    uint64_t hash;            /* Hash of the file's bytes. */
+    char *shrunk_with;        /* The file's key of that name, or NULL. */
+    uint32_t machine_version; /* Likewise, but not in reports. */
+    bool preempts;            /* Likewise, but not in reports. */
+    struct ranges done;       /* Seeds that were run. */
+    uint32_t lacks;           /* SIM_FEATURE_... that its runs could not use. */
+    struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
-    struct sweep_digest *digests; /* They are ordered by batch. */
+    struct sweep_digest *digests; /* Ordered by batch. */
     size_t n_digests, digests_capacity;
-    /* They cover all runs. They are unknown for a report that has none. */
-    struct remark_counts remarks;
+    struct remark_counts remarks; /* Parts of it that tested nothing. */
 };
 
 struct sweep_report {
-    /* These were requested; with `by_time`, they reach the last of all. */
-    struct ranges seeds;
-    bool by_time;          /* As many were run as there was time for. */
+    struct ranges seeds;   /* Requested seeds; without end if `by_time`. */
+    bool by_time;          /* Whether only --time limited the seeds. */
     struct shards shards;  /* Its `has` matters only with `by_time`. */
     uint64_t max_steps;    /* SIM_UNLIMITED means no limit. */
-    uint64_t max_time_us;  /* It limits virtual time; 0 means no limit. */
-    uint64_t double_check; /* Unless it is 0, its multiples were run twice. */
-    bool guided;           /* Runs learnt from each other. */
-    bool single;           /* Each seed is a batch, since nodes are programs. */
-    char *node; /* It names the Raft (load/node.h); it is never NULL. */
-    struct strvec substituted;        /* See report/implementation.h. */
-    struct strvec guesses;            /* See program_guesses(). */
-    struct sweep_corpus corpus;       /* It was replayed before the seeds. */
-    struct sweep_scenario *scenarios; /* They are in the order given. */
+    uint64_t max_time_us;  /* Limit of virtual time, or 0. */
+    uint64_t double_check; /* Its multiples were run twice, unless 0. */
+    bool guided;           /* Whether runs learnt from each other. */
+    bool single;           /* Whether batches have one seed, as for programs. */
+    char *node;            /* Value of --node; never NULL. */
+    struct strvec substituted;  /* See report/implementation.h. */
+    struct strvec guesses;      /* See program_guesses(). */
+    struct sweep_corpus corpus; /* Saved failures that were replayed first. */
+    struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;
-    /* It draws the first failure for Mermaid, or is NULL. No file has it. */
-    char *diagram;
+    char *diagram; /* The first failure for Mermaid, or NULL. Not in reports. */
 };
 
 /* Returns how many seeds its batches have. */
@@ -120,8 +114,7 @@ extern const struct field sweep_report_fields[], sweep_limit_fields[],
 char *sweep_report_json(const struct sweep_report *report);
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if
- * it is not the report of a sweep. The caller clears the report in both cases.
- */
+ * it is not the report of a sweep. The caller clears the report anyway. */
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size);
 
@@ -140,13 +133,14 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
 void sweep_print_failure(const struct sweep_scenario *scenario,
                          const struct failed_run *failure, FILE *out);
 
+/* How a summary is printed. */
 struct sweep_summary {
-    const char *program;              /* It is raftsim's name, as typed. */
-    const struct sim_node_type *type; /* It ran, or is NULL if unknown. */
-    uint64_t max_alike; /* So many failures of a kind were listed. */
-    bool saved;         /* They were saved too. */
-    bool strict;        /* Each nemesis that never struck is named. */
-    bool quiet;         /* Nothing that went well is printed. */
+    const char *program;              /* raftsim's name, as typed. */
+    const struct sim_node_type *type; /* Type of the nodes, or NULL. */
+    uint64_t max_alike; /* Most failures of one kind that were listed. */
+    bool saved;         /* Whether they were saved too. */
+    bool strict;        /* Whether to name each fault that never took place. */
+    bool quiet;         /* Whether to leave out all that went well. */
 };
 
 /* Prints what was run, what failed, and what that means (summary.c). */

@@ -4,39 +4,36 @@
  * printed and reported is the same whatever the number of workers. A failure is
  * on disk before it is printed.
  *
- * With a corpus, the failures that are kept there are replayed before the first
- * seed, a worker each.
- */
+ * A corpus is a folder of saved failures. They are replayed before the first
+ * seed, a worker each. */
 #ifndef TOOLS_SWEEP_H
 #define TOOLS_SWEEP_H
-
-#include <stdio.h>
 
 #include "tools/command/jobs/plan.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 struct sweep_options {
-    struct run_request request; /* It has a node and a folder of failures. */
-    const struct sim_node_type *type; /* It is the type of that node. */
-    struct plan plan; /* It is complete but for the items and the callback. */
-    const char *program; /* Commands that repeat a run use it, as typed. */
-    const char *const *scenarios; /* These are paths. */
+    struct run_request request; /* With a node and a folder for failures. */
+    const struct sim_node_type *type; /* Type of that node. */
+    struct plan plan;    /* The workers and their limits, without items. */
+    const char *program; /* raftsim's name, as typed. */
+    const char *const *scenarios; /* Paths. */
     uint32_t n_scenarios;
     struct seeds seeds;
-    bool by_time;        /* `seeds` has no end of its own. */
-    uint64_t stop_after; /* It stops after so many failures, unless it is 0. */
-    bool corpus;         /* The saved failures are replayed first. */
-    FILE *out;           /* Failures are printed here. */
+    bool by_time;        /* Whether only --time limits the seeds. */
+    uint64_t stop_after; /* Number of failures that ends the sweep, or 0. */
+    bool corpus;         /* Whether the saved failures are replayed first. */
+    FILE *out;           /* Stream on which failures are printed. */
 };
 
 struct sweep_corpus_file;
 
 struct sweep {
     struct sweep_options options;
-    struct sweep_corpus_file *corpus; /* They are replayed in name order. */
+    struct sweep_corpus_file *corpus; /* In the order of their names. */
     size_t n_corpus;
     struct sweep_report report;
-    struct input_text *texts; /* The scenarios had these at the start. */
+    struct input_text *texts; /* The scenarios as they were at the start. */
     enum driver_end end;
 };
 
@@ -52,9 +49,8 @@ void sweep_run(struct sweep *sweep);
 const char *sweep_first_saved(const struct sweep *sweep,
                               bool (*fits)(const struct failed_run *failure));
 
-/* Writes a page into `folder` for each saved failure that can be replayed.
- * Returns false, after printing the reason, if one cannot be made (pictures.c).
- */
+/* Writes a web page into `folder` for each saved failure that can be replayed.
+ * Returns false, after printing why, if one cannot be made (pictures.c). */
 bool sweep_make_pages(const struct sweep *sweep, const char *folder);
 
 /* Returns the first such failure as a Mermaid diagram, which the caller frees,

@@ -5,17 +5,15 @@
 
 #include "tools/command/verdict/test.h"
 
-/* Prints the first finding that fails the test on stderr. `explains` has
- * workers find its source first. It changes nothing in the verdict, and leaves
- * no file.
- */
+/* Prints the first failure on stderr. With `explains`, workers find its source
+ * first. It changes nothing in the verdict, and leaves no file. */
 void test_preview(struct test *test, bool explains);
 
 /* Saves and explains the examples, and groups them by cause. Returns false,
  * after printing why, if a file could not be written. */
 bool test_explain_findings(struct test *test);
 
-/* Shrinks the causes as far as the time allows, and then draws them. */
+/* Shrinks the causes as far as the time allows, and makes their web pages. */
 void test_shrink_and_draw(struct test *test);
 
 #endif

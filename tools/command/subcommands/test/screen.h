@@ -1,4 +1,5 @@
-/* A verdict as text. JUnit's report and GitHub's summary use the same parts. */
+/* Prints the verdict of `raftsim test` for people. The web page and the reports
+ * for CI use the same parts. `program` is raftsim's name, as it was typed. */
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 
@@ -7,7 +8,7 @@
 
 /* --- screen.c ------------------------------------------------------------- */
 
-/* Prints all causes, topics and caveats. `program` is for the commands. */
+/* Prints all causes, topics and caveats. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 
@@ -51,20 +52,19 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out);
 
 /* --- screen_source.c ------------------------------------------------------ */
 
-/* Prints the guilty statement and the suspect threads, in so many rows if that
- * is possible. */
+/* Prints the source behind a failure, if possible in at most `rows`. */
 void test_print_source(const struct diagnosis *diagnosis, size_t rows,
                        FILE *out);
 
 /* --- screen_end.c --------------------------------------------------------- */
 
 struct test_last_line {
-    size_t width;     /* The last line has so many columns. */
-    const char *word; /* It begins with this word. */
+    size_t width;     /* Columns that it may take. */
+    const char *word; /* Its first word, such as "PASSED". */
     enum terminal_style style;
-    struct sim_text line;  /* This follows the word. */
-    struct sim_text above; /* These remarks did not fit into it. */
-    bool names_raft;       /* It had room for the implementation. */
+    struct sim_text line;  /* The text after that word. */
+    struct sim_text above; /* Remarks that did not fit into it. */
+    bool names_raft;       /* Whether it had room for the Raft's name. */
 };
 
 struct test_last_line test_last_line_of(const struct test_verdict *verdict,
@@ -91,7 +91,7 @@ char *test_warning(const struct test_finding *finding);
 size_t test_cause_number(const struct test_verdict *verdict,
                          const struct test_finding *cause);
 
-/* Returns the command, for the shrunk file if there is one, to be freed. */
+/* Returns "raftsim COMMAND FILE" for the smallest saved file, to be freed. */
 char *test_command_for(const struct test_verdict *verdict,
                        const struct test_example *example, const char *program,
                        const char *command);
@@ -121,14 +121,14 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 /* --- unreached.c and page.c ----------------------------------------------- */
 
 /* Prints the share of the lines that have run, and perhaps where the others
- * are. Both this and the next add nothing for a node that tells no lines. */
+ * are. Both this and the next add nothing for a node that reports no lines. */
 void test_print_line_coverage(const struct lines *lines, bool has_blocks,
                               FILE *out);
 
 /* Appends the page's section on them, with their text from the files. */
 void test_add_unreached(struct sim_text *html, const struct lines *lines);
 
-/* Appends a row of a figure, with this class of page.css unless it is NULL. */
+/* Appends a line of source, with this class of page.css unless it is NULL. */
 void test_add_source_line(struct sim_text *html, uint64_t line,
                           const char *text, const char *style);
 
@@ -146,7 +146,7 @@ void test_add_shards(struct sim_text *text, const struct test_verdict *verdict);
 
 /* --- publish.c, junit.c and page.c ---------------------------------------- */
 
-/* Writes the reports, and tells GitHub where it runs the command. Returns
+/* Writes the reports, and annotations if GitHub runs the command. Returns
  * false, after printing why, if one could not be written. */
 bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program);

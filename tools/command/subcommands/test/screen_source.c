@@ -7,13 +7,13 @@
 #define ALL SIZE_MAX
 #define LOCATIONS 8u
 
-/* The first cut that fits is taken. The guilty statement always stays. */
+/* What each cut keeps. The first that fits is taken. */
 static const struct cut {
-    size_t frames;         /* A place keeps so many of its frames. */
-    size_t context;        /* So many lines stay on each side of a statement. */
-    size_t around_callers; /* So many stay on each side of a call. */
-    size_t locations;      /* So many places or threads stay. */
-    size_t lines;          /* So many of each node's last lines stay. */
+    size_t frames;         /* Stack frames of each location. */
+    size_t context;        /* Lines on each side of a statement. */
+    size_t around_callers; /* Lines on each side of a call. */
+    size_t locations;      /* Locations or threads. */
+    size_t lines;          /* Last printed lines of each node. */
 } cuts[] = {
     {ALL, ALL, ALL, ALL, ALL}, {2, ALL, 2, ALL, 3}, {2, ALL, 0, ALL, 3},
     {2, 8, 0, ALL, 3},         {2, 5, 0, ALL, 3},   {2, 2, 0, ALL, 2},
@@ -37,7 +37,7 @@ static void narrow(struct diagnosis_frame *frame, size_t context)
     }
 }
 
-/* Gives the place frames of its own, which the caller frees. */
+/* Gives the location frames of its own, which the caller frees. */
 static void cut_location(struct diagnosis_location *location,
                          const struct cut *cut)
 {
