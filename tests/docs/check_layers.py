@@ -40,7 +40,7 @@ KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/command/program/pro
 # asks for the trait that it needs. The list must not grow beyond eight files.
 KNOW_BLACK_BOXES = (
     "sim/node/traits.h",
-    "tools/command/program/output.c",
+    "tools/command/program/keys.c",
     "tools/command/program/declare.c",
     "tools/command/report/scope.c",
     "tools/command/subcommands/run/help.c",

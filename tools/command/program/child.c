@@ -3,7 +3,6 @@
 
 #include "tools/command/program/child.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
@@ -40,9 +39,6 @@
 #define STACK_LINES 16u
 
 #define FLUSH "it must answer each line with one line, and flush its output"
-
-/* In the text of an error, a value begins with one of these. */
-#define VALUE_STARTS "0123456789'\"[{(="
 
 /* Two runs of a usual cluster need fewer processes than this. */
 #define MAX_IDLE 32u
@@ -145,60 +141,6 @@ static char *read_output(struct program_child *child)
 
 /* --- what went wrong ------------------------------------------------------ */
 
-/* Returns the last "raft.go:120" in a text, without its folder, or NULL. */
-static const char *last_location(const char *text, size_t *size)
-{
-    const char *found = NULL;
-    for (const char *dot = text; (dot = strchr(dot, '.')) != NULL; dot++) {
-        size_t ending = strspn(dot + 1, "abcdefghijklmnopqrstuvwxyz");
-        const char *colon = dot + 1 + ending;
-        if (ending == 0 || *colon != ':' || !isdigit((unsigned char)colon[1])) {
-            continue;
-        }
-        for (found = dot; found > text && strchr(" /([\"'", found[-1]) == NULL;
-             found--) {
-        }
-        *size = (size_t)(colon + 1 - found) + strspn(colon + 1, "0123456789");
-    }
-    return found;
-}
-
-/* Notes what tells a crash from others: "KeyError in raft.py:120". The values
- * in an error differ from run to run, and may be words too. So only its
- * beginning and its place count. */
-static void note_crash(struct program_child *child, const char *words,
-                       const char *function)
-{
-    size_t location_size = 0;
-    words += strspn(words, " \t");
-    const char *location = last_location(words, &location_size);
-    size_t size = strcspn(words, ":" VALUE_STARTS);
-    if (location == NULL && strncmp(words, "panic: ", 7) == 0) {
-        size = strcspn(words, VALUE_STARTS);
-    }
-    if (location != NULL && size > (size_t)(location - words)) {
-        for (size = (size_t)(location - words);
-             size > 0 && words[size - 1] != ' '; size--) {
-        }
-        if (size >= 4 && (strncmp(words + size - 4, " in ", 4) == 0 ||
-                          strncmp(words + size - 4, " at ", 4) == 0)) {
-            size -= 4;
-        }
-    }
-    while (size > 0 && words[size - 1] == ' ') {
-        size--;
-    }
-    struct sim_text text =
-        sim_text_in(child->end.crash, sizeof child->end.crash);
-    sim_text_add(&text, "%.*s%s", (int)size, words, size == 0 ? "error" : "");
-    if (location != NULL) {
-        sim_text_add(&text, " in %.*s", (int)location_size, location);
-    } else if (function[0] != '\0') {
-        sim_text_add(&text, " in %s", function);
-    }
-    terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
-}
-
 /* Notes how a program ended after it closed its output. Returns false. */
 static bool fail_by_end(struct program_child *child)
 {
@@ -223,9 +165,11 @@ static bool fail_by_end(struct program_child *child)
     child->end.has_ended = ended;
     end_line(child);
     if (child->states_error) {
-        note_crash(child, child->last_line, child->last_function);
+        error_line_signature(child->end.crash, sizeof child->end.crash,
+                             child->last_line, child->last_function);
     } else if (ended && end->kind == CHILD_KILLED && end->code == SIGABRT) {
-        note_crash(child, PROGRAM_ABORT, "");
+        error_line_signature(child->end.crash, sizeof child->end.crash,
+                             PROGRAM_ABORT, "");
     }
     return program_child_fail(child, "%s%s%s", words,
                               child->last_line[0] == '\0' ? "" : ": ",
@@ -242,7 +186,7 @@ bool program_child_give_up(struct program_child *child)
 void program_child_crashed(struct program_child *child, const char *crash)
 {
     child->end.has_ended = true;
-    note_crash(child, crash, "");
+    error_line_signature(child->end.crash, sizeof child->end.crash, crash, "");
     pass_on_errors(child);
     program_child_fail(child, "crashed: %s", crash);
 }

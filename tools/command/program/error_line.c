@@ -3,6 +3,9 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
+
 /* The start says what may stand before a form. */
 enum start {
     STARTS_LINE,
@@ -64,4 +67,57 @@ bool error_line_matches(const char *line)
         }
     }
     return false;
+}
+
+/* In the text of an error, a value begins with one of these. */
+#define VALUE_STARTS "0123456789'\"[{(="
+
+/* Returns the last "raft.go:120" in a text, without its folder, or NULL. */
+static const char *last_location(const char *text, size_t *size)
+{
+    const char *found = NULL;
+    for (const char *dot = text; (dot = strchr(dot, '.')) != NULL; dot++) {
+        size_t ending = strspn(dot + 1, "abcdefghijklmnopqrstuvwxyz");
+        const char *colon = dot + 1 + ending;
+        if (ending == 0 || *colon != ':' || !isdigit((unsigned char)colon[1])) {
+            continue;
+        }
+        for (found = dot; found > text && strchr(" /([\"'", found[-1]) == NULL;
+             found--) {
+        }
+        *size = (size_t)(colon + 1 - found) + strspn(colon + 1, "0123456789");
+    }
+    return found;
+}
+
+void error_line_signature(char *signature, size_t capacity, const char *line,
+                          const char *function)
+{
+    size_t location_size = 0;
+    line += strspn(line, " \t");
+    const char *location = last_location(line, &location_size);
+    size_t size = strcspn(line, ":" VALUE_STARTS);
+    if (location == NULL && strncmp(line, "panic: ", 7) == 0) {
+        size = strcspn(line, VALUE_STARTS);
+    }
+    if (location != NULL && size > (size_t)(location - line)) {
+        for (size = (size_t)(location - line);
+             size > 0 && line[size - 1] != ' '; size--) {
+        }
+        if (size >= 4 && (strncmp(line + size - 4, " in ", 4) == 0 ||
+                          strncmp(line + size - 4, " at ", 4) == 0)) {
+            size -= 4;
+        }
+    }
+    while (size > 0 && line[size - 1] == ' ') {
+        size--;
+    }
+    struct sim_text text = sim_text_in(signature, capacity);
+    sim_text_add(&text, "%.*s%s", (int)size, line, size == 0 ? "error" : "");
+    if (location != NULL) {
+        sim_text_add(&text, " in %.*s", (int)location_size, location);
+    } else if (function[0] != '\0') {
+        sim_text_add(&text, " in %s", function);
+    }
+    terminal_make_plain(signature, TERMINAL_ONE_LINE);
 }

@@ -1,10 +1,18 @@
+/* Recognises the line in which a program's runtime states an error. */
 #ifndef TOOLS_ERROR_LINE_H
 #define TOOLS_ERROR_LINE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 /* Returns whether a line on a program's stderr states an error as runtimes do:
  * "KeyError: 3". A line of a log, such as "using the mirror", does not. */
 bool error_line_matches(const char *line);
+
+/* Writes what distinguishes this crash from others: "KeyError in raft.py:120".
+ * The values in an error differ from run to run, so only its beginning and its
+ * location count. `function` stands in for a location, unless it is empty. */
+void error_line_signature(char *signature, size_t capacity, const char *line,
+                          const char *function);
 
 #endif

@@ -28,7 +28,7 @@
 #include "sim/node/program.h"
 #include "sim/scenario/actions.h"
 #include "tools/command/program/child.h"
-#include "tools/command/program/lines.h"
+#include "tools/command/program/fields.h"
 #include "tools/command/program/program.h"
 #include "tools/command/program/suspicion.h"
 
@@ -274,56 +274,7 @@ struct program_output {
     const struct sim_json_value *top;
 };
 
-/* --- values.c: a member that is asked for and is missing, null or of
- * another type is noted as a problem of `json`. ---------------------------- */
-
-const struct sim_json_value *
-program__member(const struct sim_json *json,
-                const struct sim_json_value *object, const char *name);
-
-/* Returns the first item of a member that is a list, or NULL. */
-const struct sim_json_value *program__first(struct sim_json *json,
-                                            const struct sim_json_value *object,
-                                            const char *name);
-
-/* Loops over those items. */
-#define PROGRAM_FOR_EACH(item, json, object, name)                             \
-    for (const struct sim_json_value *(item) =                                 \
-             program__first(json, object, name);                               \
-         (item) != NULL; (item) = sim_json_next(json, item))
-
-/* Returns a member that is a whole number from 0 on, or 0 if it is not. */
-uint64_t program__number(struct sim_json *json,
-                         const struct sim_json_value *object, const char *name);
-
-/* Does the same, but returns `usual` if the member is missing. */
-uint64_t program__number_or(struct sim_json *json,
-                            const struct sim_json_value *object,
-                            const char *name, uint64_t usual);
-
-/* Returns the number of a node, or 0, also for NULL. A number above `n_nodes`
- * is left to the simulator. */
-uint32_t program__node(struct sim_json *json,
-                       const struct sim_json_value *value, uint32_t n_nodes);
-
-bool program__boolean(struct sim_json *json,
-                      const struct sim_json_value *object, const char *name);
-
-/* Does the same, but returns false if the member is missing. */
-bool program__is_true(struct sim_json *json,
-                      const struct sim_json_value *object, const char *name);
-
-/* Returns a member of the whole line that is a string, or NULL. */
-const char *program__text(const struct sim_json *json, const char *name);
-
-/* Returns which of `n` words the value is. */
-size_t program__choice(struct sim_json *json,
-                       const struct sim_json_value *value,
-                       const char *const *words, size_t n);
-
-void program__refuse_unknown(struct sim_json *json,
-                             const struct sim_json_value *object,
-                             const struct help_line *keys);
+/* --- entries.c and messages.c --------------------------------------------- */
 
 /* Returns an entry without its term. The node's answers own its bytes. */
 struct sim_entry program__entry(const struct program_output *output,
@@ -345,6 +296,19 @@ bool program__read_members(const uint8_t *bytes, size_t size,
                            struct sim_configuration *members);
 
 /* --- program.c and start.c ------------------------------------------------ */
+
+/* Settings of this process. create() has no parameter that could lead to them.
+ */
+extern struct program_globals {
+    struct program *latest; /* The only type of which nodes can be created. */
+    bool shows_errors, reports_hangs;
+    unsigned timeout_s;     /* Limit on each step of later nodes. */
+    uint64_t max_timeout_s; /* RAFTSIM_STEP_SECONDS, or its default. */
+} program__globals;
+
+/* The functions of each type, and its traits before its declaration. */
+extern const struct sim_node_type program__functions;
+extern const struct sim_program program__traits;
 
 /* Returns the type's program, or a zeroed one if it is not a program. */
 struct program *program__of(const struct sim_node_type *type);
@@ -392,6 +356,8 @@ uint32_t program__first_command(const struct program_node *node,
 /* Takes what the first output declares, if anything. If that is refused or is
  * an "error", prints it on stderr and returns false. */
 bool program__take_declaration(struct program *program, const char *line);
+
+/* --- guesses.c ------------------------------------------------------------ */
 
 /* Adds a guess for the verdict, unless it is known. */
 void program__add_guess(struct program *program, const char *text);
@@ -481,6 +447,11 @@ void program__take_view(const struct program_output *output);
 /* Returns the commit index that counts while the node shows `commit`. */
 uint64_t program__commit_that_counts(const struct program_node *node,
                                      uint64_t commit);
+
+/* --- roles.c -------------------------------------------------------------- */
+
+void program__check_leader_name(struct program_node *node,
+                                struct node_state now);
 
 /* Finds the role that a Raft's own name for it means. Returns false if there is
  * none. */
@@ -581,10 +552,10 @@ const char *program__remark(const struct program_output *output,
 /* Returns whether the input is a write or a read for the program's service. */
 bool program__is_call(const struct sim_input *input);
 
-/* Refuses a call without asking, and returns true, if the node is overloaded
- * and has not finished the client's previous call. */
-bool program__sheds_call(struct program_node *node,
-                         const struct sim_input *input);
+/* Adds the response to a call to the step's outputs. */
+struct sim_output *program__add_response(struct program_node *node,
+                                         uint64_t tag, enum sim_outcome outcome,
+                                         bool is_read);
 
 /* Returns "write", "append" or "delete" for a proposal that is a call. */
 const char *program__name_of_write(const struct sim_input *input);
@@ -600,6 +571,11 @@ void program__take_results(const struct program_output *output);
 
 /* A backlog has at least so many commands. */
 #define PROGRAM_BACKLOG 32u
+
+/* Refuses a call without asking, and returns true, if the node is overloaded
+ * and has not finished the client's previous call. */
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input);
 
 /* Returns whether the input is a command that is accepted without asking. */
 bool program__skips_repeat(struct program_node *node,

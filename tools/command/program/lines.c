@@ -4,11 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/program/internal.h"
+#include "tools/command/program/fields.h"
 
 /* Each line takes a byte, so a wrong number must not be too large. */
 #define MAX_LINE 1000000

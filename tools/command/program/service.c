@@ -9,12 +9,9 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/clients/clients.h"
+
 #include "sim/model/kv.h"
 #include "tools/command/program/internal.h"
-
-/* An overloaded node gets one call of a client in so many election timeouts. */
-#define SHED_TIMEOUTS 16u
 
 /* A kind of call is written wrongly if it has never worked in the run, and has
  * gone wrong so often at one node. Empty reads end a run with a violation, so
@@ -53,48 +50,9 @@ const char *program__name_of_write(const struct sim_input *input)
     return way_names[way_of(&command)];
 }
 
-/* Returns whether the node may still have work to do for a call. */
-static bool is_pending(const struct program_request *request)
-{
-    return request->awaits_response ||
-           (request->is_call && request->kind == SIM_INPUT_PROPOSAL &&
-            request->outcome == SIM_OUTCOME_UNKNOWN);
-}
-
-/* Each retry is a new write. If they came faster than a slow leader commits, it
- * would never catch up, and would seem to stall. */
-static bool is_buried(const struct program_node *node,
-                      const struct sim_input *input, uint64_t tag)
-{
-    uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
-    /* This is the latest request of the same client and kind. */
-    const struct program_request *last = NULL;
-    size_t n_pending = 0;
-    for (size_t i = node->n_requests; i > 0; i--) {
-        const struct program_request *request = &node->requests[i - 1];
-        if (!request->is_call) {
-            continue;
-        }
-        if (request->asked_us + recent_us < input->now_us ||
-            request->term != node->hard_state.term ||
-            request->led != (node->role == SIM_LEADER) ||
-            (node->program->traits.hides_commits &&
-             request->outcome == SIM_OUTCOME_OK)) {
-            break;
-        }
-        n_pending += is_pending(request);
-        if (last == NULL && request->kind == input->kind &&
-            sim_clients_number(request->tag) == sim_clients_number(tag)) {
-            last = request;
-        }
-    }
-    return last != NULL && is_pending(last) &&
-           (n_pending >= PROGRAM_BACKLOG ||
-            node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG);
-}
-
-static struct sim_output *add_result(struct program_node *node, uint64_t tag,
-                                     enum sim_outcome outcome, bool is_read)
+struct sim_output *program__add_response(struct program_node *node,
+                                         uint64_t tag, enum sim_outcome outcome,
+                                         bool is_read)
 {
     struct sim_output *response =
         sim_answers_add(&node->answers, SIM_OUTPUT_RESULT);
@@ -103,24 +61,6 @@ static struct sim_output *add_result(struct program_node *node, uint64_t tag,
     response->result.is_read = is_read;
     response->result.reason = "";
     return response;
-}
-
-bool program__sheds_call(struct program_node *node,
-                         const struct sim_input *input)
-{
-    uint64_t tag = 0;
-    sim_input_asks(input, &tag);
-    if (!is_buried(node, input, tag)) {
-        return false;
-    }
-    bool is_read = input->kind == SIM_INPUT_READ;
-    if (!is_read) {
-        sim_answers_accept(&node->answers, tag,
-                           (struct sim_position){node->hard_state.term, 0});
-    }
-    add_result(node, tag, SIM_OUTCOME_REFUSED, is_read)->result.reason =
-        SIM_REASON_OF_BACKLOG;
-    return true;
 }
 
 void program__put_call(struct program_node *node, const struct sim_input *input,
@@ -272,7 +212,7 @@ static void take_result(const struct program_output *output,
     request->outcome =
         (enum sim_outcome)program__choice(json, outcome, outcomes, 3);
     struct sim_output *response =
-        add_result(node, request->tag, request->outcome, is_read);
+        program__add_response(node, request->tag, request->outcome, is_read);
     response->result.leader = program__node(
         json, program__member(json, item, "leader"), node->options.n_nodes);
     response->result.reason =

@@ -11,15 +11,8 @@
  * a part of the state counts at once if it could be the result of a whole
  * change. Any other part waits, and raftsim keeps what it had, until the node
  * is at rest or has acted on that part. */
-#include <ctype.h>
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <strings.h>
 
-#include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/program/internal.h"
 
 /* An output says this about its step, beside the log. */
@@ -36,108 +29,6 @@ struct sight {
     uint64_t sent_index; /* They depend on the log up to this index. */
     bool sent_as_leader; /* It sent them as leader of its term. */
 };
-
-/* --- the names of roles --------------------------------------------------- */
-
-static bool follows_word(const char *name, const char *at, const char *word)
-{
-    size_t size = strlen(word);
-    return (size_t)(at - name) >= size && strncmp(at - size, word, size) == 0;
-}
-
-/* Returns whether the name, of small letters only, says that a node leads. */
-static bool names_leader(const char *name, const char *at)
-{
-    return strstr(at, "less") == NULL && !follows_word(name, at, "no") &&
-           !follows_word(name, at, "non") && !follows_word(name, at, "not") &&
-           !follows_word(name, at, "for") && !follows_word(name, at, "former");
-}
-
-bool program__role_named(const char *text, enum sim_role *role)
-{
-    /* The first sign that a name contains decides. A name that mentions the
-     * leader beside another role is that of the other role. */
-    static const struct {
-        const char *sign;
-        enum sim_role role;
-    } signs[] = {
-        {"precand", SIM_PRE_CANDIDATE}, {"prevot", SIM_PRE_CANDIDATE},
-        {"cand", SIM_CANDIDATE},        {"follow", SIM_FOLLOWER},
-        {"slave", SIM_FOLLOWER},        {"lead", SIM_LEADER},
-        {"master", SIM_LEADER},         {"pre", SIM_PRE_CANDIDATE},
-    };
-    char *name = sim_calloc(strlen(text) + 1, 1);
-    for (char *end = name; *text != '\0'; text++) {
-        const size_t plural = strlen("followers");
-        if (end > name && strncasecmp(text, "followers", plural) == 0 &&
-            isalpha((unsigned char)text[plural]) == 0) {
-            text += plural - 1; /* These are the followers of a leader. */
-        } else if (isalpha((unsigned char)*text) != 0) {
-            *end++ = (char)tolower((unsigned char)*text);
-        }
-    }
-    const char *leader = strstr(name, "lead");
-    leader = leader != NULL ? leader : strstr(name, "master");
-    bool leads = leader != NULL && names_leader(name, leader);
-    bool is_known = strlen(name) == 1 && strchr("fcl", name[0]) != NULL;
-    *role = name[0] == 'c' ? SIM_CANDIDATE : SIM_FOLLOWER;
-    *role = name[0] == 'l' ? SIM_LEADER : *role;
-    for (size_t i = 0; !is_known && i < sizeof signs / sizeof *signs; i++) {
-        is_known = strstr(name, signs[i].sign) != NULL;
-        *role =
-            signs[i].role != SIM_LEADER || leads ? signs[i].role : SIM_FOLLOWER;
-    }
-    free(name);
-    return is_known;
-}
-
-/* Notes the role that a name was taken for. A name may end with values, as in
- * "Leader { term: 3 }", which are left out. */
-static void note_role_name(struct program_node *node, const char *text,
-                           enum sim_role role)
-{
-    char name[PROGRAM_ROLE_NAME_SIZE];
-    int size = (int)strcspn(text, "({[@0123456789");
-    for (; size > 0 && strchr(" :=-_#", text[size - 1]) != NULL; size--) {
-    }
-    snprintf(name, sizeof name, "%.*s", size > 0 ? size : (int)sizeof name,
-             text);
-    if (strcasecmp(name, sim_role_name(role)) != 0) {
-        program__add_guess(node->program,
-                           sim_phrase("the role \"%s\" was taken to mean %s",
-                                      name, sim_role_name(role))
-                               .text);
-    }
-    node->program->history.has_candidates |= role == SIM_CANDIDATE;
-    if (role == SIM_LEADER) {
-        memcpy(node->view.new_leader_name, name, sizeof name);
-    }
-}
-
-bool program__serve_role(struct program_node *node, const char *line)
-{
-    struct sim_json json;
-    enum sim_role role = SIM_FOLLOWER;
-    if (!node->program->shows_variables ||
-        strncmp(line, "[\"role\",", strlen("[\"role\",")) != 0) {
-        return false;
-    }
-    const char *name = NULL;
-    if (sim_json_open_foreign(&json, line, strlen(line))) {
-        name = sim_json_string(
-            sim_json_next(&json, sim_json_first(&json, sim_json_top(&json))));
-    }
-    sim_json_rewind(&node->line);
-    sim_json_open_list(&node->line, NULL);
-    if (name != NULL && program__role_named(name, &role)) {
-        sim_json_put_text(&node->line, NULL, sim_role_name(role));
-        note_role_name(node, name, role);
-    }
-    sim_json_close_list(&node->line);
-    sim_json_end_line(&node->line);
-    sim_json_close(&json, NULL);
-    return true;
-}
 
 /* --- reading an output ---------------------------------------------------- */
 
@@ -257,44 +148,6 @@ static struct sight read_sight(const struct program_output *output)
 }
 
 /* --- role, term and vote -------------------------------------------------- */
-
-/* Tests a name that was taken to mean the leader, at its first use in a life.
- * Followers may be called "awaiting_leader", and would then seem to lead
- * without an election. The name that the Raft's elected leaders have is never
- * blamed. */
-static void check_leader_name(struct program_node *node,
-                              const struct node_state now)
-{
-    struct program *program = node->program;
-    char *name = node->view.new_leader_name;
-    const struct node_state last = node->view.last;
-    bool has_campaigned = now.vote == node->options.id ||
-                          (last.role != SIM_FOLLOWER && last.term == now.term);
-    bool is_guess = strcasecmp(name, sim_role_name(SIM_LEADER)) != 0;
-    if (now.term > 0 && has_campaigned &&
-        program->history.leader_name[0] == '\0') {
-        memcpy(program->history.leader_name, name,
-               sizeof program->history.leader_name);
-    }
-    if (node->options.n_nodes > 1 &&
-        strcmp(name, program->history.leader_name) != 0 &&
-        (now.term == 0 ||
-         (is_guess && !has_campaigned && program->history.has_candidates))) {
-        char *problem = sim_format(
-            "the role \"%s\" was taken to mean leader, but a node has it "
-            "without an election, in term %" PRIu64 ". Let your file call each "
-            "role \"follower\", \"candidate\" or \"leader\".%s",
-            name, now.term,
-            now.term == 0 ? " If a leader can have term 0, add 1 to all terms."
-                          : "");
-        if (is_guess) {
-            program__refuse_file(node, problem);
-        }
-        program__suspect(node, PROGRAM_PROPOSALS, problem);
-        free(problem);
-    }
-    name[0] = '\0';
-}
 
 /* A higher term always counts. Notes whether the role and the vote that come
  * with it may be left over from an older term. */
@@ -599,7 +452,7 @@ void program__take_view(const struct program_output *output)
     }
     if (node->view.new_leader_name[0] != '\0' &&
         sight.state.role == SIM_LEADER) {
-        check_leader_name(node, sight.state);
+        program__check_leader_name(node, sight.state);
     }
     take_state(node, &sight);
     take_log(output, &sight);

@@ -8,6 +8,7 @@
  * command. The client of any other one is answered when the node applies the
  * command. */
 #include "sim/base/hash.h"
+#include "sim/clients/clients.h"
 #include "tools/command/program/internal.h"
 
 static struct program_command *slot_of(struct program_repeats *repeats,
@@ -75,4 +76,67 @@ void program__note_command(struct program_node *node,
     if (command->hash != hash) {
         *command = (struct program_command){.hash = hash};
     }
+}
+
+/* --- calls of a service --------------------------------------------------- */
+
+/* An overloaded node gets one call of a client in so many election timeouts. */
+#define SHED_TIMEOUTS 16u
+
+/* Returns whether the node may still have work to do for a call. */
+static bool is_pending(const struct program_request *request)
+{
+    return request->awaits_response ||
+           (request->is_call && request->kind == SIM_INPUT_PROPOSAL &&
+            request->outcome == SIM_OUTCOME_UNKNOWN);
+}
+
+/* Each retry is a new write. If they came faster than a slow leader commits, it
+ * would never catch up, and would seem to stall. */
+static bool is_buried(const struct program_node *node,
+                      const struct sim_input *input, uint64_t tag)
+{
+    uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
+    /* This is the latest request of the same client and kind. */
+    const struct program_request *last = NULL;
+    size_t n_pending = 0;
+    for (size_t i = node->n_requests; i > 0; i--) {
+        const struct program_request *request = &node->requests[i - 1];
+        if (!request->is_call) {
+            continue;
+        }
+        if (request->asked_us + recent_us < input->now_us ||
+            request->term != node->hard_state.term ||
+            request->led != (node->role == SIM_LEADER) ||
+            (node->program->traits.hides_commits &&
+             request->outcome == SIM_OUTCOME_OK)) {
+            break;
+        }
+        n_pending += is_pending(request);
+        if (last == NULL && request->kind == input->kind &&
+            sim_clients_number(request->tag) == sim_clients_number(tag)) {
+            last = request;
+        }
+    }
+    return last != NULL && is_pending(last) &&
+           (n_pending >= PROGRAM_BACKLOG ||
+            node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG);
+}
+
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input)
+{
+    uint64_t tag = 0;
+    sim_input_asks(input, &tag);
+    if (!is_buried(node, input, tag)) {
+        return false;
+    }
+    bool is_read = input->kind == SIM_INPUT_READ;
+    if (!is_read) {
+        sim_answers_accept(&node->answers, tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    program__add_response(node, tag, SIM_OUTCOME_REFUSED, is_read)
+        ->result.reason = SIM_REASON_OF_BACKLOG;
+    return true;
 }

@@ -1,0 +1,163 @@
+#include "tools/command/program/fields.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "sim/node.h"
+
+#define MAX_KEYS 64u
+
+const struct sim_json_value *
+program__member(const struct sim_json *json,
+                const struct sim_json_value *object, const char *name)
+{
+    const struct sim_json_value *value = sim_json_member(json, object, name);
+    return value != NULL && value->kind != SIM_JSON_NULL ? value : NULL;
+}
+
+const struct sim_json_value *
+program__required(struct sim_json *json, const struct sim_json_value *object,
+                  const char *name)
+{
+    const struct sim_json_value *value = sim_json_member(json, object, name);
+    if (value == NULL) {
+        sim_json_refuse(json, object, "\"%s\" is missing", name);
+    }
+    return value;
+}
+
+const struct sim_json_value *program__first(struct sim_json *json,
+                                            const struct sim_json_value *object,
+                                            const char *name)
+{
+    const struct sim_json_value *value = program__member(json, object, name);
+    if (value != NULL && value->kind != SIM_JSON_LIST) {
+        sim_json_unfit(json, value, "a list", "write one in [ ]");
+        return NULL;
+    }
+    return value != NULL ? sim_json_first(json, value) : NULL;
+}
+
+uint64_t program__number(struct sim_json *json,
+                         const struct sim_json_value *object, const char *name)
+{
+    const struct sim_json_value *value = program__required(json, object, name);
+    int64_t number = 0;
+    if (value != NULL && !sim_json_integer(value, &number)) {
+        sim_json_unfit(json, value, "a whole number", "write one from 0 on");
+        return 0;
+    }
+    if (number < 0) {
+        sim_json_refuse(json, value,
+                        "it is below 0; the first entry has the index 1, and "
+                        "before it are index 0 and term 0");
+        return 0;
+    }
+    return (uint64_t)number;
+}
+
+uint64_t program__number_or(struct sim_json *json,
+                            const struct sim_json_value *object,
+                            const char *name, uint64_t usual)
+{
+    return program__member(json, object, name) != NULL
+               ? program__number(json, object, name)
+               : usual;
+}
+
+uint32_t program__node(struct sim_json *json,
+                       const struct sim_json_value *value, uint32_t n_nodes)
+{
+    int64_t number = 0;
+    if (value != NULL && (!sim_json_integer(value, &number) || number < 0 ||
+                          number > UINT32_MAX)) {
+        sim_json_unfit(
+            json, value, "a node",
+            sim_phrase("nodes are 1 to %" PRIu32 ", and 0 is none", n_nodes)
+                .text);
+        return SIM_NONE;
+    }
+    return (uint32_t)number;
+}
+
+bool program__boolean(struct sim_json *json,
+                      const struct sim_json_value *object, const char *name)
+{
+    const struct sim_json_value *value = program__required(json, object, name);
+    if (value != NULL && value->kind != SIM_JSON_BOOLEAN) {
+        sim_json_unfit(json, value, "a boolean", "write true or false");
+        return false;
+    }
+    return value != NULL && sim_json_true(value);
+}
+
+bool program__is_true(struct sim_json *json,
+                      const struct sim_json_value *object, const char *name)
+{
+    return program__member(json, object, name) != NULL &&
+           program__boolean(json, object, name);
+}
+
+const char *program__text(const struct sim_json *json, const char *name)
+{
+    const struct sim_json_value *value =
+        program__member(json, sim_json_top(json), name);
+    return value != NULL ? sim_json_string(value) : NULL;
+}
+
+size_t program__find_choice(const char *word, const char *const *words,
+                            size_t n)
+{
+    size_t i = 0;
+    while (i < n && (word == NULL || !sim_json_same_key(word, words[i]))) {
+        i++;
+    }
+    return i;
+}
+
+size_t program__choice(struct sim_json *json,
+                       const struct sim_json_value *value,
+                       const char *const *words, size_t n)
+{
+    const char *word = sim_json_string(value);
+    size_t found = program__find_choice(word, words, n);
+    if (found < n) {
+        return found;
+    }
+    const char *near = word == NULL ? NULL : sim_json_nearest(word, words, n);
+    struct sim_text hint = {0};
+    if (near != NULL) {
+        sim_text_add(&hint, "write \"%s\"", near);
+    }
+    for (size_t i = 0; near == NULL && i < n; i++) {
+        sim_text_add(&hint, "%s%s", i == 0 ? "write " : sim_or_separator(i, n),
+                     words[i]);
+    }
+    sim_json_unfit(json, value, "known here", hint.bytes);
+    free(hint.bytes);
+    return 0;
+}
+
+void program__refuse_unknown(struct sim_json *json,
+                             const struct sim_json_value *object,
+                             const struct help_line *keys)
+{
+    const char *names[MAX_KEYS];
+    size_t n = 0;
+    for (; keys[n].term != NULL; n++) {
+        assert(n < MAX_KEYS);
+        names[n] = keys[n].term;
+    }
+    for (const struct sim_json_value *each = sim_json_first(json, object);
+         each != NULL; each = sim_json_next(json, each)) {
+        if (program__find_choice(sim_json_key(each), names, n) == n) {
+            const char *near = sim_json_nearest(sim_json_key(each), names, n);
+            sim_json_refuse_key(json, each, "unknown key%s%s%s",
+                                near == NULL ? "" : "; did you mean \"",
+                                near == NULL ? "" : near,
+                                near == NULL ? "" : "\"?");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+/* Collects what a kit or raftsim has assumed about a program, for the verdict.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/terminal.h"
+#include "tools/command/program/internal.h"
+
+#define MAX_GUESSES 100u
+#define MAX_GUESS_BYTES 400
+
+bool program_is_same_guess(const char *a, const char *b)
+{
+    const char *detail = strstr(a, ": ");
+    return strncmp(a, b,
+                   detail != NULL ? (size_t)(detail - a) + 2 : SIZE_MAX) == 0;
+}
+
+void program__add_guess(struct program *program, const char *text)
+{
+    char *line = sim_format("%.*s", MAX_GUESS_BYTES, text);
+    terminal_make_plain(line, TERMINAL_ONE_LINE);
+    bool is_new = program->guesses.count < MAX_GUESSES;
+    for (size_t i = 0; is_new && i < program->guesses.count; i++) {
+        is_new = !program_is_same_guess(line, program->guesses.items[i]);
+    }
+    if (is_new) {
+        strvec_add(&program->guesses, "%s", line);
+    }
+    free(line);
+}
+
+void program__take_guesses(struct program *program, struct sim_json *json,
+                           const struct sim_json_value *object)
+{
+    PROGRAM_FOR_EACH(item, json, object, "guesses")
+    {
+        const char *text = sim_json_string(item);
+        if (text != NULL && text[0] != '\0') {
+            program__add_guess(program, text);
+        } else {
+            sim_json_unfit(json, item, "a guess", "write it as a string");
+        }
+    }
+}
+
+const struct strvec *program_guesses(const struct sim_node_type *type)
+{
+    static const struct strvec none = {0};
+    return program_is_type(type) ? &((const struct program *)type)->guesses
+                                 : &none;
+}
+
+void program_forget_guesses(const struct sim_node_type *type)
+{
+    struct program *program = (struct program *)type;
+    while (program_guesses(type)->count > 0 &&
+           program->guesses.count > program->n_declared_guesses) {
+        const char **last = &program->guesses.items[--program->guesses.count];
+        free((char *)*last);
+        *last = NULL;
+    }
+}
