@@ -11,6 +11,7 @@
  * a part of the state counts at once if it could be the result of a whole
  * change. Any other part waits, and raftsim keeps what it had, until the node
  * is at rest or has acted on that part. */
+#include <assert.h>
 #include <stdlib.h>
 
 #include "tools/command/program/internal.h"
@@ -264,6 +265,7 @@ static bool note_if_sent(struct program_node *node, const struct sight *sight,
     }
     view->has_sent_vote =
         view->has_sent_vote || state.term == sight->state.term;
+    assert(view->unshown.count < 2); /* One for each end of the step. */
     view->unshown.items[view->unshown.count++] =
         (struct sim_hard_state){state.term, state.vote};
     return true;
@@ -289,6 +291,10 @@ static void take_state(struct program_node *node, const struct sight *sight)
         (note_if_sent(node, sight, sight->state, state) ||
          (view->has_sent_last_vote && view->last.term == sight->state.term &&
           view->last.vote == sight->state.vote));
+    /* A vote that counts was shown, was given before, or is the node's own. */
+    assert(state.vote == sight->state.vote || state.vote == before.vote ||
+           state.vote == node->options.id || state.vote == SIM_NONE);
+    assert(role == sight->state.role || view->has_old_role);
     view->last = sight->state;
     view->was_unfinished = sight->is_unfinished;
     node->role = role;
@@ -306,6 +312,8 @@ static bool is_known_log(const struct program_node *node,
 {
     const uint64_t from = change->from;
     const size_t count = change->n_entries;
+    assert(from > 0);
+    assert(count > 0);
     struct sim_entry *known = node->logs.read(
         &node->logs, (struct sim_position){change->entries[count - 1].term,
                                            from + count - 1});
@@ -336,6 +344,7 @@ static bool shifts_old_entries(const struct program_log *log)
     bool repeats = change->has_snapshot &&
                    change->snapshot.index > log->snapshot.index &&
                    change->n_entries >= shift;
+    assert(!repeats || shift <= log->n_entries); /* It installs nothing. */
     for (uint64_t i = 0; repeats && i < shift; i++) {
         repeats = program__are_same_entries(
             &log->entries[log->n_entries - shift + i], &change->entries[i]);
@@ -440,12 +449,14 @@ static void take_commit(struct program_node *node, const struct sight *sight)
     /* Some Rafts take the leader's commit index, however short their log is. */
     commit = commit < log->n_entries ? commit : log->n_entries;
     node->commit = commit > log->snapshot.index ? commit : log->snapshot.index;
+    assert(node->commit <= log->n_entries);
     program__apply_up_to(node, node->commit);
 }
 
 void program__take_view(const struct program_output *output)
 {
     struct program_node *node = output->node;
+    assert(!node->program->traits.hides_role);
     const struct sight sight = read_sight(output);
     if (output->input->kind == SIM_INPUT_START) {
         node->view.last = sight.state;
@@ -458,5 +469,12 @@ void program__take_view(const struct program_output *output)
     take_log(output, &sight);
     if (node->program->shows_variables) {
         take_commit(node, &sight);
+    }
+    assert(node->hard_state.term == sight.state.term);
+    if (!sight.is_unfinished && !sight.may_wait_in_change) {
+        /* Nothing waits at rest, except in an output that is refused. */
+        assert(node->role == sight.state.role);
+        assert(!node->view.has_old_vote);
+        assert(!node->log.change.waits || output->json->n_problems > 0);
     }
 }
