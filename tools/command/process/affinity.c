@@ -7,6 +7,7 @@
 
 #include <sched.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <time.h>
 
 #include "tools/command/process/tree.h"
@@ -71,18 +72,13 @@ uint64_t affinity_pin_self(uint64_t now_us)
     return core.is_pinned ? core.n_moves : 0;
 }
 
-static void pin_thread(struct tree_visitor *self, pid_t process, pid_t thread)
-{
-    (void)self;
-    (void)process;
-    sched_setaffinity(thread, sizeof core.chosen, &core.chosen);
-}
-
 void affinity_pin_child(pid_t pid)
 {
-    if (core.is_pinned) {
-        tree_visit(pid, &(struct tree_visitor){pin_thread});
+    struct tree_thread *threads = core.is_pinned ? tree_threads(pid) : NULL;
+    for (size_t i = 0; threads != NULL && threads[i].id != 0; i++) {
+        sched_setaffinity(threads[i].id, sizeof core.chosen, &core.chosen);
     }
+    free(threads);
 }
 
 #else

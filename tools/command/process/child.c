@@ -298,24 +298,6 @@ static void kill_all(const struct child *child)
     kill(child->pid, SIGKILL);
 }
 
-/* These are the descendants of a process, each after its parent. */
-struct family {
-    struct tree_visitor base;
-    pid_t *pids;
-    size_t count, capacity;
-};
-
-static void add_to_family(struct tree_visitor *base, pid_t process,
-                          pid_t thread)
-{
-    struct family *family = (struct family *)base;
-    if (thread == process) {
-        family->pids = sim_grow(family->pids, &family->capacity,
-                                family->count + 1, sizeof *family->pids);
-        family->pids[family->count++] = process;
-    }
-}
-
 /* Sets whether orphans among the descendants become children of this process.
  * It does so only for a moment, because it has to wait for all that it gets. */
 static void adopt_orphans(bool adopts)
@@ -331,26 +313,26 @@ static void adopt_orphans(bool adopts)
  * time counts as this process's. Each is adopted once its parent has ended. */
 static void kill_family(const struct child *child)
 {
-    struct family family = {.base = {add_to_family}};
     siginfo_t info;
     adopt_orphans(true);
     kill(-child->pid, SIGSTOP); /* It starts nothing more. */
-    tree_visit(child->pid, &family.base);
+    struct tree_thread *threads = tree_threads(child->pid);
     kill_all(child);
-    while (family.count > 1 &&
+    while (threads[0].id != 0 && threads[1].id != 0 &&
            waitid(P_PID, (id_t)child->pid, &info, WEXITED | WNOWAIT) != 0 &&
            errno == EINTR) {
     }
-    for (size_t i = 1; i < family.count; i++) {
-        pid_t pid = family.pids[i];
+    for (size_t i = 0; threads[i].id != 0; i++) {
+        pid_t pid = threads[i].id;
         /* Only the id of an unreaped child cannot be another process's now. */
-        if (waitpid(pid, NULL, WNOHANG) == 0 && kill(pid, SIGKILL) == 0) {
+        if (pid == threads[i].process && pid != child->pid &&
+            waitpid(pid, NULL, WNOHANG) == 0 && kill(pid, SIGKILL) == 0) {
             while (waitpid(pid, NULL, 0) < 0 && errno == EINTR) {
             }
         }
     }
     adopt_orphans(false);
-    free(family.pids);
+    free(threads);
 }
 
 void child_kill(struct child *child, enum child_end_kind reason)

@@ -6,5 +6,4 @@ command_sources += files(
   'stopwatch.c',
   'task_pool.c',
   'tree.c',
-  'worker.c',
 )

@@ -12,7 +12,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/process/worker.h"
+#include "tools/command/process/stopwatch.h"
 
 /* How long to sleep when nobody says anything: limits and interrupts wait for
  * it. When a worker has closed its pipe, it is about to be over. */
@@ -27,6 +27,29 @@
 #define FILES_OF_WORKER 5u
 #define FILES_BESIDES 32u
 
+#define CHUNK_SIZE ((size_t)65536)
+
+/* This much is read from one worker before the others have their turn. */
+#define CHUNKS_AT_ONCE 16u
+
+/* A pipe holds less than this. */
+#define REST_SIZE ((size_t)1 << 20)
+
+/* This output of a worker was not handed on yet. */
+struct pool_text {
+    char *bytes;
+    size_t size, capacity;
+    size_t tail; /* So many bytes follow the last newline. */
+};
+
+struct pool_worker {
+    struct child child;
+    struct stopwatch silence; /* It runs since the latest line, or the start. */
+    struct pool_text text;    /* This comes from its standard output. */
+    char *complaint;          /* It has POOL_COMPLAINT_SIZE bytes and a NUL. */
+    size_t complaint_size;
+};
+
 enum job_state {
     JOB_WAITS,
     JOB_RUNS,
@@ -35,8 +58,7 @@ enum job_state {
 
 struct job {
     enum job_state state;
-    struct strvec words;     /* of a program */
-    struct child_work *work; /* in place of that */
+    struct strvec words;
     struct pool_limits limits;
     struct pool_worker worker;
     bool reads; /* its standard input */
@@ -101,28 +123,20 @@ struct pool *pool_new(const struct pool_options *options,
     return pool;
 }
 
-uint32_t pool_submit_work(struct pool *pool, struct child_work *work,
-                          const struct pool_limits *limits)
+uint32_t pool_submit(struct pool *pool, const char *const *argv,
+                     const struct pool_limits *limits)
 {
+    assert(argv[0] != NULL);
     struct job *job = sim_calloc(1, sizeof *job);
-    job->work = work;
+    for (; *argv != NULL; argv++) {
+        strvec_add(&job->words, "%s", *argv);
+    }
     job->limits = *limits;
     job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
     pool->jobs = sim_grow(pool->jobs, &pool->capacity, (size_t)pool->n_jobs + 1,
                           sizeof(struct job *));
     pool->jobs[pool->n_jobs] = job;
     return pool->n_jobs++;
-}
-
-uint32_t pool_submit(struct pool *pool, const char *const *argv,
-                     const struct pool_limits *limits)
-{
-    assert(argv[0] != NULL);
-    uint32_t number = pool_submit_work(pool, NULL, limits);
-    for (; *argv != NULL; argv++) {
-        strvec_add(&pool->jobs[number]->words, "%s", *argv);
-    }
-    return number;
 }
 
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
@@ -242,6 +256,66 @@ static void tell_all(struct pool *pool)
 
 /* --- the workers ---------------------------------------------------------- */
 
+/* Returns false when there is nothing more for now. */
+static bool read_lines(struct pool_worker *worker)
+{
+    struct pool_text *text = &worker->text;
+    text->bytes =
+        sim_grow(text->bytes, &text->capacity, text->size + CHUNK_SIZE + 1, 1);
+    char *added = text->bytes + text->size;
+    size_t got = child_read(&worker->child.out, added, CHUNK_SIZE);
+    size_t tail = 0;
+    while (tail < got && added[got - tail - 1] != '\n') {
+        tail++;
+    }
+    text->size += got;
+    if (tail < got) {
+        text->tail = tail;
+        worker->silence = stopwatch_at(wall_clock_us());
+    } else {
+        text->tail += got;
+    }
+    return got > 0;
+}
+
+/* Keeps the end of standard error. Returns false if there was nothing. */
+static bool read_complaint(struct pool_worker *worker)
+{
+    char bytes[POOL_COMPLAINT_SIZE];
+    size_t got = child_read(&worker->child.err, bytes, sizeof bytes);
+    size_t old = worker->complaint_size;
+    if (old + got > POOL_COMPLAINT_SIZE) {
+        size_t excess = old + got - POOL_COMPLAINT_SIZE;
+        memmove(worker->complaint, worker->complaint + excess, old - excess);
+        old -= excess;
+    }
+    memcpy(worker->complaint + old, bytes, got);
+    worker->complaint_size = old + got;
+    worker->complaint[worker->complaint_size] = '\0';
+    return got > 0;
+}
+
+static void read_output(struct pool_worker *worker)
+{
+    for (unsigned i = 0; i < CHUNKS_AT_ONCE && read_lines(worker); i++) {
+    }
+    for (unsigned i = 0; i < CHUNKS_AT_ONCE && read_complaint(worker); i++) {
+    }
+}
+
+/* Reads what a worker that has ended left, up to a limit: a process that left
+ * the group may keep writing. */
+static void read_rest(struct pool_worker *worker)
+{
+    for (size_t i = 0; i < REST_SIZE / CHUNK_SIZE &&
+                       worker->text.tail <= POOL_MAX_LINE && read_lines(worker);
+         i++) {
+    }
+    for (size_t i = 0;
+         i < REST_SIZE / POOL_COMPLAINT_SIZE && read_complaint(worker); i++) {
+    }
+}
+
 /* The pool measures processor time itself; the system's limit is for a program
  * whose pool is stopped. */
 static void start_job(struct pool *pool, struct job *job)
@@ -249,7 +323,7 @@ static void start_job(struct pool *pool, struct job *job)
     struct pool_worker *worker = &job->worker;
     const struct child_options options = {
         .argv = (char *const *)job->words.items,
-        .work = job->work,
+
         .variable = POOL_WORKER_VARIABLE,
         .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,
         .out = CHILD_PIPE,
@@ -318,7 +392,7 @@ static void enforce(struct job *job)
 static void end_job(struct job *job)
 {
     child_kill(&job->worker.child, CHILD_INTERRUPTED);
-    pool_worker__read_rest(&job->worker);
+    read_rest(&job->worker);
     child_finish(&job->worker.child, CHILD_INTERRUPTED);
     job->state = JOB_ENDED;
 }
@@ -330,7 +404,7 @@ static void look_at_workers(struct pool *pool)
         struct job *job = pool->running[i];
         struct child *child = &job->worker.child;
         bool was_open = child->out >= 0;
-        pool_worker__read(&job->worker);
+        read_output(&job->worker);
         enforce(job);
         if (child_wait(child, was_open && child->out < 0 ? ENDING_US : 0)) {
             end_job(job);

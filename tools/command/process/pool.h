@@ -115,11 +115,6 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
                             const struct pool_limits *limits);
 
-/* The same for a copy of this process that does `work`, which must outlive the
- * job. */
-uint32_t pool_submit_work(struct pool *pool, struct child_work *work,
-                          const struct pool_limits *limits);
-
 /* Sends text to a reader, or keeps it until that is started. Keep it to a few
  * kilobytes before the next line that the worker prints. What does not arrive,
  * because the worker has died, is no error: its end is reported. */

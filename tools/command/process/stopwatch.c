@@ -23,12 +23,6 @@
  * process, and of the children that it has reaped. */
 enum { FIELD_STATE = 3, FIELD_FIRST_TIME = 14, FIELD_LAST_TIME = 17 };
 
-struct census {
-    struct tree_visitor base;
-    uint64_t cpu_ticks, peak_kib;
-    uint32_t n_busy;
-};
-
 /* Returns a static copy of a file of /proc, which is empty if that is gone. */
 static const char *read_proc(pid_t thread, const char *name)
 {
@@ -42,34 +36,38 @@ static const char *read_proc(pid_t thread, const char *name)
     return text;
 }
 
-static void count_thread(struct tree_visitor *base, pid_t process, pid_t thread)
+static void add_thread(struct stopwatch_sample *sample,
+                       struct tree_thread thread)
 {
-    struct census *census = (struct census *)base;
-    const char *at = strrchr(read_proc(thread, "stat"), ')'); /* Past a name. */
+    bool is_main = thread.id == thread.process;
+    const char *at =
+        strrchr(read_proc(thread.id, "stat"), ')'); /* Past a name. */
     for (int field = FIELD_STATE; field <= FIELD_LAST_TIME && at != NULL &&
                                   (at = strchr(at + 1, ' ')) != NULL;
          field++) {
         if (field == FIELD_STATE) {
-            census->n_busy += at[1] == 'R' || at[1] == 'D';
-        } else if (field >= FIELD_FIRST_TIME && thread == process) {
-            census->cpu_ticks += strtoull(at + 1, NULL, 10);
+            sample->n_busy += at[1] == 'R' || at[1] == 'D';
+        } else if (field >= FIELD_FIRST_TIME && is_main) {
+            sample->cpu_us += strtoull(at + 1, NULL, 10) * 1000000u /
+                              (uint64_t)sysconf(_SC_CLK_TCK);
         }
     }
-    at = strstr(thread == process ? read_proc(thread, "status") : "", "VmHWM:");
+    at = strstr(is_main ? read_proc(thread.id, "status") : "", "VmHWM:");
     uint64_t kib = at != NULL ? strtoull(at + 6, NULL, 10) : 0;
-    census->peak_kib = sim_max(census->peak_kib, kib);
+    sample->peak_kib = sim_max(sample->peak_kib, kib);
 }
 
 struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
 {
-    struct census census = {.base = {count_thread}};
-    tree_visit(process, &census.base);
-    return (struct stopwatch_sample){
-        .wall_us = now_us,
-        .cpu_us = census.cpu_ticks * 1000000u / (uint64_t)sysconf(_SC_CLK_TCK),
-        .peak_kib = census.peak_kib,
-        .n_busy = (uint32_t)sim_min(census.n_busy,
-                                    (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
+    struct stopwatch_sample sample = {.wall_us = now_us};
+    struct tree_thread *threads = tree_threads(process);
+    for (size_t i = 0; threads[i].id != 0; i++) {
+        add_thread(&sample, threads[i]);
+    }
+    free(threads);
+    sample.n_busy = (uint32_t)sim_min(sample.n_busy,
+                                      (uint64_t)sysconf(_SC_NPROCESSORS_ONLN));
+    return sample;
 }
 
 void stopwatch_add(struct stopwatch *stopwatch, struct stopwatch_sample sample)

@@ -6,38 +6,53 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 
-/* NOLINTNEXTLINE(misc-no-recursion): as deep as the tree of processes. */
-static void visit_thread(pid_t process, pid_t thread,
-                         struct tree_visitor *visitor)
+struct list {
+    struct tree_thread *items;
+    size_t count, capacity;
+};
+
+static void append(struct list *list, struct tree_thread thread)
 {
-    char word[24];
-    visitor->visit(visitor, process, thread);
-    FILE *children = fopen(
-        sim_phrase("/proc/%ld/task/%ld/children", (long)process, (long)thread)
-            .text,
-        "re");
-    if (children != NULL) {
-        while (fscanf(children, "%23s", word) == 1) {
-            tree_visit((pid_t)strtol(word, NULL, 10), visitor);
+    list->items =
+        sim_grow(list->items, &list->capacity, list->count + 1, sizeof thread);
+    list->items[list->count++] = thread;
+}
+
+static void add_threads(struct list *list, pid_t process)
+{
+    DIR *folder = opendir(sim_phrase("/proc/%d/task", (int)process).text);
+    const struct dirent *each;
+    while (folder != NULL && (each = readdir(folder)) != NULL) {
+        pid_t id = (pid_t)strtol(each->d_name, NULL, 10);
+        if (id > 0) {
+            append(list, (struct tree_thread){process, id});
         }
-        fclose(children);
+    }
+    if (folder != NULL) {
+        closedir(folder);
     }
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): see above. */
-void tree_visit(pid_t process, struct tree_visitor *visitor)
+struct tree_thread *tree_threads(pid_t process)
 {
-    DIR *threads = opendir(sim_phrase("/proc/%ld/task", (long)process).text);
-    if (threads == NULL) {
-        return;
-    }
-    for (const struct dirent *each; (each = readdir(threads)) != NULL;) {
-        if (each->d_name[0] != '.') {
-            visit_thread(process, (pid_t)strtol(each->d_name, NULL, 10),
-                         visitor);
+    struct list list = {0};
+    char child[24];
+    add_threads(&list, process);
+    for (size_t i = 0; i < list.count; i++) {
+        struct sim_phrase path =
+            sim_phrase("/proc/%d/task/%d/children", (int)list.items[i].process,
+                       (int)list.items[i].id);
+        FILE *file = fopen(path.text, "re");
+        while (file != NULL && fscanf(file, "%23s", child) == 1) {
+            add_threads(&list, (pid_t)strtol(child, NULL, 10));
+        }
+        if (file != NULL) {
+            fclose(file);
         }
     }
-    closedir(threads);
+    append(&list, (struct tree_thread){0});
+    return list.items;
 }

@@ -1,16 +1,16 @@
-/* Linux's /proc lists the threads of a process and of its descendants. On other
- * systems, no thread is visited. */
+/* Lists the threads of a process and of its descendants, from Linux's /proc. On
+ * other systems, the list is empty. */
 #ifndef TOOLS_TREE_H
 #define TOOLS_TREE_H
 
 #include <sys/types.h>
 
-/* Derive from it to add context. */
-struct tree_visitor {
-    void (*visit)(struct tree_visitor *self, pid_t process, pid_t thread);
+struct tree_thread {
+    pid_t process, id; /* The two are equal for the main thread. */
 };
 
-/* Visits each thread before the processes that it has started. */
-void tree_visit(pid_t process, struct tree_visitor *visitor);
+/* Returns a list to be freed, which ends with a thread whose ids are 0. Each
+ * thread comes before the processes that it has started. */
+struct tree_thread *tree_threads(pid_t process);
 
 #endif

@@ -67,9 +67,8 @@ static void take_entry(const struct program_output *output,
     struct sim_entry entry = program__entry(output, item);
     uint64_t index = log->applied + 1;
     /* An entry of the first protocol may have an "index" of any meaning. */
-    if (node->program->declares ||
-        program__member(json, item, "term") == NULL) {
-        index = program__number_or(json, item, "index", index);
+    if (node->program->declares || fields_get(json, item, "term") == NULL) {
+        index = fields_number_or(json, item, "index", index);
     }
     if (!log->is_out_of_order) {
         skip_to(node, index);
@@ -83,12 +82,11 @@ static void take_entry(const struct program_output *output,
         log->entries[index - 1].kind == SIM_ENTRY_CONFIGURATION) {
         entry = log->entries[index - 1];
     }
-    entry.term =
-        node->program->traits.hides_log
-            ? 0
-            : program__number_or(json, item, "term",
-                                 is_logged ? log->entries[index - 1].term
-                                           : node->hard_state.term);
+    entry.term = node->program->traits.hides_log
+                     ? 0
+                     : fields_number_or(json, item, "term",
+                                        is_logged ? log->entries[index - 1].term
+                                                  : node->hard_state.term);
     node->applies->listed++;
     apply(node, &entry);
 }
@@ -117,17 +115,16 @@ void program__take_applied(const struct program_output *output)
     struct sim_json *json = output->json;
     bool starts = output->input->kind == SIM_INPUT_START;
     log->said_commit =
-        program__number_or(json, output->top, "commit", log->said_commit);
+        fields_number_or(json, output->top, "commit", log->said_commit);
     log->said_applied =
-        program__number_or(json, output->top, "applied", log->said_applied);
+        fields_number_or(json, output->top, "applied", log->said_applied);
     if (log->change.waits) {
         /* These indexes may refer to a log that has not been taken yet. */
-        PROGRAM_FOR_EACH(item, json, output->top, "apply")
-        {
-            if (program__member(json, item, "restore") == NULL) {
+        FIELDS_FOR_EACH (item, json, output->top, "apply") {
+            if (fields_get(json, item, "restore") == NULL) {
                 take_entry(output, item);
             } else {
-                log->restore = program__number(json, item, "restore");
+                log->restore = fields_number(json, item, "restore");
             }
         }
         return;
@@ -138,11 +135,10 @@ void program__take_applied(const struct program_output *output)
     if (starts && node->answers.waits) {
         restore(node, log->snapshot.index);
     }
-    PROGRAM_FOR_EACH(item, json, output->top, "apply")
-    {
-        if (program__member(json, item, "restore") == NULL) {
+    FIELDS_FOR_EACH (item, json, output->top, "apply") {
+        if (fields_get(json, item, "restore") == NULL) {
             take_entry(output, item);
-        } else if ((log->restore = program__number(json, item, "restore")) <=
+        } else if ((log->restore = fields_number(json, item, "restore")) <=
                    log->applied) {
             restore(node, log->restore);
         }

@@ -379,13 +379,8 @@ void program_child_end(struct program_child *child)
         child_finish(&child->process, CHILD_STOPPED);
     }
     free(child->text);
-    *child = (struct program_child){.node = child->node,
-                                    .memory_mib = child->memory_mib,
-                                    .prints_stack = child->prints_stack,
-                                    .refuses_hangs = child->refuses_hangs,
-                                    .timeout_s = child->timeout_s,
-                                    .quiet = child->quiet,
-                                    .kept = child->kept};
+    memset(&child->started, 0,
+           sizeof *child - offsetof(struct program_child, started));
 }
 
 /* --- between two lives ---------------------------------------------------- */

@@ -1,9 +1,7 @@
 /* Reads what a node that hides its state says of itself, and suspects the
  * user's file if that cannot be right. */
 #include <stdio.h>
-#include <stdlib.h>
 
-#include "sim/base/text.h"
 #include "tools/command/program/internal.h"
 
 /* If writes work for so many election timeouts, a node has to claim the lead.
@@ -15,12 +13,6 @@
 
 /* --- the leader ----------------------------------------------------------- */
 
-static void suspect_leader(struct program_node *node, char *problem)
-{
-    program__suspect(node, PROGRAM_LEADER, problem);
-    free(problem);
-}
-
 static void check_silence(struct program_node *node, uint64_t now_us)
 {
     if (node->served->writes == 0 || node->claim.leads ||
@@ -30,16 +22,16 @@ static void check_silence(struct program_node *node, uint64_t now_us)
     node->unled_us = node->unled_us > 0 ? node->unled_us : now_us;
     if (now_us - node->unled_us >=
         UNLED_TIMEOUTS * node->options.election_timeout_max_us) {
-        suspect_leader(
-            node,
-            sim_format("writes work, but no node has said that it leads. %s%s",
-                       node->status[0] != '\0'
-                           ? "Check the status request and its pattern. The "
-                             "last reply was: "
-                           : "Check that the pattern matches a whole line "
-                             "that RAFTSIM_PRINTS=1 shows, and that the server "
-                             "flushes its output.",
-                       node->status));
+        program__suspect(
+            node, PROGRAM_LEADER,
+            "writes work, but no node has said that it leads. %s%s",
+            node->status[0] != '\0'
+                ? "Check the status request and its pattern. The "
+                  "last reply was: "
+                : "Check that the pattern matches a whole line "
+                  "that RAFTSIM_PRINTS=1 shows, and that the server "
+                  "flushes its output.",
+            node->status);
     }
 }
 
@@ -55,13 +47,13 @@ static void check_rivals(struct program_node *node)
     uint32_t count = sim_set_count(&leaders);
     if (count > 1 &&
         (!node->program->smoke.is_on || count > node->options.n_nodes / 2)) {
-        suspect_leader(
-            node, sim_format("without any fault, %u of %u nodes say that "
-                             "they lead at once. Let the pattern match only "
-                             "what the leader of one Raft group says of "
-                             "itself. If it does, the server elects several "
-                             "leaders.",
-                             count, node->options.n_nodes));
+        program__suspect(node, PROGRAM_LEADER,
+                         "without any fault, %u of %u nodes say that "
+                         "they lead at once. Let the pattern match only "
+                         "what the leader of one Raft group says of "
+                         "itself. If it does, the server elects several "
+                         "leaders.",
+                         count, node->options.n_nodes);
     }
 }
 
@@ -77,14 +69,14 @@ static void take_lead(const struct program_output *output,
                        "declare \"claims\", and write an object in { }");
         return;
     }
-    program__refuse_unknown(json, value, keys);
-    node->claim.leads = program__boolean(json, value, "leads");
+    fields_check_keys(json, value, keys);
+    node->claim.leads = fields_boolean(json, value, "leads");
     node->claim.follows = !node->claim.leads;
     if (node->claim.leads && node->program->traits.claims_term) {
-        node->claim.term = program__number(json, value, "term");
+        node->claim.term = fields_number(json, value, "term");
     }
     snprintf(node->status, sizeof node->status, "%s",
-             program__remark(output, program__member(json, value, "text")));
+             program__remark(output, fields_get(json, value, "text")));
 }
 
 /* --- orders --------------------------------------------------------------- */
@@ -105,11 +97,10 @@ static void suspect_admin_request(const struct program_output *output,
                  FAILING_TIMEOUTS * node->options.election_timeout_max_us)) {
         return;
     }
-    char *problem = sim_format("without any fault, this request never works, "
-                               "so check it and its \"ok\": %s",
-                               reason);
-    program__suspect(node, part, problem);
-    free(problem);
+    program__suspect(node, part,
+                     "without any fault, this request never works, "
+                     "so check it and its \"ok\": %s",
+                     reason);
 }
 
 static void take_admin_result(const struct program_output *output,
@@ -120,26 +111,22 @@ static void take_admin_result(const struct program_output *output,
                                             {"node", ""},
                                             {"reason", ""},
                                             {NULL, NULL}};
-    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
-                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
-                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
     const char *const *names = program__part_names + PROGRAM_SNAPSHOTS;
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    const struct sim_json_value *about = program__member(json, item, "about");
-    const struct sim_json_value *word = program__member(json, item, "outcome");
+    const struct sim_json_value *about = fields_get(json, item, "about");
+    const struct sim_json_value *word = fields_get(json, item, "outcome");
     if (about == NULL || word == NULL) {
         sim_json_unfit(json, item, "the result of an order",
                        "give the strings \"about\" and \"outcome\"");
         return;
     }
-    program__refuse_unknown(json, item, keys);
-    size_t admin_request = program__choice(json, about, names, SIM_ADMIN_COUNT);
-    enum sim_outcome outcome =
-        (enum sim_outcome)program__choice(json, word, outcomes, 3);
+    fields_check_keys(json, item, keys);
+    size_t admin_request = fields_choice(json, about, names, SIM_ADMIN_COUNT);
+    enum sim_outcome outcome = fields_outcome(json, word);
     if (admin_request == SIM_ADMIN_ADD || admin_request == SIM_ADMIN_REMOVE) {
-        node->claim.changed = program__node(
-            json, program__member(json, item, "node"), node->options.n_nodes);
+        node->claim.changed = fields_node(json, fields_get(json, item, "node"),
+                                          node->options.n_nodes);
         node->claim.outcome = outcome;
     }
     if (outcome == SIM_OUTCOME_OK) {
@@ -148,7 +135,7 @@ static void take_admin_result(const struct program_output *output,
         return;
     }
     const char *reason =
-        program__remark(output, program__member(json, item, "reason"));
+        program__remark(output, fields_get(json, item, "reason"));
     sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
     if ((node->program->history.admin_done >> admin_request & 1u) == 0 &&
         json->n_problems == 0) {
@@ -162,12 +149,11 @@ void program__take_claims(const struct program_output *output)
 {
     struct program_node *node = output->node;
     const struct sim_json_value *claim =
-        program__member(output->json, output->top, "claim");
+        fields_get(output->json, output->top, "claim");
     if (claim != NULL) {
         take_lead(output, claim);
     }
-    PROGRAM_FOR_EACH(item, output->json, output->top, "orders")
-    {
+    FIELDS_FOR_EACH (item, output->json, output->top, "orders") {
         take_admin_result(output, item);
     }
     if (node->program->traits.claims_lead && node->served != NULL) {

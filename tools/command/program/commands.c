@@ -77,15 +77,8 @@ uint32_t program__first_command(const struct program_node *node,
                : 0;
 }
 
-const uint8_t *program__bytes(const struct program_output *output,
-                              const struct sim_json_value *value,
+const uint8_t *program__bytes(struct program_node *node, const char *text,
                               uint32_t *size)
-{
-    return program__bytes_of(output->node, sim_json_string(value), size);
-}
-
-const uint8_t *program__bytes_of(struct program_node *node, const char *text,
-                                 uint32_t *size)
 {
     size_t n_digits = text == NULL ? 1 : strlen(text);
     uint8_t *bytes =

@@ -61,7 +61,7 @@ void program__end_debug(struct program_node *node)
 
 bool program_debugs(const struct sim_node_type *type)
 {
-    return program_is_type(type) && ((const struct program *)type)->debugs;
+    return program__of(type)->debugs;
 }
 
 void program__put_debug(struct program_node *node)

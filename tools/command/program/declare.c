@@ -1,4 +1,4 @@
-/* What a program declares in its output to the first input. */
+/* Reads what a program declares in its first output. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +15,7 @@
 #define MAX_MIN_NODES 9u
 
 struct flag {
-    const char *word; /* NULL ends a list. */
+    const char *name; /* NULL ends a list. */
     uint32_t bit;
 };
 
@@ -62,19 +62,46 @@ static const struct flag shown[] = {
     {NULL, 0},
 };
 
-static uint32_t read_flags(struct sim_json *json,
-                           const struct sim_json_value *object,
-                           const char *name, const struct flag *flags)
+/* A declaration while it is read. */
+struct declaration {
+    struct program *program;
+    struct sim_json *json;
+    const struct sim_json_value *object;
+};
+
+static const struct sim_json_value *member(const struct declaration *in,
+                                           const char *name)
 {
-    const char *words[MAX_FLAGS];
+    return fields_get(in->json, in->object, name);
+}
+
+static bool is_true(const struct declaration *in, const char *name)
+{
+    return fields_is_true(in->json, in->object, name);
+}
+
+static uint64_t number(const struct declaration *in, const char *name)
+{
+    return fields_number_or(in->json, in->object, name, 0);
+}
+
+static void refuse(const struct declaration *in, const char *name,
+                   const char *reason)
+{
+    sim_json_refuse(in->json, member(in, name), "%s", reason);
+}
+
+static uint32_t read_flags(const struct declaration *in, const char *name,
+                           const struct flag *flags)
+{
+    const char *names[MAX_FLAGS];
     size_t n = 0;
     uint32_t sum = 0;
-    for (; flags[n].word != NULL; n++) {
-        words[n] = flags[n].word;
+    for (; flags[n].name != NULL; n++) {
+        names[n] = flags[n].name;
     }
-    PROGRAM_FOR_EACH(item, json, object, name)
-    {
-        sum |= flags[program__choice(json, item, words, n)].bit;
+    FIELDS_FOR_EACH (item, in->json, in->object, name) {
+        sum |= flags[fields_choice(in->json, item, names, n)].bit;
     }
     return sum;
 }
@@ -83,97 +110,106 @@ uint32_t program_declarable(const struct sim_node_type *type)
 {
     uint32_t sum =
         SIM_FEATURE_FILES | SIM_FEATURE_INITIAL_LOGS | SIM_FEATURE_UPGRADE;
-    for (const struct flag *flag = features; flag->word != NULL; flag++) {
+    for (const struct flag *flag = features; flag->name != NULL; flag++) {
         sum |= flag->bit;
     }
-    return sum & ~((const struct program *)type)->not_offered;
+    return sum & ~program__of(type)->not_offered;
 }
 
-static void take_black_box(struct program *program, struct sim_json *json,
-                           const struct sim_json_value *list)
+static void take_black_box(const struct declaration *in)
 {
-    uint32_t orders = program->traits.claims_lead ? PROGRAM_ADMIN_FEATURES : 0u;
-    program->traits.hides_role = true;
-    program->traits.hides_commits = true;
-    program->traits.hides_messages = true;
-    program->traits.takes_initial = false;
+    struct program *program = in->program;
+    struct sim_program *traits = &program->traits;
+    uint32_t admin = traits->claims_lead ? PROGRAM_ADMIN_FEATURES : 0u;
+    traits->hides_role = traits->hides_commits = traits->hides_messages = true;
+    traits->takes_initial = false;
     program->type.classify = NULL;
     program->type.bootstrap = NULL;
     program->type.promises = 0;
-    program->not_offered = ~(SIM_FEATURE_READS | SIM_FEATURE_FILES | orders);
-    if (!program->traits.serves_reads) {
+    program->not_offered = ~(SIM_FEATURE_READS | SIM_FEATURE_FILES | admin);
+    if (!traits->serves_reads) {
+        refuse(in, "shows",
+               "a black box is known by its answers alone, so it needs "
+               "\"service\": [\"write\", \"read\"]");
+    } else if ((program->type.features & ~admin) != SIM_FEATURE_READS) {
         sim_json_refuse(
-            json, list,
-            "a black box is known by its answers alone, so it needs "
-            "\"service\": [\"write\", \"read\"]");
-    } else if ((program->type.features & ~orders) != SIM_FEATURE_READS) {
-        sim_json_refuse(
-            json, list,
+            in->json, member(in, "shows"),
             "a black box cannot have \"features\", because no check "
             "could see them%s",
-            orders != 0 ? ", other than snapshots, transfer and members" : "");
+            admin != 0 ? ", other than snapshots, transfer and members" : "");
     }
 }
 
-static void take_shown(struct program *program, struct sim_json *json,
-                       const struct sim_json_value *object)
+static void take_shown(const struct declaration *in)
 {
-    const struct sim_json_value *list = program__member(json, object, "shows");
-    if (list == NULL) {
-        return;
-    }
-    uint32_t shows = read_flags(json, object, "shows", shown);
+    struct program *program = in->program;
+    struct sim_program *traits = &program->traits;
+    uint32_t shows = read_flags(in, "shows", shown);
+    bool shows_role = (shows & SHOWS_ROLE) != 0;
+    bool has_members = (program->type.features & SIM_FEATURE_MEMBERS) != 0;
     program->type.shows =
-        ((shows & SHOWS_ROLE) != 0 ? SIM_SHOWS_ROLE : 0u) |
+        (shows_role ? SIM_SHOWS_ROLE : 0u) |
         ((shows & SHOWS_COMMIT) != 0 ? SIM_SHOWS_COMMIT_INDEX : 0u);
-    program->traits.hides_vote = (shows & SHOWS_VOTE) == 0;
-    program->traits.hides_log = (shows & SHOWS_LOG) == 0;
+    traits->hides_vote = (shows & SHOWS_VOTE) == 0;
+    traits->hides_log = (shows & SHOWS_LOG) == 0;
     if (shows == 0) {
-        take_black_box(program, json, list);
+        take_black_box(in);
         return;
     }
     /* A leader is then known by its messages, and the only voter sends none. */
-    if ((shows & SHOWS_ROLE) == 0 && program->limits.min_nodes < 2) {
+    if (!shows_role && program->limits.min_nodes < 2) {
         program->limits.min_nodes = 2;
     }
-    if ((shows & SHOWS_ROLE) == 0 &&
-        (program->type.features & SIM_FEATURE_MEMBERS) != 0) {
-        sim_json_refuse(json, list, "the feature \"members\" needs \"role\"");
+    if (!shows_role && has_members) {
+        refuse(in, "shows", "the feature \"members\" needs \"role\"");
     }
-    if ((shows & SHOWS_ROLE) == 0 && program->traits.hides_messages) {
-        sim_json_refuse(
-            json, list,
+    if (!shows_role && traits->hides_messages) {
+        refuse(
+            in, "shows",
             "\"opaque_messages\" needs \"role\", or no leader could be seen");
     }
-    if (!program->traits.hides_log) {
+    if (!traits->hides_log) {
         return;
     }
     /* Without a log, there is nothing to check its messages against. */
     program->type.classify = program__classify_nothing;
-    program->traits.takes_initial = false;
-    if (program->traits.storage == SIM_STORAGE_LENT || shows & SHOWS_COMMIT ||
-        (shows & SHOWS_ROLE) == 0 ||
-        (program->type.features & SIM_FEATURE_MEMBERS) != 0) {
-        sim_json_refuse(
-            json, list,
-            "without \"log\", a program needs \"role\" and its own "
-            "\"storage\", and cannot have \"commit\" or \"members\"");
+    traits->takes_initial = false;
+    if (traits->storage == SIM_STORAGE_LENT || shows & SHOWS_COMMIT ||
+        !shows_role || has_members) {
+        refuse(in, "shows",
+               "without \"log\", a program needs \"role\" and its own "
+               "\"storage\", and cannot have \"commit\" or \"members\"");
     }
 }
 
-static void take_claims(struct program *program, struct sim_json *json,
-                        const struct sim_json_value *object)
+/* Takes how much of its state the program reveals. */
+static void take_visibility(const struct declaration *in)
 {
     enum { LEADER = 1, TERM = 2 };
-    static const struct flag words[] = {
+    static const struct flag claimable[] = {
         {"leader", LEADER}, {"term", TERM}, {NULL, 0}};
-    uint32_t claims = read_flags(json, object, "claims", words);
+    struct program *program = in->program;
+    uint32_t claims = read_flags(in, "claims", claimable);
     program->traits.claims_lead = claims != 0;
     program->traits.claims_term = (claims & TERM) != 0;
+    program->traits.hides_messages = is_true(in, "opaque_messages");
+    if (member(in, "shows") != NULL) {
+        take_shown(in);
+    }
+    if (claims != 0 && !program->traits.hides_role) {
+        refuse(in, "claims",
+               "this is for a black box, which has \"shows\": []");
+    }
+    program->shows_variables = is_true(in, "shows_variables");
+    if (program->shows_variables &&
+        (program->traits.storage == SIM_STORAGE_LENT ||
+         (program->type.shows & SIM_SHOWS_COMMIT_INDEX) == 0)) {
+        refuse(in, "shows_variables",
+               "it needs a \"storage\", and \"commit\" in \"shows\"");
+    }
 }
 
-static void take_service(struct program *program, struct sim_json *json,
-                         const struct sim_json_value *object)
+static void take_service(const struct declaration *in)
 {
     enum { WRITE = 1, READ = 2, APPEND = 4, DELETE = 8 };
     static const struct flag calls[] = {{"write", WRITE},
@@ -181,102 +217,81 @@ static void take_service(struct program *program, struct sim_json *json,
                                         {"append", APPEND},
                                         {"delete", DELETE},
                                         {NULL, 0}};
-    uint32_t served = read_flags(json, object, "service", calls);
-    program->traits.serves_writes = (served & WRITE) != 0;
-    program->traits.serves_reads = (served & READ) != 0;
-    program->traits.serves_appends = (served & APPEND) != 0;
-    program->traits.serves_deletes = (served & DELETE) != 0;
-    if ((served & (APPEND | DELETE)) != 0 && (served & READ) == 0) {
-        sim_json_refuse(json, program__member(json, object, "service"),
-                        "\"append\" and \"delete\" need \"read\"");
+    struct sim_program *traits = &in->program->traits;
+    struct sim_node_type *type = &in->program->type;
+    uint32_t served = read_flags(in, "service", calls);
+    traits->serves_writes = (served & WRITE) != 0;
+    traits->serves_reads = (served & READ) != 0;
+    traits->serves_appends = (served & APPEND) != 0;
+    traits->serves_deletes = (served & DELETE) != 0;
+    if ((served & (APPEND | DELETE)) != 0 && !traits->serves_reads) {
+        refuse(in, "service", "\"append\" and \"delete\" need \"read\"");
     }
-    program->traits.has_stale_reads =
-        program__is_true(json, object, "stale_reads");
-    if (program->traits.has_stale_reads && !program->traits.serves_reads) {
-        sim_json_refuse(json, program__member(json, object, "stale_reads"),
-                        "it needs \"read\" in \"service\"");
+    traits->has_stale_reads = is_true(in, "stale_reads");
+    if (traits->has_stale_reads && !traits->serves_reads) {
+        refuse(in, "stale_reads", "it needs \"read\" in \"service\"");
     }
     /* Its results leave at once, and would not wait for raftsim's storing. */
-    if (served != 0 && program->traits.storage == SIM_STORAGE_LENT) {
-        sim_json_refuse(json, program__member(json, object, "service"),
-                        "a service needs its own \"storage\"");
+    if (served != 0 && traits->storage == SIM_STORAGE_LENT) {
+        refuse(in, "service", "a service needs its own \"storage\"");
     }
-    if (!program->traits.serves_reads) {
-        return;
+    if (traits->serves_reads &&
+        (!traits->serves_writes ||
+         (type->features & (SIM_FEATURE_READS | SIM_FEATURE_LEASES)) != 0)) {
+        refuse(in, "service",
+               "\"read\" needs \"write\", and takes the place of the "
+               "features \"reads\" and \"leases\"");
     }
-    if (!program->traits.serves_writes ||
-        (program->type.features & (SIM_FEATURE_READS | SIM_FEATURE_LEASES)) !=
-            0) {
-        sim_json_refuse(json, program__member(json, object, "service"),
-                        "\"read\" needs \"write\", and takes the place of the "
-                        "features \"reads\" and \"leases\"");
-    }
-    program->type.features |= SIM_FEATURE_READS;
+    type->features |= traits->serves_reads ? SIM_FEATURE_READS : 0u;
 }
 
-static void take_storage(struct program *program, struct sim_json *json,
-                         const struct sim_json_value *object)
+static void take_storage(const struct declaration *in)
 {
-    static const char *const words[] = {[SIM_STORAGE_LENT] = "raftsim",
+    static const char *const names[] = {[SIM_STORAGE_LENT] = "raftsim",
                                         [SIM_STORAGE_IMMEDIATE] = "immediate",
                                         [SIM_STORAGE_SYNCED] = "synced",
                                         [SIM_STORAGE_FILES] = "files"};
-    const struct sim_json_value *word =
-        program__member(json, object, "storage");
-    if (word != NULL) {
-        program->traits.storage = (enum sim_storage)program__choice(
-            json, word, words, sizeof words / sizeof *words);
+    struct sim_program *traits = &in->program->traits;
+    if (member(in, "storage") != NULL) {
+        traits->storage = (enum sim_storage)fields_choice(
+            in->json, member(in, "storage"), names,
+            sizeof names / sizeof *names);
     }
-    program->traits.takes_initial =
-        program__is_true(json, object, "takes_initial") ||
-        program->traits.storage == SIM_STORAGE_LENT;
-}
-
-static void take_calls(struct program *program, struct sim_json *json,
-                       const struct sim_json_value *object)
-{
-    struct sim_program *traits = &program->traits;
-    traits->makes_calls = program__is_true(json, object, "calls");
-    program->foresees =
-        traits->makes_calls && program__is_true(json, object, "foresees");
-    traits->has_scratch_files = program__is_true(json, object, "scratch_files");
-    if (traits->makes_calls && traits->storage == SIM_STORAGE_LENT) {
-        sim_json_refuse(json, program__member(json, object, "calls"),
-                        "it needs a \"storage\", such as \"files\"");
+    bool is_lent = traits->storage == SIM_STORAGE_LENT;
+    traits->takes_initial = is_true(in, "takes_initial") || is_lent;
+    traits->makes_calls = is_true(in, "calls");
+    in->program->foresees = traits->makes_calls && is_true(in, "foresees");
+    traits->has_scratch_files = is_true(in, "scratch_files");
+    if (traits->makes_calls && is_lent) {
+        refuse(in, "calls", "it needs a \"storage\", such as \"files\"");
     }
 }
 
-static void take_damage(struct program *program, struct sim_json *json,
-                        const struct sim_json_value *object)
+/* Takes the features that have a key of their own. */
+static void take_faults(const struct declaration *in)
 {
-    if (!program__is_true(json, object, "detects_damage")) {
+    struct program *program = in->program;
+    /* A kit that declares `false` still offers upgrades to its users. */
+    if (member(in, "upgrades") != NULL) {
+        program->not_offered &= ~(uint32_t)SIM_FEATURE_UPGRADE;
+        program->type.features |=
+            is_true(in, "upgrades") ? SIM_FEATURE_UPGRADE : 0u;
+    }
+    if (!is_true(in, "detects_damage")) {
         return;
     }
     program->type.features |= SIM_FEATURE_CORRUPTION;
     if (!program->traits.makes_calls || program->traits.has_scratch_files) {
-        sim_json_refuse(json, program__member(json, object, "detects_damage"),
-                        "only files can be corrupted, so it needs \"calls\", "
-                        "and cannot have \"scratch_files\"");
+        refuse(in, "detects_damage",
+               "only files can be corrupted, so it needs \"calls\", "
+               "and cannot have \"scratch_files\"");
     }
 }
 
-/* A kit that declares `false` still offers upgrades to its users. */
-static void take_upgrades(struct program *program, struct sim_json *json,
-                          const struct sim_json_value *object)
+static void take_timeouts(const struct declaration *in)
 {
-    if (program__member(json, object, "upgrades") != NULL) {
-        program->not_offered &= ~(uint32_t)SIM_FEATURE_UPGRADE;
-    }
-    if (program__is_true(json, object, "upgrades")) {
-        program->type.features |= SIM_FEATURE_UPGRADE;
-    }
-}
-
-static void take_timeouts(struct program *program, struct sim_json *json,
-                          const struct sim_json_value *object)
-{
-    const struct sim_json_value *list =
-        program__member(json, object, "election_timeout_us");
+    struct sim_json *json = in->json;
+    const struct sim_json_value *list = member(in, "election_timeout_us");
     int64_t least = 0;
     int64_t most = 0;
     if (list == NULL) {
@@ -291,136 +306,101 @@ static void take_timeouts(struct program *program, struct sim_json *json,
                        "write [shortest, longest] in whole microseconds, from "
                        "a millisecond to an hour");
     }
-    program->limits.timeouts_us = (uint64_t)(least + most);
-    program->traits.timeouts_us = program->limits.timeouts_us;
-    program->type.promises &= ~(uint32_t)SIM_PROMISES_TIMEOUTS;
+    in->program->traits.timeouts_us = (uint64_t)(least + most);
+    in->program->type.promises &= ~(uint32_t)SIM_PROMISES_TIMEOUTS;
 }
 
-static void take_name(struct program *program, struct sim_json *json,
-                      const struct sim_json_value *object)
+static void take_name(const struct declaration *in)
 {
-    const struct sim_json_value *name = program__member(json, object, "name");
+    struct sim_node_type named = in->program->type;
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
-    if (name == NULL) {
-        return;
-    }
-    struct sim_node_type named = program->type;
-    named.name = sim_json_string(name);
+    named.name = sim_json_string(member(in, "name"));
     if (sim_node_type_check(&named, problem)) {
-        snprintf(program->name, sizeof program->name, "%s", named.name);
+        snprintf(in->program->name, sizeof in->program->name, "%s", named.name);
     } else {
-        sim_json_refuse(json, name, "%s", problem);
+        refuse(in, "name", problem);
     }
 }
 
-static void take_substituted(struct program *program, struct sim_json *json,
-                             const struct sim_json_value *object)
+static void take_build(const struct declaration *in)
 {
-    PROGRAM_FOR_EACH(item, json, object, "substituted")
-    {
-        const char *text = sim_json_string(item);
-        if (text != NULL && text[0] != '\0') {
-            strvec_add(&program->substituted, "%s", text);
-        } else {
-            sim_json_unfit(json, item, "a library",
-                           "write its name and versions as a string");
+    FIELDS_FOR_EACH (item, in->json, in->object, "substituted") {
+        const char *text =
+            fields_string(in->json, item, "a library",
+                          "write its name and versions as a string");
+        if (text != NULL) {
+            strvec_add(&in->program->substituted, "%s", text);
         }
     }
-}
-
-static void take_binary(struct program *program, struct sim_json *json,
-                        const struct sim_json_value *object)
-{
-    const struct sim_json_value *item = program__member(json, object, "binary");
-    const char *text = item != NULL ? sim_json_string(item) : NULL;
-    if (text != NULL && text[0] != '\0') {
-        program->binary = sim_strdup(text);
-        terminal_make_plain(program->binary, TERMINAL_ONE_LINE);
-    } else if (item != NULL) {
-        sim_json_unfit(json, item, "the name of a build",
-                       "write a string, such as a hash");
+    const char *binary =
+        fields_string(in->json, member(in, "binary"), "the name of a build",
+                      "write a string, such as a hash");
+    if (binary != NULL) {
+        in->program->binary = sim_strdup(binary);
+        terminal_make_plain(in->program->binary, TERMINAL_ONE_LINE);
     }
 }
 
-static void take_object(struct program *program, struct sim_json *json,
-                        const struct sim_json_value *object)
+static void take_limits(const struct declaration *in)
 {
+    const struct program_limits limits = {
+        .min_nodes = number(in, "min_nodes"),
+        .max_nodes = number(in, "max_nodes"),
+        .max_commands = number(in, "max_commands"),
+        .max_value_bytes = number(in, "max_value_bytes"),
+        .usual_commands = number(in, "usual_commands"),
+        .usual_value_bytes = number(in, "usual_value_bytes"),
+        .max_command_bytes = number(in, "max_command_bytes")};
+    in->program->limits = limits;
+    if (member(in, "max_command_bytes") != NULL &&
+        limits.max_command_bytes < PROGRAM_MIN_COMMAND_BYTES) {
+        refuse(in, "max_command_bytes",
+               sim_phrase("at least %u", PROGRAM_MIN_COMMAND_BYTES).text);
+    }
+    if (limits.min_nodes > MAX_MIN_NODES) {
+        refuse(in, "min_nodes", sim_phrase("at most %u", MAX_MIN_NODES).text);
+    }
+    if (limits.max_nodes > 0 && limits.max_nodes < limits.min_nodes) {
+        refuse(in, "max_nodes", "it is below \"min_nodes\"");
+    }
+}
+
+static void take_object(const struct declaration *in)
+{
+    struct program *program = in->program;
     struct sim_node_type *type = &program->type;
-    program__refuse_unknown(json, object, program_declaration_keys);
+    fields_check_keys(in->json, in->object, program_declaration_keys);
     program->declares = true;
-    program->stays_alive = program__is_true(json, object, "stays_alive");
-    program->watches = program__is_true(json, object, "watches");
-    program->watches_ends = program__is_true(json, object, "watches_ends");
-    program->prints_stack = program__is_true(json, object, "prints_stack");
-    program->debugs = program__is_true(json, object, "debugs");
-    program->limits = (struct program_limits){
-        .min_nodes = program__number_or(json, object, "min_nodes", 0),
-        .max_nodes = program__number_or(json, object, "max_nodes", 0),
-        .max_commands = program__number_or(json, object, "max_commands", 0),
-        .max_value_bytes =
-            program__number_or(json, object, "max_value_bytes", 0),
-        .usual_commands = program__number_or(json, object, "usual_commands", 0),
-        .usual_value_bytes =
-            program__number_or(json, object, "usual_value_bytes", 0),
-        .max_command_bytes =
-            program__number_or(json, object, "max_command_bytes", 0)};
-    const struct sim_json_value *command_bytes =
-        program__member(json, object, "max_command_bytes");
-    if (command_bytes != NULL &&
-        program->limits.max_command_bytes < PROGRAM_MIN_COMMAND_BYTES) {
-        sim_json_refuse(json, command_bytes, "at least %u",
-                        PROGRAM_MIN_COMMAND_BYTES);
-    }
-    if (program->limits.min_nodes > MAX_MIN_NODES) {
-        sim_json_refuse(json, program__member(json, object, "min_nodes"),
-                        "at most %u", MAX_MIN_NODES);
-    }
-    if (program->limits.max_nodes > 0 &&
-        program->limits.max_nodes < program->limits.min_nodes) {
-        sim_json_refuse(json, program__member(json, object, "max_nodes"),
-                        "it is below \"min_nodes\"");
-    }
-    type->features = read_flags(json, object, "features", features);
+    program->stays_alive = is_true(in, "stays_alive");
+    program->watches = is_true(in, "watches");
+    program->watches_ends = is_true(in, "watches_ends");
+    program->prints_stack = is_true(in, "prints_stack");
+    program->debugs = is_true(in, "debugs");
+    take_limits(in);
+    type->features = read_flags(in, "features", features);
     program->traits.lacks_learners =
-        program__member(json, object, "learners") != NULL &&
-        !program__boolean(json, object, "learners");
-    if (program__member(json, object, "offers") != NULL) {
-        program->not_offered = ~read_flags(json, object, "offers", features);
+        member(in, "learners") != NULL && !is_true(in, "learners");
+    if (member(in, "offers") != NULL) {
+        program->not_offered = ~read_flags(in, "offers", features);
     }
-    program->traits.hides_messages =
-        program__is_true(json, object, "opaque_messages");
-    type->assumes = read_flags(json, object, "assumes", assumptions);
-    type->promises = read_flags(json, object, "promises", promises);
+    type->assumes = read_flags(in, "assumes", assumptions);
+    type->promises = read_flags(in, "promises", promises);
     if ((type->features & SIM_FEATURE_MEMBERS) != 0 ||
         (type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
         type->bootstrap = program__write_members;
     }
-    take_storage(program, json, object);
-    take_service(program, json, object);
-    take_calls(program, json, object);
-    take_claims(program, json, object);
-    take_shown(program, json, object);
-    if (program->traits.claims_lead && !program->traits.hides_role) {
-        sim_json_refuse(json, program__member(json, object, "claims"),
-                        "this is for a black box, which has \"shows\": []");
+    take_storage(in);
+    take_service(in);
+    take_visibility(in);
+    take_faults(in);
+    take_timeouts(in);
+    if (member(in, "name") != NULL) {
+        take_name(in);
     }
-    program->shows_variables =
-        program__is_true(json, object, "shows_variables");
-    if (program->shows_variables &&
-        (program->traits.storage == SIM_STORAGE_LENT ||
-         (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0)) {
-        sim_json_refuse(json, program__member(json, object, "shows_variables"),
-                        "it needs a \"storage\", and \"commit\" in \"shows\"");
-    }
-    take_upgrades(program, json, object);
-    take_damage(program, json, object);
-    take_timeouts(program, json, object);
-    take_name(program, json, object);
-    take_substituted(program, json, object);
-    program__take_guesses(program, json, object);
+    take_build(in);
+    program__take_guesses(program, in->json, in->object);
     program->n_declared_guesses = program->guesses.count;
-    take_binary(program, json, object);
-    lines_take(&program->lines, json, object);
+    lines_take(&program->lines, in->json, in->object);
 }
 
 bool program__take_declaration(struct program *program, const char *line)
@@ -430,15 +410,15 @@ bool program__take_declaration(struct program *program, const char *line)
     bool is_json = sim_json_open_foreign(&json, line, strlen(line));
     const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
     const struct sim_json_value *object =
-        is_json ? program__member(&json, top, "declare") : NULL;
+        is_json ? fields_get(&json, top, "declare") : NULL;
     bool good = !is_json || !program__print_error(program, &json);
     if (object != NULL && object->kind != SIM_JSON_OBJECT) {
         sim_json_unfit(&json, object, "a declaration",
                        "write an object in { }");
     } else if (object != NULL) {
-        take_object(program, &json, object);
+        take_object(&(struct declaration){program, &json, object});
     }
-    if (is_json && program__member(&json, top, "commit") != NULL &&
+    if (is_json && fields_get(&json, top, "commit") != NULL &&
         !program->traits.hides_commits) {
         program->type.shows |= SIM_SHOWS_COMMIT_INDEX;
     }

@@ -44,9 +44,8 @@ static void take_members(const struct program_output *output,
     static const char *const names[] = {"voters", "old_voters", "learners"};
     uint32_t n_nodes = output->node->options.n_nodes;
     for (unsigned i = 0; i < sizeof names / sizeof *names; i++) {
-        PROGRAM_FOR_EACH(item, output->json, object, names[i])
-        {
-            uint32_t id = program__node(output->json, item, n_nodes);
+        FIELDS_FOR_EACH (item, output->json, object, names[i]) {
+            uint32_t id = fields_node(output->json, item, n_nodes);
             if (id == SIM_NONE || id > n_nodes) {
                 sim_json_refuse(output->json, item, "nodes are 1 to %" PRIu32,
                                 n_nodes);
@@ -55,7 +54,7 @@ static void take_members(const struct program_output *output,
             }
         }
     }
-    if (program__first(output->json, object, "voters") == NULL) {
+    if (fields_first(output->json, object, "voters") == NULL) {
         sim_json_refuse(output->json, object, "it has no \"voters\"");
     }
 }
@@ -64,7 +63,8 @@ static struct sim_entry command_of(const struct program_output *output,
                                    const struct sim_json_value *command)
 {
     struct sim_entry entry = {.kind = SIM_ENTRY_COMMAND};
-    entry.data = program__bytes(output, command, &entry.size);
+    entry.data =
+        program__bytes(output->node, sim_json_string(command), &entry.size);
     if (entry.data == NULL) {
         sim_json_unfit(output->json, command, "a command that came as input",
                        "leave \"command\" out of an entry of the node's own");
@@ -77,9 +77,9 @@ struct sim_entry program__entry(const struct program_output *output,
 {
     struct program_node *node = output->node;
     const struct sim_json_value *command =
-        program__member(output->json, value, "command");
+        fields_get(output->json, value, "command");
     const struct sim_json_value *members =
-        program__member(output->json, value, "members");
+        fields_get(output->json, value, "members");
     if (value->kind != SIM_JSON_OBJECT) {
         sim_json_unfit(output->json, value, "an entry",
                        "write an object in { }");

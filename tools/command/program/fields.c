@@ -5,21 +5,20 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/node.h"
 
 #define MAX_KEYS 64u
 
-const struct sim_json_value *
-program__member(const struct sim_json *json,
-                const struct sim_json_value *object, const char *name)
+const struct sim_json_value *fields_get(const struct sim_json *json,
+                                        const struct sim_json_value *object,
+                                        const char *name)
 {
     const struct sim_json_value *value = sim_json_member(json, object, name);
     return value != NULL && value->kind != SIM_JSON_NULL ? value : NULL;
 }
 
-const struct sim_json_value *
-program__required(struct sim_json *json, const struct sim_json_value *object,
-                  const char *name)
+const struct sim_json_value *fields_require(struct sim_json *json,
+                                            const struct sim_json_value *object,
+                                            const char *name)
 {
     const struct sim_json_value *value = sim_json_member(json, object, name);
     if (value == NULL) {
@@ -28,11 +27,11 @@ program__required(struct sim_json *json, const struct sim_json_value *object,
     return value;
 }
 
-const struct sim_json_value *program__first(struct sim_json *json,
-                                            const struct sim_json_value *object,
-                                            const char *name)
+const struct sim_json_value *fields_first(struct sim_json *json,
+                                          const struct sim_json_value *object,
+                                          const char *name)
 {
-    const struct sim_json_value *value = program__member(json, object, name);
+    const struct sim_json_value *value = fields_get(json, object, name);
     if (value != NULL && value->kind != SIM_JSON_LIST) {
         sim_json_unfit(json, value, "a list", "write one in [ ]");
         return NULL;
@@ -40,10 +39,10 @@ const struct sim_json_value *program__first(struct sim_json *json,
     return value != NULL ? sim_json_first(json, value) : NULL;
 }
 
-uint64_t program__number(struct sim_json *json,
-                         const struct sim_json_value *object, const char *name)
+uint64_t fields_number(struct sim_json *json,
+                       const struct sim_json_value *object, const char *name)
 {
-    const struct sim_json_value *value = program__required(json, object, name);
+    const struct sim_json_value *value = fields_require(json, object, name);
     int64_t number = 0;
     if (value != NULL && !sim_json_integer(value, &number)) {
         sim_json_unfit(json, value, "a whole number", "write one from 0 on");
@@ -58,17 +57,17 @@ uint64_t program__number(struct sim_json *json,
     return (uint64_t)number;
 }
 
-uint64_t program__number_or(struct sim_json *json,
-                            const struct sim_json_value *object,
-                            const char *name, uint64_t usual)
+uint64_t fields_number_or(struct sim_json *json,
+                          const struct sim_json_value *object, const char *name,
+                          uint64_t usual)
 {
-    return program__member(json, object, name) != NULL
-               ? program__number(json, object, name)
+    return fields_get(json, object, name) != NULL
+               ? fields_number(json, object, name)
                : usual;
 }
 
-uint32_t program__node(struct sim_json *json,
-                       const struct sim_json_value *value, uint32_t n_nodes)
+uint32_t fields_node(struct sim_json *json, const struct sim_json_value *value,
+                     uint32_t n_nodes)
 {
     int64_t number = 0;
     if (value != NULL && (!sim_json_integer(value, &number) || number < 0 ||
@@ -82,10 +81,10 @@ uint32_t program__node(struct sim_json *json,
     return (uint32_t)number;
 }
 
-bool program__boolean(struct sim_json *json,
-                      const struct sim_json_value *object, const char *name)
+bool fields_boolean(struct sim_json *json, const struct sim_json_value *object,
+                    const char *name)
 {
-    const struct sim_json_value *value = program__required(json, object, name);
+    const struct sim_json_value *value = fields_require(json, object, name);
     if (value != NULL && value->kind != SIM_JSON_BOOLEAN) {
         sim_json_unfit(json, value, "a boolean", "write true or false");
         return false;
@@ -93,22 +92,33 @@ bool program__boolean(struct sim_json *json,
     return value != NULL && sim_json_true(value);
 }
 
-bool program__is_true(struct sim_json *json,
-                      const struct sim_json_value *object, const char *name)
+bool fields_is_true(struct sim_json *json, const struct sim_json_value *object,
+                    const char *name)
 {
-    return program__member(json, object, name) != NULL &&
-           program__boolean(json, object, name);
+    return fields_get(json, object, name) != NULL &&
+           fields_boolean(json, object, name);
 }
 
-const char *program__text(const struct sim_json *json, const char *name)
+const char *fields_string(struct sim_json *json,
+                          const struct sim_json_value *value, const char *what,
+                          const char *advice)
+{
+    const char *text = value != NULL ? sim_json_string(value) : NULL;
+    if (value != NULL && (text == NULL || text[0] == '\0')) {
+        sim_json_unfit(json, value, what, advice);
+        return NULL;
+    }
+    return text;
+}
+
+const char *fields_top_text(const struct sim_json *json, const char *name)
 {
     const struct sim_json_value *value =
-        program__member(json, sim_json_top(json), name);
+        fields_get(json, sim_json_top(json), name);
     return value != NULL ? sim_json_string(value) : NULL;
 }
 
-size_t program__find_choice(const char *word, const char *const *words,
-                            size_t n)
+size_t fields_find_choice(const char *word, const char *const *words, size_t n)
 {
     size_t i = 0;
     while (i < n && (word == NULL || !sim_json_same_key(word, words[i]))) {
@@ -117,12 +127,11 @@ size_t program__find_choice(const char *word, const char *const *words,
     return i;
 }
 
-size_t program__choice(struct sim_json *json,
-                       const struct sim_json_value *value,
-                       const char *const *words, size_t n)
+size_t fields_choice(struct sim_json *json, const struct sim_json_value *value,
+                     const char *const *words, size_t n)
 {
     const char *word = sim_json_string(value);
-    size_t found = program__find_choice(word, words, n);
+    size_t found = fields_find_choice(word, words, n);
     if (found < n) {
         return found;
     }
@@ -140,9 +149,18 @@ size_t program__choice(struct sim_json *json,
     return 0;
 }
 
-void program__refuse_unknown(struct sim_json *json,
-                             const struct sim_json_value *object,
-                             const struct help_line *keys)
+enum sim_outcome fields_outcome(struct sim_json *json,
+                                const struct sim_json_value *value)
+{
+    static const char *const names[] = {[SIM_OUTCOME_OK] = "ok",
+                                        [SIM_OUTCOME_UNKNOWN] = "unknown",
+                                        [SIM_OUTCOME_REFUSED] = "refused"};
+    return (enum sim_outcome)fields_choice(json, value, names, 3);
+}
+
+void fields_check_keys(struct sim_json *json,
+                       const struct sim_json_value *object,
+                       const struct help_line *keys)
 {
     const char *names[MAX_KEYS];
     size_t n = 0;
@@ -152,7 +170,7 @@ void program__refuse_unknown(struct sim_json *json,
     }
     for (const struct sim_json_value *each = sim_json_first(json, object);
          each != NULL; each = sim_json_next(json, each)) {
-        if (program__find_choice(sim_json_key(each), names, n) == n) {
+        if (fields_find_choice(sim_json_key(each), names, n) == n) {
             const char *near = sim_json_nearest(sim_json_key(each), names, n);
             sim_json_refuse_key(json, each, "unknown key%s%s%s",
                                 near == NULL ? "" : "; did you mean \"",

@@ -33,29 +33,24 @@ void program__add_guess(struct program *program, const char *text)
 void program__take_guesses(struct program *program, struct sim_json *json,
                            const struct sim_json_value *object)
 {
-    PROGRAM_FOR_EACH(item, json, object, "guesses")
-    {
-        const char *text = sim_json_string(item);
-        if (text != NULL && text[0] != '\0') {
+    FIELDS_FOR_EACH (item, json, object, "guesses") {
+        const char *text =
+            fields_string(json, item, "a guess", "write it as a string");
+        if (text != NULL) {
             program__add_guess(program, text);
-        } else {
-            sim_json_unfit(json, item, "a guess", "write it as a string");
         }
     }
 }
 
 const struct strvec *program_guesses(const struct sim_node_type *type)
 {
-    static const struct strvec none = {0};
-    return program_is_type(type) ? &((const struct program *)type)->guesses
-                                 : &none;
+    return &program__of(type)->guesses;
 }
 
 void program_forget_guesses(const struct sim_node_type *type)
 {
-    struct program *program = (struct program *)type;
-    while (program_guesses(type)->count > 0 &&
-           program->guesses.count > program->n_declared_guesses) {
+    struct program *program = program__of(type);
+    while (program->guesses.count > program->n_declared_guesses) {
         const char **last = &program->guesses.items[--program->guesses.count];
         free((char *)*last);
         *last = NULL;

@@ -96,6 +96,9 @@ struct program {
     size_t n_declared_guesses;
     struct lines lines; /* It has told these since they were last taken. */
     char *binary;       /* It names the program's build, or is NULL. */
+    bool shows_errors, reports_hangs;
+    unsigned timeout_s;
+    uint64_t max_timeout_s;
     struct program_history history;
     struct program_smoke_run smoke;
     struct program *before;
@@ -297,14 +300,9 @@ bool program__read_members(const uint8_t *bytes, size_t size,
 
 /* --- program.c and start.c ------------------------------------------------ */
 
-/* Settings of this process. create() has no parameter that could lead to them.
- */
-extern struct program_globals {
-    struct program *latest; /* The only type of which nodes can be created. */
-    bool shows_errors, reports_hangs;
-    unsigned timeout_s;     /* Limit on each step of later nodes. */
-    uint64_t max_timeout_s; /* RAFTSIM_STEP_SECONDS, or its default. */
-} program__globals;
+/* The only type of which nodes can be created: create() has no parameter that
+ * could lead to another. */
+extern struct program *program__latest;
 
 /* The functions of each type, and its traits before its declaration. */
 extern const struct sim_node_type program__functions;
@@ -321,8 +319,6 @@ void program__take_input(struct program_node *node,
  * declares nothing, and program_check_start() says what is wrong with it. */
 bool program__ask_declaration(struct program *program);
 
-bool program__check_start(struct program *program);
-
 /* --- claims.c ------------------------------------------------------------- */
 
 /* Takes what a node that hides its state says of its lead and its orders. */
@@ -335,15 +331,9 @@ void program__put_command(struct program_node *node, const char *name,
                           const uint8_t *bytes, uint32_t size);
 
 /* Returns the bytes of a string of hexadecimal digits, or the command that they
- * stand in for. The node's answers own them. Returns NULL if the value is
- * anything else, and notes no problem. */
-const uint8_t *program__bytes(const struct program_output *output,
-                              const struct sim_json_value *value,
+ * stand in for; `node->answers` owns them. Returns NULL for any other text. */
+const uint8_t *program__bytes(struct program_node *node, const char *text,
                               uint32_t *size);
-
-/* Does the same for a text, which may be NULL. */
-const uint8_t *program__bytes_of(struct program_node *node, const char *text,
-                                 uint32_t *size);
 
 /* Reads the command, or its stand-in, that the bytes begin with. Returns how
  * many of them it takes, or 0 if there is none. */
@@ -420,7 +410,8 @@ extern const char *const program__part_names[PROGRAM_PARTS];
 
 /* Records a suspicion, unless the part has worked in this run. */
 void program__suspect(struct program_node *node, enum program_part part,
-                      const char *problem);
+                      const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 
 /* Asks for a smoke run of the part, which has to find a mistake itself. */
 void program__review(const struct program_node *node, enum program_part part);

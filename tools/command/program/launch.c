@@ -45,15 +45,16 @@ static char *server_file(const char *word)
     return path;
 }
 
-/* Some file systems let every file be run, and a program may have any name. */
-static bool begins_as_program(const char *path)
+/* Returns the beginning of a file's first line, which is empty on an error. */
+static struct sim_phrase first_line(const char *path)
 {
+    struct sim_phrase line = {""};
     FILE *file = fopen(path, "rb");
-    int first = file != NULL ? fgetc(file) : EOF;
     if (file != NULL) {
+        (void)!fgets(line.text, sizeof line.text, file);
         fclose(file);
     }
-    return first == '#' || first == 0x7f;
+    return line;
 }
 
 enum launch_kind launch_kind_of(const char *word)
@@ -79,7 +80,10 @@ enum launch_kind launch_kind_of(const char *word)
         return LAUNCH_FOLDER;
     }
     bool can_run = is_path && S_ISREG(file.st_mode) && access(word, X_OK) == 0;
-    if (folder_is_json_name(word) && !(can_run && begins_as_program(word))) {
+    /* Some file systems let every file be run, and a program may have any name.
+     */
+    if (folder_is_json_name(word) &&
+        !(can_run && strspn(first_line(word).text, "#\x7f") > 0)) {
         return LAUNCH_NATIVE;
     }
     if (can_run && !ends_with(word, ".so")) {
@@ -271,19 +275,6 @@ static bool can_be_run(const char *program)
     return found;
 }
 
-/* The system would look for an interpreter whose name ends with a CR. */
-static bool has_windows_shebang(const char *program)
-{
-    char line[256] = "";
-    FILE *file = strchr(program, '/') != NULL ? fopen(program, "rb") : NULL;
-    bool has = file != NULL && fgets(line, sizeof line, file) != NULL &&
-               strncmp(line, "#!", 2) == 0 && ends_with(line, "\r\n");
-    if (file != NULL) {
-        fclose(file);
-    }
-    return has;
-}
-
 static bool check(const char *word, const char *program)
 {
     if (!can_be_run(program)) {
@@ -291,7 +282,10 @@ static bool check(const char *word, const char *program)
                 program);
         return false;
     }
-    if (has_windows_shebang(program)) {
+    /* The system would look for an interpreter whose name ends with a CR. */
+    struct sim_phrase line =
+        first_line(strchr(program, '/') != NULL ? program : "");
+    if (strncmp(line.text, "#!", 2) == 0 && ends_with(line.text, "\r\n")) {
         fprintf(
             stderr,
             "raftsim: --node '%s': the first line of %s ends with CR LF, so "

@@ -49,8 +49,7 @@ static void take_list(struct lines *lines, const char *name,
                       enum line_state state)
 {
     struct lines_file *file = NULL;
-    PROGRAM_FOR_EACH(line, json, item, state == LINE_RAN ? "ran" : "code")
-    {
+    FIELDS_FOR_EACH (line, json, item, state == LINE_RAN ? "ran" : "code") {
         if (!line->is_integer || line->integer < 1 ||
             line->integer > MAX_LINE) {
             sim_json_unfit(json, line, "a line",
@@ -67,9 +66,8 @@ void lines_take(struct lines *lines, struct sim_json *json,
 {
     static const struct help_line keys[] = {
         {"file", NULL}, {"code", NULL}, {"ran", NULL}, {NULL, NULL}};
-    PROGRAM_FOR_EACH(item, json, object, "lines")
-    {
-        const struct sim_json_value *path = program__member(json, item, "file");
+    FIELDS_FOR_EACH (item, json, object, "lines") {
+        const struct sim_json_value *path = fields_get(json, item, "file");
         if (path == NULL || path->string == NULL || path->string[0] == '\0') {
             sim_json_unfit(json, item, "a file's lines",
                            "give its path as \"file\"");
@@ -77,7 +75,7 @@ void lines_take(struct lines *lines, struct sim_json *json,
         }
         char *name = sim_strdup(path->string);
         terminal_make_plain(name, TERMINAL_ONE_LINE);
-        program__refuse_unknown(json, item, keys);
+        fields_check_keys(json, item, keys);
         take_list(lines, name, json, item, LINE_UNREACHED);
         take_list(lines, name, json, item, LINE_RAN);
         free(name);

@@ -193,7 +193,7 @@ static const struct sim_json_value *
 value_of(const struct program_output *output, const char *name)
 {
     const struct sim_json_value *value =
-        program__member(output->json, output->top, name);
+        fields_get(output->json, output->top, name);
     return value != NULL ? value : output->top;
 }
 
@@ -202,12 +202,11 @@ static void read_snapshot(const struct program_output *output,
 {
     struct program_change *change = &output->node->log.change;
     struct sim_json *json = output->json;
-    const struct sim_json_value *data = program__member(json, value, "data");
+    const struct sim_json_value *data = fields_get(json, value, "data");
     change->has_snapshot = true;
     change->snapshot =
-        (struct sim_position){term, program__number(json, value, "index")};
-    change->keep_from =
-        program__number_or(json, value, "keep_from", UINT64_MAX);
+        (struct sim_position){term, fields_number(json, value, "index")};
+    change->keep_from = fields_number_or(json, value, "keep_from", UINT64_MAX);
     free(change->data);
     change->data = data == NULL
                        ? NULL
@@ -282,7 +281,7 @@ void program__take_snapshot_alone(const struct program_output *output,
 {
     struct program_node *node = output->node;
     const struct sim_json_value *snapshot =
-        program__member(output->json, output->top, "snapshot");
+        fields_get(output->json, output->top, "snapshot");
     if (snapshot == NULL) {
         return;
     }
@@ -348,9 +347,8 @@ static struct sim_entry read_entry(const struct program_output *output,
     }
     uint32_t n = node->options.n_nodes;
     struct sim_json *json = output->json;
-    uint32_t added = program__node(json, program__member(json, item, "add"), n);
-    uint32_t removed =
-        program__node(json, program__member(json, item, "remove"), n);
+    uint32_t added = fields_node(json, fields_get(json, item, "add"), n);
+    uint32_t removed = fields_node(json, fields_get(json, item, "remove"), n);
     if ((added == SIM_NONE && removed == SIM_NONE) || json->n_problems > 0) {
         return entry;
     }
@@ -381,16 +379,14 @@ bool program__read_change(const struct program_output *output)
         program__take_snapshot_alone(output, false);
         return false;
     }
-    const struct sim_json_value *snapshot =
-        program__member(json, top, "snapshot");
-    const struct sim_json_value *from = program__member(json, top, "truncate");
-    bool appends = program__first(json, top, "append") != NULL;
+    const struct sim_json_value *snapshot = fields_get(json, top, "snapshot");
+    const struct sim_json_value *from = fields_get(json, top, "truncate");
+    bool appends = fields_first(json, top, "append") != NULL;
     change->has_grown =
         change->n_entries > 0 && appends && snapshot == NULL && from == NULL;
     change->from = change->waits ? change->from : log->n_entries + 1;
     if (snapshot != NULL) {
-        read_snapshot(output, snapshot,
-                      program__number(json, snapshot, "term"));
+        read_snapshot(output, snapshot, fields_number(json, snapshot, "term"));
         if (change->waits) {
             keep_entries(change, change->snapshot.index + 1, UINT64_MAX);
         }
@@ -401,7 +397,7 @@ bool program__read_change(const struct program_output *output)
         }
     }
     if (from != NULL) {
-        uint64_t index = program__number(json, top, "truncate");
+        uint64_t index = fields_number(json, top, "truncate");
         if (index == 0) {
             sim_json_refuse(json, from, "the first entry has the index 1");
             return false;
@@ -411,10 +407,9 @@ bool program__read_change(const struct program_output *output)
         change->from = change->n_entries > 0 ? change->from : index;
         change->truncates = true;
     }
-    PROGRAM_FOR_EACH(item, json, top, "append")
-    {
+    FIELDS_FOR_EACH (item, json, top, "append") {
         struct sim_entry entry = read_entry(output, item);
-        entry.term = program__number(json, item, "term");
+        entry.term = fields_number(json, item, "term");
         entry.data = sim_answers_copy(entry.data, entry.size);
         change->entries =
             sim_grow(change->entries, &change->capacity, change->n_entries + 1,

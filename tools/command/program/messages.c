@@ -9,16 +9,15 @@
 static enum sim_message_kind kind_of(struct sim_json *json,
                                      const struct sim_json_value *message)
 {
-    const struct sim_json_value *value =
-        program__required(json, message, "kind");
+    const struct sim_json_value *value = fields_require(json, message, "kind");
     const char *names[SIM_MESSAGE_KIND_COUNT];
     for (int i = 0; i < SIM_MESSAGE_KIND_COUNT; i++) {
         names[i] = sim_message_kind_name((enum sim_message_kind)i);
     }
     size_t kind = value == NULL
                       ? SIM_MESSAGE_OTHER
-                      : program__find_choice(sim_json_string(value), names,
-                                             SIM_MESSAGE_KIND_COUNT);
+                      : fields_find_choice(sim_json_string(value), names,
+                                           SIM_MESSAGE_KIND_COUNT);
     if (kind == SIM_MESSAGE_KIND_COUNT) {
         sim_json_unfit(
             json, value, "a kind",
@@ -34,14 +33,14 @@ static void take_append_request(struct sim_json *json,
                                 struct sim_message *message)
 {
     const struct sim_json_value *entries =
-        program__required(json, value, "entries");
-    message->place.term = program__number(json, value, "prev_term");
-    message->place.index = program__number(json, value, "prev_index");
-    message->commit_index = program__number(json, value, "commit");
+        fields_require(json, value, "entries");
+    message->place.term = fields_number(json, value, "prev_term");
+    message->place.index = fields_number(json, value, "prev_index");
+    message->commit_index = fields_number(json, value, "commit");
     message->n_entries =
         entries != NULL && entries->kind == SIM_JSON_LIST
             ? entries->n_values
-            : (uint32_t)program__number_or(json, value, "entries", 0);
+            : (uint32_t)fields_number_or(json, value, "entries", 0);
 }
 
 void program__message(struct sim_json *json, const struct sim_json_value *value,
@@ -49,7 +48,7 @@ void program__message(struct sim_json *json, const struct sim_json_value *value,
 {
     *message = (struct sim_message){.kind = kind_of(json, value)};
     if (message->kind != SIM_MESSAGE_OTHER) {
-        message->term = program__number(json, value, "term");
+        message->term = fields_number(json, value, "term");
     }
     switch (message->kind) {
     case SIM_MESSAGE_APPEND_REQUEST:
@@ -58,18 +57,18 @@ void program__message(struct sim_json *json, const struct sim_json_value *value,
     case SIM_MESSAGE_PRE_VOTE_REQUEST:
     case SIM_MESSAGE_VOTE_REQUEST:
     case SIM_MESSAGE_INSTALL_REQUEST:
-        message->place.term = program__number(json, value, "last_term");
-        message->place.index = program__number(json, value, "last_index");
+        message->place.term = fields_number(json, value, "last_term");
+        message->place.index = fields_number(json, value, "last_index");
         break;
     case SIM_MESSAGE_PRE_VOTE_RESPONSE:
     case SIM_MESSAGE_VOTE_RESPONSE:
-        message->granted = program__boolean(json, value, "granted");
+        message->granted = fields_boolean(json, value, "granted");
         break;
     case SIM_MESSAGE_APPEND_RESPONSE:
     case SIM_MESSAGE_INSTALL_RESPONSE:
-        message->granted = program__boolean(json, value, "granted");
+        message->granted = fields_boolean(json, value, "granted");
         message->match_index =
-            message->granted ? program__number(json, value, "match") : 0;
+            message->granted ? fields_number(json, value, "match") : 0;
         break;
     case SIM_MESSAGE_OTHER:
     case SIM_MESSAGE_TIMEOUT_NOW:
@@ -81,7 +80,7 @@ void program__message(struct sim_json *json, const struct sim_json_value *value,
     /* The vote that a transfer asks for is given although a leader is heard. */
     if (message->kind == SIM_MESSAGE_VOTE_REQUEST) {
         const struct sim_json_value *granted =
-            program__member(json, value, "transfer");
+            fields_get(json, value, "transfer");
         message->granted = granted != NULL && sim_json_true(granted);
     }
 }
@@ -165,8 +164,8 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
     }
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
         program__message(&json, sim_json_top(&json), &message);
-        label = program__text(&json, "label");
-        own = program__text(&json, "text");
+        label = fields_top_text(&json, "label");
+        own = fields_top_text(&json, "text");
     }
     describe_keys(message, size, keys);
     bool has_keys = own == NULL || message.kind != SIM_MESSAGE_OTHER;

@@ -23,7 +23,7 @@ static bool start_child(struct program_node *node)
 static void ask(struct program_node *node, const struct sim_input *input)
 {
     char *output;
-    node->child.quiet = !program__globals.shows_errors;
+    node->child.quiet = !node->program->shows_errors;
     program__note_smoke_pass(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
                    program__converse(node, &output);
@@ -41,15 +41,15 @@ static struct sim_node *create(const struct sim_node_options *options,
 {
     struct program_node *node = sim_calloc(1, sizeof *node);
     (void)image; /* begin() gets it, too. */
-    node->base.type = &program__globals.latest->type;
-    node->program = program__globals.latest;
+    node->base.type = &program__latest->type;
+    node->program = program__latest;
     node->options = *options;
     node->child.node = options->id;
     node->child.memory_mib = SIM_KERNEL_MEMORY_MIB;
-    node->child.prints_stack = program__globals.latest->prints_stack;
-    node->child.refuses_hangs = program__globals.latest->prints_stack &&
-                                !program__globals.reports_hangs;
-    node->child.timeout_s = program__globals.timeout_s;
+    node->child.prints_stack = program__latest->prints_stack;
+    node->child.refuses_hangs =
+        program__latest->prints_stack && !program__latest->reports_hangs;
+    node->child.timeout_s = program__latest->timeout_s;
     node->speed = PROGRAM_SPEED;
     return &node->base;
 }
@@ -60,10 +60,10 @@ static uint64_t speed_of(const struct program *program,
                          const struct sim_node_options *usual)
 {
     uint64_t speed =
-        program->limits.timeouts_us * PROGRAM_SPEED /
+        program->traits.timeouts_us * PROGRAM_SPEED /
         (usual->election_timeout_min_us + usual->election_timeout_max_us);
     if (speed == 0) {
-        return program->limits.timeouts_us == 0 ? PROGRAM_SPEED : 1;
+        return program->traits.timeouts_us == 0 ? PROGRAM_SPEED : 1;
     }
     return speed < MAX_SPEED ? speed : MAX_SPEED;
 }
@@ -201,7 +201,7 @@ static enum sim_node_status step(struct sim_node *base,
              (input->kind == SIM_INPUT_START && !node->child.end.is_silent));
         bool is_excused = node->child.end.has_ended && node->kernel != NULL &&
                           sim_kernel_has_failed(node->kernel);
-        if ((is_excused || gives_up) && program__globals.shows_errors) {
+        if ((is_excused || gives_up) && node->program->shows_errors) {
             fprintf(stderr,
                     "raftsim: node %u has ended after %s, which is allowed\n",
                     (unsigned)node->options.id,

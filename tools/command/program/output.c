@@ -1,11 +1,10 @@
 /* Reads the output of a program to one input. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/command.h"
+#include "sim/base/numbers.h"
+
 #include "tools/command/program/internal.h"
 
 /* An error quotes so many bytes of a line. */
@@ -14,7 +13,7 @@
 static const struct sim_json_value *member(const struct program_output *output,
                                            const char *name)
 {
-    return program__member(output->json, output->top, name);
+    return fields_get(output->json, output->top, name);
 }
 
 /* --- its own data --------------------------------------------------------- */
@@ -28,7 +27,7 @@ static void take_change(const struct program_output *output,
     const struct sim_json_value *set = sim_json_member(json, value, "set");
     const struct sim_json_value *add = sim_json_member(json, value, "add");
     const struct sim_json_value *given = set != NULL ? set : add;
-    bool deletes = program__is_true(json, value, "delete");
+    bool deletes = fields_is_true(json, value, "delete");
     if (key == NULL || key->string == NULL ||
         (set != NULL) + (add != NULL) + deletes != 1) {
         sim_json_unfit(
@@ -61,8 +60,7 @@ static void take_data(const struct program_output *output)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    PROGRAM_FOR_EACH(item, json, output->top, "store")
-    {
+    FIELDS_FOR_EACH (item, json, output->top, "store") {
         if (item->kind != SIM_JSON_LIST) {
             take_change(output, item, false);
             continue;
@@ -72,7 +70,7 @@ static void take_data(const struct program_output *output)
             take_change(output, part, sim_json_next(json, part) != NULL);
         }
     }
-    node->sync = program__number_or(json, output->top, "sync", 0);
+    node->sync = fields_number_or(json, output->top, "sync", 0);
     if (member(output, "sync") != NULL && node->sync <= node->last_sync) {
         sim_json_refuse(json, member(output, "sync"),
                         "it has to be above %" PRIu64, node->last_sync);
@@ -90,16 +88,15 @@ static void take_messages(const struct program_output *output)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    PROGRAM_FOR_EACH(item, json, output->top, "send")
-    {
-        const struct sim_json_value *to = program__member(json, item, "to");
+    FIELDS_FOR_EACH (item, json, output->top, "send") {
+        const struct sim_json_value *to = fields_get(json, item, "to");
         struct sim_message message;
         program__message(json, item, &message);
         if (to == NULL) {
             sim_json_refuse(json, item, "\"to\" is missing");
         }
         sim_answers_send(
-            &node->answers, program__node(json, to, node->options.n_nodes),
+            &node->answers, fields_node(json, to, node->options.n_nodes),
             (const uint8_t *)json->text + item->begin, item->end - item->begin);
     }
 }
@@ -114,7 +111,7 @@ static void take_deadline(const struct program_output *output)
         return;
     }
     if (value->kind != SIM_JSON_NUMBER || value->is_integer) {
-        us = program__number(output->json, output->top, "deadline_us");
+        us = fields_number(output->json, output->top, "deadline_us");
     } else {
         double exact = strtod(output->json->text + value->begin, NULL);
         exact = exact < (double)SIM_JSON_MAX_INTEGER
@@ -125,20 +122,6 @@ static void take_deadline(const struct program_output *output)
     }
     sim_answers_timer(&output->node->answers,
                       (us * PROGRAM_SPEED + speed - 1) / speed);
-}
-
-static void take_longest_wait(const struct program_output *output)
-{
-    const struct program_node *node = output->node;
-    if (member(output, "longest_wait_us") != NULL) {
-        uint64_t us =
-            program__number(output->json, output->top, "longest_wait_us") *
-                PROGRAM_SPEED / node->speed +
-            1;
-        if (node->longest_wait_us != NULL && us > *node->longest_wait_us) {
-            *node->longest_wait_us = us;
-        }
-    }
 }
 
 /* --- requests ------------------------------------------------------------- */
@@ -154,7 +137,7 @@ static void accept(const struct program_output *output, uint64_t tag)
                            (struct sim_position){node->hard_state.term, 0});
         return;
     }
-    uint64_t index = program__number(output->json, output->top, "accepted");
+    uint64_t index = fields_number(output->json, output->top, "accepted");
     uint64_t n = answers->has_write ? answers->n_written : 0;
     uint64_t first = answers->end - n + 1;
     if (n == 0) {
@@ -179,13 +162,13 @@ static void reject(const struct program_output *output, uint64_t tag)
     struct program_node *node = output->node;
     const struct sim_json_value *value = member(output, "rejected");
     if (value != NULL && value->kind == SIM_JSON_STRING) {
-        bool is_later = program__choice(output->json, value, words, 2) == 0;
+        bool is_later = fields_choice(output->json, value, words, 2) == 0;
         sim_answers_reject(&node->answers, tag,
                            is_later ? SIM_LATER : SIM_NEVER_SO, SIM_NONE);
     } else {
         sim_answers_reject(
             &node->answers, tag, SIM_NOT_LEADER,
-            program__node(output->json, value, node->options.n_nodes));
+            fields_node(output->json, value, node->options.n_nodes));
     }
     if (node->n_requests > 0) {
         node->requests[node->n_requests - 1].is_open = false;
@@ -235,8 +218,7 @@ static void take_late_results(const struct program_output *output)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    PROGRAM_FOR_EACH(item, json, output->top, "ready")
-    {
+    FIELDS_FOR_EACH (item, json, output->top, "ready") {
         const struct program_request *request = close_request(
             output, item->is_integer ? (uint64_t)item->integer : 0);
         if (request == NULL || request->kind != SIM_INPUT_READ) {
@@ -246,12 +228,11 @@ static void take_late_results(const struct program_output *output)
             sim_answers_ready(&node->answers, request->tag, node->log.applied);
         }
     }
-    PROGRAM_FOR_EACH(item, json, output->top, "refused")
-    {
+    FIELDS_FOR_EACH (item, json, output->top, "refused") {
         const struct program_request *request =
-            close_request(output, program__number(json, item, "id"));
-        uint32_t leader = program__node(
-            json, program__member(json, item, "leader"), node->options.n_nodes);
+            close_request(output, fields_number(json, item, "id"));
+        uint32_t leader = fields_node(json, fields_get(json, item, "leader"),
+                                      node->options.n_nodes);
         uint64_t tag = 0;
         sim_input_asks(output->input, &tag);
         if (request != NULL &&
@@ -263,34 +244,33 @@ static void take_late_results(const struct program_output *output)
     }
 }
 
-static void take_warning(const struct program_output *output)
+/* Takes the keys that only describe the step. */
+static void take_notes(const struct program_output *output)
 {
-    const struct sim_json_value *value =
-        program__member(output->json, output->top, "warning");
-    if (value != NULL) {
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
+    const struct sim_json_value *value;
+    if ((value = member(output, "warning")) != NULL) {
         const char *text = program__remark(output, value);
-        sim_answers_add(&output->node->answers, SIM_OUTPUT_WARNING)->warning =
-            text;
+        sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = text;
     }
-}
-
-static void take_held(const struct program_output *output)
-{
-    const struct sim_json_value *value = member(output, "held");
-    if (value != NULL) {
+    if ((value = member(output, "held")) != NULL) {
         const char *text = program__remark(output, value);
-        sim_answers_add(&output->node->answers, SIM_OUTPUT_HELD)->held_at =
-            text;
+        sim_answers_add(&node->answers, SIM_OUTPUT_HELD)->held_at = text;
     }
-}
-
-static void take_exit(const struct program_output *output)
-{
-    struct sim_program_end *end = &output->node->child.end;
     if (member(output, "exited") != NULL) {
-        end->has_exited = true;
-        end->exit_code =
-            (uint8_t)program__number(output->json, output->top, "exited");
+        node->child.end.has_exited = true;
+        node->child.end.exit_code =
+            (uint8_t)fields_number(json, output->top, "exited");
+    }
+    if (member(output, "longest_wait_us") != NULL &&
+        node->longest_wait_us != NULL) {
+        uint64_t us = fields_number(json, output->top, "longest_wait_us");
+        *node->longest_wait_us = sim_max(*node->longest_wait_us,
+                                         us * PROGRAM_SPEED / node->speed + 1);
+    }
+    if (member(output, "threads") != NULL && node->threads != NULL) {
+        *node->threads = (uint32_t)fields_number(json, output->top, "threads");
     }
 }
 
@@ -298,7 +278,7 @@ static void take_exit(const struct program_output *output)
 
 static void take_object(const struct program_output *output)
 {
-    program__refuse_unknown(output->json, output->top, program_output_keys);
+    fields_check_keys(output->json, output->top, program_output_keys);
     take_data(output);
     const struct program *program = output->node->program;
     if (!program->traits.hides_role) {
@@ -313,21 +293,14 @@ static void take_object(const struct program_output *output)
     take_verdict(output);
     take_late_results(output);
     program__take_results(output);
-    take_warning(output);
-    take_held(output);
-    take_exit(output);
+    take_notes(output);
     take_deadline(output);
-    take_longest_wait(output);
-    if (member(output, "threads") != NULL && output->node->threads != NULL) {
-        *output->node->threads =
-            (uint32_t)program__number(output->json, output->top, "threads");
-    }
 }
 
 bool program__print_error(const struct program *program,
                           const struct sim_json *json)
 {
-    const char *error = program__text(json, "error");
+    const char *error = fields_top_text(json, "error");
     /* A line with more keys is a stray one, such as a record of a log. */
     if (error == NULL || sim_json_top(json)->n_values > 1) {
         return false;
@@ -378,8 +351,8 @@ bool program__take_output(struct program_node *node,
     struct sim_json json;
     bool is_json = sim_json_open_foreign(&json, line, strlen(line));
     const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
-    const char *crash = is_json ? program__text(&json, "crashed") : NULL;
-    const char *invalid = is_json ? program__text(&json, "invalid") : NULL;
+    const char *crash = is_json ? fields_top_text(&json, "crashed") : NULL;
+    const char *invalid = is_json ? fields_top_text(&json, "invalid") : NULL;
     if (is_json && program__print_error(node->program, &json)) {
         program_child_abandon(&node->child);
     }
@@ -390,12 +363,11 @@ bool program__take_output(struct program_node *node,
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
-        node->survives = program__is_true(&json, top, "stays_alive");
-    } else if (invalid != NULL &&
-               (top->n_values == 1 || node->is_traced ||
-                program__member(&json, top, "doubt") != NULL ||
-                program__member(&json, top, "lines") != NULL ||
-                program__member(&json, top, "guesses") != NULL)) {
+        node->survives = fields_is_true(&json, top, "stays_alive");
+    } else if (invalid != NULL && (top->n_values == 1 || node->is_traced ||
+                                   fields_get(&json, top, "doubt") != NULL ||
+                                   fields_get(&json, top, "lines") != NULL ||
+                                   fields_get(&json, top, "guesses") != NULL)) {
         program_child_fail(&node->child, "reached an invalid state: %s",
                            invalid);
         node->child.end.is_invalid = true;

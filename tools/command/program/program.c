@@ -12,63 +12,59 @@
 #include "tools/command/program/internal.h"
 #include "tools/command/program/launch.h"
 
-struct program_globals program__globals = {.timeout_s = PROGRAM_STEP_TIMEOUT_S,
-                                           .max_timeout_s =
-                                               PROGRAM_STEP_TIMEOUT_S};
+/* Stands in for a type that is not a program. */
+static struct program none;
+
+struct program *program__latest = &none;
 
 void program_show_errors(bool shows)
 {
-    program__globals.shows_errors = shows;
+    program__latest->shows_errors = shows;
 }
 
 void program_report_hangs(void)
 {
-    program__globals.reports_hangs = true;
+    program__latest->reports_hangs = true;
 }
 
 void program_limit_step_timeout(uint64_t seconds)
 {
-    program__globals.timeout_s =
-        (unsigned)sim_min(seconds, program__globals.max_timeout_s);
+    program__latest->timeout_s =
+        (unsigned)sim_min(seconds, program__latest->max_timeout_s);
 }
 
 void program_set_tracer(struct program_tracer *tracer)
 {
-    program__globals.latest->tracer =
-        program__globals.latest->watches ||
-                program__globals.latest->watches_ends
-            ? tracer
-            : NULL;
+    program__latest->tracer =
+        program__latest->watches || program__latest->watches_ends ? tracer
+                                                                  : NULL;
 }
 
 struct lines program_take_lines(const struct sim_node_type *type)
 {
-    struct lines lines = {0};
-    if (program_is_type(type)) {
-        lines = program__globals.latest->lines;
-        program__globals.latest->lines = (struct lines){0};
-    }
+    struct lines lines = program__of(type)->lines;
+    program__of(type)->lines = (struct lines){0};
     return lines;
 }
 
 void program_set_breakpoint(struct program_breakpoint *breakpoint)
 {
-    program__globals.latest->breakpoint = breakpoint;
+    program__latest->breakpoint = breakpoint;
 }
 
 void program_begin_smoke_run(const struct sim_node_type *type,
                              enum program_part part, uint32_t command_bytes)
 {
-    program__globals.latest = program__of(type);
-    program__globals.latest->tracer = NULL;
-    program__globals.latest->breakpoint = NULL;
-    program__globals.latest->history = (struct program_history){0};
-    program__globals.latest->smoke = (struct program_smoke_run){
+    program__latest = program__of(type);
+    program__latest->tracer = NULL;
+    program__latest->breakpoint = NULL;
+    program__latest->history = (struct program_history){0};
+    program__latest->smoke = (struct program_smoke_run){
         .is_on = true, .part = part, .tries_length = command_bytes > 0};
     if (command_bytes > 0) {
-        program__globals.latest->limits.max_command_bytes = command_bytes;
+        program__latest->limits.max_command_bytes = command_bytes;
     }
-    program__globals.shows_errors = program__globals.reports_hangs = false;
+    program__latest->shows_errors = program__latest->reports_hangs = false;
     program_limit_step_timeout(UINT32_MAX);
 }
 
@@ -81,7 +77,6 @@ bool program_is_type(const struct sim_node_type *type)
 
 struct program *program__of(const struct sim_node_type *type)
 {
-    static struct program none;
     return type != NULL && program_is_type(type) ? (struct program *)type
                                                  : &none;
 }
@@ -94,41 +89,35 @@ bool program_uses_native_kit(const struct sim_node_type *type)
 
 bool program_stays_alive(const struct sim_node_type *type)
 {
-    return program_is_type(type) && ((const struct program *)type)->stays_alive;
+    return program__of(type)->stays_alive;
 }
 
 bool program_watches(const struct sim_node_type *type)
 {
-    return program_is_type(type) && ((const struct program *)type)->watches;
+    return program__of(type)->watches;
 }
 
 bool program_watches_ends(const struct sim_node_type *type)
 {
-    return program_is_type(type) &&
-           ((const struct program *)type)->watches_ends;
+    return program__of(type)->watches_ends;
 }
 
 struct program_limits program_limits(const struct sim_node_type *type)
 {
-    return program_is_type(type) ? ((const struct program *)type)->limits
-                                 : (struct program_limits){0};
+    return program__of(type)->limits;
 }
 
 const struct strvec *program_substituted(const struct sim_node_type *type)
 {
-    static const struct strvec none = {0};
-    return program_is_type(type) ? &((const struct program *)type)->substituted
-                                 : &none;
+    return &program__of(type)->substituted;
 }
 
 const char *program_binary(const struct sim_node_type *type)
 {
-    return type != NULL && program_is_type(type)
-               ? ((const struct program *)type)->binary
-               : NULL;
+    return program__of(type)->binary;
 }
 
-/* Names the type after its words without folders, such as the end of
+/* Names the type after its arguments without folders, such as the end of
  * "python3-my-raft.py". */
 static void name_it(struct program *program)
 {
@@ -159,8 +148,8 @@ static bool read_step_limit(void)
 {
     const char *text = getenv("RAFTSIM_STEP_SECONDS");
     if (text == NULL ||
-        (options_number(text, &program__globals.max_timeout_s) &&
-         program__globals.max_timeout_s > 0)) {
+        (options_number(text, &program__latest->max_timeout_s) &&
+         program__latest->max_timeout_s > 0)) {
         program_limit_step_timeout(UINT32_MAX);
         return true;
     }
@@ -175,16 +164,14 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
                                 .traits = program__traits,
                                 .node_option = sim_strdup(word),
                                 .argv = argv,
-
-                                .before = program__globals.latest};
-    program__globals.latest = program;
+                                .max_timeout_s = PROGRAM_STEP_TIMEOUT_S,
+                                .before = program__latest};
+    program__latest = program;
     program->type.name = program->name;
     program->type.program = &program->traits;
-
     name_it(program);
     program_end_idle_processes();
     bool good = read_step_limit() && program__ask_declaration(program);
-
     if (!program->is_silent) {
         program->errors.size = 0;
     }
@@ -193,8 +180,8 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
 
 void program_forget(void)
 {
-    struct program *program = program__globals.latest;
-    program__globals.latest = program->before;
+    struct program *program = program__latest;
+    program__latest = program->before;
     strvec_free(&program->argv);
     strvec_free(&program->substituted);
     strvec_free(&program->guesses);
@@ -207,9 +194,4 @@ void program_forget(void)
     free(program->errors.bytes);
     free(program->node_option);
     free(program);
-}
-
-bool program_check_start(void)
-{
-    return program__check_start(program__globals.latest);
 }

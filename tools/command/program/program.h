@@ -41,8 +41,6 @@ struct program_limits {
     uint64_t max_command_bytes;
     /* These only save time, and stand in for a limit that is 0. */
     uint64_t usual_commands, usual_value_bytes;
-    /* This is the sum of its shortest and longest election timeout. */
-    uint64_t timeouts_us;
 };
 
 struct program_limits program_limits(const struct sim_node_type *type);

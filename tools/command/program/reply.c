@@ -68,7 +68,7 @@ void program__suspect_replies(struct program_node *node, enum program_part part,
     }
     sim_text_add(&text, "%s%s", last->patterns[0] != '\0' ? "\n  " : "",
                  last->patterns);
-    program__suspect(node, part, text.bytes);
+    program__suspect(node, part, "%s", text.bytes);
     free(text.bytes);
 }
 
@@ -107,9 +107,9 @@ void program__take_failure(const struct program_output *output,
     struct sim_json *json = output->json;
     struct program_failures *last = &node->program->history.failures[is_read];
     quote(last->reasons[(node->options.id - 1) % PROGRAM_QUOTES],
-          sizeof *last->reasons, program__member(json, result, "reason"));
+          sizeof *last->reasons, fields_get(json, result, "reason"));
     quote(last->patterns, sizeof last->patterns,
-          program__member(json, result, "mismatch"));
+          fields_get(json, result, "mismatch"));
     sim_set_remove(&last->without_reply, node->options.id);
     if (last->patterns[0] == '\0') {
         sim_set_add(&last->without_reply, node->options.id);
@@ -123,7 +123,7 @@ void program__take_failure(const struct program_output *output,
             : node->role == SIM_LEADER && node->log.applied >= WORKING_ENTRIES;
     /* No port is wrong for a server that listens on none: it may have a
      * deadlock. */
-    bool may_be_wrong_request = program__is_true(json, result, "misfit") &&
+    bool may_be_wrong_request = fields_is_true(json, result, "misfit") &&
                                 (node->kernel == NULL || node->has_listened);
     if (!may_work && !may_be_wrong_request) {
         return;
@@ -180,14 +180,13 @@ static void suspect_ambiguous(struct program_node *node, const char *reason)
     program__review(node, PROGRAM_READS);
     if (node->program->smoke.is_on &&
         ++node->program->smoke.n_ambiguous >= PROGRAM_PROVING_READS) {
-        char *problem =
-            sim_format("most reads return several values, or a list twice, "
-                       "also in a run without faults. If the server is meant "
-                       "to, read in a way that returns only the current value, "
-                       "once. Otherwise it has a defect. For example, %s",
-                       reason);
-        program__suspect(node, PROGRAM_READS, problem);
-        free(problem);
+        program__suspect(
+            node, PROGRAM_READS,
+            "most reads return several values, or a list twice, "
+            "also in a run without faults. If the server is meant "
+            "to, read in a way that returns only the current value, "
+            "once. Otherwise it has a defect. For example, %s",
+            reason);
     }
 }
 
@@ -234,13 +233,11 @@ static void take_value(struct program_node *node, uint64_t key,
     bool is_of_key =
         is_write && sim_hash_of(command.key, command.key_size) == key;
     if (is_write && !is_of_key && !is_pipelined) {
-        char *problem =
-            sim_format("a read returned a value that was written to "
-                       "another key, %.*s. Let the write and the read "
-                       "use the key that they are given.",
-                       (int)command.key_size, (const char *)command.key);
-        program__suspect(node, PROGRAM_READS, problem);
-        free(problem);
+        program__suspect(node, PROGRAM_READS,
+                         "a read returned a value that was written to "
+                         "another key, %.*s. Let the write and the read "
+                         "use the key that they are given.",
+                         (int)command.key_size, (const char *)command.key);
     }
     if (!is_of_key) {
         command = (struct sim_command){.value = bytes, .value_size = size};
@@ -260,8 +257,7 @@ static bool join_values(const struct program_output *output,
     bool differ = false;
     const char *first = NULL;
     size_t period = 0;
-    PROGRAM_FOR_EACH(item, output->json, result, "values")
-    {
+    FIELDS_FOR_EACH (item, output->json, result, "values") {
         const char *word = sim_json_string(item);
         if (word == NULL) {
             sim_json_unfit(output->json, item, "a value",
@@ -286,23 +282,21 @@ void program__judge_read(const struct program_output *output,
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    const struct sim_json_value *value = program__member(json, result, "value");
-    const struct sim_json_value *values =
-        program__member(json, result, "values");
+    const struct sim_json_value *value = fields_get(json, result, "value");
+    const struct sim_json_value *values = fields_get(json, result, "values");
     const char *reason = response->result.reason;
     struct sim_text digits = {0};
     struct sim_command command;
     uint32_t size;
     bool is_ambiguous = join_values(output, result, &digits);
-    bool is_empty =
-        value == NULL && digits.size == 0 &&
-        (values == NULL || program__is_true(json, result, "missing"));
+    bool is_empty = value == NULL && digits.size == 0 &&
+                    (values == NULL || fields_is_true(json, result, "missing"));
     uint64_t most = node->program->limits.max_command_bytes;
     uint64_t least = most > 0 && most <= SIM_COMMAND_HEADER_SIZE
                          ? most
                          : SIM_COMMAND_HEADER_SIZE + 1;
     bool is_valueless = value == NULL && digits.size < 2 * least && !is_empty;
-    const uint8_t *bytes = program__bytes_of(
+    const uint8_t *bytes = program__bytes(
         node, value != NULL ? sim_json_string(value) : digits.bytes, &size);
     free(digits.bytes);
     if (is_valueless ||
@@ -321,14 +315,12 @@ void program__judge_read(const struct program_output *output,
                sim_command_decode(bytes, size, &command) ||
                !take_list(node, key, bytes, size, &is_ambiguous, response)) {
         take_value(node, key, bytes, size,
-                   program__is_true(json, result, "pipelined"), response);
+                   fields_is_true(json, result, "pipelined"), response);
     }
     if (is_valueless) {
         char advice[sizeof node->program->history.failures->patterns];
-        quote(advice, sizeof advice, program__member(json, result, "mismatch"));
-        program__suspect(node, PROGRAM_READS,
-                         sim_answers_own(&node->answers,
-                                         sim_format("%s. %s", reason, advice)));
+        quote(advice, sizeof advice, fields_get(json, result, "mismatch"));
+        program__suspect(node, PROGRAM_READS, "%s. %s", reason, advice);
         if (node->served->empty_reads == 0) {
             program__review(node, PROGRAM_MISSING);
         }

@@ -142,7 +142,7 @@ void program__check_leader_name(struct program_node *node,
         if (is_guess) {
             program__refuse_file(node, problem);
         }
-        program__suspect(node, PROGRAM_PROPOSALS, problem);
+        program__suspect(node, PROGRAM_PROPOSALS, "%s", problem);
         free(problem);
     }
     name[0] = '\0';

@@ -184,15 +184,11 @@ static void take_result(const struct program_output *output,
         {"id", ""},      {"outcome", ""},  {"value", ""},     {"leader", ""},
         {"reason", ""},  {"misfit", ""},   {"pipelined", ""}, {"values", ""},
         {"missing", ""}, {"mismatch", ""}, {NULL, NULL}};
-    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
-                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
-                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    const struct sim_json_value *outcome =
-        program__member(json, item, "outcome");
-    uint64_t id = program__number(json, item, "id");
-    bool has_mismatch = program__member(json, item, "mismatch") != NULL;
+    const struct sim_json_value *outcome = fields_get(json, item, "outcome");
+    uint64_t id = fields_number(json, item, "id");
+    bool has_mismatch = fields_get(json, item, "mismatch") != NULL;
     if (id == 0 || id > node->n_requests ||
         !node->requests[id - 1].awaits_response ||
         (outcome == NULL && !has_mismatch)) {
@@ -200,7 +196,7 @@ static void take_result(const struct program_output *output,
                        "give its \"id\" and an \"outcome\", once");
         return;
     }
-    program__refuse_unknown(json, item, keys);
+    fields_check_keys(json, item, keys);
     struct program_request *request = &node->requests[id - 1];
     bool is_read = request->kind == SIM_INPUT_READ;
     if (outcome == NULL) {
@@ -209,14 +205,13 @@ static void take_result(const struct program_output *output,
     }
     request->awaits_response = false;
     request->responded_us = output->input->now_us;
-    request->outcome =
-        (enum sim_outcome)program__choice(json, outcome, outcomes, 3);
+    request->outcome = fields_outcome(json, outcome);
     struct sim_output *response =
         program__add_response(node, request->tag, request->outcome, is_read);
-    response->result.leader = program__node(
-        json, program__member(json, item, "leader"), node->options.n_nodes);
+    response->result.leader = fields_node(
+        json, fields_get(json, item, "leader"), node->options.n_nodes);
     response->result.reason =
-        program__remark(output, program__member(json, item, "reason"));
+        program__remark(output, fields_get(json, item, "reason"));
     if (request->outcome != SIM_OUTCOME_OK) {
         node->served->uninterpreted_reads += is_read && has_mismatch;
         program__take_failure(output, item, is_read);
@@ -240,8 +235,7 @@ void program__take_results(const struct program_output *output)
         sim_answers_accept(&node->answers, input->proposal.tag,
                            (struct sim_position){node->hard_state.term, 0});
     }
-    PROGRAM_FOR_EACH(item, output->json, output->top, "results")
-    {
+    FIELDS_FOR_EACH (item, output->json, output->top, "results") {
         take_result(output, item);
     }
 }

@@ -121,8 +121,9 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
     return answers;
 }
 
-bool program__check_start(struct program *program)
+bool program_check_start(void)
 {
+    struct program *program = program__latest;
     const char *started = getenv(HAS_STARTED);
     if (started != NULL && strcmp(started, program->node_option) == 0) {
         return true;

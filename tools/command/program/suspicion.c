@@ -1,5 +1,6 @@
 #include "tools/command/program/suspicion.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 
 #include "sim/base/memory.h"
@@ -139,13 +140,19 @@ static void record(const struct program_node *node, enum program_part part,
 }
 
 void program__suspect(struct program_node *node, enum program_part part,
-                      const char *problem)
+                      const char *format, ...)
 {
+    struct sim_text problem = {0};
+    va_list arguments;
+    va_start(arguments, format);
+    sim_text_add_list(&problem, format, arguments);
+    va_end(arguments);
     if (node->served == NULL) { /* The start outside a run has no faults. */
-        program__refuse_file(node, problem);
+        program__refuse_file(node, problem.bytes);
     } else if (!has_worked_in_run(node, part)) {
-        record(node, part, problem);
+        record(node, part, problem.bytes);
     }
+    free(problem.bytes);
 }
 
 void program__review(const struct program_node *node, enum program_part part)
@@ -184,20 +191,21 @@ void program__suspect_change(struct program_node *node)
 void program__take_suspicion(struct program_node *node, struct sim_json *json)
 {
     const struct sim_json_value *value =
-        program__member(json, sim_json_top(json), "doubt");
+        fields_get(json, sim_json_top(json), "doubt");
     if (value == NULL) {
         return;
     }
-    const struct sim_json_value *about = program__member(json, value, "about");
-    const struct sim_json_value *text = program__member(json, value, "text");
+    const struct sim_json_value *about = fields_get(json, value, "about");
+    const struct sim_json_value *text = fields_get(json, value, "text");
     if (about == NULL || text == NULL || sim_json_string(text) == NULL) {
         sim_json_unfit(json, value, "a doubt",
                        "give the strings \"about\" and \"text\"");
         return;
     }
     size_t part =
-        program__choice(json, about, program__part_names, PROGRAM_LATE_REPLIES);
+        fields_choice(json, about, program__part_names, PROGRAM_LATE_REPLIES);
     if (json->n_problems == 0) {
-        program__suspect(node, (enum program_part)part, sim_json_string(text));
+        program__suspect(node, (enum program_part)part, "%s",
+                         sim_json_string(text));
     }
 }

@@ -38,15 +38,13 @@ static void read_messages(const struct program_output *output,
 {
     struct sim_json *json = output->json;
     const struct sim_node_options *options = &output->node->options;
-    PROGRAM_FOR_EACH(item, json, output->top, "sent_to")
-    {
-        uint32_t to = program__node(json, item, options->n_nodes);
+    FIELDS_FOR_EACH (item, json, output->top, "sent_to") {
+        uint32_t to = fields_node(json, item, options->n_nodes);
         if (to != SIM_NONE && to <= options->n_nodes) {
             sim_set_add(&sight->sent_to, to);
         }
     }
-    PROGRAM_FOR_EACH(item, json, output->top, "send")
-    {
+    FIELDS_FOR_EACH (item, json, output->top, "send") {
         struct sim_message message;
         program__message(json, item, &message);
         bool is_of_term = message.term == sight->state.term;
@@ -58,7 +56,7 @@ static void read_messages(const struct program_output *output,
             sight->sent_as_leader = sight->sent_as_leader || is_of_term;
         } else if (message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
             if (is_of_term && message.granted) {
-                sight->sent_vote = (uint32_t)program__number(json, item, "to");
+                sight->sent_vote = (uint32_t)fields_number(json, item, "to");
             }
         } else if (message.granted && message.match_index > sight->sent_index) {
             sight->sent_index = message.match_index;
@@ -98,13 +96,12 @@ static enum sim_role read_role(const struct program_output *output,
         sim_role_name(SIM_FOLLOWER), sim_role_name(SIM_PRE_CANDIDATE),
         sim_role_name(SIM_CANDIDATE), sim_role_name(SIM_LEADER)};
     struct sim_json *json = output->json;
-    const struct sim_json_value *role =
-        program__member(json, output->top, "role");
+    const struct sim_json_value *role = fields_get(json, output->top, "role");
     if (role != NULL) {
-        return (enum sim_role)program__choice(json, role, roles, 4);
+        return (enum sim_role)fields_choice(json, role, roles, 4);
     }
-    if (program__member(json, output->top, "leads") != NULL) {
-        return program__boolean(json, output->top, "leads")
+    if (fields_get(json, output->top, "leads") != NULL) {
+        return fields_boolean(json, output->top, "leads")
                    ? SIM_LEADER
                    : role_by_vote(output, state);
     }
@@ -119,7 +116,7 @@ static struct sight read_sight(const struct program_output *output)
     const struct program_node *node = output->node;
     struct sim_json *json = output->json;
     struct sight sight = {.state.term =
-                              program__number(json, output->top, "term")};
+                              fields_number(json, output->top, "term")};
     if (sight.state.term == node->hard_state.term &&
         node->program->traits.hides_vote) {
         sight.sent_vote = node->hard_state.vote;
@@ -130,16 +127,15 @@ static struct sight read_sight(const struct program_output *output)
     } else if (sim_json_member(json, output->top, "vote") == NULL) {
         sim_json_refuse(json, output->top, "\"vote\" is missing");
     } else {
-        sight.state.vote =
-            program__node(json, program__member(json, output->top, "vote"),
-                          node->options.n_nodes);
+        sight.state.vote = fields_node(
+            json, fields_get(json, output->top, "vote"), node->options.n_nodes);
     }
     sight.state.role = read_role(output, sight.state);
     sight.commit = node->program->shows_variables
-                       ? program__number(json, output->top, "commit")
+                       ? fields_number(json, output->top, "commit")
                        : UINT64_MAX;
     if (output->input->kind != SIM_INPUT_START) {
-        sight.is_unfinished = program__is_true(json, output->top, "unfinished");
+        sight.is_unfinished = fields_is_true(json, output->top, "unfinished");
         sight.is_syncing = node->last_sync > node->last_synced ||
                            node->n_tickets > node->n_tickets_done;
         sight.may_wait_in_change =
@@ -391,10 +387,9 @@ static bool is_whole_change(const struct program_node *node,
 static bool applies_new_entries(const struct program_output *output)
 {
     uint64_t index = output->node->log.applied;
-    PROGRAM_FOR_EACH(item, output->json, output->top, "apply")
-    {
-        if (program__member(output->json, item, "restore") == NULL) {
-            index = program__number_or(output->json, item, "index", index + 1);
+    FIELDS_FOR_EACH (item, output->json, output->top, "apply") {
+        if (fields_get(output->json, item, "restore") == NULL) {
+            index = fields_number_or(output->json, item, "index", index + 1);
             if (index > output->node->commit) {
                 return true;
             }

@@ -4,10 +4,12 @@
 #include <stdio.h>
 
 #include "sim/base/text.h"
+#include "sim/node/traits.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/runner/values.h"
 
 /* A scenario accepts no larger bandwidth or frequency than these. */
 #define MAX_BYTES_A_SECOND UINT64_C(1000000000000)
@@ -35,19 +37,6 @@ static struct sim_quantity frequency_text(uint64_t in_1000_s)
 
 /* --- defaults ------------------------------------------------------------- */
 
-static cJSON *new_duration(uint64_t us)
-{
-    return cJSON_CreateString(sim_duration(us).text);
-}
-
-static cJSON *new_range(const struct sim_key *key)
-{
-    cJSON *range = cJSON_CreateArray();
-    cJSON_AddItemToArray(range, new_duration(key->default_value));
-    cJSON_AddItemToArray(range, new_duration(key->default_high));
-    return range;
-}
-
 /* Returns the key's default if that has to do with time, or else NULL. */
 static cJSON *new_default(const struct sim_key *key)
 {
@@ -58,17 +47,19 @@ static cJSON *new_default(const struct sim_key *key)
     }
     if (form == SIM_FORM_DISTRIBUTION && key->default_high > 0) {
         cJSON *shape = cJSON_CreateObject();
-        cJSON_AddItemToObject(shape, "uniform", new_range(key));
+        cJSON_AddItemToObject(
+            shape, "uniform",
+            values_range(key->default_value, key->default_high));
         return shape;
     }
     if (form == SIM_FORM_RANGE && key->type->item->form == SIM_FORM_DURATION) {
-        return new_range(key);
+        return values_range(key->default_value, key->default_high);
     }
     if (form == SIM_FORM_FREQUENCY) {
         return cJSON_CreateString(frequency_text(key->default_value).text);
     }
     return form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION
-               ? new_duration(key->default_value)
+               ? cJSON_CreateString(sim_duration(key->default_value).text)
                : NULL;
 }
 
@@ -276,7 +267,7 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
     }
     /* Progress is expected in spite of these clocks. They suit the scenario's
      * timeouts and heartbeats, and need not suit a program's own. */
-    if (program_limits(type).timeouts_us > 0 &&
+    if (sim_traits_of(type).timeouts_us > 0 &&
         (type->features & SIM_FEATURE_LEASES) == 0) {
         cJSON_DeleteItemFromObjectCaseSensitive(scenario, "clocks");
     }
@@ -309,8 +300,7 @@ static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
     cJSON *rate = json_member(workload, "rate");
     uint64_t longest_us = 1;
     uint64_t value;
-    FOR_EACH_DRAW(each, duration)
-    {
+    FOR_EACH_DRAW (each, duration) {
         if (cJSON_IsString(each) &&
             sim_read_duration(each->valuestring, UINT64_MAX, &value) &&
             value > longest_us) {
@@ -325,8 +315,7 @@ static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
     if (rate == NULL && sim_key_find("workload.rate")->default_value > most) {
         cJSON_AddStringToObject(workload, "rate", frequency_text(most).text);
     }
-    FOR_EACH_DRAW(each, rate)
-    {
+    FOR_EACH_DRAW (each, rate) {
         if (cJSON_IsString(each) && /* "max" is not a frequency. */
             (!sim_read_frequency(each->valuestring, UINT64_MAX, &value) ||
              value > most)) {
@@ -343,8 +332,7 @@ static void limit_values(cJSON *workload, uint64_t most)
         sim_key_find("workload.value_bytes")->default_value > most) {
         cJSON_AddNumberToObject(workload, "value_bytes", (double)most);
     }
-    FOR_EACH_DRAW(each, size)
-    {
+    FOR_EACH_DRAW (each, size) {
         if (cJSON_IsNumber(each) && each->valuedouble > (double)most) {
             cJSON_SetNumberValue(each, (double)most);
         } else if (cJSON_IsString(each) &&
@@ -364,8 +352,7 @@ static void limit_draws(cJSON *nodes, double most)
     const cJSON *drawn = json_member(nodes, "drawn");
     int count = cJSON_GetArraySize(list);
     double largest = 0;
-    FOR_EACH_DRAW(each, nodes)
-    {
+    FOR_EACH_DRAW (each, nodes) {
         largest = each->valuedouble > largest ? each->valuedouble : largest;
     }
     if (drawn != NULL || largest <= most) {
@@ -390,8 +377,7 @@ static void limit_nodes(cJSON *scenario, struct program_limits limits)
         limits.min_nodes > sim_key_find("nodes")->default_value) {
         cJSON_AddNumberToObject(scenario, "nodes", least);
     }
-    FOR_EACH_DRAW(each, nodes)
-    {
+    FOR_EACH_DRAW (each, nodes) {
         if (cJSON_IsNumber(each) && each->valuedouble < least) {
             cJSON_SetNumberValue(each, least);
         }
@@ -416,8 +402,7 @@ void adapt_to_limits(cJSON *scenario, struct program_limits limits)
         return;
     }
     cJSON *workloads = object_at(scenario, "workload");
-    FOR_EACH_DRAW(workload, workloads)
-    {
+    FOR_EACH_DRAW (workload, workloads) {
         uint64_t commands =
             limit_of(workload, limits.max_commands, limits.usual_commands);
         uint64_t bytes = limit_of(workload, limits.max_value_bytes,

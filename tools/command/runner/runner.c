@@ -21,7 +21,8 @@
  * take about 0.1 ms, or 0.1 s if the nodes are programs. */
 #define SLICE_STEPS 256u
 
-/* A run's mark comes after so many slices: some seconds of virtual time. */
+/* A run's checkpoint comes after so many slices: some seconds of virtual time.
+ */
 #define CHECKPOINT_SLICES 32u
 
 /* Large messages take as long as many steps, so they bring it forward. */
@@ -164,8 +165,12 @@ static void text_sink_line(struct sim_trace_sink *base, const char *text,
 
 static void show_progress(struct progress_bar *bar,
                           const struct sim_scenario *scenario,
-                          const struct sim_result *result)
+                          struct sim_simulation *simulation)
 {
+    if (bar == NULL || !progress_bar_due(bar)) {
+        return;
+    }
+    const struct sim_result *result = sim_simulation_result(simulation);
     struct sim_phrase text =
         sim_phrase("%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
                    result->time_us / 1000000u, scenario->duration_us / 1000000u,
@@ -266,9 +271,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
             live.checkpoint.slices++;
             live.checkpoint.hash = sim_simulation_result(simulation)->hash;
         }
-        if (bar != NULL && progress_bar_due(bar)) {
-            show_progress(bar, scenario, sim_simulation_result(simulation));
-        }
+        show_progress(bar, scenario, simulation);
     }
     live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
     if (options->rule != NULL) {
@@ -294,9 +297,7 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     struct sim_simulation *first = sim_double_check_first(check);
     while (
         live_run_goes_on(&live, sim_double_check_advance(check, SLICE_STEPS))) {
-        if (bar != NULL && progress_bar_due(bar)) {
-            show_progress(bar, scenario, sim_simulation_result(first));
-        }
+        show_progress(bar, scenario, first);
     }
     live_run_end(&live, sim_simulation_result(first), bar, outcome);
     bool differs = sim_double_check_differs(check) && !outcome->interrupted &&
@@ -358,11 +359,26 @@ static bool same_end(const struct sim_result *a, const struct sim_result *b)
                              a->violation.step == b->violation.step));
 }
 
+/* Repeats a run for at most this many slices. Returns it, to be freed. */
+static struct sim_simulation *rerun(const struct sim_scenario *scenario,
+                                    struct sim_options options,
+                                    struct sim_trace_sink *trace,
+                                    uint64_t slices)
+{
+    options.trace = trace;
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    while (slices-- > 0 && !runner_is_interrupted() &&
+           sim_simulation_advance(simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING) {
+    }
+    return simulation;
+}
+
 void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome)
 {
-    struct sim_options again = options->simulation;
+    struct sim_options settings = options->simulation;
     const struct sim_result *first = &outcome->result;
     bool lacks_progress =
         first->violated && first->violation.property == SIM_PROGRESS;
@@ -370,13 +386,9 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
         first->steps > RUNNER_MAX_RECORDED_STEPS) {
         return;
     }
-    again.trace = NULL;
-    again.explain = true;
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
-    while (sim_simulation_advance(simulation, SLICE_STEPS) ==
-               SIM_VERDICT_RUNNING &&
-           !runner_is_interrupted()) {
-    }
+    settings.explain = true;
+    struct sim_simulation *simulation =
+        rerun(scenario, settings, NULL, UINT64_MAX);
     const struct sim_result *second = sim_simulation_result(simulation);
     if (same_end(first, second) && second->n_unmet == first->n_unmet) {
         find_obstacles(simulation, outcome);
@@ -391,13 +403,8 @@ bool runner_prefix_differs(const struct sim_scenario *scenario,
     if (outcome->checkpoint.slices == 0) {
         return false;
     }
-    struct sim_options again = options->simulation;
-    again.trace = NULL;
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
-    for (uint64_t i = 0;
-         i < outcome->checkpoint.slices && !runner_is_interrupted(); i++) {
-        sim_simulation_advance(simulation, SLICE_STEPS);
-    }
+    struct sim_simulation *simulation =
+        rerun(scenario, options->simulation, NULL, outcome->checkpoint.slices);
     bool differs =
         !runner_is_interrupted() &&
         sim_simulation_result(simulation)->hash != outcome->checkpoint.hash;
@@ -415,18 +422,14 @@ char *runner_last_steps(const struct sim_scenario *scenario,
     if (outcome->result.is_silent) {
         return NULL; /* A second run would take as long again. */
     }
-    struct sim_options again = options->simulation;
+    struct sim_options settings = options->simulation;
     const struct sim_result *first = &outcome->result;
     uint64_t last = first->violated ? first->violation.step : first->steps;
     sim_text_put(&sink.text, "");
-    again.trace = &sink.base;
-    again.trace_format = SIM_TRACE_STORY;
-    again.trace_from_step = last >= steps ? last - steps + 1 : 1;
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
-    while (sim_simulation_advance(simulation, SLICE_STEPS) ==
-               SIM_VERDICT_RUNNING &&
-           !runner_is_interrupted()) {
-    }
+    settings.trace_format = SIM_TRACE_STORY;
+    settings.trace_from_step = last >= steps ? last - steps + 1 : 1;
+    struct sim_simulation *simulation =
+        rerun(scenario, settings, &sink.base, UINT64_MAX);
     const struct sim_result *second = sim_simulation_result(simulation);
     bool unfinished = second->verdict == SIM_VERDICT_RUNNING;
     bool repeats = same_end(first, second);

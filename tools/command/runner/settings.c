@@ -47,25 +47,17 @@ struct edit {
     struct sim_text *problem;
 };
 
-static cJSON *new_range(uint64_t low_us, uint64_t high_us)
-{
-    cJSON *range = cJSON_CreateArray();
-    cJSON_AddItemToArray(range, cJSON_CreateString(sim_duration(low_us).text));
-    cJSON_AddItemToArray(range, cJSON_CreateString(sim_duration(high_us).text));
-    return range;
-}
-
 /* Returns the list that says the same as `old`, which may be NULL. */
 static cJSON *new_list(const struct sim_key *key, const cJSON *old)
 {
     const struct sim_key_type *type = key->type;
     uint64_t us = 0;
     if (type->form == SIM_FORM_RANGE && old == NULL && key->default_high > 0) {
-        return new_range(key->default_value, key->default_high);
+        return values_range(key->default_value, key->default_high);
     }
     if (type->spread > 0 && sim_read_duration(cJSON_GetStringValue(old),
                                               SIM_MAX_SCENARIO_US, &us)) {
-        return new_range(us, us * type->spread);
+        return values_range(us, us * type->spread);
     }
     cJSON *list = cJSON_CreateArray();
     if (type->form == SIM_FORM_SELECTION) {

@@ -35,6 +35,14 @@ static struct sim_key key_of_item(const struct sim_key *key)
     return key->type->form == SIM_FORM_LIST ? sim_key_item(key) : *key;
 }
 
+cJSON *values_range(uint64_t low_us, uint64_t high_us)
+{
+    cJSON *range = cJSON_CreateArray();
+    cJSON_AddItemToArray(range, cJSON_CreateString(sim_duration(low_us).text));
+    cJSON_AddItemToArray(range, cJSON_CreateString(sim_duration(high_us).text));
+    return range;
+}
+
 /* --- reading -------------------------------------------------------------- */
 
 struct reader {

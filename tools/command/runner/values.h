@@ -22,6 +22,9 @@ cJSON *values_read(const struct sim_key *key, const char *text,
 /* Does the reverse, and returns the text, to be freed. */
 char *values_write(const struct sim_key *key, const cJSON *value);
 
+/* Returns a range of durations, to be deleted. */
+cJSON *values_range(uint64_t low_us, uint64_t high_us);
+
 /* Returns the values of "A,B,C", to be freed. A comma within brackets or
  * quotation marks does not separate values. */
 struct strvec values_split(const char *text);

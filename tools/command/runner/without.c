@@ -1,39 +1,29 @@
 #include "tools/command/runner/without.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/options.h"
 
 #define PREFIX "/nemeses/"
-
-/* This is room for the digits of a position. */
-#define MAX_DIGITS 12u
 
 /* Reads the item at `*list`, and moves `*list` to the next one, or to NULL.
  * Returns false if the item is malformed. */
 static bool next_item(const char **list, uint32_t *index)
 {
-    char digits[MAX_DIGITS];
-    uint64_t number;
-    const char *item = *list;
-    size_t size = strcspn(item, ",");
-    size_t prefix = strlen(PREFIX);
-    *list = item[size] == ',' ? item + size + 1 : NULL;
-    if (size <= prefix || size - prefix >= sizeof digits ||
-        strncmp(item, PREFIX, prefix) != 0) {
+    size_t size = strlen(PREFIX);
+    if (strncmp(*list, PREFIX, size) != 0 ||
+        !isdigit((unsigned char)(*list)[size])) {
         return false;
     }
-    snprintf(digits, sizeof digits, "%.*s", (int)(size - prefix),
-             item + prefix);
-    if (digits[strspn(digits, "0123456789")] != '\0' ||
-        !options_number(digits, &number) || number > UINT32_MAX) {
-        return false;
-    }
+    char *end;
+    unsigned long long number = strtoull(*list + size, &end, 10);
     *index = (uint32_t)number;
-    return true;
+    *list = *end == ',' ? end + 1 : NULL;
+    return number <= UINT32_MAX && (*end == ',' || *end == '\0');
 }
 
 bool without_is_list(const char *text)

@@ -54,7 +54,8 @@ static uint64_t round_us(uint64_t us)
 uint64_t test_find_timeout_us(struct test *test)
 {
     struct program_limits limits = program_limits(test->type);
-    if (limits.timeouts_us > 0 || sim_traits_of(test->type).hides_role ||
+    if (sim_traits_of(test->type).timeouts_us > 0 ||
+        sim_traits_of(test->type).hides_role ||
         (limits.max_nodes > 0 && limits.max_nodes < PROBE_NODES)) {
         return 0; /* Its clock fits already, or it cannot run the probe. */
     }
