@@ -144,7 +144,7 @@ static void put_output(struct sim_text *text, const struct sim_output *output)
     }
 }
 
-/* --- a life --------------------------------------------------------------- */
+/* --- a node --------------------------------------------------------------- */
 
 /* Returns the object with these members; the caller frees it. */
 static char *object_of(const char *fixed, const char *members, const char *end)

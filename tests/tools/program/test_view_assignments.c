@@ -163,16 +163,16 @@ static void change(struct raft *raft, const struct variables *to)
         order[i] = other < i ? order[other] : (enum variable)i;
         order[other] = (enum variable)i;
     }
-    bool owes_commit = false;
+    bool has_unshown_commit = false;
     for (size_t i = 0; i < VARIABLES; i++) {
         if (order[i] == COMMIT && raft->now.term != to->term) {
-            owes_commit = true;
+            has_unshown_commit = true;
         } else {
             assign(raft, order[i], to);
             hold_up(raft);
         }
     }
-    assign(raft, owes_commit ? COMMIT : ROLE, to);
+    assign(raft, has_unshown_commit ? COMMIT : ROLE, to);
 }
 
 static void add_entries(struct raft *raft, char *log, uint64_t term)

@@ -18,7 +18,7 @@ struct variables {
     uint64_t commit;
     struct sim_position snapshot;
     char log[VIEW_LOG_SIZE];
-    uint64_t n_dropped; /* the Raft's list lacks so many entries of `log` */
+    uint64_t n_dropped; /* the Raft's list lacks this many entries of `log` */
 };
 
 struct view_harness {
@@ -30,7 +30,7 @@ struct view_harness {
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
     char committed[VIEW_LOG_SIZE];
-    /* Unless this is 0, the commands repeat after so many entries. */
+    /* Unless this is 0, the commands repeat after this many entries. */
     size_t n_commands;
 };
 

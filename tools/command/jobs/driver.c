@@ -158,7 +158,7 @@ static struct run_request shared_request(const struct job *job)
     return request;
 }
 
-static void say_job(struct driver *driver, uint32_t number)
+static void send_job(struct driver *driver, uint32_t number)
 {
     const struct job *job = driver->workers[number].job;
     struct seeds seeds = seeds_left(job);
@@ -180,7 +180,7 @@ void driver_add(struct driver *driver, struct job *job)
     struct driver_worker worker = {.job = job, .limits = job->limits};
     /* A worker takes jobs while it has enough time left for one. */
     worker.limits.cpu_us *= 2;
-    say_job(driver, submit(driver, worker, &request));
+    send_job(driver, submit(driver, worker, &request));
 }
 
 /* Returns whether a shared worker does a job as a new one would. */
@@ -212,7 +212,7 @@ static struct job *next_job(struct driver *driver, uint32_t n_idle)
                : NULL;
 }
 
-static void employ(struct driver *driver)
+static void fill_idle_workers(struct driver *driver)
 {
     for (struct job *job; (job = next_job(driver, 0)) != NULL;) {
         driver_add(driver, job);
@@ -229,14 +229,14 @@ static void release(struct driver *driver, uint32_t number)
 }
 
 /* Gives the next job to a shared worker that has done its last. */
-static void go_on(struct driver *driver, uint32_t number)
+static void give_next_job(struct driver *driver, uint32_t number)
 {
     release(driver, number);
     struct job *job = next_job(driver, 1);
     if (job != NULL && can_do(driver, number, job)) {
         driver->workers[number].job = job;
         job->n_workers++;
-        say_job(driver, number);
+        send_job(driver, number);
         return;
     }
     pool_hush(driver->pool, number);
@@ -331,7 +331,7 @@ static void take_result(struct driver *driver, uint32_t number,
     if (!yield(driver, number, outcome) || driver->end != DRIVER_DONE) {
         pool_stop(driver->pool, number);
     } else if (job->is_over && driver->workers[number].argv.count > 0) {
-        go_on(driver, number);
+        give_next_job(driver, number);
     }
 }
 
@@ -371,7 +371,7 @@ static bool runs_program(const struct job *job)
     return job->request.type != NULL && program_is_type(job->request.type);
 }
 
-static bool said_last(const struct child_end *end, const char *text)
+static bool stderr_ends_with(const struct child_end *end, const char *text)
 {
     size_t size = strlen(end->complaint);
     return size >= strlen(text) &&
@@ -394,7 +394,7 @@ static void take_refusal(struct driver *driver, const struct job *job,
     size_t size = strlen(end->complaint);
     if (end->kind == CHILD_NOT_STARTED) {
         sim_text_add(&problem, "could not be started: %s", strerror(end->code));
-    } else if (said_last(end, OUT_OF_MEMORY)) {
+    } else if (stderr_ends_with(end, OUT_OF_MEMORY)) {
         sim_text_add(&problem,
                      "reached the limit on its own memory, which holds the %s; "
                      "raise --max-memory",
@@ -434,16 +434,17 @@ static bool was_terminated(const struct child_end *end)
 }
 
 /* Handles a worker that is gone and has not reported its run. */
-static void take_loss(struct driver *driver, uint32_t number,
-                      const struct child_end *end)
+static void take_lost_worker(struct driver *driver, uint32_t number,
+                             const struct child_end *end)
 {
     struct job *job = driver->workers[number].job;
     bool is_refusal = end->kind == CHILD_NOT_STARTED || has_refused(job, end);
-    /* Each life of a program begins afresh, and a retry would wait as long. */
+    /* Each incarnation of a program begins afresh, and a retry would wait as
+     * long. */
     bool is_final =
         end->kind == CHILD_NOT_STARTED || (is_refusal && runs_program(job));
     /* Only the built-in node, or its mutant, is blamed for that limit. */
-    bool is_memory_limit = said_last(end, OUT_OF_MEMORY) &&
+    bool is_memory_limit = stderr_ends_with(end, OUT_OF_MEMORY) &&
                            job->refusal != REFUSAL_NEVER &&
                            !node_is_builtin(run_request_node(&job->request));
     if (!is_final && driver->workers[number].argv.count > 0) {
@@ -476,11 +477,11 @@ static void take_end(struct pool_client *self, uint32_t number,
     } else if (worker.death != NULL) {
         outcome_add_last_steps(worker.death, end, worker.was_good);
     } else if (!worker.job->is_over) {
-        take_loss(driver, number, end);
+        take_lost_worker(driver, number, end);
     }
     strvec_free(&driver->workers[number].argv);
     release(driver, number);
-    employ(driver);
+    fill_idle_workers(driver);
 }
 
 static void take_turn(struct pool_client *self)
@@ -497,7 +498,7 @@ enum driver_end driver_run(struct driver *driver)
     driver->pool = pool_new(&options, &driver->client);
     runner_catch_interrupt();
     progress_bar_start(&driver->bar);
-    employ(driver);
+    fill_idle_workers(driver);
     pool_run(driver->pool);
     progress_bar_clear(&driver->bar);
     bool interrupted = runner_is_interrupted() && driver->end != DRIVER_STOPPED;

@@ -95,7 +95,7 @@ static char *read_text(const cJSON *object, const char *key, int room)
     return sim_format("%.*s", room - 1, json_text_or_empty(object, key));
 }
 
-static void read_breaches(const cJSON *list, struct failed_run *failure)
+static void read_rule_violations(const cJSON *list, struct failed_run *failure)
 {
     const cJSON *item;
     cJSON_ArrayForEach(item, list)
@@ -144,7 +144,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
         failure->stall = sim_stall_kind_read(json_text(violation, "stall"),
                                              failure->headline);
     }
-    read_breaches(json_member(line, "breaches"), failure);
+    read_rule_violations(json_member(line, "breaches"), failure);
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 

@@ -27,25 +27,23 @@ extern const struct field outcome_metric_fields[];
 /* An outcome is kept small, because a long sweep may hold many back. */
 struct outcome {
     uint64_t seed;
-    uint32_t file;              /* The scenario has this position in the job. */
-    struct failed_run *failure; /* It is owned, or NULL for a good run. */
+    uint32_t file;              /* Index of the scenario in the job. */
+    struct failed_run *failure; /* Owned; NULL for a good run. */
     uint64_t steps;
-    /* It covers all steps, and is empty after a death. */
-    char hash[RUN_HASH_SIZE];
-    uint64_t cpu_us; /* The worker had used this much processor time by then. */
-    /* The node does not have these SIM_FEATURE_... The scenario asks for the
-     * first, and would make use of the second. */
+    char hash[RUN_HASH_SIZE]; /* Of all steps; empty after a death. */
+    uint64_t cpu_us;          /* Processor time of the worker until then. */
+    /* SIM_FEATURE_... that the node lacks: required ones, and optional ones. */
     uint32_t lacks, is_without;
-    /* These SIM_OFF_... may leave out what the node's type already tells. */
+    /* SIM_OFF_..., perhaps without those that follow from the node's type. */
     uint32_t rules_off;
     char unsynced_folder[64]; /* struct sim_result explains it. */
     bool was_idle;            /* struct sim_result explains it. */
-    struct sim_struck struck;
+    struct sim_struck struck; /* Faults that took place. */
     uint64_t counts[RUN_COUNTS];
     struct property_counts properties;
     struct outcome_metrics metrics;
-    struct replay_facts replay; /* It is interrupted if the line has none. */
-    /* They are owned, or NULL if the line has none. */
+    struct replay_facts replay; /* REPLAY_INTERRUPTED if it is no replay. */
+    /* Owned, and empty or NULL if the line has none. */
     struct sim_samples *samples;
     struct lines lines;
     struct strvec guesses; /* See program_guesses(). */

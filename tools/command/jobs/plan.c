@@ -74,7 +74,7 @@ uint64_t plan_turns(struct plan_turns turns, uint64_t rounds)
                : rounds;
 }
 
-/* Returns the turns of the current item in so many rounds. */
+/* Returns the turns of the current item in this many rounds. */
 static uint64_t turns_in(const struct planner *planner, uint64_t rounds)
 {
     return plan_turns(planner->plan->items[planner->item].turns, rounds);

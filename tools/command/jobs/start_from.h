@@ -1,20 +1,19 @@
-/* Where a sweep begins to look: --start-from. */
+/* The option --start-from, which chooses the first seed of a sweep. */
 #ifndef TOOLS_START_FROM_H
 #define TOOLS_START_FROM_H
 
 #include "tools/command/cli/option_types.h"
 
-/* The starts of two commits are a multiple of it apart. */
+/* The first seeds of two commits are a multiple of this apart. */
 #define START_FROM_DISTANCE UINT64_C(1000000)
 
-/* struct option_number: a seed, or "git". That comes of the hash of the commit
- * that is checked out in the current directory, so that each commit looks at
- * other seeds, and always at the same. */
+/* Reads a seed, or "git", into a struct option_number. "git" derives it from
+ * the commit that is checked out, so that each commit has seeds of its own. */
 extern const struct option_type start_from_type;
 extern const char *const start_from_choices[];
 
-/* The start of a commit: the first 52 bits of its hash, rounded down, and 1:
- * there a batch begins. False if that is no hash. */
+/* Gives the first seed of a commit: the first 52 bits of its hash, rounded down
+ * to the start of a batch. Returns false if the text is not a hash. */
 bool start_from_commit(const char *hash, uint64_t *start);
 
 #endif

@@ -10,7 +10,7 @@ struct subcommand {
     struct pool_client client; /* the caller may set `turn` */
     const struct plan *plan;   /* has the executable and the workers */
     uint64_t silence_us;       /* see struct pool_limits */
-    const char *complaint;     /* printed for each error; or NULL */
+    const char *complaint;     /* prefix of each error message, or NULL */
 
     struct pool *pool;
     struct sim_text

@@ -141,7 +141,7 @@ static struct record record_of(const char *node, const char *folder)
     return record;
 }
 
-static bool holds(int store, const struct record *record)
+static bool has_record(int store, const struct record *record)
 {
     size_t size = record->text.size;
     char *bytes = sim_calloc(size + 1, 1);
@@ -177,7 +177,7 @@ static bool is_stored(const char *node, const char *folder, bool add)
     for (int i = 0; i < STORES && !stored; i++) {
         int store = open_store((enum store)i, add);
         if (store >= 0) {
-            stored = holds(store, &record) || (add && put(store, &record));
+            stored = has_record(store, &record) || (add && put(store, &record));
             close(store);
         }
     }

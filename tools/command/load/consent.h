@@ -1,5 +1,5 @@
-/* A file is data. A saved failure names its node, which may be a command or the
- * path of a shared object, and such files come from other people. So that node
+/* Decides whether the node that a saved failure names may run. It may be a
+ * command or a shared object, and such files come from other people. So it
  * runs only if this user has given it with --node, or agrees on a terminal.
  *
  * What a user has given is remembered as files in $XDG_STATE_HOME/raftsim, by
@@ -12,7 +12,7 @@
 
 #include <stdbool.h>
 
-/* Remembers that the user has given this word of --node. If that fails, they
+/* Remembers that the user has given this value of --node. If that fails, they
  * are asked later. */
 void consent_remember(const char *node);
 

@@ -8,7 +8,7 @@
 
 bool node_is_builtin(const char *word);
 
-/* Sets `*type` to the implementation that the user's word of --node names:
+/* Sets `*type` to the implementation that the user's value of --node names:
  * "builtin"; the path of a shared object or of a program, with a '/' in it; the
  * name of a shared object, NAME.so in one of the directories of RAFTSIM_NODES
  * (a list with ':'), or that came with the command; or a program in one of the
@@ -17,7 +17,7 @@ bool node_is_builtin(const char *word);
  * it is not a usable adapter. */
 enum exit_code node_load(const char *word, const struct sim_node_type **type);
 
-/* Does the same for a word in the saved failure at `path`. That needs the
+/* Does the same for the value in the saved failure at `path`. That needs the
  * user's consent (consent.h); without it, the result is EXIT_BAD_INPUT.
  * `program` and `command` are as they were typed: "raftsim", "replay". */
 enum exit_code node_load_saved(const char *word, const char *path,
@@ -30,7 +30,7 @@ enum exit_code node_load_saved(const char *word, const char *path,
 enum exit_code node_check_start(const struct sim_node_type *type);
 
 /* Returns the wall-clock time after which a run counts as hung. Programs take
- * far longer than libraries, and each of their answers has its own limit. */
+ * far longer than libraries, and each of their steps has its own limit. */
 uint64_t node_run_timeout_us(const struct sim_node_type *type);
 
 #endif

@@ -353,13 +353,13 @@ static uint64_t us_of(struct timeval time)
 static void reap(struct child *child)
 {
     struct child_end *end = &child->end;
-    struct pollfd said = {.fd = child->status, .events = POLLIN};
+    struct pollfd readable = {.fd = child->status, .events = POLLIN};
     struct rusage usage = {0};
     int status = 0;
     kill_all(child); /* The id of its group is still its own now. */
     while (wait4(child->pid, &status, 0, &usage) < 0 && errno == EINTR) {
     }
-    if (poll(&said, 1, 0) > 0) {
+    if (poll(&readable, 1, 0) > 0) {
         read_status(child);
     }
     child->pid = 0;
@@ -388,7 +388,7 @@ bool child_wait(struct child *child, uint64_t timeout_us)
     uint64_t until_us = wall_clock_us() + timeout_us;
     long nap_us = FIRST_NAP_US;
     while (child->pid > 0 && !has_ended(child)) {
-        struct pollfd said = {.fd = child->status, .events = POLLIN};
+        struct pollfd readable = {.fd = child->status, .events = POLLIN};
         uint64_t now_us = wall_clock_us();
         if (now_us >= until_us) {
             return false;
@@ -396,7 +396,8 @@ bool child_wait(struct child *child, uint64_t timeout_us)
         if (child->status < 0) {
             nanosleep(&(struct timespec){.tv_nsec = nap_us * 1000}, NULL);
             nap_us = nap_us * 2 < LONGEST_NAP_US ? nap_us * 2 : LONGEST_NAP_US;
-        } else if (poll(&said, 1, (int)((until_us - now_us) / 1000u) + 1) > 0) {
+        } else if (poll(&readable, 1, (int)((until_us - now_us) / 1000u) + 1) >
+                   0) {
             read_status(child);
         }
     }

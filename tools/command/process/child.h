@@ -1,4 +1,4 @@
-/* This is the one way to start a child process, which is another program, or a
+/* The one way to start a child process, which is another program, or a
  * copy of this one that calls a function.
  *
  * A child is started, may be written to, read from and killed, and is reaped
@@ -33,22 +33,21 @@ enum child_stream {
 };
 
 struct child_options {
-    char *const *argv;       /* It names a program, or is NULL. */
-    struct child_work *work; /* The child does this if `argv` is NULL. */
+    char *const *argv;       /* Command line of a program, or NULL. */
+    struct child_work *work; /* What a fork does if `argv` is NULL. */
     bool on_path;            /* A program without a '/' is looked up on PATH. */
-    const char *variable;    /* The child has it set to 1, unless it is NULL. */
+    const char *variable;    /* Environment variable to set to 1, or NULL. */
     enum child_stream in, out, err;
-    FILE *input; /* It replaces `in` as standard input, unless it is NULL. */
+    FILE *input; /* Standard input in place of `in`, or NULL. */
     /* In a process group of its own, the child does not get a terminal's
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
      * ends with this process, as every child does on Linux. */
     bool own_group;
-    bool takes_turns; /* It takes turns with this process (child_pin_to_core()).
+    bool takes_turns; /* Whether it alternates with this process (affinity.h).
                        */
-    bool no_core;     /* It leaves no core file. */
-    uint64_t cpu_us;  /* The system ends it 1 to 2 s past this, unless 0. */
-    /* This limits its address space. With 0, it has this process's limit. */
-    uint64_t memory_bytes;
+    bool no_core;     /* Whether to suppress core files. */
+    uint64_t cpu_us;  /* Limit, which the system exceeds by 1 to 2 s; or 0. */
+    uint64_t memory_bytes; /* Limit on its address space; 0 to inherit. */
 };
 
 enum child_end_kind {
@@ -67,21 +66,19 @@ struct child_end {
     enum child_end_kind kind;
     int code;
     bool returned; /* Its work returned, and nothing called exit(). */
-    uint64_t wall_us, cpu_us; /* It ran for so long. */
-    /* This is the end of its standard error if a pool kept that, or else "". */
-    const char *complaint;
+    uint64_t wall_us, cpu_us; /* How long it ran. */
+    const char *complaint; /* End of its stderr if a pool kept that, or "". */
 };
 
 struct child {
-    pid_t pid;        /* It is 0 if there is no process. */
-    int in, out, err; /* poll() takes these ends of the pipes; -1 is closed. */
-    int status;       /* This pipe says that its work has returned. */
-    int kill_pipe[2]; /* Closing this pipe kills its group. */
+    pid_t pid;        /* 0 if there is no process. */
+    int in, out, err; /* Our ends of the pipes, or -1 if closed. */
+    int status;       /* Pipe that says that its work has returned. */
+    int kill_pipe[2]; /* Pipe whose closing kills its group. */
     bool own_group, was_killed;
     uint64_t started_us;
-    /* affinity_pin_self() returned this when the child was last moved. */
-    uint64_t core;
-    struct child_end end; /* It is final once `pid` is 0. */
+    uint64_t core;        /* affinity_pin_self() when it was last pinned. */
+    struct child_end end; /* Final once `pid` is 0. */
 };
 
 /* Starts the child. Returns false if it cannot; `child->end` says why. */

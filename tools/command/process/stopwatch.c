@@ -12,7 +12,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/tree.h"
 
-/* A short limit gets at least so many samples. */
+/* A short limit gets at least this many samples. */
 #define SAMPLES_PER_LIMIT 16u
 
 /* After a longer gap between two samples, this process was stopped or starved,

@@ -16,10 +16,10 @@
 #define STOPWATCH_SAMPLE_US UINT64_C(250000)
 
 struct stopwatch {
-    uint64_t taken_us;  /* The stopwatch shows this time. */
-    uint64_t asleep_us; /* All threads slept for this part of it. */
+    uint64_t taken_us;  /* Time that counts so far. */
+    uint64_t asleep_us; /* Part of it in which all threads slept. */
 
-    /* These hold the latest sample. Most waits end before the first. */
+    /* The latest sample. Most waits end before the first. */
     bool has_sample;
     uint64_t wall_us, cpu_us;
 };
@@ -27,8 +27,8 @@ struct stopwatch {
 /* A sample covers all the threads. */
 struct stopwatch_sample {
     uint64_t wall_us;
-    uint64_t cpu_us; /* They have used this much since they began. */
-    uint32_t n_busy; /* They would use so many processors on an idle machine. */
+    uint64_t cpu_us;   /* Processor time since they began. */
+    uint32_t n_busy;   /* Processors that they would use on an idle machine. */
     uint64_t peak_kib; /* Resident in the largest process: forks share pages. */
 };
 

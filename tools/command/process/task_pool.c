@@ -127,9 +127,9 @@ static void begin_task(struct task_pool *pool, struct worker *worker)
 static bool read_reply(struct worker *worker)
 {
     char bytes[4096];
-    struct pollfd said = {.fd = worker->child.in, .events = POLLIN};
+    struct pollfd readable = {.fd = worker->child.in, .events = POLLIN};
     size_t got;
-    while (poll(&said, 1, 0) > 0 &&
+    while (poll(&readable, 1, 0) > 0 &&
            (got = child_read(&worker->child.in, bytes, sizeof bytes)) > 0) {
         if (bytes[0] != '\0') {
             sim_text_add(&worker->reply, "%.*s", (int)got, bytes);
@@ -141,7 +141,7 @@ static bool read_reply(struct worker *worker)
     return false;
 }
 
-static void look_at(const struct task_pool *pool, struct worker *worker)
+static void poll_worker(const struct task_pool *pool, struct worker *worker)
 {
     bool has_died =
         child_wait(&worker->child, worker->child.in < 0 ? CHILD_TURN_US : 0);
@@ -166,7 +166,7 @@ bool task_pool_wait(struct task_pool *pool, const struct worker_task *task)
         pool->polled[i] = (struct pollfd){
             .fd = worker->is_busy ? worker->child.in : -1, .events = POLLIN};
         if (worker->is_busy && worker->child.in < 0) {
-            timeout_ms = 0; /* look_at() waits for its end. */
+            timeout_ms = 0; /* poll_worker() waits for its end. */
         }
     }
     if (!task->has_ended) {
@@ -174,7 +174,7 @@ bool task_pool_wait(struct task_pool *pool, const struct worker_task *task)
     }
     for (uint32_t i = 0; i < n; i++) {
         if (pool->workers[i].is_busy) {
-            look_at(pool, &pool->workers[i]);
+            poll_worker(pool, &pool->workers[i]);
         }
     }
     return task->has_ended;

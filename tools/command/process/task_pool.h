@@ -4,7 +4,7 @@
  * then older than its task, so a task has its input by value or in its text.
  * A task that ends its worker does not affect any other: they get a new one.
  *
- * As in a pool (pool.h), workers have process groups of their own and limited
+ * As in pool.h, workers have process groups of their own and limited
  * memory. What they print is dropped. */
 #ifndef TOOLS_TASK_POOL_H
 #define TOOLS_TASK_POOL_H
@@ -16,22 +16,22 @@
 struct worker_task {
     /* The worker calls this with its own copy of the text. */
     void (*run)(struct worker_task *self, const char *text, FILE *reply);
-    size_t size;      /* It is that of the derived struct. */
-    const char *text; /* It has to last until the task has ended. */
+    size_t size;      /* Size of the derived struct. */
+    const char *text; /* Input, which has to outlast the task. */
 
     /* A running task should return soon once this is set. */
     volatile bool is_dropped;
 
     bool has_ended;
     struct child_end end; /* Only `returned` is set if run() has returned. */
-    char *reply;          /* The caller frees it. It is NULL if it is empty. */
-    struct worker_task *next; /* The pool links its waiting tasks. */
+    char *reply;          /* Output, or NULL. The caller frees it. */
+    struct worker_task *next; /* Next waiting task. */
 };
 
 struct task_pool_options {
-    uint32_t workers;   /* So many run at the same time, at most. */
+    uint32_t workers;   /* Most tasks at the same time. */
     bool keeps_workers; /* Without this, each task has a new process. */
-    size_t task_size;   /* No task is larger. */
+    size_t task_size;   /* Size of the largest task. */
 };
 
 struct task_pool;

@@ -26,7 +26,7 @@ static void restore(struct program_node *node, uint64_t index)
 {
     struct program_log *log = &node->log;
     size_t size;
-    log->restore = 0;
+    log->pending_restore = 0;
     if (index < log->applied || index > log->n_entries) {
         note_wrong_index(log, index, true);
     } else if (index > log->applied && !log->is_out_of_order) {
@@ -61,13 +61,14 @@ static void take_entry(const struct program_output *output,
     struct program_node *node = output->node;
     struct program_log *log = &node->log;
     struct sim_json *json = output->json;
-    if (log->restore > 0) {
-        restore(node, log->restore);
+    if (log->pending_restore > 0) {
+        restore(node, log->pending_restore);
     }
     struct sim_entry entry = program__entry(output, item);
     uint64_t index = log->applied + 1;
     /* An entry of the first protocol may have an "index" of any meaning. */
-    if (node->program->declares || fields_get(json, item, "term") == NULL) {
+    if (node->program->has_declaration ||
+        fields_get(json, item, "term") == NULL) {
         index = fields_number_or(json, item, "index", index);
     }
     if (!log->is_out_of_order) {
@@ -114,51 +115,54 @@ void program__take_applied(const struct program_output *output)
     struct program_log *log = &node->log;
     struct sim_json *json = output->json;
     bool starts = output->input->kind == SIM_INPUT_START;
-    log->said_commit =
-        fields_number_or(json, output->top, "commit", log->said_commit);
-    log->said_applied =
-        fields_number_or(json, output->top, "applied", log->said_applied);
-    if (log->change.waits) {
+    log->reported_commit =
+        fields_number_or(json, output->top, "commit", log->reported_commit);
+    log->reported_applied =
+        fields_number_or(json, output->top, "applied", log->reported_applied);
+    if (log->change.is_deferred) {
         /* These indexes may refer to a log that has not been taken yet. */
         FIELDS_FOR_EACH (item, json, output->top, "apply") {
             if (fields_get(json, item, "restore") == NULL) {
                 take_entry(output, item);
             } else {
-                log->restore = fields_number(json, item, "restore");
+                log->pending_restore = fields_number(json, item, "restore");
             }
         }
         return;
     }
-    node->commit = node->program->traits.hides_log
-                       ? log->said_commit
-                       : program__commit_that_counts(node, log->said_commit);
+    node->commit =
+        node->program->traits.hides_log
+            ? log->reported_commit
+            : program__commit_that_counts(node, log->reported_commit);
     if (starts && node->answers.waits) {
         restore(node, log->snapshot.index);
     }
     FIELDS_FOR_EACH (item, json, output->top, "apply") {
         if (fields_get(json, item, "restore") == NULL) {
             take_entry(output, item);
-        } else if ((log->restore = fields_number(json, item, "restore")) <=
-                   log->applied) {
-            restore(node, log->restore);
+        } else if ((log->pending_restore =
+                        fields_number(json, item, "restore")) <= log->applied) {
+            restore(node, log->pending_restore);
         }
     }
     /* A restore waits while the log may have another entry at its index. */
-    if (log->restore > 0 && (starts || log->restore <= log->snapshot.index ||
-                             log->restore <= node->commit)) {
-        restore(node, log->restore);
+    if (log->pending_restore > 0 &&
+        (starts || log->pending_restore <= log->snapshot.index ||
+         log->pending_restore <= node->commit)) {
+        restore(node, log->pending_restore);
     }
-    program__apply_up_to(node, log->said_applied);
-    log->said_applied = 0;
+    program__apply_up_to(node, log->reported_applied);
+    log->reported_applied = 0;
     if (node->program->traits.hides_log) {
-        program__take_snapshot_alone(output, true);
+        program__take_snapshot_without_log(output, true);
     }
     uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
                                                          : log->restored;
-    log->said_commit = least > log->said_commit ? least : log->said_commit;
+    log->reported_commit =
+        least > log->reported_commit ? least : log->reported_commit;
     /* The node has acted on a commit index as far as it has applied entries. */
-    uint64_t used =
-        log->applied < log->said_commit ? log->applied : log->said_commit;
+    uint64_t used = log->applied < log->reported_commit ? log->applied
+                                                        : log->reported_commit;
     least = used > least ? used : least;
     node->commit = least > node->commit ? least : node->commit;
 }

@@ -1,20 +1,26 @@
-/* Keeps the repetitions of clients from burying a slow leader.
+/* Keeps the retries of clients from burying a slow leader. If it commits more
+ * slowly than they come, it never catches up, and seems to stall.
  *
- * A client repeats a command that takes long, and a program has no sessions, so
- * it logs each repetition. If it commits more slowly than they come, it never
- * catches up: its runs take long, and it seems to stall. So a leader with a
- * backlog gets only repetitions 1, 2, 4, 8 and so on of a command that it has
- * accepted in its term. Those are still needed, because it may have dropped the
- * command. The client of any other one is answered when the node applies the
- * command. */
+ * The retry of a command has the same bytes, and a program has no sessions, so
+ * it logs each one. A leader with a backlog gets only retries 1, 2, 4, 8 and so
+ * on, which are needed because it may have dropped the command. The client of
+ * any other is answered when the node applies the command.
+ *
+ * The retry of a service's call is a new write with a new value, which no entry
+ * can answer. It is refused while the client's previous call is pending.
+ *
+ * Saved failures depend on both policies: a change makes their runs diverge. */
 #include "sim/base/hash.h"
 #include "sim/clients/clients.h"
 #include "tools/command/program/internal.h"
 
+/* A backlog has at least this many commands. */
+#define BACKLOG 32u
+
 static struct program_command *slot_of(struct program_repeats *repeats,
                                        uint64_t hash)
 {
-    return &repeats->commands[hash % PROGRAM_COMMANDS];
+    return &repeats->commands[hash % PROGRAM_COMMAND_SLOTS];
 }
 
 /* Forgets an earlier term, and the commands that were applied. */
@@ -42,8 +48,8 @@ static void catch_up(struct program_node *node)
 /* Commands wait in the leader's log, or before that in threads at a lock. */
 static bool has_backlog(const struct program_node *node)
 {
-    return node->repeats.n_waiting >= PROGRAM_BACKLOG ||
-           node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG;
+    return node->repeats.n_waiting >= BACKLOG ||
+           node->log.n_entries >= node->log.applied + BACKLOG;
 }
 
 bool program__skips_repeat(struct program_node *node,
@@ -65,7 +71,7 @@ bool program__skips_repeat(struct program_node *node,
 void program__note_command(struct program_node *node,
                            const struct sim_input *input)
 {
-    if (input->kind != SIM_INPUT_PROPOSAL || !node->program->declares ||
+    if (input->kind != SIM_INPUT_PROPOSAL || !node->program->has_declaration ||
         node->hard_state.term != node->repeats.term ||
         !node->requests[node->n_requests - 1].is_open) {
         return;
@@ -80,7 +86,8 @@ void program__note_command(struct program_node *node,
 
 /* --- calls of a service --------------------------------------------------- */
 
-/* An overloaded node gets one call of a client in so many election timeouts. */
+/* An overloaded node gets one call of a client in this many election timeouts.
+ */
 #define SHED_TIMEOUTS 16u
 
 /* Returns whether the node may still have work to do for a call. */
@@ -91,10 +98,8 @@ static bool is_pending(const struct program_request *request)
             request->outcome == SIM_OUTCOME_UNKNOWN);
 }
 
-/* Each retry is a new write. If they came faster than a slow leader commits, it
- * would never catch up, and would seem to stall. */
-static bool is_buried(const struct program_node *node,
-                      const struct sim_input *input, uint64_t tag)
+static bool is_overloaded(const struct program_node *node,
+                          const struct sim_input *input, uint64_t tag)
 {
     uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
     /* This is the latest request of the same client and kind. */
@@ -107,7 +112,7 @@ static bool is_buried(const struct program_node *node,
         }
         if (request->asked_us + recent_us < input->now_us ||
             request->term != node->hard_state.term ||
-            request->led != (node->role == SIM_LEADER) ||
+            request->was_leader != (node->role == SIM_LEADER) ||
             (node->program->traits.hides_commits &&
              request->outcome == SIM_OUTCOME_OK)) {
             break;
@@ -119,16 +124,16 @@ static bool is_buried(const struct program_node *node,
         }
     }
     return last != NULL && is_pending(last) &&
-           (n_pending >= PROGRAM_BACKLOG ||
-            node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG);
+           (n_pending >= BACKLOG ||
+            node->log.n_entries >= node->log.applied + BACKLOG);
 }
 
-bool program__sheds_call(struct program_node *node,
-                         const struct sim_input *input)
+bool program__shed_call(struct program_node *node,
+                        const struct sim_input *input)
 {
     uint64_t tag = 0;
     sim_input_asks(input, &tag);
-    if (!is_buried(node, input, tag)) {
+    if (!is_overloaded(node, input, tag)) {
         return false;
     }
     bool is_read = input->kind == SIM_INPUT_READ;

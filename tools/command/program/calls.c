@@ -14,10 +14,10 @@
  * in one step is in a loop. */
 #define MAX_CALLS 200000u
 
-/* An input foresees the calls on at most so many streams. */
+/* An input foresees the calls on at most this many streams. */
 #define MAX_STREAMS 16u
 
-/* Sums of numbers with so many digits do not overflow. */
+/* Sums of numbers with this many digits do not overflow. */
 #define MAX_DIGITS 18u
 
 static const char *skip_spaces(const char *at)
@@ -179,8 +179,8 @@ static void put_reply(struct program_node *node,
     sim_json_end_line(line);
 }
 
-/* Takes the news of a call that gets no reply. Returns false if the program has
- * missed an error, a short write, or news of another descriptor. */
+/* Takes the events of a call that gets no reply. Returns false if the program
+ * has missed an error, a short write, or an event of another descriptor. */
 static bool was_foreseen(struct program_node *node,
                          const struct sim_call_type *type,
                          const struct sim_call_value *arguments,
@@ -236,7 +236,7 @@ static bool serve(struct program_node *node, char **line)
                               call);
 }
 
-bool program__converse(struct program_node *node, char **output)
+bool program__exchange(struct program_node *node, char **output)
 {
     bool asks = true;
     for (uint32_t n_calls = 0;; n_calls++) {

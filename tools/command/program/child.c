@@ -34,7 +34,7 @@
 
 #define SLOW_STEP_US UINT64_C(1000000)
 
-/* A kit has this long to print a stack, of which so many lines are shown. */
+/* A kit has this long to print a stack, of which this many lines are shown. */
 #define STACK_US UINT64_C(3000000)
 #define STACK_LINES 16u
 
@@ -43,7 +43,7 @@
 /* Two runs of a usual cluster need fewer processes than this. */
 #define MAX_IDLE 32u
 
-/* These processes rest between lives. A fork of this one cannot use them. */
+/* Processes that wait for reuse. A fork of this one cannot use them. */
 static struct {
     struct child processes[MAX_IDLE];
     size_t count;
@@ -71,7 +71,7 @@ bool program_child_start(struct program_child *child, char *const *argv)
                                           .out = CHILD_PIPE,
                                           .err = CHILD_PIPE,
                                           .own_group = true,
-                                          .takes_turns = !child->hints,
+                                          .takes_turns = !child->is_first,
                                           .memory_bytes = CHILD_ALL_MEMORY};
     child->started = true;
     return child_start(&child->process, &options) ||
@@ -100,8 +100,8 @@ static void end_line(struct program_child *child)
     child->line[0] = '\0';
 }
 
-static void keep_words(struct program_child *child, const char *bytes,
-                       size_t size)
+static void collect_lines(struct program_child *child, const char *bytes,
+                          size_t size)
 {
     for (size_t i = 0; i < size; i++) {
         if (bytes[i] == '\n') {
@@ -118,11 +118,12 @@ static void pass_on_errors(struct program_child *child)
     char bytes[4096];
     size_t got;
     while ((got = child_read(&child->process.err, bytes, sizeof bytes)) > 0) {
-        keep_words(child, bytes, got);
+        collect_lines(child, bytes, got);
         if (!child->quiet) {
             fwrite(bytes, 1, got, stderr);
-        } else if (child->kept != NULL && child->kept->size < CHUNK_SIZE) {
-            sim_text_add(child->kept, "%.*s", (int)got, bytes);
+        } else if (child->captured_stderr != NULL &&
+                   child->captured_stderr->size < CHUNK_SIZE) {
+            sim_text_add(child->captured_stderr, "%.*s", (int)got, bytes);
         }
     }
 }
@@ -152,8 +153,8 @@ static bool fail_by_end(struct program_child *child)
         ended = child_wait(&child->process, 1000);
         pass_on_errors(child);
     }
-    char words[64];
-    struct sim_text how = sim_text_in(words, sizeof words);
+    char ending[64];
+    struct sim_text how = sim_text_in(ending, sizeof ending);
     if (!ended) {
         sim_text_put(&how, "closed its output without an answer");
     } else if (end->kind == CHILD_EXITED) {
@@ -171,7 +172,7 @@ static bool fail_by_end(struct program_child *child)
         error_line_signature(child->end.crash, sizeof child->end.crash,
                              PROGRAM_ABORT, "");
     }
-    return program_child_fail(child, "%s%s%s", words,
+    return program_child_fail(child, "%s%s%s", ending,
                               child->last_line[0] == '\0' ? "" : ": ",
                               child->last_line);
 }
@@ -244,7 +245,7 @@ static void check_memory(struct program_child *child, bool is_last)
 {
     uint64_t now_us = wall_clock_us();
     child->began_us = child->began_us > 0 ? child->began_us : now_us;
-    /* A sample of many threads is slow, and a short life cannot fill much. */
+    /* A sample of many threads is slow, and a short run cannot fill much. */
     if (child->memory_mib == 0 || !child->started ||
         now_us < child->began_us + STOPWATCH_SAMPLE_US ||
         (now_us < child->memory_check_us && !is_last)) {
@@ -285,12 +286,12 @@ static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
         fprintf(stderr, "raftsim: node %" PRIu32 PROGRAM_SLOW_STEP,
                 child->node);
     }
-    if (child->hints && stopwatch->asleep_us >= HINT_US) {
+    if (child->is_first && stopwatch->asleep_us >= HINT_US) {
         fputs("raftsim: the program has not answered yet; " FLUSH ". A node "
               "for Maelstrom speaks another protocol: see the manual's page on "
               "Python.\n",
               stderr);
-        child->hints = false;
+        child->is_first = false;
     }
     return !is_late || program_child_give_up(child);
 }
@@ -305,7 +306,7 @@ static char *exchange(struct program_child *child, const char *text,
     uint64_t now_us = wall_clock_us();
     struct stopwatch stopwatch = stopwatch_at(now_us);
     char *end = NULL;
-    if (!child->hints) {
+    if (!child->is_first) {
         child_pin_to_core(process, now_us);
     }
     size_t sent = size > 0 ? child_write(process, text, size, false) : 0;
@@ -383,7 +384,7 @@ void program_child_end(struct program_child *child)
            sizeof *child - offsetof(struct program_child, started));
 }
 
-/* --- between two lives ---------------------------------------------------- */
+/* --- idle processes ------------------------------------------------------ */
 
 static void own_idle_processes(void)
 {
@@ -410,7 +411,7 @@ void program_child_keep_idle(struct program_child *child)
     }
 }
 
-/* Takes the process that has rested longest, because it has most likely
+/* Takes the process that has been idle longest, because it has most likely
  * answered. A process that answers anything but "{}" is not used again. */
 bool program_child_reuse_idle(struct program_child *child)
 {

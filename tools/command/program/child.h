@@ -1,4 +1,6 @@
-/* The child is a process that answers each line with a line. */
+/* The process of a program, which prints one line for each line that it gets.
+ * This file enforces the limits on its time and memory, and notes how it ended.
+ */
 #ifndef TOOLS_PROGRAM_CHILD_H
 #define TOOLS_PROGRAM_CHILD_H
 
@@ -19,36 +21,34 @@
     " without blocking, and raftsim runs one thread at a time. If it waits "   \
     "for another thread, let it sleep."
 
-/* Before the start, all members after `hints` are zero. */
+/* The caller sets the members before `started`, and leaves the others zero. */
 struct program_child {
     uint32_t node;
-    unsigned memory_mib; /* The limit of each of its processes; 0 for none. */
-    bool prints_stack;   /* It does so at SIGWINCH. */
-    bool refuses_hangs;  /* An endless step is a refusal, not a failure. */
-    /* An output may take this long, as process/stopwatch.h measures it. The
-     * first output includes the start. */
-    unsigned timeout_s;
-    bool quiet;            /* Its standard error is not passed on. */
-    struct sim_text *kept; /* If `quiet`, this gets its start, unless NULL. */
-    /* It is the first process. It gets a hint if it seems to wait without
-     * having answered, and all cores, because it may compile the program. */
-    bool hints;
+    unsigned memory_mib; /* Limit of each of its processes; 0 for none. */
+    unsigned timeout_s;  /* Limit of each output, by process/stopwatch.h. */
+    bool prints_stack;   /* Whether it does so at SIGWINCH. */
+    bool refuses_hangs;  /* Whether a timeout ends raftsim, and not the run. */
+    bool quiet;          /* Whether its standard error is not passed on. */
+    struct sim_text *captured_stderr; /* Its beginning if `quiet`; or NULL. */
+    /* The first process gets a hint if it seems to wait without an output, and
+     * all cores, because it may compile the program. */
+    bool is_first;
+
     bool started;
     struct child process;
     uint64_t began_us, memory_check_us; /* By the wall clock, or 0. */
-    char *text; /* It has printed this since the last input. */
+    char *text; /* Standard output since the last input. */
     size_t size, capacity;
-    size_t n_consumed; /* So many bytes of that were the output. */
-    /* This sentence says what it did wrong. */
-    char problem[PROGRAM_PROBLEM_SIZE];
+    size_t n_consumed;                  /* Bytes of it that were returned. */
+    char problem[PROGRAM_PROBLEM_SIZE]; /* What it did wrong, as a sentence. */
     struct sim_program_end end;
-    char line[512]; /* An unfinished line on its standard error begins so. */
+
+    /* Notes from its standard error, which describe a crash. */
+    char line[512]; /* Beginning of the unfinished line. */
     size_t n_line;
-    /* This is the last line there that states an error, or else the last. */
-    char last_line[128];
-    bool states_error; /* That line is an error since the last input. */
-    /* A traceback there named this function last. */
-    char last_function[SIM_CAUSE_SIZE];
+    char last_line[128]; /* Last line that states an error, or else the last. */
+    bool states_error;   /* Whether that is an error since the last input. */
+    char last_function[SIM_CAUSE_SIZE]; /* Last one in a traceback. */
 };
 
 /* Starts the program. Its standard error goes to this process's, unless

@@ -4,11 +4,11 @@
 
 #include "tools/command/program/internal.h"
 
-/* If writes work for so many election timeouts, a node has to claim the lead.
+/* If writes work for this many election timeouts, a node has to claim the lead.
  */
 #define UNLED_TIMEOUTS 4u
 
-/* In a smoke run, an order has to work within so many election timeouts. */
+/* An admin request has this many election timeouts to work in a smoke run. */
 #define FAILING_TIMEOUTS 20u
 
 /* --- the leader ----------------------------------------------------------- */
@@ -19,19 +19,20 @@ static void check_silence(struct program_node *node, uint64_t now_us)
         !sim_set_is_empty(&node->served->leaders)) {
         return;
     }
-    node->unled_us = node->unled_us > 0 ? node->unled_us : now_us;
-    if (now_us - node->unled_us >=
+    node->unclaimed_since_us =
+        node->unclaimed_since_us > 0 ? node->unclaimed_since_us : now_us;
+    if (now_us - node->unclaimed_since_us >=
         UNLED_TIMEOUTS * node->options.election_timeout_max_us) {
         program__suspect(
             node, PROGRAM_LEADER,
             "writes work, but no node has said that it leads. %s%s",
-            node->status[0] != '\0'
+            node->last_status[0] != '\0'
                 ? "Check the status request and its pattern. The "
                   "last reply was: "
                 : "Check that the pattern matches a whole line "
                   "that RAFTSIM_PRINTS=1 shows, and that the server "
                   "flushes its output.",
-            node->status);
+            node->last_status);
     }
 }
 
@@ -75,13 +76,13 @@ static void take_lead(const struct program_output *output,
     if (node->claim.leads && node->program->traits.claims_term) {
         node->claim.term = fields_number(json, value, "term");
     }
-    snprintf(node->status, sizeof node->status, "%s",
-             program__remark(output, fields_get(json, value, "text")));
+    snprintf(node->last_status, sizeof node->last_status, "%s",
+             program__one_line(output, fields_get(json, value, "text")));
 }
 
-/* --- orders --------------------------------------------------------------- */
+/* --- admin requests ------------------------------------------------------ */
 
-/* An order may fail for good reasons, also without faults. */
+/* An admin request may fail for good reasons, also without faults. */
 static void suspect_admin_request(const struct program_output *output,
                                   enum program_part part, const char *reason)
 {
@@ -135,7 +136,7 @@ static void take_admin_result(const struct program_output *output,
         return;
     }
     const char *reason =
-        program__remark(output, fields_get(json, item, "reason"));
+        program__one_line(output, fields_get(json, item, "reason"));
     sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
     if ((node->program->history.admin_done >> admin_request & 1u) == 0 &&
         json->n_problems == 0) {

@@ -38,8 +38,8 @@ void program__put_command(struct program_node *node, const char *name,
 }
 
 /* Returns the command that the bytes stand in for, with its size, or NULL. */
-static const uint8_t *command_behind(const struct program_node *node,
-                                     const uint8_t *bytes, uint32_t *size)
+static const uint8_t *original_command(const struct program_node *node,
+                                       const uint8_t *bytes, uint32_t *size)
 {
     uint64_t most = node->program->limits.max_command_bytes;
     if (most == 0 || *size != most || bytes[0] != MARK ||
@@ -65,11 +65,11 @@ uint32_t program__first_command(const struct program_node *node,
 {
     uint64_t most = node->program->limits.max_command_bytes;
     uint32_t long_size = (uint32_t)most;
-    const uint8_t *behind =
-        most <= size ? command_behind(node, bytes, &long_size) : NULL;
-    if (behind != NULL) {
-        return sim_command_decode(behind, long_size, command) ? (uint32_t)most
-                                                              : 0;
+    const uint8_t *original =
+        most <= size ? original_command(node, bytes, &long_size) : NULL;
+    if (original != NULL) {
+        return sim_command_decode(original, long_size, command) ? (uint32_t)most
+                                                                : 0;
     }
     uint64_t own_size = sim_command_size_at(bytes, size);
     return own_size <= size && sim_command_decode(bytes, own_size, command)
@@ -92,7 +92,7 @@ const uint8_t *program__bytes(struct program_node *node, const char *text,
     }
     *size = good ? (uint32_t)(n_digits / 2) : 0;
     uint32_t long_size = *size;
-    const uint8_t *command = command_behind(node, bytes, &long_size);
+    const uint8_t *command = original_command(node, bytes, &long_size);
     if (command == NULL) {
         return good ? bytes : NULL;
     }

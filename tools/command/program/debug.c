@@ -20,7 +20,7 @@
 #define PROMPT "[\"debugger\""
 #define GDB "[\"gdb\""
 
-/* This is the process group of the life that has stopped, or 0. It is global,
+/* This is the process group of the node that has stopped, or 0. It is global,
  * because a signal handler has no parameter for it. */
 static volatile sig_atomic_t stopped_group;
 
@@ -101,18 +101,18 @@ static void start_gdb(struct program_node *node, const char *line)
     FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
     bool is_written = file != NULL && script != NULL &&
                       fputs(script, file) >= 0 && fflush(file) == 0;
-    struct strvec words = {0};
-    strvec_add(&words, "gdb");
-    strvec_add(&words, "--quiet");
-    strvec_add(&words, "--command=/proc/%d/fd/%d", getpid(),
+    struct strvec command_line = {0};
+    strvec_add(&command_line, "gdb");
+    strvec_add(&command_line, "--quiet");
+    strvec_add(&command_line, "--command=/proc/%d/fd/%d", getpid(),
                is_written ? fileno(file) : -1);
     announce_breakpoint(node);
     fflush(NULL);
     if (!is_written ||
-        !child_start(
-            gdb, &(struct child_options){.argv = (char *const *)words.items,
-                                         .on_path = true,
-                                         .memory_bytes = CHILD_ALL_MEMORY})) {
+        !child_start(gdb, &(struct child_options){
+                              .argv = (char *const *)command_line.items,
+                              .on_path = true,
+                              .memory_bytes = CHILD_ALL_MEMORY})) {
         fputs("raftsim: --debug needs gdb for this node, but it cannot be "
               "started; install it\n",
               stderr);
@@ -121,7 +121,7 @@ static void start_gdb(struct program_node *node, const char *line)
     quit_at_signals(node);
     signal(SIGINT, SIG_IGN); /* Ctrl-C is for gdb. */
     node->program->breakpoint->script = file;
-    strvec_free(&words);
+    strvec_free(&command_line);
     cJSON_Delete(list);
     sim_json_rewind(&node->line);
     sim_json_open_list(&node->line, NULL);

@@ -370,7 +370,7 @@ static void take_object(const struct declaration *in)
     struct program *program = in->program;
     struct sim_node_type *type = &program->type;
     fields_check_keys(in->json, in->object, program_declaration_keys);
-    program->declares = true;
+    program->has_declaration = true;
     program->stays_alive = is_true(in, "stays_alive");
     program->watches = is_true(in, "watches");
     program->watches_ends = is_true(in, "watches_ends");

@@ -87,7 +87,7 @@ struct sim_entry program__entry(const struct program_output *output,
     if (command != NULL) {
         return command_of(output, command);
     }
-    if (members == NULL || !node->program->declares) {
+    if (members == NULL || !node->program->has_declaration) {
         return (struct sim_entry){.kind = SIM_ENTRY_INTERNAL};
     }
     uint8_t *bytes =

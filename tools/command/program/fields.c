@@ -118,31 +118,32 @@ const char *fields_top_text(const struct sim_json *json, const char *name)
     return value != NULL ? sim_json_string(value) : NULL;
 }
 
-size_t fields_find_choice(const char *word, const char *const *words, size_t n)
+size_t fields_find_choice(const char *word, const char *const *choices,
+                          size_t n)
 {
     size_t i = 0;
-    while (i < n && (word == NULL || !sim_json_same_key(word, words[i]))) {
+    while (i < n && (word == NULL || !sim_json_same_key(word, choices[i]))) {
         i++;
     }
     return i;
 }
 
 size_t fields_choice(struct sim_json *json, const struct sim_json_value *value,
-                     const char *const *words, size_t n)
+                     const char *const *choices, size_t n)
 {
     const char *word = sim_json_string(value);
-    size_t found = fields_find_choice(word, words, n);
+    size_t found = fields_find_choice(word, choices, n);
     if (found < n) {
         return found;
     }
-    const char *near = word == NULL ? NULL : sim_json_nearest(word, words, n);
+    const char *near = word == NULL ? NULL : sim_json_nearest(word, choices, n);
     struct sim_text hint = {0};
     if (near != NULL) {
         sim_text_add(&hint, "write \"%s\"", near);
     }
     for (size_t i = 0; near == NULL && i < n; i++) {
         sim_text_add(&hint, "%s%s", i == 0 ? "write " : sim_or_separator(i, n),
-                     words[i]);
+                     choices[i]);
     }
     sim_json_unfit(json, value, "known here", hint.bytes);
     free(hint.bytes);

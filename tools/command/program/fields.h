@@ -58,12 +58,13 @@ const char *fields_string(struct sim_json *json,
 const char *fields_top_text(const struct sim_json *json, const char *name);
 
 /* Returns the index of a name among `n` choices, or else `n`. */
-size_t fields_find_choice(const char *word, const char *const *words, size_t n);
+size_t fields_find_choice(const char *word, const char *const *choices,
+                          size_t n);
 
 /* Does the same for a value, but notes a problem and returns 0 for any other.
  */
 size_t fields_choice(struct sim_json *json, const struct sim_json_value *value,
-                     const char *const *words, size_t n);
+                     const char *const *choices, size_t n);
 
 enum sim_outcome fields_outcome(struct sim_json *json,
                                 const struct sim_json_value *value);

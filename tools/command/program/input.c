@@ -179,7 +179,7 @@ void program__put_start(struct program_node *node,
     sim_json_put_bool(line, "check_quorum", options->check_quorum);
     put_image(node,
               has_image ? start->image : &(struct sim_image){.n_entries = 0});
-    if (start != NULL && node->program->declares) {
+    if (start != NULL && node->program->has_declaration) {
         put_declared(node, start);
     }
     put_now(node, start != NULL ? start->now_us : 0);
@@ -192,7 +192,7 @@ void program__put_start(struct program_node *node,
 static void put_id(struct program_node *node, const struct sim_input *input)
 {
     uint64_t tag;
-    if (!node->program->declares || !sim_input_asks(input, &tag)) {
+    if (!node->program->has_declaration || !sim_input_asks(input, &tag)) {
         return;
     }
     node->requests = sim_grow(node->requests, &node->requests_capacity,

@@ -46,12 +46,13 @@ static char *server_file(const char *word)
 }
 
 /* Returns the beginning of a file's first line, which is empty on an error. */
-static struct sim_phrase first_line(const char *path)
+static const char *first_line(const char *path)
 {
-    struct sim_phrase line = {""};
+    static char line[256];
+    line[0] = '\0';
     FILE *file = fopen(path, "rb");
     if (file != NULL) {
-        (void)!fgets(line.text, sizeof line.text, file);
+        (void)!fgets(line, sizeof line, file);
         fclose(file);
     }
     return line;
@@ -83,7 +84,7 @@ enum launch_kind launch_kind_of(const char *word)
     /* Some file systems let every file be run, and a program may have any name.
      */
     if (folder_is_json_name(word) &&
-        !(can_run && strspn(first_line(word).text, "#\x7f") > 0)) {
+        !(can_run && strspn(first_line(word), "#\x7f") > 0)) {
         return LAUNCH_NATIVE;
     }
     if (can_run && !ends_with(word, ".so")) {
@@ -138,7 +139,7 @@ static bool is_assignment(const char *word)
 /* Splits a command. env(1) sets its leading variables for that command only. */
 static struct strvec split(const char *line, size_t *program)
 {
-    struct strvec words = {0};
+    struct strvec command_line = {0};
     wordexp_t found;
     if (wordexp(line, &found, WRDE_NOCMD) != 0) {
         found = (wordexp_t){.we_wordc = 0};
@@ -154,17 +155,17 @@ static struct strvec split(const char *line, size_t *program)
                 line);
     } else {
         if (*program > 0) {
-            strvec_add(&words, "env");
+            strvec_add(&command_line, "env");
             ++*program;
         }
         for (size_t i = 0; i < found.we_wordc; i++) {
-            strvec_add(&words, "%s", found.we_wordv[i]);
+            strvec_add(&command_line, "%s", found.we_wordv[i]);
         }
     }
     if (found.we_wordv != NULL) {
         wordfree(&found);
     }
-    return words;
+    return command_line;
 }
 
 /* Returns what the kit prints, or "" if it fails, after a message on stderr. */
@@ -203,24 +204,24 @@ static struct sim_text run_kit(char *const *argv)
 
 static struct strvec ask_kit(const char *name, const char *folder)
 {
-    struct strvec words = {0};
+    struct strvec command_line = {0};
     char *argv[] = {adapters_file(name, ".kit"), (char *)folder, NULL};
     if (argv[0] == NULL) {
         fprintf(stderr,
                 "raftsim: --node %s: a folder is built as Go code, but this "
                 "raftsim was installed without its kit for Go\n",
                 folder);
-        return words;
+        return command_line;
     }
     struct sim_text text = run_kit(argv);
     char *rest = NULL;
     for (const char *line = strtok_r(text.bytes, "\n", &rest); line != NULL;
          line = strtok_r(NULL, "\n", &rest)) {
-        strvec_add(&words, "%s", line);
+        strvec_add(&command_line, "%s", line);
     }
     free(text.bytes);
     free(argv[0]);
-    return words;
+    return command_line;
 }
 
 /* Returns whether it is a valid server's file, and prints its problems. */
@@ -246,9 +247,9 @@ static bool check_server_file(const char *path)
 
 static struct strvec native_argv(const char *settings)
 {
-    struct strvec words = {0};
+    struct strvec command_line = {0};
     if (!check_server_file(settings)) {
-        return words;
+        return command_line;
     }
     char *kit = adapters_file("native/kit", "");
     if (kit == NULL) {
@@ -257,11 +258,11 @@ static struct strvec native_argv(const char *settings)
                 "kit, which needs Linux on x86-64 and no sanitizer\n",
                 settings);
     } else {
-        strvec_add(&words, "%s", kit);
-        strvec_add(&words, "%s", settings);
+        strvec_add(&command_line, "%s", kit);
+        strvec_add(&command_line, "%s", settings);
     }
     free(kit);
-    return words;
+    return command_line;
 }
 
 /* --- whether it can be run ------------------------------------------------ */
@@ -283,9 +284,8 @@ static bool check(const char *word, const char *program)
         return false;
     }
     /* The system would look for an interpreter whose name ends with a CR. */
-    struct sim_phrase line =
-        first_line(strchr(program, '/') != NULL ? program : "");
-    if (strncmp(line.text, "#!", 2) == 0 && ends_with(line.text, "\r\n")) {
+    const char *line = first_line(strchr(program, '/') != NULL ? program : "");
+    if (strncmp(line, "#!", 2) == 0 && ends_with(line, "\r\n")) {
         fprintf(
             stderr,
             "raftsim: --node '%s': the first line of %s ends with CR LF, so "
@@ -299,26 +299,27 @@ static bool check(const char *word, const char *program)
 
 struct strvec launch_argv(const char *word, enum launch_kind kind)
 {
-    struct strvec words = {0};
+    struct strvec command_line = {0};
     size_t program = 0;
     set_variables();
     if (kind == LAUNCH_COMMAND) {
-        words = split(word, &program);
+        command_line = split(word, &program);
     } else if (kind == LAUNCH_KIT || kind == LAUNCH_FOLDER) {
-        words = kind == LAUNCH_KIT ? ask_kit(word, NULL) : ask_kit("go", word);
+        command_line =
+            kind == LAUNCH_KIT ? ask_kit(word, NULL) : ask_kit("go", word);
     } else if (kind == LAUNCH_NATIVE) {
         char *server = server_file(word);
-        words = native_argv(server != NULL ? server : word);
+        command_line = native_argv(server != NULL ? server : word);
         free(server);
     } else {
         if (kind == LAUNCH_PYTHON) {
-            strvec_add(&words, "python3");
+            strvec_add(&command_line, "python3");
         }
-        strvec_add(&words, "%s%s", word[0] == '-' ? "./" : "", word);
+        strvec_add(&command_line, "%s%s", word[0] == '-' ? "./" : "", word);
     }
-    if (words.count == 0 || !check(word, words.items[program])) {
-        strvec_free(&words);
+    if (command_line.count == 0 || !check(word, command_line.items[program])) {
+        strvec_free(&command_line);
         return (struct strvec){0};
     }
-    return words;
+    return command_line;
 }

@@ -16,8 +16,8 @@ struct sim_json_writer;
 enum line_state { LINE_WITHOUT_CODE, LINE_UNREACHED, LINE_RAN };
 
 struct lines_file {
-    char *name;      /* It is safe to print on one line. */
-    uint8_t *states; /* Each line below `end` has an enum line_state. */
+    char *name;      /* Path, safe to print on one line. */
+    uint8_t *states; /* An enum line_state for each line below `end`. */
     size_t end, capacity;
 };
 
@@ -53,7 +53,7 @@ void lines_put(struct sim_json_writer *json, const struct lines *lines);
 /* Returns the record as an LCOV tracefile, to be freed. */
 char *lines_lcov(const struct lines *lines);
 
-/* Counts the lines of so many files. */
+/* Counts the lines of `count` files. */
 struct lines_count lines_count(const struct lines_file *files, size_t count);
 
 /* Moves a block, which is zero at first, to the file's next one. Returns false

@@ -77,7 +77,7 @@ static void forget_change(struct program_change *change)
     }
     free(change->entries);
     free(change->data);
-    *change = (struct program_change){.waits = false};
+    *change = (struct program_change){.is_deferred = false};
 }
 
 void program__free_log(struct program_node *node)
@@ -276,8 +276,8 @@ static void take_snapshot(const struct program_output *output)
     }
 }
 
-void program__take_snapshot_alone(const struct program_output *output,
-                                  bool at_last)
+void program__take_snapshot_without_log(const struct program_output *output,
+                                        bool is_final)
 {
     struct program_node *node = output->node;
     const struct sim_json_value *snapshot =
@@ -288,7 +288,7 @@ void program__take_snapshot_alone(const struct program_output *output,
     read_snapshot(output, snapshot, 0);
     struct sim_entry *entries =
         node->logs.read(&node->logs, node->log.change.snapshot);
-    if (entries != NULL || at_last) {
+    if (entries != NULL || is_final) {
         take_snapshot(output);
     }
     forget_change(&node->log.change);
@@ -376,7 +376,7 @@ bool program__read_change(const struct program_output *output)
     struct sim_json *json = output->json;
     const struct sim_json_value *top = output->top;
     if (output->node->program->traits.hides_log) {
-        program__take_snapshot_alone(output, false);
+        program__take_snapshot_without_log(output, false);
         return false;
     }
     const struct sim_json_value *snapshot = fields_get(json, top, "snapshot");
@@ -384,10 +384,10 @@ bool program__read_change(const struct program_output *output)
     bool appends = fields_first(json, top, "append") != NULL;
     change->has_grown =
         change->n_entries > 0 && appends && snapshot == NULL && from == NULL;
-    change->from = change->waits ? change->from : log->n_entries + 1;
+    change->from = change->is_deferred ? change->from : log->n_entries + 1;
     if (snapshot != NULL) {
         read_snapshot(output, snapshot, fields_number(json, snapshot, "term"));
-        if (change->waits) {
+        if (change->is_deferred) {
             keep_entries(change, change->snapshot.index + 1, UINT64_MAX);
         }
         if (from == NULL && appends) {
@@ -416,7 +416,7 @@ bool program__read_change(const struct program_output *output)
                      sizeof *change->entries);
         change->entries[change->n_entries++] = entry;
     }
-    return change->waits || snapshot != NULL || from != NULL || appends;
+    return change->is_deferred || snapshot != NULL || from != NULL || appends;
 }
 
 bool program__installs(const struct program_log *log)
@@ -466,7 +466,7 @@ static void take_entries(const struct program_output *output)
     struct program_log *log = &node->log;
     const struct program_change *change = &log->change;
     uint64_t index = change->truncates ? change->from : log->n_entries + 1;
-    if (index > log->n_entries + 1 && node->program->declares) {
+    if (index > log->n_entries + 1 && node->program->has_declaration) {
         sim_json_refuse(output->json, value_of(output, "truncate"),
                         "the log ends at %zu", log->n_entries);
         return;
@@ -514,7 +514,7 @@ void program__take_change(const struct program_output *output)
     forget_change(&log->change);
 }
 
-/* --- lives ---------------------------------------------------------------- */
+/* --- at a start ---------------------------------------------------------- */
 
 void program__load_log(struct program_node *node, const struct sim_image *image)
 {

@@ -26,7 +26,7 @@ static void ask(struct program_node *node, const struct sim_input *input)
     node->child.quiet = !node->program->shows_errors;
     program__note_smoke_pass(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
-                   program__converse(node, &output);
+                   program__exchange(node, &output);
     if (answers && node->is_traced) {
         struct program_tracer *tracer = node->program->tracer;
         tracer->take(tracer, node->options.id, output);
@@ -100,7 +100,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     }
     sim_answers_begin(&node->answers);
     ask(node, &(struct sim_input){.kind = SIM_INPUT_START});
-    node->has_started = true;
+    node->has_pending_start = true;
     if (!node->has_failed) {
         *found = program__recovered(node);
     }
@@ -111,7 +111,8 @@ static void destroy(struct sim_node *base)
 {
     struct program_node *node = (struct program_node *)base;
     program__end_debug(node);
-    if (node->program->stays_alive && (!node->has_failed || node->survives)) {
+    if (node->program->stays_alive &&
+        (!node->has_failed || node->process_survives)) {
         program_child_keep_idle(&node->child);
     }
     program_child_end(&node->child);
@@ -136,7 +137,7 @@ static bool waits_for_vote(const struct program_node *node)
 /* Returns whether a commit waits for the leader's disk before it is shown. Its
  * members must not change until then, or the commit would be checked against
  * the new ones. */
-static bool owes_commit(const struct program_node *node)
+static bool has_unshown_commit(const struct program_node *node)
 {
     return node->answers.waits && node->role == SIM_LEADER &&
            (node->answers.told < node->log.applied ||
@@ -154,7 +155,8 @@ void program__take_input(struct program_node *node,
     if (input->kind == SIM_INPUT_WRITTEN && node->answers.waits) {
         sim_answers_written(&node->answers, input->written.write_id);
     } else if (((waits_for_vote(node) && !program__is_call(input)) ||
-                (input->kind == SIM_INPUT_CHANGE && owes_commit(node))) &&
+                (input->kind == SIM_INPUT_CHANGE &&
+                 has_unshown_commit(node))) &&
                sim_input_asks(input, &tag)) {
         sim_answers_reject(&node->answers, tag, SIM_LATER, SIM_NONE);
     } else if (input->kind == SIM_INPUT_CHANGE && input->change.joint &&
@@ -162,7 +164,7 @@ void program__take_input(struct program_node *node,
         sim_answers_reject(&node->answers, input->change.tag, SIM_NEVER_SO,
                            SIM_NONE);
     } else if (program__is_call(input)) {
-        if (!program__sheds_call(node, input)) {
+        if (!program__shed_call(node, input)) {
             program__put_input(node, input);
             ask(node, input);
         }
@@ -184,31 +186,34 @@ static enum sim_node_status step(struct sim_node *base,
                                  struct sim_outputs *outputs)
 {
     struct program_node *node = (struct program_node *)base;
-    if (!node->has_started && !node->has_failed) {
+    if (!node->has_pending_start && !node->has_failed) {
         program__take_input(node, input);
     }
-    node->has_started = false;
+    node->has_pending_start = false;
     if (node->program->breakpoint != NULL) {
         node->program->breakpoint->steps_made++;
     }
     if (node->has_failed) {
         /* A start may refuse in ways that only leave its kit without a state.
          */
-        bool gives_up =
+        bool has_read_damage =
             node->kernel != NULL &&
             sim_kernel_damage_read(node->kernel) != NULL &&
             (node->child.end.has_ended ||
              (input->kind == SIM_INPUT_START && !node->child.end.is_silent));
-        bool is_excused = node->child.end.has_ended && node->kernel != NULL &&
-                          sim_kernel_has_failed(node->kernel);
-        if ((is_excused || gives_up) && node->program->shows_errors) {
+        bool has_disk_error = node->child.end.has_ended &&
+                              node->kernel != NULL &&
+                              sim_kernel_has_failed(node->kernel);
+        if ((has_disk_error || has_read_damage) &&
+            node->program->shows_errors) {
             fprintf(stderr,
                     "raftsim: node %u has ended after %s, which is allowed\n",
                     (unsigned)node->options.id,
-                    is_excused ? "an error of its disk"
-                               : "it read a corrupted byte");
+                    has_disk_error ? "an error of its disk"
+                                   : "it read a corrupted byte");
         }
-        return is_excused || gives_up ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
+        return has_disk_error || has_read_damage ? SIM_NODE_STOPPED
+                                                 : SIM_NODE_REFUSED;
     }
     program__end_step(node, outputs);
     return SIM_NODE_OK;
@@ -218,7 +223,7 @@ static void inspect(const struct sim_node *base, struct sim_view *view)
 {
     const struct program_node *node = (const struct program_node *)base;
     view->role = waits_for_vote(node) ? SIM_CANDIDATE : node->role;
-    if (node->has_started) {
+    if (node->has_pending_start) {
         view->role = SIM_FOLLOWER;
     }
     view->commit_index = node->shown_commit;

@@ -7,7 +7,7 @@
 
 #include "tools/command/program/internal.h"
 
-/* An error quotes so many bytes of a line. */
+/* An error quotes this many bytes of a line. */
 #define QUOTED_SIZE 80
 
 static const struct sim_json_value *member(const struct program_output *output,
@@ -158,11 +158,11 @@ static void accept(const struct program_output *output, uint64_t tag)
 
 static void reject(const struct program_output *output, uint64_t tag)
 {
-    static const char *const words[] = {"later", "never"};
+    static const char *const names[] = {"later", "never"};
     struct program_node *node = output->node;
     const struct sim_json_value *value = member(output, "rejected");
     if (value != NULL && value->kind == SIM_JSON_STRING) {
-        bool is_later = fields_choice(output->json, value, words, 2) == 0;
+        bool is_later = fields_choice(output->json, value, names, 2) == 0;
         sim_answers_reject(&node->answers, tag,
                            is_later ? SIM_LATER : SIM_NEVER_SO, SIM_NONE);
     } else {
@@ -175,7 +175,7 @@ static void reject(const struct program_output *output, uint64_t tag)
     }
 }
 
-static void take_verdict(const struct program_output *output)
+static void take_acceptance(const struct program_output *output)
 {
     const struct sim_json_value *accepted = member(output, "accepted");
     bool accepts = accepted != NULL && (accepted->kind != SIM_JSON_BOOLEAN ||
@@ -251,11 +251,11 @@ static void take_notes(const struct program_output *output)
     struct sim_json *json = output->json;
     const struct sim_json_value *value;
     if ((value = member(output, "warning")) != NULL) {
-        const char *text = program__remark(output, value);
+        const char *text = program__one_line(output, value);
         sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = text;
     }
     if ((value = member(output, "held")) != NULL) {
-        const char *text = program__remark(output, value);
+        const char *text = program__one_line(output, value);
         sim_answers_add(&node->answers, SIM_OUTPUT_HELD)->held_at = text;
     }
     if (member(output, "exited") != NULL) {
@@ -290,7 +290,7 @@ static void take_object(const struct program_output *output)
     if (!program->traits.hides_commits && !program->shows_variables) {
         program__take_applied(output);
     }
-    take_verdict(output);
+    take_acceptance(output);
     take_late_results(output);
     program__take_results(output);
     take_notes(output);
@@ -363,7 +363,7 @@ bool program__take_output(struct program_node *node,
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
-        node->survives = fields_is_true(&json, top, "stays_alive");
+        node->process_survives = fields_is_true(&json, top, "stays_alive");
     } else if (invalid != NULL && (top->n_values == 1 || node->is_traced ||
                                    fields_get(&json, top, "doubt") != NULL ||
                                    fields_get(&json, top, "lines") != NULL ||

@@ -119,7 +119,7 @@ const char *program_binary(const struct sim_node_type *type)
 
 /* Names the type after its arguments without folders, such as the end of
  * "python3-my-raft.py". */
-static void name_it(struct program *program)
+static void name_after_argv(struct program *program)
 {
     struct sim_text name = {0};
     for (const char **word = program->argv.items; *word != NULL; word++) {
@@ -165,15 +165,15 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
                                 .node_option = sim_strdup(word),
                                 .argv = argv,
                                 .max_timeout_s = PROGRAM_STEP_TIMEOUT_S,
-                                .before = program__latest};
+                                .previous = program__latest};
     program__latest = program;
     program->type.name = program->name;
     program->type.program = &program->traits;
-    name_it(program);
+    name_after_argv(program);
     program_end_idle_processes();
     bool good = read_step_limit() && program__ask_declaration(program);
     if (!program->is_silent) {
-        program->errors.size = 0;
+        program->load_stderr.size = 0;
     }
     return good ? &program->type : NULL;
 }
@@ -181,7 +181,7 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
 void program_forget(void)
 {
     struct program *program = program__latest;
-    program__latest = program->before;
+    program__latest = program->previous;
     strvec_free(&program->argv);
     strvec_free(&program->substituted);
     strvec_free(&program->guesses);
@@ -191,7 +191,7 @@ void program_forget(void)
     }
     free(program->history.suspicions);
     free(program->binary);
-    free(program->errors.bytes);
+    free(program->load_stderr.bytes);
     free(program->node_option);
     free(program);
 }

@@ -1,6 +1,7 @@
-/* A node can be a program. Each of its lives then has a process, which gets a
+/* A node can be a program. Each incarnation then has a process, which gets a
  * line of JSON for each input and prints a line for each output. The page
- * tools/manual/protocol.md has the protocol. */
+ * tools/manual/protocol.md has the protocol. A kit is the part of raftsim that
+ * speaks it for an ordinary Raft in Python, Go or native code. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
 
@@ -31,24 +32,26 @@ void program_forget(void);
 #define PROGRAM_ABORT "abort"
 
 bool program_is_type(const struct sim_node_type *type);
+bool program_uses_native_kit(const struct sim_node_type *type);
 
-/* Returns whether it is a program whose processes serve several runs. */
+/* These return whether it is a program that declares the key of that name. */
 bool program_stays_alive(const struct sim_node_type *type);
+bool program_watches(const struct sim_node_type *type);
+bool program_watches_ends(const struct sim_node_type *type);
+bool program_debugs(const struct sim_node_type *type);
 
 /* A program declares these limits. 0 means no limit. */
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
     uint64_t max_command_bytes;
-    /* These only save time, and stand in for a limit that is 0. */
+    /* Defaults for a limit that is 0, which only save time. */
     uint64_t usual_commands, usual_value_bytes;
 };
 
 struct program_limits program_limits(const struct sim_node_type *type);
 
-/* The shortest stand-in for a command has this size. */
+/* Size of the shortest stand-in for a long command (commands.c). */
 #define PROGRAM_MIN_COMMAND_BYTES 5u
-
-bool program_uses_native_kit(const struct sim_node_type *type);
 
 /* Returns the libraries that its build took in place of others, as it declares.
  * The list is empty for a type that is not a program. */
@@ -66,8 +69,7 @@ bool program_is_same_guess(const char *a, const char *b);
  * print, or NULL. `type` may be NULL. */
 const char *program_binary(const struct sim_node_type *type);
 
-/* Returns what a program has told of its lines since the last call, to be
- * cleared. */
+/* Returns the line coverage since the last call, to be cleared. */
 struct lines program_take_lines(const struct sim_node_type *type);
 
 /* Returns the features that a program of this kind can have: those of the
@@ -91,42 +93,34 @@ void program_limit_step_timeout(uint64_t seconds);
 /* Ends the processes that wait for another run. exit() does that, too. */
 void program_end_idle_processes(void);
 
-/* Asks programs what their source does in some steps. Derive from it. */
+/* Asks programs what their statements do in some steps. Derive from it. */
 struct program_tracer {
-    /* Returns whether the input that the node is about to get is watched. */
+    /* Returns whether to trace the input that the node is about to get. */
     bool (*wants)(struct program_tracer *self, uint32_t node);
-    /* Gets the line with which the node has answered such an input. */
+    /* Gets the output for such an input. */
     void (*take)(struct program_tracer *self, uint32_t node,
                  const char *output);
 };
 
-/* These return whether it is a program that declares the key of that name. */
-bool program_watches(const struct sim_node_type *type);
-bool program_watches_ends(const struct sim_node_type *type);
-
-/* Sets the watcher of all such programs. NULL removes it. */
+/* Sets the tracer of a program that "watches". NULL removes it. */
 void program_set_tracer(struct program_tracer *tracer);
 
-/* The debugger of a program is to stop here. */
+/* Where the debugger of a program is to stop. */
 struct program_breakpoint {
     uint64_t step;
-    /* These name a statement in that step. NULL means its first one. */
-    char *function;
+    char *function; /* With `line`, a statement in it; NULL for the first. */
     uint64_t line;
 
-    /* The run sets these. */
+    /* The run sets the rest. */
     uint64_t steps_made;
-    bool is_sent;        /* A node has got the stop. */
-    uint64_t stopped_in; /* It last stopped in this step, or never if 0. */
-    struct child gdb;    /* It runs if the program has asked for it. */
-    FILE *script;        /* gdb reads this. */
+    bool is_sent;        /* Whether a node has got the breakpoint. */
+    uint64_t stopped_in; /* Step of the last stop, or 0. */
+    struct child gdb;    /* Running only if the program has asked for it. */
+    FILE *script;        /* Commands for gdb. */
 };
 
-/* Returns whether it is a program that declares `debugs`. */
-bool program_debugs(const struct sim_node_type *type);
-
-/* Sets the stop, or NULL, for the next run of such a program. The debugger uses
- * standard input and output, and if the user quits, this process ends. */
+/* Sets the breakpoint, or NULL, for the next run. The debugger uses standard
+ * input and output, and if the user quits, this process ends. */
 void program_set_breakpoint(struct program_breakpoint *breakpoint);
 
 /* These explain all the keys that a declaration and an output may have. */

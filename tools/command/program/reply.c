@@ -19,7 +19,7 @@
 #define REVIEW_TIMEOUTS 30u
 #define SMOKE_TIMEOUTS 70u
 
-/* A leader that has applied so many entries has committed some writes. */
+/* A leader that has applied this many entries has committed some writes. */
 #define WORKING_ENTRIES 3u
 
 #define REMARK_SIZE 161u
@@ -44,8 +44,8 @@ static void quote(char *line, size_t size, const struct sim_json_value *value)
     terminal_make_plain(line, TERMINAL_ONE_LINE);
 }
 
-const char *program__remark(const struct program_output *output,
-                            const struct sim_json_value *value)
+const char *program__one_line(const struct program_output *output,
+                              const struct sim_json_value *value)
 {
     char *line = sim_calloc(REMARK_SIZE, 1);
     quote(line, REMARK_SIZE, value);
@@ -61,7 +61,7 @@ void program__suspect_replies(struct program_node *node, enum program_part part,
         &node->program->history.failures[of_reads];
     struct sim_text text = {0};
     sim_text_add(&text, "%s The last replies were:", problem);
-    for (unsigned i = 0; i < PROGRAM_QUOTES; i++) {
+    for (unsigned i = 0; i < PROGRAM_QUOTED_NODES; i++) {
         if (last->reasons[i][0] != '\0') {
             sim_text_add(&text, "\n  node %u: %s", i + 1, last->reasons[i]);
         }
@@ -106,7 +106,7 @@ void program__take_failure(const struct program_output *output,
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
     struct program_failures *last = &node->program->history.failures[is_read];
-    quote(last->reasons[(node->options.id - 1) % PROGRAM_QUOTES],
+    quote(last->reasons[(node->options.id - 1) % PROGRAM_QUOTED_NODES],
           sizeof *last->reasons, fields_get(json, result, "reason"));
     quote(last->patterns, sizeof last->patterns,
           fields_get(json, result, "mismatch"));

@@ -110,7 +110,7 @@ bool program__serve_role(struct program_node *node, const char *line)
     return true;
 }
 
-/* Tests a name that was taken to mean the leader, at its first use in a life.
+/* Tests a name that was taken to mean the leader, when a node first uses it.
  * Followers may be called "awaiting_leader", and would then seem to lead
  * without an election. The name that the Raft's elected leaders have is never
  * blamed. */

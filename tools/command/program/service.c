@@ -85,8 +85,8 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
                                         .outcome = SIM_OUTCOME_UNKNOWN,
                                         .asked_us = input->now_us,
                                         .term = node->hard_state.term,
-                                        .led = node->role == SIM_LEADER,
-                                        .key = hash_of_key(&command),
+                                        .was_leader = node->role == SIM_LEADER,
+                                        .key_hash = hash_of_key(&command),
                                         .way = way_of(&command),
                                         .was_serving = node->n_written > 0};
 }
@@ -110,14 +110,15 @@ static bool has_applied_write(const struct program_log *log, uint64_t key)
 static void check_write_kind(struct program_node *node,
                              const struct program_request *request)
 {
-    struct program_streak *streak = &node->failed_ways[request->way];
+    struct program_streak *streak = &node->failed_writes[request->way];
     if (request->way == SIM_WRITE_SET || !request->was_serving ||
-        node->n_done[request->way] > 0) {
+        node->n_ok_writes[request->way] > 0) {
         return;
     }
-    streak->applied = streak->count == 0 ? node->n_written : streak->applied;
+    streak->n_written =
+        streak->count == 0 ? node->n_written : streak->n_written;
     if (++streak->count >= SUSPECT_CALLS &&
-        node->n_written >= streak->applied + SUSPECT_CALLS) {
+        node->n_written >= streak->n_written + SUSPECT_CALLS) {
         program__suspect_replies(
             node, (enum program_part)(PROGRAM_WRITES + request->way), false,
             sim_phrase("writes work, but no %s has been answered with OK. Let "
@@ -132,7 +133,7 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
 {
     for (size_t i = 0; i < node->n_requests; i++) {
         const struct program_request *write = &node->requests[i];
-        if (write->kind == SIM_INPUT_PROPOSAL && write->key == key &&
+        if (write->kind == SIM_INPUT_PROPOSAL && write->key_hash == key &&
             write->outcome == SIM_OUTCOME_OK &&
             write->responded_us < before_us) {
             return true;
@@ -142,7 +143,7 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
 }
 
 /* A node that hides its commits is known to work only while it answers writes
- * with OK. A single node is not doubted if there can be more: a mistake shows
+ * with OK. A single node is not suspected if there can be more: a mistake shows
  * in every cluster, but a server that fails only when it is alone has a defect.
  */
 static void check_empty_read(const struct program_output *output,
@@ -153,19 +154,19 @@ static void check_empty_read(const struct program_output *output,
     bool hides = node->program->traits.hides_commits;
     uint64_t now_us = output->input->now_us;
     if ((node->options.n_nodes == 1 && node->program->limits.max_nodes != 1) ||
-        !(hides ? has_acknowledged(node, request->key, request->asked_us)
-                : has_applied_write(&node->log, request->key))) {
+        !(hides ? has_acknowledged(node, request->key_hash, request->asked_us)
+                : has_applied_write(&node->log, request->key_hash))) {
         return;
     }
     if (streak->count == 0 || streak->term != node->hard_state.term) {
         *streak = (struct program_streak){.term = node->hard_state.term,
                                           .since_us = now_us,
-                                          .applied = node->n_written};
+                                          .n_written = node->n_written};
     }
     if (++streak->count >= SUSPECT_CALLS &&
         now_us - streak->since_us >=
             EMPTY_TIMEOUTS * node->options.election_timeout_min_us &&
-        (!hides || node->n_written >= streak->applied + SUSPECT_CALLS)) {
+        (!hides || node->n_written >= streak->n_written + SUSPECT_CALLS)) {
         program__suspect(node, PROGRAM_READS,
                          "no read has returned a value, although writes of its "
                          "key are committed. Let the "
@@ -211,16 +212,16 @@ static void take_result(const struct program_output *output,
     response->result.leader = fields_node(
         json, fields_get(json, item, "leader"), node->options.n_nodes);
     response->result.reason =
-        program__remark(output, fields_get(json, item, "reason"));
+        program__one_line(output, fields_get(json, item, "reason"));
     if (request->outcome != SIM_OUTCOME_OK) {
         node->served->uninterpreted_reads += is_read && has_mismatch;
         program__take_failure(output, item, is_read);
         check_write_kind(node, request);
     } else if (!is_read) {
         node->n_written++;
-        node->n_done[request->way]++;
+        node->n_ok_writes[request->way]++;
     } else {
-        program__judge_read(output, item, request->key, response);
+        program__judge_read(output, item, request->key_hash, response);
         if (response->result.value == NULL && node->served->values == 0) {
             check_empty_read(output, request);
         }

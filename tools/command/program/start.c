@@ -32,20 +32,21 @@ static struct sim_kernel *lone_kernel(const struct sim_node_options *options,
 
 bool program__ask_declaration(struct program *program)
 {
-    struct program_node node = {.program = program,
-                                .options = usual_options(1, 3),
-                                .speed = PROGRAM_SPEED,
-                                .child = {.timeout_s = PROGRAM_STEP_TIMEOUT_S,
-                                          .quiet = true,
-                                          .kept = &program->errors,
-                                          .hints = true}};
+    struct program_node node = {
+        .program = program,
+        .options = usual_options(1, 3),
+        .speed = PROGRAM_SPEED,
+        .child = {.timeout_s = PROGRAM_STEP_TIMEOUT_S,
+                  .quiet = true,
+                  .captured_stderr = &program->load_stderr,
+                  .is_first = true}};
     char *output;
     struct sim_kernels *kernels;
     node.kernel = lone_kernel(&node.options, &kernels);
     program__put_start(&node, NULL);
     bool answers =
         program_child_start(&node.child, (char *const *)program->argv.items) &&
-        program__converse(&node, &output);
+        program__exchange(&node, &output);
     bool good = !answers || program__take_declaration(program, output);
     program->is_silent = node.child.end.is_silent;
     if (good && program->stays_alive) {
@@ -107,15 +108,15 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
     struct sim_node *base = program->type.create(&options, &empty);
     struct program_node *node = (struct program_node *)base;
     struct sim_image found;
-    node->child.kept = errors;
+    node->child.captured_stderr = errors;
     program->traits.begin(base, &start, &found);
-    if (!node->has_started) {
+    if (!node->has_pending_start) {
         program__take_input(node, &(struct sim_input){.kind = SIM_INPUT_START});
     }
     bool answers = !node->has_failed;
     memcpy(problem, node->child.problem, PROGRAM_PROBLEM_SIZE);
     program->is_silent = node->child.end.is_silent;
-    program_child_end(&node->child); /* No run may depend on this life. */
+    program_child_end(&node->child); /* No run may depend on this process. */
     program->type.destroy(base);
     sim_kernels_free(kernels);
     return answers;
@@ -132,7 +133,7 @@ bool program_check_start(void)
     char other[PROGRAM_PROBLEM_SIZE];
     /* A program that fails only as one node, or at one size, has a defect that
      * a run has to report. */
-    bool starts = try_start(program, 1, 3, &program->errors, problem) ||
+    bool starts = try_start(program, 1, 3, &program->load_stderr, problem) ||
                   try_start(program, 2, 5, NULL, other);
     if (starts) {
         setenv(HAS_STARTED, program->node_option, 1);
@@ -146,6 +147,6 @@ bool program_check_start(void)
                     "was tested. See 'raftsim help protocol'.\n",
               stderr);
     }
-    program->errors.size = 0;
+    program->load_stderr.size = 0;
     return starts;
 }

@@ -41,7 +41,7 @@ static bool has_worked_in_run(const struct program_node *node,
         return node->served->writes > 0;
     case PROGRAM_APPENDS:
     case PROGRAM_DELETES:
-        return node->n_done[part - PROGRAM_WRITES] > 0;
+        return node->n_ok_writes[part - PROGRAM_WRITES] > 0;
     case PROGRAM_READS:
         return node->served->values >=
                (program->smoke.tries_length
@@ -101,7 +101,7 @@ void program_print_problem(const struct sim_node_type *type,
                            const char *problem)
 {
     const struct program *program = program__of(type);
-    const struct sim_text *errors = &program->errors;
+    const struct sim_text *errors = &program->load_stderr;
     if (errors->size > 0) {
         fprintf(stderr, "%s%s", errors->bytes,
                 errors->bytes[errors->size - 1] == '\n' ? "" : "\n");

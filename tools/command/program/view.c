@@ -16,50 +16,51 @@
 
 #include "tools/command/program/internal.h"
 
-/* An output says this about its step, beside the log. */
-struct sight {
-    struct node_state state; /* The Raft's variables have this state. */
-    uint64_t commit;         /* It is UINT64_MAX unless they show it. */
-    bool is_unfinished;      /* The node says that a thread is in a change. */
-    bool is_syncing;         /* The node waits for its disk. */
-    bool may_wait_in_change; /* It does so, and cannot say "unfinished". */
-    struct sim_set sent_to;  /* These nodes were sent unreadable messages. */
+/* What an output says about its step, apart from the log. */
+struct report {
+    struct node_state state; /* Values of the Raft's variables. */
+    uint64_t commit;         /* UINT64_MAX unless they show it. */
+    bool is_unfinished;      /* Whether a thread is said to be in a change. */
+    bool is_syncing;         /* Whether the node waits for its disk. */
+    bool may_wait_in_change; /* The same, if it cannot say "unfinished". */
+    struct sim_set sent_to;  /* Receivers of unreadable messages. */
 
     /* The rest is from messages that can be read. */
-    uint32_t sent_vote;  /* They give this vote in its term, or SIM_NONE. */
-    uint64_t sent_index; /* They depend on the log up to this index. */
-    bool sent_as_leader; /* It sent them as leader of its term. */
+    uint32_t sent_vote;  /* Vote that they give in its term, or SIM_NONE. */
+    uint64_t sent_index; /* Last index that they depend on. */
+    bool sent_as_leader; /* Whether one is from the leader of its term. */
 };
 
 /* --- reading an output ---------------------------------------------------- */
 
 static void read_messages(const struct program_output *output,
-                          struct sight *sight)
+                          struct report *report)
 {
     struct sim_json *json = output->json;
     const struct sim_node_options *options = &output->node->options;
     FIELDS_FOR_EACH (item, json, output->top, "sent_to") {
         uint32_t to = fields_node(json, item, options->n_nodes);
         if (to != SIM_NONE && to <= options->n_nodes) {
-            sim_set_add(&sight->sent_to, to);
+            sim_set_add(&report->sent_to, to);
         }
     }
     FIELDS_FOR_EACH (item, json, output->top, "send") {
         struct sim_message message;
         program__message(json, item, &message);
-        bool is_of_term = message.term == sight->state.term;
+        bool is_of_term = message.term == report->state.term;
         if (message.kind == SIM_MESSAGE_VOTE_REQUEST && is_of_term) {
-            sight->sent_vote = options->id;
-            sight->sent_index = UINT64_MAX;
+            report->sent_vote = options->id;
+            report->sent_index = UINT64_MAX;
         } else if (message.kind == SIM_MESSAGE_APPEND_REQUEST ||
                    message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
-            sight->sent_as_leader = sight->sent_as_leader || is_of_term;
+            report->sent_as_leader = report->sent_as_leader || is_of_term;
         } else if (message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
             if (is_of_term && message.granted) {
-                sight->sent_vote = (uint32_t)fields_number(json, item, "to");
+                report->sent_vote = (uint32_t)fields_number(json, item, "to");
             }
-        } else if (message.granted && message.match_index > sight->sent_index) {
-            sight->sent_index = message.match_index;
+        } else if (message.granted &&
+                   message.match_index > report->sent_index) {
+            report->sent_index = message.match_index;
         }
     }
 }
@@ -111,54 +112,55 @@ static enum sim_role read_role(const struct program_output *output,
     return SIM_FOLLOWER;
 }
 
-static struct sight read_sight(const struct program_output *output)
+static struct report read_report(const struct program_output *output)
 {
     const struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    struct sight sight = {.state.term =
-                              fields_number(json, output->top, "term")};
-    if (sight.state.term == node->hard_state.term &&
+    struct report report = {.state.term =
+                                fields_number(json, output->top, "term")};
+    if (report.state.term == node->hard_state.term &&
         node->program->traits.hides_vote) {
-        sight.sent_vote = node->hard_state.vote;
+        report.sent_vote = node->hard_state.vote;
     }
-    read_messages(output, &sight);
+    read_messages(output, &report);
     if (node->program->traits.hides_vote) {
-        sight.state.vote = sight.sent_vote;
+        report.state.vote = report.sent_vote;
     } else if (sim_json_member(json, output->top, "vote") == NULL) {
         sim_json_refuse(json, output->top, "\"vote\" is missing");
     } else {
-        sight.state.vote = fields_node(
+        report.state.vote = fields_node(
             json, fields_get(json, output->top, "vote"), node->options.n_nodes);
     }
-    sight.state.role = read_role(output, sight.state);
-    sight.commit = node->program->shows_variables
-                       ? fields_number(json, output->top, "commit")
-                       : UINT64_MAX;
+    report.state.role = read_role(output, report.state);
+    report.commit = node->program->shows_variables
+                        ? fields_number(json, output->top, "commit")
+                        : UINT64_MAX;
     if (output->input->kind != SIM_INPUT_START) {
-        sight.is_unfinished = fields_is_true(json, output->top, "unfinished");
-        sight.is_syncing = node->last_sync > node->last_synced ||
-                           node->n_tickets > node->n_tickets_done;
-        sight.may_wait_in_change =
-            sight.is_syncing && !node->program->shows_variables;
+        report.is_unfinished = fields_is_true(json, output->top, "unfinished");
+        report.is_syncing = node->last_sync > node->last_synced ||
+                            node->n_tickets > node->n_tickets_done;
+        report.may_wait_in_change =
+            report.is_syncing && !node->program->shows_variables;
     }
-    return sight;
+    return report;
 }
 
 /* --- role, term and vote -------------------------------------------------- */
 
 /* A higher term always counts. Notes whether the role and the vote that come
  * with it may be left over from an older term. */
-static void note_leftovers(struct program_node *node, const struct sight *sight)
+static void note_leftovers(struct program_node *node,
+                           const struct report *report)
 {
     struct program_view *view = &node->view;
     const struct node_state last = view->last;
-    const struct node_state now = sight->state;
+    const struct node_state now = report->state;
     if (now.term > last.term) {
         /* Between two outputs, threads may also have won or voted. */
         bool may_have_voted =
-            sight->is_unfinished && (now.term > last.term + 1 ||
-                                     (last.term > 0 && last.vote == SIM_NONE));
-        view->has_old_role = sight->is_unfinished || last.role == SIM_LEADER;
+            report->is_unfinished && (now.term > last.term + 1 ||
+                                      (last.term > 0 && last.vote == SIM_NONE));
+        view->has_old_role = report->is_unfinished || last.role == SIM_LEADER;
         view->has_same_vote = now.vote == last.vote;
         view->has_old_vote = view->has_same_vote || may_have_voted;
         view->last_old_sync = node->last_sync;
@@ -170,40 +172,40 @@ static void note_leftovers(struct program_node *node, const struct sight *sight)
         /* If one vote replaces another, either may be that of this term. */
         view->has_old_vote = view->has_old_vote && now.vote != SIM_NONE &&
                              (now.vote == last.vote ||
-                              (sight->is_unfinished && last.vote != SIM_NONE));
+                              (report->is_unfinished && last.vote != SIM_NONE));
     }
-    bool waits_for_term = sight->may_wait_in_change &&
+    bool waits_for_term = report->may_wait_in_change &&
                           (view->last_old_sync > node->last_synced ||
                            view->last_old_ticket > node->n_tickets_done);
-    if (!sight->is_unfinished && !waits_for_term) {
+    if (!report->is_unfinished && !waits_for_term) {
         view->has_old_role = view->has_old_vote = false;
     }
-    view->has_old_role = view->has_old_role && !sight->sent_as_leader;
+    view->has_old_role = view->has_old_role && !report->sent_as_leader;
 }
 
 static enum sim_role role_that_counts(const struct program_node *node,
-                                      const struct sight *sight)
+                                      const struct report *report)
 {
-    const struct node_state now = sight->state;
+    const struct node_state now = report->state;
     /* Alone, a node campaigns and wins in one change. A candidate harms nobody,
      * so it only has to name itself. */
     bool counts = !node->view.has_old_role || node->options.n_nodes == 1 ||
                   (now.role == SIM_CANDIDATE && now.vote == node->options.id) ||
-                  (now.role != SIM_LEADER && !sight->is_unfinished);
+                  (now.role != SIM_LEADER && !report->is_unfinished);
     return counts ? now.role : SIM_FOLLOWER;
 }
 
 /* Returns the vote that counts while an unfinished node shows a vote other than
  * the one that it has `given` in this term. */
 static uint32_t unfinished_vote(const struct program_view *view,
-                                const struct sight *sight, uint32_t given)
+                                const struct report *report, uint32_t given)
 {
-    const uint32_t vote = sight->state.vote;
+    const uint32_t vote = report->state.vote;
     /* A second vote may be that of the next term, which is set first. It counts
      * if it outlasts a step in which the node wrote to that candidate, and any
      * wait for the disk. */
     if (given != SIM_NONE || view->has_sent_vote) {
-        bool has_lasted = given != SIM_NONE && !sight->is_syncing &&
+        bool has_lasted = given != SIM_NONE && !report->is_syncing &&
                           view->has_sent_last_vote && vote == view->last.vote;
         return has_lasted ? vote : given;
     }
@@ -211,21 +213,22 @@ static uint32_t unfinished_vote(const struct program_view *view,
 }
 
 static uint32_t vote_that_counts(const struct program_node *node,
-                                 const struct sight *sight, enum sim_role role)
+                                 const struct report *report,
+                                 enum sim_role role)
 {
     const struct program_view *view = &node->view;
     const uint32_t self = node->options.id;
-    const uint32_t vote = sight->state.vote;
-    const uint32_t given = sight->state.term == node->hard_state.term
+    const uint32_t vote = report->state.vote;
+    const uint32_t given = report->state.term == node->hard_state.term
                                ? node->hard_state.vote
                                : SIM_NONE;
     /* A Raft need not note its own vote. Its variable then has none, or still
      * names the node that it voted for in an older term. */
     if (view->has_same_vote && vote != SIM_NONE && vote != self) {
-        if (role == SIM_LEADER || sight->sent_vote == self || given == self) {
+        if (role == SIM_LEADER || report->sent_vote == self || given == self) {
             return self;
         }
-        if (role == SIM_CANDIDATE && vote != sight->sent_vote) {
+        if (role == SIM_CANDIDATE && vote != report->sent_vote) {
             return given;
         }
     }
@@ -235,64 +238,64 @@ static uint32_t vote_that_counts(const struct program_node *node,
     }
     /* It may also clear the variable once it knows the leader. */
     if ((vote == SIM_NONE &&
-         (node->program->shows_variables || sight->is_unfinished)) ||
-        (role == SIM_LEADER && sight->is_unfinished)) {
+         (node->program->shows_variables || report->is_unfinished)) ||
+        (role == SIM_LEADER && report->is_unfinished)) {
         return given == SIM_NONE && role == SIM_LEADER ? self : given;
     }
-    if (vote == sight->sent_vote || vote == given) {
+    if (vote == report->sent_vote || vote == given) {
         return vote;
     }
-    if (!sight->is_unfinished) {
+    if (!report->is_unfinished) {
         return view->has_old_vote && role == SIM_FOLLOWER ? given : vote;
     }
-    return unfinished_vote(view, sight, given);
+    return unfinished_vote(view, report, given);
 }
 
 /* Notes a waiting vote, and returns true, if the node has written to its
  * candidate. The message is unreadable, so an election may rest on the vote. */
-static bool note_if_sent(struct program_node *node, const struct sight *sight,
+static bool note_if_sent(struct program_node *node, const struct report *report,
                          struct node_state state, struct sim_hard_state shown)
 {
     struct program_view *view = &node->view;
     if (state.vote == SIM_NONE || state.vote > node->options.n_nodes ||
-        !sim_set_has(&sight->sent_to, state.vote) ||
+        !sim_set_has(&report->sent_to, state.vote) ||
         (state.term == shown.term && state.vote == shown.vote)) {
         return false;
     }
     view->has_sent_vote =
-        view->has_sent_vote || state.term == sight->state.term;
+        view->has_sent_vote || state.term == report->state.term;
     assert(view->unshown.count < 2); /* One for each end of the step. */
     view->unshown.items[view->unshown.count++] =
         (struct sim_hard_state){state.term, state.vote};
     return true;
 }
 
-static void take_state(struct program_node *node, const struct sight *sight)
+static void take_state(struct program_node *node, const struct report *report)
 {
     struct program_view *view = &node->view;
     const struct sim_hard_state before = node->hard_state;
     view->unshown.count = 0;
-    note_leftovers(node, sight);
-    enum sim_role role = role_that_counts(node, sight);
-    struct sim_hard_state state = {sight->state.term,
-                                   vote_that_counts(node, sight, role)};
+    note_leftovers(node, report);
+    enum sim_role role = role_that_counts(node, report);
+    struct sim_hard_state state = {report->state.term,
+                                   vote_that_counts(node, report, role)};
     if (node->program->traits.hides_vote && role == SIM_LEADER) {
         state.vote = node->options.id;
     }
     if (view->was_unfinished) {
-        note_if_sent(node, sight, view->last, before);
+        note_if_sent(node, report, view->last, before);
     }
     view->has_sent_last_vote =
-        sight->is_unfinished &&
-        (note_if_sent(node, sight, sight->state, state) ||
-         (view->has_sent_last_vote && view->last.term == sight->state.term &&
-          view->last.vote == sight->state.vote));
+        report->is_unfinished &&
+        (note_if_sent(node, report, report->state, state) ||
+         (view->has_sent_last_vote && view->last.term == report->state.term &&
+          view->last.vote == report->state.vote));
     /* A vote that counts was shown, was given before, or is the node's own. */
-    assert(state.vote == sight->state.vote || state.vote == before.vote ||
+    assert(state.vote == report->state.vote || state.vote == before.vote ||
            state.vote == node->options.id || state.vote == SIM_NONE);
-    assert(role == sight->state.role || view->has_old_role);
-    view->last = sight->state;
-    view->was_unfinished = sight->is_unfinished;
+    assert(role == report->state.role || view->has_old_role);
+    view->last = report->state;
+    view->was_unfinished = report->is_unfinished;
     node->role = role;
     if (state.term != before.term || state.vote != before.vote) {
         sim_answers_hard_state(&node->answers, state.term, state.vote);
@@ -350,7 +353,7 @@ static bool shifts_old_entries(const struct program_log *log)
 
 /* Returns whether the change could be all that a thread has to do. */
 static bool is_whole_change(const struct program_node *node,
-                            const struct sight *sight)
+                            const struct report *report)
 {
     const struct program_log *log = &node->log;
     const struct program_change *change = &log->change;
@@ -361,8 +364,8 @@ static bool is_whole_change(const struct program_node *node,
     }
     /* The index and the term of a snapshot may be two variables, and half of a
      * new pair may name a stale entry. A leader has committed none. */
-    if (change->has_snapshot && sight->is_unfinished &&
-        (node->role != SIM_LEADER || change->snapshot.index > sight->commit) &&
+    if (change->has_snapshot && report->is_unfinished &&
+        (node->role != SIM_LEADER || change->snapshot.index > report->commit) &&
         !node->logs.is_committed(&node->logs, change->snapshot)) {
         return false;
     }
@@ -399,24 +402,24 @@ static bool applies_new_entries(const struct program_output *output)
 }
 
 static void take_log(const struct program_output *output,
-                     const struct sight *sight)
+                     const struct report *report)
 {
     struct program_node *node = output->node;
     struct program_change *change = &node->log.change;
     bool has_threads =
         (node->base.type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0;
     bool may_be_half =
-        sight->is_unfinished || (sight->may_wait_in_change && has_threads);
+        report->is_unfinished || (report->may_wait_in_change && has_threads);
     if (!program__read_change(output)) {
         return;
     }
     if (may_be_half || node->program->shows_variables) {
         program__trim_change(&node->log);
     }
-    change->waits = may_be_half && sight->sent_index < change->from &&
-                    !applies_new_entries(output) &&
-                    !is_whole_change(node, sight);
-    if (!change->waits) {
+    change->is_deferred = may_be_half && report->sent_index < change->from &&
+                          !applies_new_entries(output) &&
+                          !is_whole_change(node, report);
+    if (!change->is_deferred) {
         program__take_change(output);
     }
 }
@@ -428,7 +431,7 @@ uint64_t program__commit_that_counts(const struct program_node *node,
     /* A follower may raise it before it replaces the entries. */
     bool counts = !node->view.was_unfinished ||
                   (commit > node->commit && commit <= log->n_entries &&
-                   !log->change.waits &&
+                   !log->change.is_deferred &&
                    (may_lead(node) ||
                     node->logs.is_committed(
                         &node->logs, program__position_of(log, commit))));
@@ -437,10 +440,10 @@ uint64_t program__commit_that_counts(const struct program_node *node,
 
 /* Takes the commit index of a program that shows its variables, and applies the
  * entries up to it. */
-static void take_commit(struct program_node *node, const struct sight *sight)
+static void take_commit(struct program_node *node, const struct report *report)
 {
     struct program_log *log = &node->log;
-    uint64_t commit = program__commit_that_counts(node, sight->commit);
+    uint64_t commit = program__commit_that_counts(node, report->commit);
     /* Some Rafts take the leader's commit index, however short their log is. */
     commit = commit < log->n_entries ? commit : log->n_entries;
     node->commit = commit > log->snapshot.index ? commit : log->snapshot.index;
@@ -452,24 +455,24 @@ void program__take_view(const struct program_output *output)
 {
     struct program_node *node = output->node;
     assert(!node->program->traits.hides_role);
-    const struct sight sight = read_sight(output);
+    const struct report report = read_report(output);
     if (output->input->kind == SIM_INPUT_START) {
-        node->view.last = sight.state;
+        node->view.last = report.state;
     }
     if (node->view.new_leader_name[0] != '\0' &&
-        sight.state.role == SIM_LEADER) {
-        program__check_leader_name(node, sight.state);
+        report.state.role == SIM_LEADER) {
+        program__check_leader_name(node, report.state);
     }
-    take_state(node, &sight);
-    take_log(output, &sight);
+    take_state(node, &report);
+    take_log(output, &report);
     if (node->program->shows_variables) {
-        take_commit(node, &sight);
+        take_commit(node, &report);
     }
-    assert(node->hard_state.term == sight.state.term);
-    if (!sight.is_unfinished && !sight.may_wait_in_change) {
+    assert(node->hard_state.term == report.state.term);
+    if (!report.is_unfinished && !report.may_wait_in_change) {
         /* Nothing waits at rest, except in an output that is refused. */
-        assert(node->role == sight.state.role);
+        assert(node->role == report.state.role);
         assert(!node->view.has_old_vote);
-        assert(!node->log.change.waits || output->json->n_problems > 0);
+        assert(!node->log.change.is_deferred || output->json->n_problems > 0);
     }
 }

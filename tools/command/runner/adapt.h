@@ -1,5 +1,5 @@
 /* These functions adapt a scenario to an implementation that it was not written
- * for. All changes go by the table of keys, and move no value to another place,
+ * for. All changes go by the table of keys, and move no value,
  * so a seed draws the same alternatives as before. */
 #ifndef TOOLS_ADAPT_H
 #define TOOLS_ADAPT_H

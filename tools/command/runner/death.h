@@ -6,10 +6,10 @@
 
 #include "sim/simulation.h"
 
-/* This end of a trace is not in its file yet. */
+/* The end of a trace that is not in its file yet. */
 struct death_trace {
-    int file;  /* It is a descriptor, or -1 for none. */
-    bool echo; /* The trace also goes to stderr, which has all of it already. */
+    int file;  /* Descriptor, or -1 for none. */
+    bool echo; /* Whether stderr also gets the trace; it has all so far. */
     size_t size;
     char text[16384];
 };

@@ -1,5 +1,5 @@
-/* Several seeds can share the draws of a scenario (sim/scenario/draws.h). A
- * command line has them in one word, one for each share: "17,17,4,...". */
+/* Reads and prints the value of --draws: "17,17,4,...". Each of these seeds
+ * makes a share of a scenario's random choices (sim/scenario/draws.h). */
 #ifndef TOOLS_DRAWS_H
 #define TOOLS_DRAWS_H
 
@@ -8,13 +8,13 @@
 #include "sim/scenario/draws.h"
 #include "tools/command/cli/input.h"
 
-/* This is room for the word and its NUL. */
+/* Size of that text, with its NUL. */
 #define DRAWS_SIZE 336u
 
-/* Reads such a word. Returns false if the text is not one. */
+/* Returns false if the text is not such a list. */
 bool draws_read(const char *text, struct sim_draws *draws);
 
-/* Writes the word into `text`, which has DRAWS_SIZE bytes, and returns it. */
+/* Writes the list into `text`, which has DRAWS_SIZE bytes, and returns it. */
 const char *draws_print(const struct sim_draws *draws, char *text);
 
 /* Returns the scenario's text with these draws made, so that they are the same

@@ -12,8 +12,8 @@
 
 /* A run with parents draws each share anew with a chance of 5%, and 15% of the
  * runs have no parents. */
-#define ANEW_PPM 50000u
-#define ALONE_PPM 150000u
+#define MUTATION_PPM 50000u
+#define NO_PARENTS_PPM 150000u
 
 /* A run's cost is its steps plus this number. */
 #define STEPS_OF_START 1000u
@@ -22,7 +22,7 @@ struct guide_run {
     struct sim_draws draws;
     bool reached[SIM_SITUATION_COUNT];
     uint64_t seed, steps;
-    uint64_t worth;
+    uint64_t score;
 };
 
 struct guide {
@@ -93,7 +93,8 @@ static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *prng,
     }
     for (size_t i = 0; i < SIM_DRAWS; i++) {
         uint64_t inherited = parents[sim_prng_below(prng, 2)]->seeds[i];
-        draws->seeds[i] = sim_prng_chance(prng, ANEW_PPM) ? seed : inherited;
+        draws->seeds[i] =
+            sim_prng_chance(prng, MUTATION_PPM) ? seed : inherited;
     }
 }
 
@@ -105,7 +106,8 @@ static bool draw(struct guide *guide, uint64_t seed, struct sim_draws *draws)
         guide->n_runs = 0;
         guide->n_parents = 0;
     }
-    bool alone = guide->n_parents == 0 || sim_prng_chance(&prng, ALONE_PPM);
+    bool alone =
+        guide->n_parents == 0 || sim_prng_chance(&prng, NO_PARENTS_PPM);
     if (alone) {
         for (size_t i = 0; i < SIM_DRAWS; i++) {
             draws->seeds[i] = seed;
@@ -168,7 +170,7 @@ static void score_runs(struct guide *guide)
         for (size_t s = 0; s < SIM_SITUATION_COUNT; s++) {
             sum += run->reached[s] ? rarity[s] : 0;
         }
-        run->worth = (sum << 24) / (run->steps + STEPS_OF_START);
+        run->score = (sum << 24) / (run->steps + STEPS_OF_START);
     }
 }
 
@@ -177,8 +179,8 @@ static int compare(const void *a, const void *b)
 {
     const struct guide_run *one = a;
     const struct guide_run *two = b;
-    if (one->worth != two->worth) {
-        return one->worth > two->worth ? -1 : 1;
+    if (one->score != two->score) {
+        return one->score > two->score ? -1 : 1;
     }
     return one->seed < two->seed ? -1 : one->seed > two->seed ? 1 : 0;
 }

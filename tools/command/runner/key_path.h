@@ -1,4 +1,4 @@
-/* --set and --vary take the path of a key, which is names joined by dots.
+/* Parses the path of a scenario's key for --set and --vary: names and dots.
  * In a list, a part is one of:
  *
  *   faults.0.at        a position, from 0; also faults[0].at and /faults/0/at
@@ -22,14 +22,14 @@ struct key_part {
         PART_EVERY,
         PART_HAVING,
     } kind;
-    char name[32]; /* It is spelled as in the path. */
+    char name[32]; /* As spelled in the path. */
     size_t position;
-    struct sim_key key; /* It describes the value that the part leads to. */
+    struct sim_key key; /* Row of the value that the part leads to. */
 };
 
 struct key_path {
     struct key_part parts[KEY_PATH_MAX_PARTS];
-    size_t count; /* It is at least 1. */
+    size_t count; /* At least 1. */
 };
 
 /* Reads the first `size` bytes of `text`. Returns false, with a clause added to

@@ -20,29 +20,29 @@
 /* A request owns no memory, and asks for nothing if it is all zero. To vary
  * one, copy it and change fields, so that all other fields carry over. */
 struct run_request {
-    struct option_number seed; /* It replaces the scenario's own, if given. */
+    struct option_number seed; /* Replaces the scenario's own, if given. */
     const char *node; /* NULL means builtin, or the node of a saved failure. */
     const struct sim_node_type *type; /* run_request_load() sets it. */
     bool may_not_start; /* A failed start is the saved failure, not an error. */
     struct strvec set;  /* See settings.h. */
     bool rules;
     bool portable;                /* See adapt.h. */
-    uint64_t election_timeout_us; /* Times are scaled to it, unless it is 0. */
+    uint64_t election_timeout_us; /* Timeout to scale all times to, or 0. */
     struct strvec allow;          /* failure_is_allowed() reads these names. */
     struct option_number max_steps;
-    uint64_t max_time_us; /* It limits virtual time, unless it is 0. */
-    const char *without;  /* It may be NULL. See without.h. */
+    uint64_t max_time_us; /* Limit on virtual time, or 0. */
+    const char *without;  /* Nemeses to leave out, or NULL (without.h). */
     bool no_checks;
-    uint64_t double_check;  /* Its multiples run twice, unless it is 0. */
+    uint64_t double_check;  /* Divisor of the seeds that run twice, or 0. */
     char draws[DRAWS_SIZE]; /* If it is empty, the seed draws (draws.h). */
     bool until_failure;
     struct option_seeds seeds;
     bool guided;          /* See guide.h. */
-    const char *failures; /* They are saved in this directory, unless NULL. */
+    const char *failures; /* Directory to save them in, or NULL. */
     uint64_t max_alike;
-    struct option_number search; /* It counts runs. See replay_search(). */
+    struct option_number search; /* Number of runs for replay_search(). */
     bool strict;
-    const char *trace; /* It is a path, or NULL. */
+    const char *trace; /* Path of the trace, or NULL. */
     bool verbose, json, brief, samples, lines, quiet;
 };
 
@@ -303,7 +303,7 @@ static const struct option_row run_request_rows[] = {
     {0},
 };
 
-/* Returns the word that names the implementation (load/node.h). */
+/* Returns the value of --node (load/node.h). */
 const char *run_request_node(const struct run_request *request);
 
 /* Returns options with the seed, the checks and the limits, and no others. */

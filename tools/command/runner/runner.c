@@ -17,11 +17,12 @@
 #include "tools/command/runner/death.h"
 #include "tools/command/runner/smoke.h"
 
-/* The runner looks at the clock and for interrupts after so many steps. They
+/* The runner looks at the clock and for interrupts after this many steps. They
  * take about 0.1 ms, or 0.1 s if the nodes are programs. */
 #define SLICE_STEPS 256u
 
-/* A run's checkpoint comes after so many slices: some seconds of virtual time.
+/* A run's checkpoint comes after this many slices: some seconds of virtual
+ * time.
  */
 #define CHECKPOINT_SLICES 32u
 

@@ -1,5 +1,6 @@
 /* The runner takes one simulation to its end for a person who waits. It shows
- * progress, watches for Ctrl-C, reads the wall clock, and writes the trace. */
+ * progress, handles Ctrl-C, writes the trace, and makes smoke runs (smoke.h).
+ */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
@@ -12,11 +13,11 @@
 
 #include <stdio.h>
 
-/* A run is recorded unasked only up to so many steps (about 100 MB). */
+/* A run is recorded unasked only up to this many steps (about 100 MB). */
 #define RUNNER_MAX_RECORDED_STEPS 200000u
 
-/* A guest looks at a finished run, and at its story if it has one, before the
- * run is freed. Derive from it to add context. */
+/* Inspects a finished run, and its explanation if it has one, before the run is
+ * freed. Derive from it to add context. */
 struct runner_inspector {
     void (*inspect)(struct runner_inspector *self,
                     const struct sim_simulation *simulation,
@@ -25,18 +26,15 @@ struct runner_inspector {
 
 struct runner_options {
     struct sim_options simulation; /* The runner sets its trace. */
-    const char *node; /* This word names its node_type (load/node.h). */
-    FILE *trace;      /* It gets the trace in any format, unless it is NULL. */
-    bool verbose;     /* The trace, a story, goes to stderr as well. */
-    /* If a node ends the process, a note says where in the run (death.h). */
-    bool reports_death;
-    /* The summary lists all coverage points, not their number. */
-    bool situations;
-    bool is_brief;    /* See sim_simulation_skip_statistics(). */
-    const char *rule; /* Each step is checked against it, unless it is NULL. */
-    /* These may be NULL. A finished run fills `remarks` and, except in
-     * runner_run_twice(), `samples`. Only runner_explain() calls `inspector`.
-     */
+    const char *node;              /* The value of --node. */
+    FILE *trace;                   /* File for the trace, or NULL. */
+    bool verbose;       /* Whether the trace goes to stderr as well. */
+    bool reports_death; /* Whether to note where a node ends the process. */
+    bool situations;    /* Whether the summary lists each coverage point. */
+    bool is_brief;      /* See sim_simulation_skip_statistics(). */
+    const char *rule;   /* Rule to check in each step, or NULL. */
+    /* Each may be NULL. A finished run fills `remarks` and, unless it runs
+     * twice, `samples`. Only runner_explain() calls `inspector`. */
     struct sim_remarks *remarks;
     struct sim_samples *samples;
     struct runner_inspector *inspector;
@@ -46,17 +44,15 @@ struct runner_outcome {
     struct sim_result result;
     uint64_t wall_us;
     struct runner_checkpoint {
-        uint64_t slices; /* So many slices had run; 0 means no mark. */
+        uint64_t slices; /* Batches of steps before it; 0 if there is none. */
         uint64_t hash;
-    } checkpoint;     /* It is an early point of a run of programs. */
-    bool interrupted; /* Ctrl-C came, so the result covers the part that ran. */
-    /* If the trace could not be written, this errno stopped the run. */
-    int trace_error;
-    /* These say what was in the way of each unmet expectation, and of progress
-     * at [SIM_OBSTACLE_TO_PROGRESS]. A text is empty if it was not asked for,
-     * or is not known. */
+    } checkpoint;     /* An early point of a run of programs. */
+    bool interrupted; /* Whether Ctrl-C has cut the run short. */
+    int trace_error;  /* The errno of a write that stopped the run, or 0. */
+    /* What prevented each unmet expectation, and at [SIM_OBSTACLE_TO_PROGRESS]
+     * progress. A text is empty if it was not asked for, or is not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
-    uint64_t breach_step; /* It first broke the options' rule; 0 means none. */
+    uint64_t breach_step;   /* First step that broke `rule`, or 0. */
     struct sim_blame blame; /* Only runner_explain() sets it. */
 };
 
@@ -100,14 +96,14 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome);
 
-/* Returns whether a second run differs up to the outcome's mark, if it has one.
+/* Returns whether a second run differs up to the outcome's checkpoint, if any.
  * For a long run, that costs much less than runner_last_steps(). */
 bool runner_prefix_differs(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            const struct runner_outcome *outcome);
 
 /* Repeats a run that ended in a violation or a broken contract, and returns the
- * story of its last `steps` steps, to be freed. Returns NULL if the second run
+ * trace of its last `steps` steps, to be freed. Returns NULL if the second run
  * was interrupted, or differed from the first, which sets `*differs`. */
 char *runner_last_steps(const struct sim_scenario *scenario,
                         const struct runner_options *options,

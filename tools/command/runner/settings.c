@@ -255,7 +255,7 @@ static char *make(const struct attempt *attempt, struct sim_text *problem)
 }
 
 /* Returns whether the attempt has this very problem. */
-static bool has_too(const struct attempt *attempt, const char *problem)
+static bool has_problem(const struct attempt *attempt, const char *problem)
 {
     struct sim_text own = {0};
     free(make(attempt, &own));
@@ -266,12 +266,12 @@ static bool has_too(const struct attempt *attempt, const char *problem)
 
 /* Returns whether no problem is left at the setting in the attempt's index:
  * there is none, or the one that the others have without it. */
-static bool mends(struct attempt attempt)
+static bool is_fixed_by(struct attempt attempt)
 {
     struct sim_text own = {0};
     free(make(&attempt, &own));
     attempt.setting = NULL;
-    bool is_mended = own.bytes == NULL || has_too(&attempt, own.bytes);
+    bool is_mended = own.bytes == NULL || has_problem(&attempt, own.bytes);
     free(own.bytes);
     return is_mended;
 }
@@ -285,7 +285,7 @@ static void suggest(struct attempt attempt, struct sim_text *line)
     for (size_t i = 0; !found && i < guesses.count; i++) {
         char *other = sim_format("%.*s%s", size, setting, guesses.items[i]);
         attempt.setting = other;
-        found = mends(attempt);
+        found = is_fixed_by(attempt);
         if (found) {
             sim_text_add(line, "; did you mean '%s'?", guesses.items[i]);
         }
@@ -300,7 +300,7 @@ static void refuse(struct attempt attempt, const char *file,
 {
     struct sim_text line = {0};
     attempt.index = attempt.settings->count - 1;
-    while (attempt.index > 0 && has_too(&attempt, problem)) {
+    while (attempt.index > 0 && has_problem(&attempt, problem)) {
         attempt.index--;
     }
     sim_text_add(&line, "%s with %s: %s", input_name(file),

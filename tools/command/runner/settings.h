@@ -7,7 +7,7 @@
 #include "tools/command/runner/values.h"
 
 /* Returns the value of a setting, to be deleted, and sets its path. Returns
- * NULL, with a clause added to `problem`, if the word is not a setting of any
+ * NULL, with a clause added to `problem`, if it is not a setting of any
  * scenario. */
 cJSON *settings_read(const char *setting, struct key_path *path,
                      struct sim_text *problem);
@@ -34,7 +34,7 @@ char *settings_try(const struct strvec *settings, const char *bytes,
 
 /* Resets each key of `adapted` that the settings name to its value in `set`,
  * the scenario that they made. `adapted` is a changed copy of `set`, in which
- * no value has moved to another place. */
+ * no value has moved. */
 void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted);
 

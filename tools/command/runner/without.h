@@ -1,7 +1,7 @@
 /* A list such as "/nemeses/3,/nemeses/7" leaves these nemeses out of a run.
  *
  * They never act. Each nemesis draws from a stream of its own, and a scenario
- * draws by place in the file, so everything else is drawn as before. So two
+ * draws by position in the file, so everything else is drawn as before. So two
  * runs of one seed, with and without a nemesis, first differ by what it did. */
 #ifndef TOOLS_WITHOUT_H
 #define TOOLS_WITHOUT_H

@@ -1,0 +1,241 @@
+/* What raftsim knows of a program, and of each node that runs it. A name in
+ * quotation marks is a key of the protocol (tools/manual/protocol.md). */
+#ifndef TOOLS_PROGRAM_STATE_H
+#define TOOLS_PROGRAM_STATE_H
+
+#include "sim/answers.h"
+#include "sim/base/json_write.h"
+#include "sim/kernel/kernel.h"
+#include "sim/scenario/actions.h"
+#include "tools/command/program/child.h"
+#include "tools/command/program/program.h"
+#include "tools/command/program/suspicion.h"
+
+/* A program's clock runs `speed` / PROGRAM_SPEED times as fast as its node. */
+#define PROGRAM_SPEED UINT64_C(1024)
+
+#define PROGRAM_ROLE_NAME_SIZE 48u
+#define PROGRAM_QUOTED_NODES 9u
+
+/* The last reads, or writes, that failed, for error messages. */
+struct program_failures {
+    char reasons[PROGRAM_QUOTED_NODES][320]; /* "reason" of each node, or "". */
+    char patterns[480];           /* "mismatch" of the very last one, or "". */
+    struct sim_set without_reply; /* Nodes whose last one had no "mismatch". */
+};
+
+/* What the runs of this process have shown of the program. */
+struct program_history {
+    /* First name of a role that a node had after its own campaign. */
+    char leader_name[PROGRAM_ROLE_NAME_SIZE];
+    bool has_candidates; /* Whether a name was taken to mean a candidate. */
+    uint32_t admin_done; /* A bit for each admin request that has worked. */
+    struct program_failures failures[2]; /* By `is_read`. */
+    struct program_suspicion *suspicions;
+    size_t n_suspicions, n_taken; /* The runner has the first `n_taken`. */
+};
+
+/* State of a smoke run (suspicion.h). It is zero in any other process. */
+struct program_smoke_run {
+    bool is_on;
+    enum program_part part;    /* The part under test. */
+    bool has_passed;           /* Whether it has worked. */
+    bool tries_length;         /* Whether all commands have one size. */
+    uint64_t first_failure_us; /* First failure of its admin request, or 0. */
+    uint64_t n_ambiguous;      /* Reads that returned several values. */
+};
+
+/* The node type of a program. */
+struct program {
+    struct sim_node_type type;
+    struct sim_program traits;
+    char name[SIM_NODE_NAME_MAX + 1];
+    char *node_option; /* The value of --node. */
+    struct strvec argv;
+    struct sim_text load_stderr; /* What it printed while it was loaded. */
+    bool is_silent;              /* Whether its start has timed out. */
+    struct program *previous;    /* The type that was loaded before it. */
+
+    /* Without a declaration, it gets only the first protocol's inputs. */
+    bool has_declaration;
+    /* Declared keys of the same names, which keys.c explains. */
+    bool stays_alive, shows_variables, foresees, prints_stack;
+    bool watches, watches_ends, debugs;
+    struct strvec substituted;
+    char *binary;
+    struct program_limits limits;
+    uint32_t not_offered; /* SIM_FEATURE_... that its kit lacks. */
+
+    /* What the setters in program.h have stored. The pointers may be NULL. */
+    bool shows_errors, reports_hangs;
+    unsigned timeout_s;
+    uint64_t max_timeout_s; /* RAFTSIM_STEP_SECONDS, or its default. */
+    struct program_tracer *tracer;
+    struct program_breakpoint *breakpoint;
+
+    struct strvec guesses; /* Those of its declaration, then of its runs. */
+    size_t n_declared_guesses;
+    struct lines lines; /* Line coverage since program_take_lines(). */
+    struct program_history history;
+    struct program_smoke_run smoke;
+};
+
+/* An input that the node has to respond to. Its "id" is its index plus 1. */
+struct program_request {
+    uint64_t tag; /* The simulator's id. */
+    enum sim_input_kind kind;
+    bool is_open; /* Whether "ready" or "refused" may still name it. */
+
+    /* The rest is only for a call: a client's request to its own service. */
+    bool is_call, awaits_response;
+    enum sim_outcome outcome; /* UNKNOWN until the response. */
+    uint64_t asked_us, responded_us;
+    uint64_t key_hash;
+    enum sim_write_way way; /* Set, append or delete. */
+    uint64_t term;          /* The node's term at the call, */
+    bool was_leader;        /* its role, */
+    bool was_serving;       /* and whether a write had been OK before. */
+};
+
+/* Calls that went wrong in the same way, while none has worked in the run. */
+struct program_streak {
+    uint64_t count;
+    uint64_t term, since_us, n_written; /* The node's values at the first. */
+};
+
+/* A change of the log that the node has shown, and raftsim has not taken. */
+struct program_change {
+    bool is_deferred; /* Whether it may be half made, and awaits an output. */
+    bool has_grown;   /* Whether this output has only added entries to it. */
+    bool has_snapshot;
+    struct sim_position snapshot;
+    uint64_t keep_from; /* First entry that the snapshot leaves in the log. */
+    char *data;         /* The snapshot's "data", or NULL. */
+    bool truncates;     /* Whether the entries from `from` on are removed. */
+    uint64_t from;      /* Index of the first of `entries`. */
+    struct sim_entry *entries;
+    size_t n_entries, capacity;
+};
+
+/* raftsim's copy of a node's log, snapshot and state machine. */
+struct program_log {
+    struct program_change change;
+    struct sim_entry *entries; /* From index 1 on, despite a snapshot. */
+    size_t n_entries, capacity;
+    struct sim_position snapshot;
+    bool is_installed;  /* Whether the snapshot came from another node. */
+    bool is_unwritten;  /* Whether the simulator has yet to get it. */
+    uint64_t keep_from; /* As in `change`. */
+    char *data;
+    uint64_t applied;                           /* Last applied index. */
+    uint64_t reported_commit, reported_applied; /* As the outputs gave them. */
+    uint64_t pending_restore; /* Index of one that awaits its snapshot, or 0. */
+    uint64_t restored;        /* Index of the last restore. */
+    /* Whether it has applied, or restored, `wrong_index` out of order. */
+    bool is_out_of_order, is_wrong_restore;
+    uint64_t wrong_index;
+    struct sim_state_machine *machine; /* Source of the snapshots' images, */
+    uint64_t machine_index;            /* and the last entry applied to it. */
+};
+
+/* This is more than usually wait. A command without a slot counts as new. */
+#define PROGRAM_COMMAND_SLOTS 256u
+
+/* The commands that a leader has accepted in its term, and not applied. */
+struct program_repeats {
+    uint64_t term;
+    uint64_t applied;   /* Last entry that is accounted for. */
+    uint64_t n_waiting; /* Their number, with the retries that it got. */
+    struct program_command {
+        uint64_t hash;
+        uint64_t n_repeats; /* Retries during a backlog. */
+    } commands[PROGRAM_COMMAND_SLOTS];
+};
+
+struct node_state {
+    enum sim_role role;
+    uint64_t term;
+    uint32_t vote;
+};
+
+/* What view.c remembers of earlier outputs, to recognise half-made changes. */
+struct program_view {
+    struct node_state last; /* State in the last output, */
+    bool was_unfinished;    /* and its "unfinished". */
+    /* Whether the role or the vote has not changed since the term rose, and the
+     * thread that raised the term may still be about to change it. */
+    bool has_old_role, has_old_vote;
+    bool has_same_vote; /* Whether the vote is as before the term rose. */
+    uint64_t last_old_sync, last_old_ticket; /* The latest ones at that time. */
+    /* Whether the node has written to the candidate of a vote that did not yet
+     * count: of any such vote in this term, and of the vote in `last`. */
+    bool has_sent_vote, has_sent_last_vote;
+    struct sim_unshown_votes unshown; /* Such votes of this step. */
+    /* A name for the leader's role that is still to be tested, or "". */
+    char new_leader_name[PROGRAM_ROLE_NAME_SIZE];
+};
+
+/* One incarnation of a node. */
+struct program_node {
+    struct sim_node base;
+    struct program *program;
+    struct sim_node_options options;
+    uint64_t speed; /* See PROGRAM_SPEED. */
+
+    /* From struct sim_program_start. Outside a run, pointers may be NULL. */
+    struct sim_configuration first_members;
+    struct sim_logs logs;
+    struct sim_intern *long_commands;
+    struct sim_apply_counts *applies;
+    struct sim_service_counts *served;
+    const struct sim_node_exemptions *exempt;
+    uint64_t *longest_wait_us;
+    uint32_t *threads;
+    struct sim_kernel *kernel;
+
+    struct program_child child;
+    struct sim_json_writer line; /* The next line that the process gets. */
+    struct sim_answers answers;  /* The step's outputs for the simulator. */
+    bool is_traced;              /* Whether this input has "watch". */
+    bool is_debugged;            /* Whether it has got the breakpoint. */
+    bool has_failed;             /* The reason is in `child.problem`. */
+    bool process_survives;       /* Whether the process has outlived a crash. */
+    bool has_pending_start;      /* Whether the start's output awaits a step. */
+
+    /* The Raft's state, as far as it counts (view.c). */
+    enum sim_role role;
+    struct sim_hard_state hard_state;
+    struct program_view view;
+    struct program_log log;
+    uint64_t commit;
+    /* `due_commit` becomes `shown_commit` once `due_write` is durable. */
+    uint64_t shown_commit, due_commit, due_write;
+
+    struct program_request *requests;
+    size_t n_requests, requests_capacity;
+    struct program_repeats repeats;
+    uint64_t n_written;                         /* Writes that were OK, */
+    uint64_t n_ok_writes[SIM_WRITE_DELETE + 1]; /* also by their `way`. */
+
+    /* Signs of a mistake in the user's file. */
+    struct program_streak empty_reads, failed_writes[SIM_WRITE_DELETE + 1];
+    bool has_suspect_call[2];    /* Whether one has failed, by `is_read`. */
+    bool has_listened;           /* Whether it has called `listen`. */
+    uint32_t n_changes_asked;    /* Requests to change the members. */
+    struct sim_claim claim;      /* What it has said of itself in this step. */
+    char last_status[160];       /* Last status reply, for error messages. */
+    uint64_t unclaimed_since_us; /* First working write without any claim. */
+
+    uint64_t now_us;     /* The program's clock at this input. */
+    uint64_t day_us;     /* Offset of the time of day that it got last. */
+    uint8_t *call_bytes; /* Strings of the current system call. */
+    size_t call_bytes_capacity;
+    uint64_t n_tickets, n_tickets_done; /* System calls that end later. */
+
+    struct sim_data *changes; /* This step's "store". */
+    size_t n_changes, changes_capacity;
+    uint64_t sync;                   /* This step's "sync", or 0. */
+    uint64_t last_sync, last_synced; /* Latest one asked for, and done. */
+};
+
+#endif
