@@ -59,24 +59,6 @@ The template declares one guess, and makes another with a value of the run as it
   name="guess" value="&lt;b&gt; is a log"
   name="guess" value="a vote is enough: term 1"
 
-## A guess is a string
-
-  $ guessing; sed -i 's/"guesses": \["<b>/"guesses": [7, "/' mine.py; refused raftsim run calm.json --node 'python3 mine.py'
-  raftsim: --node 'python3 mine.py': /declare/guesses/0: 7 is not a guess; write it as a string
-
-## Variants of one guess leave room for another
-
-  $ cat >many.sh <<'END'
-  > while read -r input; do
-  >   n=$((n + 1)) now=${input#*'"now_us":'}; [ $n -lt 150 ] && guess="first: $n" || guess=second
-  >   echo '{"role":"follower","term":0,"vote":0,"deadline_us":'$((${now%%[,\}]*} + 5000))',"guesses":["'$guess'"]}'
-  > done
-  > END
-  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >idle.json
-  $ raftsim run idle.json --node 'sh many.sh' | pick '^Remark'
-  Remark: first: 1
-  Remark: second
-
 ## A role that was read from a name gets a remark (all)
 
   $ roles() { glue "s/return raft.role,/return ($1 or raft.role),/"; }

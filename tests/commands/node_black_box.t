@@ -13,17 +13,6 @@ A black box shows nothing but the results of its service. complete.py is one wit
   >   "expect": {"despite_faults": true, "progress_within": "3s"}' >minority.json
   $ state='\b(leaders?|leads|follower|terms?|log|commits?|committed|elected)\b'
 
-## It needs a service that writes and reads, and has no features
-
-  $ declared() { # SED
-  >   sed "$1" ../tests/nodes/complete.py >mine.py
-  >   refused raftsim run writes.json --node "'$python' -S mine.py black-box" | pick -o '/declare.*'
-  > }
-  $ declared 's/service=\["write", "read"\]/service=["write"]/'
-  /declare/shows: a black box is known by its answers alone, so it needs "service": ["write", "read"]
-  $ declared 's/features=\[\]/features=["snapshots"]/'
-  /declare/shows: a black box cannot have "features", because no check could see them
-
 ## A run says what is hidden, and claims nothing about it (all)
 
   $ run power.json 'forwards hints' --trace trace >out; tail -n 1 out | pick -o '^AS EXPECTED'

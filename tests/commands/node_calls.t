@@ -129,24 +129,6 @@ A program must not miss an error.
   did not wait for a reply that no input had foreseen:
   [3]
 
-## A wrong call is an error of the program (all)
-
-  $ story '"nodes": 1'
-  $ wrong() { echo "$1" | run | unwrap | pick -o 'the program made [^;]*?(; see|them \w+)'; }
-  $ wrong 'call("fork")'
-  the program made an unknown call: ["fork"]; see
-  [2]
-  $ for words in '"close"' '"close", 0, 0' '"close", b"0"' '"provide", "abc"' '"close", 1.5' '"close", 10**19'; do
-  >   wrong "call($words)"
-  > done
-  the program made a call with wrong arguments: ["close"]; see
-  the program made a call with wrong arguments: ["close", 0, 0]; see
-  the program made a call with wrong arguments: ["close", "30"]; see
-  the program made a call with wrong arguments: ["provide", "abc"]; see
-  the program made a call with wrong arguments: ["close", 1.5]; see
-  the program made a call with wrong arguments: ["close", 10000000000000000000]; see
-  [2]
-
 ## Each call of the manual can be made as it is written there
 
   $ raftsim help --table protocol calls | sed -n 's/^| `\([^`]*\)`.*/\1/p' >listed

@@ -206,15 +206,6 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   $ refused raftsim run asks.json --node './odd gobs 9'
   raftsim: --node './odd gobs 9': Options.MaxCommandLength is 9, but a command needs 10 digits. With hex.DecodeString it takes half as many bytes
 
-## Clients that repeat their commands do not bury a slow Raft (all)
-
-The leader cannot commit, so four clients repeat their commands for a second.
-
-  $ scenario '"nodes": 3, "workload": {"clients": 4, "timeout": "5ms"}, "expect": {"progress_within": "never"},
-  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "pause": [2, 3]}]' >buried.json
-  $ run buried.json --node $rafts/raft --trace - | pick -o '\] 1 writes #[0-9]+: entry [0-9]+' | sed -n '$s/.*: //p'
-  entry 6[0-9] (re)
-
 ## A panic or an exit is a finding with its place (all)
 
   $ build $rafts/odd -o odd

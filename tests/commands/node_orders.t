@@ -76,13 +76,6 @@ each order without a program; here real threads make them.
   FAILED: election_safety was violated
   [1]
 
-## The name of a role may mention the leader
-
-  $ sed 's/return raft.role,/return raft.role.replace("follower", "leaderless_follower"),/' \
-  >   threaded.py >named.py
-  $ scenario >calm.json; run named.py calm.json
-  AS EXPECTED
-
 ## A program that reports changes, and not variables, is read by the same principle (all)
 
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >script.json

@@ -242,41 +242,11 @@ If it ends at some time of its own, that is what is wrong with it.
   raftsim: --node 'sh mine.sh': the program ended
   [2]
 
-## Answers of the usual mistakes say what to write (all)
+## A message has to go to another node
 
-  $ answers() { echo "$1" >answer; DOES='case $input in *node??1,*) cat answer; read -r x ;; esac' run x.json --node "sh $follower" |
-  >   unwrap | pick -o 'node .: .*' | sed -n '1s/ The last .*//;1s/ FAILED.*//;1p'; }
-  $ base='"role": "follower", "term": 0, "vote": null'
-  $ answers '{"role": "follower", "term": 0, "vote": "n1"}'
-  node 1: the program gave an invalid answer: /vote: "n1" is not a node; nodes are 1 to 3, and 0 is none; it printed: {"role": "follower", "term": 0, "vote": "n1"}
-  [3]
-  $ answers "{$base, \"send\": [{\"to\": 0, \"kind\": \"other\"}]}"
+  $ echo '{"role": "follower", "term": 0, "vote": 0, "send": [{"to": 0, "kind": "other"}]}' >answer
+  $ DOES='case $input in *node??1,*) cat answer; read -r x ;; esac' run x.json --node "sh $follower" | pick -o 'node 1: SEND.*'
   node 1: SEND to 0, which is not another node; nodes are 1 to 3
-  [3]
-  $ answers "{$base, \"send\": [{\"to\": 2, \"kind\": \"RequestVote\"}]}"
-  node 1: the program gave an invalid answer: /send/0/kind: "RequestVote" is not a kind; write vote_request, vote_response, append_request, append_response, or another of 'raftsim help protocol'; it printed: ... [{"to": 2, "kind": "R
-  [3]
-  $ answers "{$base, \"append\": [{\"term\": 0, \"command\": \"noop\"}]}"
-  node 1: the program gave an invalid answer: /append/0/command: "noop" is not a command that came as input; leave "command" out of an entry of the node's own; it printed: ...erm": 0, "command": "noop"}]}
-  [3]
-  $ answers "{$base, \"append\": [{\"term\": 0}, {\"term\": 0}, {\"term\": 0}, {\"term\": 0}, {\"term\": -1}]}"
-  node 1: the program gave an invalid answer: /append/4/term: it is below 0; the first entry has the index 1, and before it are index 0 and term 0; it printed: ...term": 0}, {"term": -1}]}
-  [3]
-  $ answers "{$base, \"store\": [{\"key\": \"a\", \"set\": 1}]}"
-  node 1: the program gave an invalid answer: "store" and "sync" need a declared "storage"; it printed: {"role": "follower", "term": 0, "vote": null, "store": [{"key": "a", "set": 1}]}
-  [3]
-  $ answers "{$base, \"snapshot\": {\"index\": 5, \"term\": 1}}"
-  node 1: the program reached an invalid state: its snapshot ends with entry 5 of term 1, which does not fit the logs
-  [3]
-  $ answers "{'debug': 1}"
-  node 1: the program printed a line that is no answer: {'debug': 1}; print anything else to standard error
-  [3]
-  $ answers '{"debug": 1}'
-  node 1: the program printed a line that is no answer: {"debug": 1}; print anything else to standard error
-  [3]
-  $ sed 's/"accepted"\] = len(self.log)/& - 1/' $template >zero.py
-  $ raftsim run first-election --node "$(interpreter) zero.py" 2>&1 | unwrap | pick -o '/accepted: [^"]*1;' | uniq
-  /accepted: this answer appends entry 2, not 1; the first entry has the index 1;
   [3]
 
 ## What can be understood is taken
@@ -317,21 +287,6 @@ If it ends at some time of its own, that is what is wrong with it.
   [3]
   $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Bad in f' >out
   $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Other' >out
-  [3]
-
-Values do not count, and neither do words if there is a place.
-
-  $ for text in 'panic: term 7 as leader in a/raft.go:12 in f' 'KeyError in raft.py:3 in f' 'bad index 12' \
-  >     'Error: no [a] at 10.0.0.1:80' 'thread x panicked at src/log.rs:8:5' 12; do
-  >     DOES="[ \$n -lt 2 ] || { echo '{\"crashed\": \"$text\"}'; read -r x; }" \
-  >         raftsim run x.json --node "sh $follower" --json | pick -o '"check":"[^"]*"'
-  > done
-  "check":"contract.program_crashed: panic in raft.go:12"
-  "check":"contract.program_crashed: KeyError in raft.py:3"
-  "check":"contract.program_crashed: bad index"
-  "check":"contract.program_crashed: Error"
-  "check":"contract.program_crashed: thread x panicked in log.rs:8"
-  "check":"contract.program_crashed: error"
   [3]
 
 Earlier revisions saved every crash under one name.

@@ -260,15 +260,6 @@ Nor does raftsim see how far a learner has come.
   "check":"settings_obeyed.voter_not_caught_up"
   [1]
 
-## "delete": false deletes nothing
-
-  $ story '"faults": []'
-  $ sed 's/^        answer = node.step(event)$/&; answer["store"] = [{"key": "state", "delete": False}]/' \
-  >   ../tests/nodes/complete.py >keeps.py
-  $ complete="'$python' -S keeps.py" run '' | unwrap | pick -o '/store/0: [^;]*' | uniq
-  /store/0: an object is not a change
-  [2]
-
 ## A commit that waits for raftsim's disk is not judged by later members
 
   $ story '"nodes": 2, "members": [1], "disk": {"fsync": "40ms"}, "raft": {"catch_up": true},

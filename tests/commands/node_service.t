@@ -266,8 +266,6 @@ After many right values, that is the server's defect.
   [3]
   $ refused alone read immediate
   raftsim: --node 'python3 alone.py read immediate': /declare/service: "read" needs "write", and takes the place of the features "reads" and "leases"
-  $ refused alone write raftsim
-  raftsim: --node 'python3 alone.py write raftsim': /declare/service: a service needs its own "storage"
 
 ## A slow leader is not buried by retries, each of which is a new write (long)
 

@@ -49,3 +49,24 @@ Test(error_line, passes_over_logs_and_stacks)
         cr_expect_not(error_line_matches(lines[i]), "%s", lines[i]);
     }
 }
+
+Test(error_line, leaves_values_out_of_a_signature)
+{
+    static const char *const rows[][3] = {
+        {"panic: term 7 as leader in a/raft.go:12 in f", "",
+         "panic in raft.go:12"},
+        {"KeyError in raft.py:3 in f", "", "KeyError in raft.py:3"},
+        {"KeyError: 1", "on_timer", "KeyError in on_timer"},
+        {"bad index 12", "", "bad index"},
+        {"Error: no [a] at 10.0.0.1:80", "", "Error"},
+        {"thread x panicked at src/log.rs:8:5", "",
+         "thread x panicked in log.rs:8"},
+        {"12", "", "error"},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char signature[48];
+        error_line_signature(signature, sizeof signature, rows[i][0],
+                             rows[i][1]);
+        cr_expect_str_eq(signature, rows[i][2]);
+    }
+}
