@@ -72,6 +72,11 @@ void program_child_crashed(struct program_child *child, const char *crash)
     program_child_fail(child, "%s", crash);
 }
 
+void program_child_refuse(struct program_child *child, const char *text)
+{
+    program_child_fail(child, "%s", text);
+}
+
 void program_child_abandon(struct program_child *child)
 {
     program_child_fail(child, "error");
