@@ -1,5 +1,5 @@
-#include "tools/nodes/native/declaration.h"
-
+/* The declaration, in which the kit says what the server shows and can do
+ * (tools/manual/protocol.md). */
 #include <ctype.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -19,6 +19,7 @@
 #include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/pipe.h"
+#include "tools/nodes/native/top.h"
 
 /* Many short runs find more than a few long ones. */
 #define USUAL_COMMANDS 200
@@ -76,7 +77,7 @@ static void put_name(struct sim_json_writer *line)
 {
     const char *file = strrchr(source.path, '/') + 1;
     char name[NAME_SIZE + 1] = "";
-    for (size_t i = 0; i < lesser(strcspn(file, "."), NAME_SIZE); i++) {
+    for (size_t i = 0; i < sim_min(strcspn(file, "."), NAME_SIZE); i++) {
         name[i] = (char)(isalnum((unsigned char)file[i]) != 0 ? file[i] : '-');
     }
     sim_json_put_text(line, "name", name[0] != '\0' ? name : "native");

@@ -16,9 +16,8 @@
 #include "tools/nodes/native/common/input.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
-#include "tools/nodes/native/declaration.h"
 #include "tools/nodes/native/linux/process.h"
-#include "tools/nodes/native/step.h"
+#include "tools/nodes/native/top.h"
 
 #define HAS_FSGSBASE 2u
 

@@ -1,5 +1,6 @@
-#include "tools/nodes/native/program.h"
-
+/* Puts the user's program on the simulated machine: its addresses, files,
+ * environment and command, and the hooks that join linux/ to the other layers.
+ */
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +23,7 @@
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/process.h"
-#include "tools/nodes/native/linux/trap.h"
+#include "tools/nodes/native/top.h"
 
 /* --- the command ---------------------------------------------------------- */
 

@@ -61,7 +61,8 @@ const char *admin_join_command(void)
 static char *find_id(const struct sim_server_request *find, uint32_t node,
                      struct sim_text *reply)
 {
-    clients_ask_admin(find, node, NULL, reply);
+    clients_ask(machine.node, find, &(struct placeholders){.node = node},
+                reply);
     char *pattern =
         template_expand_with(
             find->ok, &(struct placeholders){.node = node, .found = FOUND})
@@ -81,8 +82,9 @@ static void carry_out(void *argument)
     bool is_lost = find->is_given && id == NULL;
     if (!is_lost) {
         reply.size = 0;
-        outcome =
-            clients_ask_admin(&request->form->main, request->node, id, &reply);
+        outcome = clients_ask(
+            machine.node, &request->form->main,
+            &(struct placeholders){request->node, .found = id}, &reply);
     }
     char *reason = sim_format("/admin/%s%s got: %.200s", request->key,
                               is_lost ? "/find" : "", reply.bytes);

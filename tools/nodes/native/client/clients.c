@@ -123,8 +123,8 @@ static void put_reason(struct sim_json_writer *result, long error,
         sim_text_add(&text, " after %s: ", sim_count(reply->size, "byte").text);
     }
     /* raftsim leaves out the middle of a long reply. */
-    size_t head = lesser(reply->size, QUOTED_BYTES);
-    size_t tail = lesser(reply->size - head, QUOTED_BYTES);
+    size_t head = sim_min(reply->size, QUOTED_BYTES);
+    size_t tail = sim_min(reply->size - head, QUOTED_BYTES);
     add_escaped(&text, reply->bytes, head);
     add_escaped(&text, reply->bytes + reply->size - tail, tail);
     sim_json_put_text(result, "reason", text.bytes);
@@ -308,10 +308,8 @@ static long receive_reply(struct connection *connection,
 }
 
 /* Returns 0 or an error. */
-static long make_request(uint32_t node,
-                         const struct sim_server_request *request,
-                         const struct client *client,
-                         struct placeholders values, struct sim_text *reply,
+static long make_request(uint32_t node, struct request request,
+                         const struct client *client, struct sim_text *reply,
                          enum delivery *delivery)
 {
     struct sim_text bytes = {0};
@@ -324,43 +322,22 @@ static long make_request(uint32_t node,
     }
     const char *usual =
         client != NULL ? protocol()->requests[client->call] : "";
-    values.is_raw = settings.client.protocol == SIM_SERVER_RAW;
-    struct sim_text line =
-        template_expand_with(or_default(request->request, usual), &values);
-    protocol()->put_request(&bytes, &line, request, &values);
+    request.values.is_raw = settings.client.protocol == SIM_SERVER_RAW;
+    request.line = template_expand_with(
+        or_default(request.form->request, usual), &request.values);
+    protocol()->put_request(&bytes, &request);
     send_request(connection, &bytes);
     error = receive_reply(connection, client, reply);
     *delivery = connection->is_shared ? PIPELINED : ALONE;
     leave(connection);
     bytes_free(&bytes);
-    bytes_free(&line);
+    bytes_free(&request.line);
     return error;
 }
 
 static bool matches(const char *pattern, const struct sim_text *reply)
 {
     return pattern != NULL && fnmatch(pattern, reply->bytes, 0) == 0;
-}
-
-/* Returns whether a request that is not a client's has succeeded. */
-static bool is_ok(const struct sim_server_request *request,
-                  const struct sim_text *reply)
-{
-    return matches(or_default(request->ok, protocol()->oks[SIM_SERVER_WRITE]),
-                   reply);
-}
-
-bool clients_ask(uint32_t node, const struct sim_server_request *request,
-                 struct sim_text *reply)
-{
-    enum delivery delivery = NOT_SENT;
-    long error = make_request(node, request, NULL,
-                              (struct placeholders){.node = machine.node},
-                              reply, &delivery);
-    if (error != 0) {
-        sim_text_put(reply, strerror((int)-error));
-    }
-    return error == 0 && is_ok(request, reply);
 }
 
 /* --- writes and reads ----------------------------------------------------- */
@@ -477,27 +454,32 @@ static void put_result(struct sim_json_writer *result,
  * incarnations. */
 static uint64_t new_id(void)
 {
-    clients.last_us = greater(clients.last_us + 1, machine.now_ns / NS_PER_US);
+    clients.last_us = sim_max(clients.last_us + 1, machine.now_ns / NS_PER_US);
     return clients.last_us * 10 + machine.node;
 }
 
-enum sim_outcome clients_ask_admin(const struct sim_server_request *request,
-                                   uint32_t node, const char *found,
-                                   struct sim_text *reply)
+enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
+                             const struct placeholders *about,
+                             struct sim_text *reply)
 {
+    struct request request = {form, .values.node = machine.node};
     enum delivery delivery = NOT_SENT;
-    long error = make_request(
-        machine.node, request, NULL,
-        (struct placeholders){.id = new_id(), .node = node, .found = found},
-        reply, &delivery);
+    if (about != NULL) {
+        request.values = *about;
+        request.values.id = new_id();
+    }
+    long error = make_request(to, request, NULL, reply, &delivery);
     if (error != 0) {
         sim_text_put(reply, strerror((int)-error));
         return delivery == NOT_SENT ? SIM_OUTCOME_REFUSED : SIM_OUTCOME_UNKNOWN;
     }
-    if (is_refusal(request, reply)) {
+    if (about != NULL && is_refusal(form, reply)) {
         return SIM_OUTCOME_REFUSED;
     }
-    return is_ok(request, reply) ? SIM_OUTCOME_OK : SIM_OUTCOME_UNKNOWN;
+    return matches(or_default(form->ok, protocol()->oks[SIM_SERVER_WRITE]),
+                   reply)
+               ? SIM_OUTCOME_OK
+               : SIM_OUTCOME_UNKNOWN;
 }
 
 static void run_client(void *argument)
@@ -505,12 +487,10 @@ static void run_client(void *argument)
     struct client *client = argument;
     struct sim_text reply = {0};
     enum delivery delivery = NOT_SENT;
-    long error = make_request(machine.node, request_of(client->call), client,
-                              (struct placeholders){.node = machine.node,
-                                                    .key = client->key,
-                                                    .value = client->value,
-                                                    .id = new_id()},
-                              &reply, &delivery);
+    const struct request request = {
+        request_of(client->call),
+        .values = {machine.node, client->key, client->value, .id = new_id()}};
+    long error = make_request(machine.node, request, client, &reply, &delivery);
     if (client->id != 0) {
         sim_json_open_object(&clients.results, NULL);
         sim_json_put_number(&clients.results, "id", (uint64_t)client->id);

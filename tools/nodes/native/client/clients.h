@@ -12,6 +12,7 @@
 #include "sim/node.h"
 #include "tools/nodes/native/common/input.h"
 #include "tools/nodes/native/common/settings.h"
+#include "tools/nodes/native/common/templates.h"
 
 /* Returns the calls that the settings have, with spaces between them. */
 const char *clients_calls(void);
@@ -27,15 +28,12 @@ bool clients_take_input(const cJSON *input, const char *kind);
 /* Adds the results so far to a reply. */
 void clients_report(void);
 
-/* Sends a node a request in the form of the settings, from a thread of the kit.
- * Adds the reply to `reply`, and returns whether it is an OK. */
-bool clients_ask(uint32_t node, const struct sim_server_request *request,
-                 struct sim_text *reply);
-
-/* Sends this node a request that is about `node`, in the same way. `found` may
- * be NULL. */
-enum sim_outcome clients_ask_admin(const struct sim_server_request *request,
-                                   uint32_t node, const char *found,
-                                   struct sim_text *reply);
+/* Sends the node `to` a request of the settings, from a thread of the kit, and
+ * adds the reply or an error to `reply`. Only an admin request has `about`,
+ * which gives its {node} and {found}; it also gets an {id}, and its "refused"
+ * counts. */
+enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
+                             const struct placeholders *about,
+                             struct sim_text *reply);
 
 #endif

@@ -52,19 +52,14 @@ static void write_real(const char *path, const struct sim_text *text)
 /* Adds all of a real file. Returns false, with errno, if that fails. */
 static bool read_real(struct sim_text *text, const char *path)
 {
-    char part[16384];
     FILE *file = fopen(path, "rb");
-    if (file == NULL) {
+    struct stat status;
+    if (file == NULL || fstat(fileno(file), &status) != 0) {
         return false;
     }
-    size_t size = 0;
-    do {
-        size = fread(part, 1, sizeof part, file);
-        bytes_add(text, part, size);
-    } while (size == sizeof part);
-    bool good = ferror(file) == 0;
-    fclose(file);
-    return good;
+    size_t size = (size_t)status.st_size;
+    bool is_whole = fread(bytes_extend(text, size), 1, size, file) == size;
+    return fclose(file) == 0 && is_whole;
 }
 
 /* --- disks ---------------------------------------------------------------- */
@@ -137,8 +132,8 @@ void forming_restore(const char *folder)
     }
     for (size_t at = 0; at < disk.size;) {
         int64_t size = 0;
-        memcpy(&size, disk.bytes + at, lesser(sizeof size, disk.size - at));
-        const char *path = disk.bytes + lesser(at + sizeof size, disk.size);
+        memcpy(&size, disk.bytes + at, sim_min(sizeof size, disk.size - at));
+        const char *path = disk.bytes + sim_min(at + sizeof size, disk.size);
         at += sizeof size + strlen(path) + 1;
         if (at > disk.size ||
             (size != FOLDER && (size_t)size > disk.size - at)) {
@@ -179,7 +174,7 @@ static void ask_until_ok(uint32_t node, const char *key,
         threads_wait(SLEEPS, machine.now_ns +
                                  turn_ms() * NS_PER_MS / ATTEMPTS_PER_TURN);
         reply.size = 0;
-        if (clients_ask(node, request, &reply)) {
+        if (clients_ask(node, request, NULL, &reply) == SIM_OUTCOME_OK) {
             break;
         }
         if (i == ATTEMPTS_PER_TURN) {
@@ -275,7 +270,7 @@ static void form(const char *folder, const char *mark)
     }
     if (ended < 0 || status != 0 || access(last, F_OK) != 0) {
         read_real(&text, output);
-        fputs(text.bytes + text.size - lesser(text.size, PAGE_BYTES), stderr);
+        fputs(text.bytes + text.size - sim_min(text.size, PAGE_BYTES), stderr);
         kit_fail("a cluster of %" PRIu32 " nodes did not form. All that they "
                  "printed is in %s.",
                  machine.nodes, output);

@@ -115,7 +115,7 @@ static bool is_same(struct claim a, struct claim b)
 static struct claim ask(void)
 {
     struct sim_text reply = {0};
-    clients_ask(machine.node, &settings.leader.status, &reply);
+    clients_ask(machine.node, &settings.leader.status, NULL, &reply);
     bytes_free(&leader.reply);
     leader.reply = reply;
     return claim_in(reply.bytes);

@@ -48,13 +48,10 @@ static const char *after_block(const struct sim_text *received, const char *at,
 
 /* --- lines: one in each direction ----------------------------------------- */
 
-static void put_line(struct sim_text *bytes, const struct sim_text *line,
-                     const struct sim_server_request *request,
-                     const struct placeholders *values)
+static void put_line(struct sim_text *bytes, const struct request *request)
 {
-    (void)request;
-    (void)values;
-    sim_text_add(bytes, "%s\n", line->bytes);
+
+    sim_text_add(bytes, "%s\n", request->line.bytes);
 }
 
 static size_t take_line(const struct sim_text *received, bool is_at_end,
@@ -69,13 +66,10 @@ static size_t take_line(const struct sim_text *received, bool is_at_end,
 
 /* --- raw: any bytes, with a reply that a length or a pattern ends --------- */
 
-static void put_raw(struct sim_text *bytes, const struct sim_text *line,
-                    const struct sim_server_request *request,
-                    const struct placeholders *values)
+static void put_raw(struct sim_text *bytes, const struct request *request)
 {
-    (void)request;
-    (void)values;
-    bytes_add(bytes, line->bytes, line->size);
+
+    bytes_add(bytes, request->line.bytes, request->line.size);
 }
 
 static size_t take_raw(const struct sim_text *received, bool is_at_end,
@@ -111,15 +105,12 @@ static size_t take_raw(const struct sim_text *received, bool is_at_end,
 
 /* --- Redis: RESP 2 and 3 -------------------------------------------------- */
 
-static void put_command(struct sim_text *bytes, const struct sim_text *line,
-                        const struct sim_server_request *request,
-                        const struct placeholders *values)
+static void put_command(struct sim_text *bytes, const struct request *request)
 {
     struct sim_text parts = {0};
-    const char *at = line->bytes;
+    const char *at = request->line.bytes;
     size_t count = 0;
-    (void)request;
-    (void)values;
+
     sim_text_put(&parts, "");
     for (size_t size; *(at += strspn(at, " ")) != '\0'; at += size) {
         size = strcspn(at, " ");
@@ -182,19 +173,17 @@ static const char *value_of(const char *line, const char *name)
     return *line == ':' ? line + 1 + strspn(line + 1, " \t") : NULL;
 }
 
-static bool has_header(const struct sim_server_request *request,
-                       const char *name)
+static bool has_header(const struct request *request, const char *name)
 {
-    for (uint32_t i = 0; i < request->headers.n_items; i++) {
-        if (value_of(request->headers.items[i], name) != NULL) {
+    for (uint32_t i = 0; i < request->form->headers.n_items; i++) {
+        if (value_of(request->form->headers.items[i], name) != NULL) {
             return true;
         }
     }
     return false;
 }
 
-static void put_default(struct sim_text *bytes,
-                        const struct sim_server_request *request,
+static void put_default(struct sim_text *bytes, const struct request *request,
                         const char *name, const char *value)
 {
     if (!has_header(request, name)) {
@@ -203,23 +192,23 @@ static void put_default(struct sim_text *bytes,
 }
 
 /* The user's header replaces the kit's, but only the kit knows the length. */
-static void put_http(struct sim_text *bytes, const struct sim_text *line,
-                     const struct sim_server_request *request,
-                     const struct placeholders *values)
+static void put_http(struct sim_text *bytes, const struct request *request)
 {
-    char *body =
-        template_expand_with(or_default(request->body, ""), values).bytes;
+    char *body = template_expand_with(or_default(request->form->body, ""),
+                                      &request->values)
+                     .bytes;
     size_t size = strlen(body);
     bool is_chunked = has_header(request, "Transfer-Encoding");
-    sim_text_add(bytes, "%s HTTP/1.1\r\n", line->bytes);
+    sim_text_add(bytes, "%s HTTP/1.1\r\n", request->line.bytes);
     put_default(bytes, request, "Host", "localhost");
     put_default(bytes, request, "Connection", "close");
     if (!is_chunked) {
         sim_text_add(bytes, "Content-Length: %zu\r\n", size);
     }
-    for (uint32_t i = 0; i < request->headers.n_items; i++) {
-        char *header =
-            template_expand_with(request->headers.items[i], values).bytes;
+    for (uint32_t i = 0; i < request->form->headers.n_items; i++) {
+        char *header = template_expand_with(request->form->headers.items[i],
+                                            &request->values)
+                           .bytes;
         if (value_of(header, "Content-Length") == NULL) {
             sim_text_add(bytes, "%s\r\n", header);
         }

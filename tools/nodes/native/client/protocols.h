@@ -6,6 +6,12 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
 
+struct request {
+    const struct sim_server_request *form; /* Its entry in the settings. */
+    struct placeholders values;
+    struct sim_text line; /* The form's "request", with the values filled in. */
+};
+
 struct protocol {
     bool keeps_connections;
 
@@ -14,10 +20,8 @@ struct protocol {
     const char *requests[SIM_SERVER_CALLS], *oks[SIM_SERVER_CALLS];
     const char *missing[4]; /* Alternative patterns, ended by NULL. */
 
-    /* `line` is the member "request" of `request`, with `values` filled in. */
-    void (*put_request)(struct sim_text *bytes, const struct sim_text *line,
-                        const struct sim_server_request *request,
-                        const struct placeholders *values);
+    /* Adds the bytes that are sent. */
+    void (*put_request)(struct sim_text *bytes, const struct request *request);
 
     /* If `received` begins with a whole reply, adds its text and returns its
      * size. Otherwise returns 0. `received` has data, if only its final NUL. */

@@ -92,7 +92,7 @@ size_t binary_take_frame(const struct sim_server_frame *frame,
     for (size_t i = 0; i < form->size; i++) {
         length |= (uint64_t)(unsigned char)bytes[from + i] << shift_of(form, i);
     }
-    int64_t stated = (int64_t)(lesser(length, UINT32_MAX) +
+    int64_t stated = (int64_t)(sim_min(length, UINT32_MAX) +
                                (frame->counts_itself ? from : end)) +
                      frame->extra;
     uint64_t whole = stated > (int64_t)end ? (uint64_t)stated : end;

@@ -69,7 +69,7 @@ static bool shows_crash(const char *text)
 static void keep_up_to(struct sim_text *text, const void *data, size_t size,
                        size_t most)
 {
-    bytes_add(text, data, lesser(size, most - text->size));
+    bytes_add(text, data, sim_min(size, most - text->size));
 }
 
 /* Rust goes on without the thread that panics. */
@@ -185,7 +185,7 @@ char *console_last_lines(void)
          at += strcspn(at, "\n")) {
         at += strspn(at, "\n");
         size_t size = strcspn(at, "\n");
-        sim_text_add(&lines, "%.*s%s\n", (int)lesser(size, LINE_BYTES), at,
+        sim_text_add(&lines, "%.*s%s\n", (int)sim_min(size, LINE_BYTES), at,
                      size > LINE_BYTES ? "..." : "");
     }
     return lines.bytes;

@@ -250,7 +250,7 @@ struct call_stack stacks_of(const struct thread *thread)
 bool stacks_is_in(const struct call_stack *stack, const char *text)
 {
     for (size_t i = 0;
-         session() != NULL && i < lesser(stack->count, INNERMOST_CALLS); i++) {
+         session() != NULL && i < sim_min(stack->count, INNERMOST_CALLS); i++) {
         struct site *site = site_at(stack->addresses[i]);
         if (site->symbol == NULL) {
             void *module = dwfl.addrmodule(session(), site->address);
@@ -429,7 +429,7 @@ const char *stacks_describe(void)
     struct sim_text text = {0};
     struct call_stack stack = stacks_of(current);
     struct locations locations = stacks_locate(&stack);
-    for (size_t i = 0; i < lesser(locations.count, SENTENCE_LOCATIONS); i++) {
+    for (size_t i = 0; i < sim_min(locations.count, SENTENCE_LOCATIONS); i++) {
         const struct source_location *location = &locations.items[i];
         sim_text_add(&text, "%s %s:%lu, in %s",
                      i == 0 ? " It is at" : ", called from", location->file,

@@ -45,7 +45,7 @@ static struct {
 
 static long read_glue(struct description *socket, void *data, size_t size)
 {
-    size = lesser(size, glue.to_glue.size);
+    size = sim_min(size, glue.to_glue.size);
     bool blocks = size == 0 && (socket->flags & O_NONBLOCK) == 0;
     glue.reader = blocks ? current : NULL;
     if (size == 0) {
@@ -146,7 +146,7 @@ static void remember_command(const char *line)
 /* Returns the digits of a given command that begins with these, or NULL. */
 static const char *given_with(const char *digits, size_t n_digits)
 {
-    for (size_t i = 0; i < lesser(glue.n_given, KEPT_COMMANDS); i++) {
+    for (size_t i = 0; i < sim_min(glue.n_given, KEPT_COMMANDS); i++) {
         if (n_digits > 0 && strncmp(glue.given[i], digits, n_digits) == 0) {
             return glue.given[i];
         }
@@ -223,7 +223,7 @@ static char *ask(uint64_t from, size_t line_bytes)
     glue.is_asked = true;
     glue.from = from;
     sim_text_add(&glue.to_glue, "%s%0*llu\n", verb,
-                 (int)(greater(line_bytes, strlen(verb)) - strlen(verb)),
+                 (int)(sim_max(line_bytes, strlen(verb)) - strlen(verb)),
                  (unsigned long long)from);
     if (glue.reader != NULL) {
         threads_run_only(glue.reader);

@@ -52,8 +52,8 @@ static bool is_same(const struct entry *a, const struct entry *b)
 static uint64_t first_change(const struct log *seen)
 {
     const struct log *old = &state.log;
-    uint64_t index = greater(seen->first, old->first);
-    while (index <= lesser(last_of(old), last_of(seen)) &&
+    uint64_t index = sim_max(seen->first, old->first);
+    while (index <= sim_min(last_of(old), last_of(seen)) &&
            is_same(&old->entries[index - old->first],
                    &seen->entries[index - seen->first])) {
         index++;

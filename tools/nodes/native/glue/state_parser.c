@@ -50,7 +50,7 @@ static bool read_number(const char **at, uint64_t *number)
 static const char *role_named(const char *name, size_t size)
 {
     static struct sim_json_writer question;
-    for (uint32_t i = 0; i < lesser(known.n_roles, KNOWN_ROLES); i++) {
+    for (uint32_t i = 0; i < sim_min(known.n_roles, KNOWN_ROLES); i++) {
         if (strncmp(known.roles[i].name, name, size) == 0 &&
             known.roles[i].name[size] == '\0') {
             return known.roles[i].role;
@@ -196,7 +196,7 @@ static void read_snapshot(const char *line, struct log *log)
             "to see each entry. Let the Raft compact its log later.");
     }
     log->snapshot_term = log->snapshot > 0 ? log->snapshot_term : 0;
-    log->first = greater(log->first, log->snapshot + 1);
+    log->first = sim_max(log->first, log->snapshot + 1);
 }
 
 /* Skips empty lines, which follow an entry whose text ends with a line break.

@@ -209,7 +209,7 @@ HANDLER(call_io_getevents, size_t id, long least, long most,
     while (context->id != 0 && context->events.size / each < (size_t)least &&
            threads_wait(WAITS_FOR_EVENT, until_ns)) {
     }
-    size_t count = lesser(context->events.size / each, (size_t)most);
+    size_t count = sim_min(context->events.size / each, (size_t)most);
     if (count == 0) {
         threads_poll();
         return context->id != 0 ? 0 : -EINVAL;

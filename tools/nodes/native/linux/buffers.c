@@ -55,7 +55,7 @@ size_t vector_size(const struct iovec *parts, size_t count)
 void vector_scatter(const struct iovec *parts, const char *data, size_t size)
 {
     for (; size > 0; parts++) {
-        size_t part = lesser(size, parts->iov_len);
+        size_t part = sim_min(size, parts->iov_len);
         if (part > 0) {
             memcpy(parts->iov_base, data, part);
         }

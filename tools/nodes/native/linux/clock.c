@@ -58,7 +58,7 @@ uint64_t clock_after_ns(const struct timespec *span)
 uint64_t clock_at_ns(const struct timespec *time, bool is_of_day)
 {
     uint64_t ns = clock_ns_of(time);
-    return ns == NEVER || !is_of_day ? ns : ns - lesser(ns, machine.day_ns);
+    return ns == NEVER || !is_of_day ? ns : ns - sim_min(ns, machine.day_ns);
 }
 
 uint64_t clock_after_ms(int timeout_ms)

@@ -101,7 +101,7 @@ uint64_t counters_run(void)
                 period_ns > 0 ? timer->due_ns + count * period_ns : NEVER;
             description_notify(&timer->base);
         }
-        next_ns = lesser(next_ns, timer->due_ns);
+        next_ns = sim_min(next_ns, timer->due_ns);
     }
     return next_ns;
 }

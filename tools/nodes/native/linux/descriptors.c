@@ -173,7 +173,7 @@ static long try_write(struct description *description, void *argument)
 
 long description_read(struct description *description, void *data, size_t size)
 {
-    struct iovec part = {data, lesser(size, INT_MAX)};
+    struct iovec part = {data, sim_min(size, INT_MAX)};
     if ((description->flags & O_ACCMODE) == O_WRONLY) {
         return -EBADF;
     }

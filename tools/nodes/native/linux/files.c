@@ -317,7 +317,7 @@ HANDLER(call_lseek, int descriptor, long offset, int whence)
                           : result_of(lseek(base->number, offset, whence));
     }
     if (file->entries.size > 0 && whence == SEEK_SET) {
-        file->position = lesser((size_t)offset, file->entries.size);
+        file->position = sim_min((size_t)offset, file->entries.size);
         file->entries.size = file->position > 0 ? file->entries.size : 0;
         return offset;
     }
@@ -334,7 +334,7 @@ HANDLER(call_sendfile, int to, int from, long *given_offset, size_t most)
         given_offset != NULL ? *given_offset : call_lseek(from, 0, SEEK_CUR);
     char *data = sim_realloc(NULL, SEND_BYTES, 1);
     long size =
-        read_at(descriptors_get(from), data, lesser(most, SEND_BYTES), offset);
+        read_at(descriptors_get(from), data, sim_min(most, SEND_BYTES), offset);
     size = size > 0 ? description_write(target, data, (size_t)size) : size;
     free(data);
     if (size > 0 && given_offset != NULL) {

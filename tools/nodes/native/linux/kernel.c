@@ -113,7 +113,7 @@ void kernel_take_result(long ticket, long result)
 static void put_signed(struct sim_json_writer *line, long number)
 {
     if (number >= 0) {
-        sim_json_put_number(line, NULL, lesser((uint64_t)number, MAX_NUMBER));
+        sim_json_put_number(line, NULL, sim_min((uint64_t)number, MAX_NUMBER));
         return;
     }
     struct sim_phrase digits =

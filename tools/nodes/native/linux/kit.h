@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sim/base/numbers.h"
 #include "sim/random/prng.h"
 
 #define NEVER UINT64_MAX
@@ -33,8 +34,9 @@ struct machine {
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
     uint64_t timeout_ns;  /* The program's usual timeout, the unit of pauses. */
     uint64_t
-        preempts_until_ns;  /* End of the time in which preemption.h applies. */
-    struct sim_prng random; /* Source of the program's random bytes. */
+        preempts_until_ns; /* End of the time in which preemption.h applies. */
+    uint64_t longest_wait_ns; /* Longest sleep or timeout so far. */
+    struct sim_prng random;   /* Source of the program's random bytes. */
     struct sim_prng schedule; /* Source of the scheduler's choices. */
     const char *program_path, *inside_path; /* Real paths; see inside.h. */
 };
@@ -75,16 +77,6 @@ static inline void *pointer_to(uintptr_t address)
                void *pointer;
            }){address}
         .pointer;
-}
-
-static inline uint64_t lesser(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
-static inline uint64_t greater(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
 }
 
 /* Turns the result of a real call into that of a system call. */

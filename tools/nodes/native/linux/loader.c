@@ -44,7 +44,7 @@ static bool has_section(const struct image *image, const char *name)
            pread(image->file, &table, sizeof table,
                  (off_t)(header->e_shoff + header->e_shstrndx * sizeof table)) >
                0 &&
-           pread(image->file, names, lesser(table.sh_size, sizeof names),
+           pread(image->file, names, sim_min(table.sh_size, sizeof names),
                  (off_t)table.sh_offset) > 0 &&
            memmem(names, sizeof names, name, strlen(name) + 1) != NULL;
 }
@@ -75,7 +75,7 @@ static void read_image(const char *path, struct image *image)
         const Elf64_Phdr *segment = &image->segments[i];
         if (segment->p_type == PT_INTERP &&
             pread(image->file, image->interpreter,
-                  lesser(segment->p_filesz, PATH_MAX - 1),
+                  sim_min(segment->p_filesz, PATH_MAX - 1),
                   (off_t)segment->p_offset) <= 0) {
             kit_fail("%s is damaged", path);
         }
@@ -173,7 +173,7 @@ static void load(const char *path, struct image *image)
     image->is_go = has_section(image, ".noptrdata");
     const Elf64_Phdr *segments = image->segments;
     for (size_t i = 0; i < image->header.e_phnum; i++) {
-        end = greater(end, segments[i].p_vaddr + segments[i].p_memsz);
+        end = sim_max(end, segments[i].p_vaddr + segments[i].p_memsz);
     }
     image->base = image->header.e_type == ET_DYN ? memory_reserve(end) : 0;
     for (size_t i = 0; i < image->header.e_phnum; i++) {

@@ -73,7 +73,7 @@ static void store(struct copy *copy, size_t offset, const char *data,
 {
     /* Pages that stay holes need not be compared. */
     for (size_t at = 0; at < size; at += PAGE_BYTES) {
-        size_t part = lesser(size - at, PAGE_BYTES);
+        size_t part = sim_min(size - at, PAGE_BYTES);
         bool is_blank = offset + at >= copy->size && data[at] == 0 &&
                         memcmp(data + at, data + at + 1, part - 1) == 0;
         if (!is_blank) {
@@ -83,7 +83,7 @@ static void store(struct copy *copy, size_t offset, const char *data,
             memcpy(copy->written + offset + at, data + at, part);
         }
     }
-    copy->size = greater(copy->size, offset + size);
+    copy->size = sim_max(copy->size, offset + size);
 }
 
 static void read_copy(struct copy *copy, size_t offset, size_t size)
@@ -92,7 +92,7 @@ static void read_copy(struct copy *copy, size_t offset, size_t size)
     for (size_t end = offset + size; offset < end && got > 0; offset += got) {
         got = 0;
         if (kernel_call("pread", "inn", copy->number,
-                        (long)lesser(end - offset, READ_BYTES),
+                        (long)sim_min(end - offset, READ_BYTES),
                         (long)offset) > 0) {
             const char *data = kernel_next_data(&got);
             store(copy, offset, data, got);
@@ -150,9 +150,9 @@ static void visit_pages(struct copy *copy,
     off_t from = lseek(copy->memory, 0, SEEK_DATA);
     while (from >= 0 && (size_t)from < copy->size) {
         off_t hole = lseek(copy->memory, from, SEEK_HOLE);
-        size_t end = lesser((size_t)hole, copy->size);
+        size_t end = sim_min((size_t)hole, copy->size);
         for (size_t at = (size_t)from; at < end; at += PAGE_BYTES) {
-            visit(copy, at, lesser(end - at, PAGE_BYTES));
+            visit(copy, at, sim_min(end - at, PAGE_BYTES));
         }
         from = lseek(copy->memory, hole, SEEK_DATA);
     }

@@ -32,7 +32,7 @@ static long put_end_of_list(void *data, size_t room)
     } end = {
         {.nlmsg_len = sizeof end, .nlmsg_type = NLMSG_DONE, .nlmsg_seq = 1}, 0};
     if (data != NULL) {
-        memcpy(data, &end, lesser(room, sizeof end));
+        memcpy(data, &end, sim_min(room, sizeof end));
     }
     return sizeof end;
 }

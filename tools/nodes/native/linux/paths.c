@@ -284,7 +284,7 @@ HANDLER(call_readlinkat, int folder, const char *path, char *target, int room)
     struct stat status;
     long error = room <= 0 ? -EINVAL : find(folder, path, &resolved);
     if (error == 0 && strcmp(resolved.whole, "/proc/self/exe") == 0) {
-        size_t size = lesser(strlen(machine.program_path), (size_t)room);
+        size_t size = sim_min(strlen(machine.program_path), (size_t)room);
         memcpy(target, machine.program_path, size);
         return (long)size;
     }

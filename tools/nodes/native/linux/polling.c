@@ -157,12 +157,12 @@ HANDLER(call_pselect6, int n_bits, void *reads, void *writes, void *exceptions,
         return -EINVAL;
     }
     const struct select_query query = {
-        lesser((size_t)n_bits, PROCESS_MAX_DESCRIPTORS),
+        sim_min((size_t)n_bits, PROCESS_MAX_DESCRIPTORS),
         {reads, writes, exceptions}};
     uint64_t until_ns = clock_after_ns(timeout);
     long count = look_until(look_at_sets, &query, until_ns);
     if (until_ns != NEVER) {
-        *timeout = clock_span_of(until_ns - lesser(until_ns, machine.now_ns));
+        *timeout = clock_span_of(until_ns - sim_min(until_ns, machine.now_ns));
     }
     return count < 0 ? count : go_through_sets(&query, true);
 }

@@ -38,7 +38,7 @@ static bool is_open(void)
 static void offer(uintptr_t stack_pointer, const char *where)
 {
     uint8_t *visits = &preemptions.visits[stack_pointer / FRAME_BYTES % SITES];
-    *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
+    *visits = (uint8_t)sim_min(*visits + 1u, UINT8_MAX);
     if (machine.now_ns + CREDIT_TIMEOUTS * machine.timeout_ns / *visits <
             preemptions.budget_ns ||
         sim_prng_below(&machine.schedule, 2u + *visits) != 0) {
@@ -47,7 +47,7 @@ static void offer(uintptr_t stack_pointer, const char *where)
     uint64_t pause_ns =
         1 +
         sim_prng_below(&machine.schedule, machine.timeout_ns / LONGEST_DIVISOR);
-    preemptions.budget_ns = greater(preemptions.budget_ns, machine.now_ns) +
+    preemptions.budget_ns = sim_max(preemptions.budget_ns, machine.now_ns) +
                             pause_ns * SHARE_DIVISOR;
     preemptions.latest = where;
     threads_pause(pause_ns);

@@ -79,7 +79,7 @@ void process_random_bytes(void *bytes, size_t size)
 {
     for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
         uint64_t word = sim_prng_next(&machine.random);
-        memcpy((char *)bytes + at, &word, lesser(size - at, sizeof word));
+        memcpy((char *)bytes + at, &word, sim_min(size - at, sizeof word));
     }
 }
 

@@ -44,7 +44,7 @@ static size_t find_in(int file, const Elf64_Shdr *table,
     Elf64_Sym *symbols = read_part(file, table->sh_offset, table->sh_size);
     char *names = read_part(file, texts->sh_offset, texts->sh_size);
     for (size_t i = 0; i < table->sh_size / sizeof *symbols; i++) {
-        const char *name = names + lesser(symbols[i].st_name, texts->sh_size);
+        const char *name = names + sim_min(symbols[i].st_name, texts->sh_size);
         for (size_t k = 0; name[0] == '_' && k < found; k++) {
             if (ELF64_ST_BIND(symbols[i].st_info) != STB_WEAK &&
                 strcmp(name, sanitizers[k].symbol) == 0) {
@@ -69,7 +69,7 @@ void sanitizers_refuse(const char *path)
         if ((at->sh_type == SHT_DYNSYM || at->sh_type == SHT_SYMTAB) &&
             at->sh_link < header->e_shnum && at->sh_size < MAX_TABLE_BYTES &&
             sections[at->sh_link].sh_size < MAX_TABLE_BYTES) {
-            found = lesser(found, find_in(file, at, &sections[at->sh_link]));
+            found = sim_min(found, find_in(file, at, &sections[at->sh_link]));
         }
     }
     if (found < N_SANITIZERS) {

@@ -34,7 +34,7 @@ long socket_read_address(const struct socket *socket, const void *bytes,
     if (bytes == NULL) {
         return -EFAULT;
     }
-    memcpy(&six, bytes, lesser((size_t)size, sizeof six));
+    memcpy(&six, bytes, sim_min((size_t)size, sizeof six));
     memcpy(&four, bytes, sizeof four);
     /* Linux forgives a program of IPv4 that has not set the family. */
     if (four.sin_family != socket->family &&
@@ -86,7 +86,7 @@ long socket_write_address(const struct socket *socket, struct address address,
     long error = socket_check_room(bytes, size);
     if (error == 0 && bytes != NULL) {
         memcpy(bytes, socket->family == AF_INET6 ? (void *)&six : &four,
-               lesser((size_t)*size, needed));
+               sim_min((size_t)*size, needed));
         *size = (int)needed;
     }
     return error;

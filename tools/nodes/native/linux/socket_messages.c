@@ -35,7 +35,7 @@ static long try_receive(struct description *base, void *argument)
     const struct socket *socket = (struct socket *)base;
     struct transfer *transfer = argument;
     assert(transfer->done <= transfer->size);
-    long room = (long)lesser(transfer->size - transfer->done, INT_MAX);
+    long room = (long)sim_min(transfer->size - transfer->done, INT_MAX);
     size_t size = 0;
     if ((base->events & (POLLIN | POLLERR | POLLHUP)) == 0 && room > 0 &&
         !socket->listens) {
@@ -57,7 +57,7 @@ static long try_receive(struct description *base, void *argument)
     }
     const char *data = kernel_next_data(&size);
     assert(size == (size_t)result);
-    transfer->n_lost = size - lesser(size, (size_t)room);
+    transfer->n_lost = size - sim_min(size, (size_t)room);
     size -= transfer->n_lost;
     if (size > 0 && !transfer->drops) {
         memcpy(transfer->data + transfer->done, data, size);
@@ -219,7 +219,7 @@ HANDLER(call_recvfrom, int descriptor, void *data, size_t room, int flags,
         void *address, int *address_size)
 {
     struct transfer transfer = {
-        .data = data, .size = lesser(room, INT_MAX), .flags = flags};
+        .data = data, .size = sim_min(room, INT_MAX), .flags = flags};
     return receive(descriptor, &transfer, address, address_size);
 }
 
@@ -260,7 +260,7 @@ HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
     long size = receive(descriptor, &transfer, message->msg_name,
                         (int *)&message->msg_namelen);
     vector_scatter(message->msg_iov, transfer.data,
-                   size > 0 ? lesser((size_t)size, room) : 0);
+                   size > 0 ? sim_min((size_t)size, room) : 0);
     message->msg_flags = transfer.n_lost > 0 ? MSG_TRUNC : 0;
     message->msg_controllen = 0;
     free(transfer.data);
@@ -282,7 +282,7 @@ HANDLER(call_sendmsg, int descriptor, const struct msghdr *message, int flags)
     long size = call_sendto(
         descriptor, all.bytes, all.size, flags,
         message->msg_namelen > 0 ? message->msg_name : NULL,
-        (int)lesser(message->msg_namelen, sizeof(struct sockaddr_storage)));
+        (int)sim_min(message->msg_namelen, sizeof(struct sockaddr_storage)));
     bytes_free(&all);
     return size;
 }

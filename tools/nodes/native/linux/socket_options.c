@@ -81,7 +81,7 @@ HANDLER(call_setsockopt, int descriptor, int level, int name, const void *bytes,
         return -EFAULT;
     }
     if (size > 0) {
-        memcpy(&value, bytes, lesser((size_t)size, sizeof value.time));
+        memcpy(&value, bytes, sim_min((size_t)size, sizeof value.time));
     }
     switch (OPTION(level, name)) {
     case OPTION(IPPROTO_IP, IP_ADD_MEMBERSHIP):
@@ -179,7 +179,7 @@ HANDLER(call_getsockopt, int descriptor, int level, int name, void *bytes,
         return error;
     }
     memset(&value, 0, sizeof value);
-    *size = (int)lesser((size_t)*size, get(socket, level, name, &value));
+    *size = (int)sim_min((size_t)*size, get(socket, level, name, &value));
     memcpy(bytes, &value, (size_t)*size);
     return 0;
 }

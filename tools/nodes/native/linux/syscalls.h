@@ -79,4 +79,7 @@ long syscalls_call(int number, const union argument *a);
 
 const char *syscalls_name(int number);
 
+/* From now on, code below PROGRAM_END reaches only the kit. (trap.c) */
+void trap_begin(void);
+
 #endif

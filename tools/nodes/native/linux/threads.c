@@ -45,7 +45,7 @@ static struct {
     int next_id, last_id;
     uint32_t n_naps; /* of the thread that ran last, since another one did */
     uint32_t switch_ppm, pause_ppm;
-    uint64_t longest_wait_ns;
+
 } threads;
 
 /* --- switching ------------------------------------------------------------ */
@@ -226,8 +226,8 @@ uint64_t threads_next_ns(uint64_t *call_ns)
     for (size_t i = 0; i < threads.count; i++) {
         const struct thread *thread = threads.all[i];
         bool runs = thread->wait == RUNS;
-        next_ns = lesser(next_ns, runs ? machine.now_ns : thread->until_ns);
-        *call_ns = lesser(*call_ns, runs ? machine.now_ns : thread->call_ns);
+        next_ns = sim_min(next_ns, runs ? machine.now_ns : thread->until_ns);
+        *call_ns = sim_min(*call_ns, runs ? machine.now_ns : thread->call_ns);
     }
     return next_ns;
 }
@@ -241,11 +241,6 @@ bool threads_are_mid_change(void)
         }
     }
     return threads.interrupted != NULL;
-}
-
-uint64_t threads_longest_wait_ns(void)
-{
-    return threads.longest_wait_ns;
 }
 
 stack_t threads_signal_stack(void)
@@ -294,12 +289,12 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
         return false;
     }
     if (until_ns != NEVER) {
-        threads.longest_wait_ns =
-            greater(threads.longest_wait_ns, until_ns - machine.now_ns);
+        machine.longest_wait_ns =
+            sim_max(machine.longest_wait_ns, until_ns - machine.now_ns);
     }
     current->wait = wait;
     current->until_ns = until_ns;
-    current->call_ns = greater(until_ns, machine.now_ns + threads_tick_ns());
+    current->call_ns = sim_max(until_ns, machine.now_ns + threads_tick_ns());
     current->polls = 0;
     threads_yield();
     return machine.now_ns < until_ns;

@@ -125,9 +125,6 @@ uint64_t threads_next_ns(uint64_t *call_ns);
  * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
 bool threads_are_mid_change(void);
 
-/* Returns the longest sleep or timeout so far. */
-uint64_t threads_longest_wait_ns(void);
-
 /* Returns a time that is short beside the program's timeout. */
 uint64_t threads_tick_ns(void);
 

@@ -1,5 +1,5 @@
-#include "tools/nodes/native/linux/trap.h"
-
+/* The ways from the program into the kit: each system call, the instruction
+ * rdtsc, and faults. */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <stdio.h>
