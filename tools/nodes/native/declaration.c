@@ -15,7 +15,6 @@
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/leader.h"
 #include "tools/nodes/native/common/encodings.h"
-#include "tools/nodes/native/common/templates.h"
 #include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/pipe.h"

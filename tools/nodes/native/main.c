@@ -13,7 +13,6 @@
 #include <unistd.h>
 
 #include "tools/nodes/native/client/forming.h"
-#include "tools/nodes/native/common/input.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/linux/process.h"

@@ -3,13 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/node/program.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/leader.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/output.h"
-#include "tools/nodes/native/common/templates.h"
 #include "tools/nodes/native/linux/threads.h"
 
 #define FOUND "{found}"

@@ -1,7 +1,6 @@
 #include "tools/nodes/native/linux/memory.h"
 
 #include <fcntl.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>

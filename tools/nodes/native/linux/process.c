@@ -8,9 +8,7 @@
 #include <sys/resource.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
-#include <unistd.h>
 
-#include "sim/base/text.h"
 #include "sim/kernel/kernel.h"
 #include "tools/nodes/native/linux/addresses.h"
 #include "tools/nodes/native/linux/threads.h"

@@ -12,7 +12,6 @@
 #include "tools/nodes/native/linux/preemption.h"
 #include "tools/nodes/native/linux/signals.h"
 #include "tools/nodes/native/linux/sockets.h"
-#include "tools/nodes/native/linux/threads.h"
 
 static struct {
 
