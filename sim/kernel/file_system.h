@@ -109,6 +109,10 @@ void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
 /* Returns whether the files that have a name store more than so many bytes. */
 bool sim_fs_exceeds(struct sim_fs *fs, uint64_t limit_bytes);
 
+/* Returns whether `above` is the inode, or a folder on the way to it. */
+bool sim_fs_leads_to(const struct sim_inode *above,
+                     const struct sim_inode *inode);
+
 /* Adds the absolute path of a folder that has a name. */
 void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder);
 

@@ -5,10 +5,10 @@
 #include "sim/kernel/file_system_internal.h"
 
 /* A power failure may leave a folder inside itself, so a walk has to end. */
-#define MAX_DEPTH 256u
+#define MAX_DEPTH 4096u
+#define MAX_PRINTED_DEPTH 256u
 
-/* Returns whether `above` is the inode, or a folder on the way to it. */
-static bool leads_to(const struct sim_inode *above,
+bool sim_fs_leads_to(const struct sim_inode *above,
                      const struct sim_inode *inode)
 {
     for (size_t depth = 0; depth < MAX_DEPTH && inode != above &&
@@ -48,7 +48,7 @@ void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
     for (size_t i = count; i-- > 0;) {
         struct fs_change *change = &fs->changes[i];
         if (change->kind != FS_NAME || change->is_chosen ||
-            !((change->is_own_name && leads_to(change->target, inode)) ||
+            !((change->is_own_name && sim_fs_leads_to(change->target, inode)) ||
               precedes_chosen(fs, i, count))) {
             continue;
         }
@@ -90,7 +90,7 @@ void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder)
 {
     size_t depth = 0;
     for (const struct sim_inode *at = folder;
-         at->parent != at && depth < MAX_DEPTH; at = at->parent) {
+         at->parent != at && depth < MAX_PRINTED_DEPTH; at = at->parent) {
         depth++;
     }
     sim_text_put(path, depth == 0 ? "/" : "");

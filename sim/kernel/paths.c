@@ -392,19 +392,6 @@ int64_t files__link(struct sim_kernel *kernel,
                                  : set_name(kernel, &to, from.inode);
 }
 
-/* Returns whether `inner` is the folder `outer`, or lies in it. The depth is
- * limited because a power failure may leave a folder inside itself. */
-static bool is_within(const struct sim_inode *inner,
-                      const struct sim_inode *outer)
-{
-    for (size_t depth = 0;
-         depth < BLOCK_SIZE && inner != outer && inner != inner->parent;
-         depth++) {
-        inner = inner->parent;
-    }
-    return inner == outer;
-}
-
 /* Returns the error of a rename between these paths, or 0. */
 static int64_t check_rename(const struct lookup *from, const struct lookup *to)
 {
@@ -413,7 +400,7 @@ static int64_t check_rename(const struct lookup *from, const struct lookup *to)
     if (from->name[0] == '\0' || to->name[0] == '\0') {
         return -LINUX_EBUSY;
     }
-    if (is_within(to->folder, from->inode)) {
+    if (sim_fs_leads_to(from->inode, to->folder)) {
         return -LINUX_EINVAL;
     }
     if (to->inode == NULL || to->inode == from->inode) {
