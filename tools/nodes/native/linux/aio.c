@@ -224,5 +224,5 @@ const struct call aio_calls[] = {
     CALL(SYS_io_destroy, call_io_destroy),
     CALL(SYS_io_submit, call_io_submit),
     CALL(SYS_io_getevents, call_io_getevents),
-    {0, NULL},
+    {0},
 };

@@ -174,5 +174,5 @@ const struct call clock_calls[] = {
     CALL(SYS_getrusage, call_getrusage),
     CALL(SYS_clock_nanosleep, call_clock_nanosleep),
     CALL(SYS_nanosleep, call_nanosleep),
-    {0, NULL},
+    {0},
 };

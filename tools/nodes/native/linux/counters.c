@@ -197,5 +197,5 @@ const struct call counters_calls[] = {
     CALL(SYS_timerfd_create, call_timerfd_create),
     CALL(SYS_timerfd_gettime, call_timerfd_gettime),
     CALL(SYS_timerfd_settime, call_timerfd_settime),
-    {0, NULL},
+    {0},
 };

@@ -372,5 +372,5 @@ const struct call descriptors_calls[] = {
     CALL(SYS_dup3, call_dup3),
     CALL(SYS_fcntl, call_fcntl),
     CALL(SYS_ioctl, call_ioctl),
-    {0, NULL},
+    {0},
 };

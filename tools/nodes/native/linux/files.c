@@ -502,12 +502,6 @@ HANDLER(has_no_effect, int descriptor)
     return descriptors_get(descriptor) == NULL ? -EBADF : 0;
 }
 
-/* Not every file system has extended attributes. */
-HANDLER_0(is_unsupported)
-{
-    return -EOPNOTSUPP;
-}
-
 /* --- folders -------------------------------------------------------------- */
 
 static struct dirent64 *entry_at(const struct sim_text *entries,
@@ -632,14 +626,15 @@ const struct call files_calls[] = {
     CALL(SYS_sync_file_range, has_no_effect),
     CALL(SYS_fchmod, has_no_effect),
     CALL(SYS_fchown, has_no_effect),
-    CALL(SYS_getxattr, is_unsupported),
-    CALL(SYS_fgetxattr, is_unsupported),
-    CALL(SYS_lgetxattr, is_unsupported),
-    CALL(SYS_listxattr, is_unsupported),
-    CALL(SYS_flistxattr, is_unsupported),
-    CALL(SYS_llistxattr, is_unsupported),
-    CALL(SYS_setxattr, is_unsupported),
-    CALL(SYS_fsetxattr, is_unsupported),
-    CALL(SYS_lsetxattr, is_unsupported),
-    {0, NULL},
+    /* Not every file system has extended attributes. */
+    RETURNS(SYS_getxattr, -EOPNOTSUPP),
+    RETURNS(SYS_fgetxattr, -EOPNOTSUPP),
+    RETURNS(SYS_lgetxattr, -EOPNOTSUPP),
+    RETURNS(SYS_listxattr, -EOPNOTSUPP),
+    RETURNS(SYS_flistxattr, -EOPNOTSUPP),
+    RETURNS(SYS_llistxattr, -EOPNOTSUPP),
+    RETURNS(SYS_setxattr, -EOPNOTSUPP),
+    RETURNS(SYS_fsetxattr, -EOPNOTSUPP),
+    RETURNS(SYS_lsetxattr, -EOPNOTSUPP),
+    {0},
 };

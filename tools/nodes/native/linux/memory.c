@@ -422,5 +422,5 @@ const struct call memory_calls[] = {
     CALL(SYS_brk, call_brk),           CALL(SYS_mmap, call_mmap),
     CALL(SYS_mprotect, call_mprotect), CALL(SYS_munmap, call_munmap),
     CALL(SYS_mremap, call_mremap),     CALL(SYS_msync, call_msync),
-    CALL(SYS_mincore, call_mincore),   {0, NULL},
+    CALL(SYS_mincore, call_mincore),   {0},
 };

@@ -528,5 +528,5 @@ const struct call paths_calls[] = {
     CALL(SYS_symlink, call_symlink),
     CALL(SYS_truncate, call_truncate),
     CALL(SYS_statfs, call_statfs),
-    {0, NULL},
+    {0},
 };

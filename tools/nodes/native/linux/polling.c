@@ -393,5 +393,5 @@ const struct call polling_calls[] = {
     CALL(SYS_epoll_wait, call_epoll_wait),
     CALL(SYS_epoll_pwait, call_epoll_wait),
     CALL(SYS_epoll_pwait2, call_epoll_pwait2),
-    {0, NULL},
+    {0},
 };

@@ -96,16 +96,6 @@ HANDLER_0(call_getpid)
     return machine.process;
 }
 
-HANDLER_0(call_getppid)
-{
-    return 1;
-}
-
-HANDLER_0(call_getuid)
-{
-    return PROCESS_USER;
-}
-
 HANDLER(call_getresuid, uid_t *real, uid_t *effective, uid_t *saved)
 {
     *real = *effective = *saved = PROCESS_USER;
@@ -203,11 +193,6 @@ HANDLER(call_sched_getparam, int id, int *priority)
     return 0;
 }
 
-HANDLER_0(call_getpriority)
-{
-    return 20; /* This is the kernel's form of a niceness of 0. */
-}
-
 HANDLER(call_prctl, int option, char *name)
 {
     if (option == PR_SET_NAME) {
@@ -230,28 +215,12 @@ HANDLER(call_capget, const void *header, void *sets)
     return 0;
 }
 
-HANDLER_0(call_wait4)
-{
-    return -ECHILD;
-}
-
 HANDLER(call_alarm, unsigned seconds)
 {
     if (seconds > 0) {
         kit_refuse("a timer that sends a signal, such as alarm()");
     }
     return 0;
-}
-
-HANDLER_0(has_no_effect)
-{
-    return 0;
-}
-
-/* Older versions of Linux lack these too, so their callers can do without. */
-HANDLER_0(is_too_new)
-{
-    return -ENOSYS;
 }
 
 const struct call process_calls[] = {
@@ -262,11 +231,11 @@ const struct call process_calls[] = {
     CALL(SYS_getpgid, call_getpid),
     CALL(SYS_getsid, call_getpid),
     CALL(SYS_setsid, call_getpid),
-    CALL(SYS_getppid, call_getppid),
-    CALL(SYS_getuid, call_getuid),
-    CALL(SYS_geteuid, call_getuid),
-    CALL(SYS_getgid, call_getuid),
-    CALL(SYS_getegid, call_getuid),
+    RETURNS(SYS_getppid, 1),
+    RETURNS(SYS_getuid, PROCESS_USER),
+    RETURNS(SYS_geteuid, PROCESS_USER),
+    RETURNS(SYS_getgid, PROCESS_USER),
+    RETURNS(SYS_getegid, PROCESS_USER),
     CALL(SYS_getresuid, call_getresuid),
     CALL(SYS_getresgid, call_getresuid),
     CALL(SYS_umask, call_umask),
@@ -278,37 +247,39 @@ const struct call process_calls[] = {
     CALL(SYS_sched_getaffinity, call_sched_getaffinity),
     CALL(SYS_getcpu, call_getcpu),
     CALL(SYS_sched_getparam, call_sched_getparam),
-    CALL(SYS_getpriority, call_getpriority),
+    /* This is the kernel's form of a niceness of 0. */
+    RETURNS(SYS_getpriority, 20),
     CALL(SYS_prctl, call_prctl),
     CALL(SYS_capget, call_capget),
-    CALL(SYS_wait4, call_wait4),
+    RETURNS(SYS_wait4, -ECHILD),
     CALL(SYS_alarm, call_alarm),
-    CALL(SYS_getgroups, has_no_effect),
-    CALL(SYS_sched_getscheduler, has_no_effect),
-    CALL(SYS_sched_get_priority_min, has_no_effect),
-    CALL(SYS_sched_get_priority_max, has_no_effect),
-    CALL(SYS_sched_setaffinity, has_no_effect),
-    CALL(SYS_sched_setscheduler, has_no_effect),
-    CALL(SYS_set_robust_list, has_no_effect),
-    CALL(SYS_setpriority, has_no_effect),
-    CALL(SYS_setpgid, has_no_effect),
-    CALL(SYS_ioprio_set, has_no_effect),
-    CALL(SYS_mlock, has_no_effect),
-    CALL(SYS_mlockall, has_no_effect),
-    CALL(SYS_munlock, has_no_effect),
-    CALL(SYS_clone3, is_too_new),
-    CALL(SYS_close_range, is_too_new),
-    CALL(SYS_copy_file_range, is_too_new),
-    CALL(SYS_faccessat2, is_too_new),
-    CALL(SYS_get_mempolicy, is_too_new),
-    CALL(SYS_io_uring_setup, is_too_new),
-    CALL(SYS_landlock_create_ruleset, is_too_new),
-    CALL(SYS_membarrier, is_too_new),
-    CALL(SYS_openat2, is_too_new),
-    CALL(SYS_perf_event_open, is_too_new),
-    CALL(SYS_pidfd_open, is_too_new),
-    CALL(SYS_pkey_alloc, is_too_new),
-    CALL(SYS_rseq, is_too_new),
-    CALL(SYS_statx, is_too_new),
-    {0, NULL},
+    RETURNS(SYS_getgroups, 0),
+    RETURNS(SYS_sched_getscheduler, 0),
+    RETURNS(SYS_sched_get_priority_min, 0),
+    RETURNS(SYS_sched_get_priority_max, 0),
+    RETURNS(SYS_sched_setaffinity, 0),
+    RETURNS(SYS_sched_setscheduler, 0),
+    RETURNS(SYS_set_robust_list, 0),
+    RETURNS(SYS_setpriority, 0),
+    RETURNS(SYS_setpgid, 0),
+    RETURNS(SYS_ioprio_set, 0),
+    RETURNS(SYS_mlock, 0),
+    RETURNS(SYS_mlockall, 0),
+    RETURNS(SYS_munlock, 0),
+    /* Older versions of Linux lack these too, so callers can do without. */
+    RETURNS(SYS_clone3, -ENOSYS),
+    RETURNS(SYS_close_range, -ENOSYS),
+    RETURNS(SYS_copy_file_range, -ENOSYS),
+    RETURNS(SYS_faccessat2, -ENOSYS),
+    RETURNS(SYS_get_mempolicy, -ENOSYS),
+    RETURNS(SYS_io_uring_setup, -ENOSYS),
+    RETURNS(SYS_landlock_create_ruleset, -ENOSYS),
+    RETURNS(SYS_membarrier, -ENOSYS),
+    RETURNS(SYS_openat2, -ENOSYS),
+    RETURNS(SYS_perf_event_open, -ENOSYS),
+    RETURNS(SYS_pidfd_open, -ENOSYS),
+    RETURNS(SYS_pkey_alloc, -ENOSYS),
+    RETURNS(SYS_rseq, -ENOSYS),
+    RETURNS(SYS_statx, -ENOSYS),
+    {0},
 };

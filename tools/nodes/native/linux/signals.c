@@ -217,5 +217,5 @@ const struct call signals_calls[] = {
     CALL(SYS_pause, call_pause),
     CALL(SYS_rt_sigsuspend, call_pause),
     CALL(SYS_rt_sigtimedwait, call_rt_sigtimedwait),
-    {0, NULL},
+    {0},
 };

@@ -320,5 +320,5 @@ const struct call socket_messages_calls[] = {
     CALL(SYS_sendmsg, call_sendmsg),
     CALL(SYS_recvmmsg, call_recvmmsg),
     CALL(SYS_sendmmsg, call_sendmmsg),
-    {0, NULL},
+    {0},
 };

@@ -187,5 +187,5 @@ HANDLER(call_getsockopt, int descriptor, int level, int name, void *bytes,
 const struct call socket_options_calls[] = {
     CALL(SYS_setsockopt, call_setsockopt),
     CALL(SYS_getsockopt, call_getsockopt),
-    {0, NULL},
+    {0},
 };

@@ -358,5 +358,5 @@ const struct call sockets_calls[] = {
     CALL(SYS_shutdown, call_shutdown),
     CALL(SYS_getsockname, call_getsockname),
     CALL(SYS_getpeername, call_getpeername),
-    {0, NULL},
+    {0},
 };

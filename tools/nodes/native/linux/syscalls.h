@@ -19,10 +19,11 @@ union argument {
 /* Returns the result of a system call, or minus the number of an error. */
 typedef long (*call_function)(const union argument *a);
 
-/* A table of these ends with a NULL function. */
+/* A row of a table of system calls. An empty one ends the table. */
 struct call {
     int number;
     call_function function;
+    long result; /* Result of a call without a function. */
 };
 
 /* HANDLER(call_read, int descriptor, void *data, size_t size) begins a static
@@ -48,7 +49,10 @@ struct call {
     static long name(void)
 
 /* clang-format off */
-#define CALL(number, name) {number, name##_from_registers}
+#define CALL(number, name) {number, name##_from_registers, 0}
+
+/* The row of a call that has no effect, and always returns the same. */
+#define RETURNS(number, result) {number, NULL, result}
 
 /* TAKE_1 picks the member of a register that has the parameter's type. */
 #define TAKE_1(a, parameter)                                                   \

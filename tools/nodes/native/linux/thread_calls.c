@@ -172,5 +172,5 @@ const struct call thread_calls[] = {
     CALL(SYS_sched_yield, call_sched_yield),
     CALL(INSIDE_LOCK_CALL, call_lock),
     CALL(SYS_arch_prctl, call_arch_prctl),
-    {0, NULL},
+    {0},
 };
