@@ -11,10 +11,10 @@
 #include <unistd.h>
 
 #include "sim/base/hash.h"
-#include "tools/nodes/native/client/admin.h"
-#include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/leader.h"
 #include "tools/nodes/native/common/encodings.h"
+#include "tools/nodes/native/common/settings.h"
+#include "tools/nodes/native/common/templates.h"
 #include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/pipe.h"
@@ -82,24 +82,35 @@ static void put_name(struct sim_json_writer *line)
     sim_json_put_text(line, "name", name[0] != '\0' ? name : "native");
 }
 
-/* Adds a list of the words that are separated by spaces. */
-static void put_names(struct sim_json_writer *line, const char *name,
-                      const char *names)
+struct item {
+    const char *name; /* NULL ends a list. */
+    bool applies;
+};
+
+/* Adds a list with the name of each item that applies. */
+static void put_items(struct sim_json_writer *line, const char *key,
+                      const struct item *items)
 {
-    sim_json_open_list(line, name);
-    for (int size; (size = (int)strcspn(names, " ")) > 0;
-         names += size + (names[size] == ' ')) {
-        sim_json_put_text(line, NULL, sim_phrase("%.*s", size, names).text);
+    sim_json_open_list(line, key);
+    for (; items->name != NULL; items++) {
+        if (items->applies) {
+            sim_json_put_text(line, NULL, items->name);
+        }
     }
     sim_json_close_list(line);
 }
+
+#define PUT_LIST(line, key, ...)                                               \
+    put_items(line, key, (const struct item[]){__VA_ARGS__, {0}})
 
 void declaration_put(struct sim_json_writer *line)
 {
     bool forms = source.formed_into != NULL;
     bool shows = settings.state || forms;
-    const char *shown =
-        settings.shows_vote ? "role log commit vote" : "role log commit";
+    bool serves = settings.client.is_given && !forms;
+    const char *leader = leader_pattern();
+    bool has_admin = leader != NULL; /* Only a known leader can be asked. */
+    const struct sim_server_request *calls = settings.client.calls;
     sim_json_open_object(line, "declare");
     put_name(line);
     pipe_put_text(line, "binary", declaration_fingerprint());
@@ -113,30 +124,34 @@ void declaration_put(struct sim_json_writer *line)
     sim_json_put_text(line, "storage", "files");
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);
-    put_names(line, "assumes",
-              sim_phrase("%sticks late_messages%s",
-                         settings.features.members_at_commit
-                             ? "members_at_commit "
-                             : "",
-                         settings.leases ? " steady_clocks" : "")
-                  .text);
-    put_names(line, "offers", "snapshots reads members joint transfer");
-    put_names(line, "features",
-              settings.state
-                  ? sim_phrase("%s%s%s%s",
-                               settings.features.members ? "members " : "",
-                               settings.features.joint ? "joint " : "",
-                               settings.features.transfer ? "transfer " : "",
-                               settings.snapshots ? "snapshots" : "")
-                        .text
-                  : admin_features());
+    PUT_LIST(line, "assumes",
+             {"members_at_commit", settings.features.members_at_commit},
+             {"ticks", true}, {"late_messages", true},
+             {"steady_clocks", settings.leases});
+    PUT_LIST(line, "offers", {"snapshots", true}, {"reads", true},
+             {"members", true}, {"joint", true}, {"transfer", true});
+    if (settings.state) {
+        PUT_LIST(line, "features", {"members", settings.features.members},
+                 {"joint", settings.features.joint},
+                 {"transfer", settings.features.transfer},
+                 {"snapshots", settings.snapshots});
+    } else {
+        PUT_LIST(
+            line, "features",
+            {"snapshots", has_admin && settings.admin.snapshot.main.is_given},
+            {"transfer", has_admin && settings.admin.transfer.main.is_given},
+            {"members", has_admin && settings.admin.add.main.is_given});
+    }
     sim_json_put_bool(line, "learners", settings.features.learners);
-    put_names(line, "service",
-              settings.client.is_given && !forms ? clients_calls() : "");
+    PUT_LIST(line, "service", {"write", serves}, {"read", serves},
+             {"append", serves && calls[SIM_SERVER_APPEND].is_given},
+             {"delete", serves && calls[SIM_SERVER_DELETE].is_given});
     sim_json_put_bool(line, "stale_reads",
-                      !forms && settings.client.stale_reads);
-    put_names(line, "shows", shows ? shown : "");
-    put_names(line, "claims", leader_claims());
+                      serves && settings.client.stale_reads);
+    PUT_LIST(line, "shows", {"role", shows}, {"log", shows}, {"commit", shows},
+             {"vote", shows && settings.shows_vote});
+    PUT_LIST(line, "claims", {"leader", leader != NULL},
+             {"term", leader != NULL && strstr(leader, LEADER_TERM) != NULL});
     sim_json_open_list(line, "election_timeout_us");
     sim_json_put_number(line, NULL, settings.election_timeout_ms[0] * 1000);
     sim_json_put_number(line, NULL, settings.election_timeout_ms[1] * 1000);

@@ -5,7 +5,6 @@
 
 #include "sim/node/program.h"
 #include "tools/nodes/native/client/clients.h"
-#include "tools/nodes/native/client/leader.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/linux/threads.h"
@@ -25,20 +24,6 @@ static struct {
     struct admin_request snapshot, transfer, change;
     struct sim_json_writer results; /* It holds the items of a list. */
 } admin;
-
-const char *admin_features(void)
-{
-    if (leader_claims()[0] == '\0') {
-        return "";
-    }
-    static struct sim_text names;
-    names.size = 0;
-    sim_text_add(&names, "%s%s%s",
-                 settings.admin.snapshot.main.is_given ? "snapshots " : "",
-                 settings.admin.transfer.main.is_given ? "transfer " : "",
-                 settings.admin.add.main.is_given ? "members" : "");
-    return names.bytes;
-}
 
 const char *admin_join_command(void)
 {

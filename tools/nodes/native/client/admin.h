@@ -5,9 +5,6 @@
 
 #include <cjson/cJSON.h>
 
-/* Returns the words for "features" in the declaration, separated by spaces. */
-const char *admin_features(void);
-
 /* Returns NULL unless this incarnation starts with the command of "join". Fails
  * if it should also run the new version. */
 const char *admin_join_command(void);

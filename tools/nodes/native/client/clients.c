@@ -77,15 +77,6 @@ static uint16_t port_of(uint32_t node)
     return (uint16_t)port;
 }
 
-const char *clients_calls(void)
-{
-    static const char *const calls[] = {"write read", "write read append",
-                                        "write read delete",
-                                        "write read append delete"};
-    return calls[request_of(SIM_SERVER_APPEND)->is_given +
-                 2 * request_of(SIM_SERVER_DELETE)->is_given];
-}
-
 /* Returns the pattern for a successful call, or NULL. */
 static const char *ok_of(enum sim_server_call call)
 {

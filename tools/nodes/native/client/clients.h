@@ -14,9 +14,6 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
 
-/* Returns the calls that the settings have, with spaces between them. */
-const char *clients_calls(void);
-
 /* Begins a call. Only a write and an append have `digits`. With an `id` of 0,
  * no client waits for the result. */
 void clients_call(int64_t id, enum sim_server_call call, const char *key,

@@ -8,7 +8,6 @@
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define TERM "{term}"
 #define MAX_TERM_DIGITS 15u /* JSON holds such a number exactly. */
 #define MAX_LINE_BYTES ((size_t)16384)
 #define POLLS_PER_TIMEOUT 2u
@@ -32,8 +31,7 @@ static struct {
     struct sim_text reply; /* The last status request got it. */
 } leader;
 
-/* Returns NULL unless the settings have a pattern, and it is to be used. */
-static const char *pattern(void)
+const char *leader_pattern(void)
 {
     if (settings.state || source.formed_into != NULL || incarnation.is_setup) {
         return NULL;
@@ -41,20 +39,14 @@ static const char *pattern(void)
     return or_default(settings.leader.line, settings.leader.status.ok);
 }
 
-const char *leader_claims(void)
-{
-    if (pattern() == NULL) {
-        return "";
-    }
-    return strstr(pattern(), TERM) != NULL ? "leader term" : "leader";
-}
-
 static struct claim claim_in(const char *text)
 {
-    char *digits = pattern_capture(pattern(), TERM, "0123456789", text);
+    char *digits =
+        pattern_capture(leader_pattern(), LEADER_TERM, "0123456789", text);
     struct claim claim = {.leads = digits != NULL};
     if (claim.leads && strlen(digits) > MAX_TERM_DIGITS) {
-        kit_fail("/leader: " TERM " matches %.40s, which is too large for a "
+        kit_fail("/leader: " LEADER_TERM
+                 " matches %.40s, which is too large for a "
                  "term, in: %.200s",
                  digits, text);
     }
@@ -83,7 +75,7 @@ static void end_line(struct line *line)
 /* Pieces of two threads could make up a term that neither has printed. */
 void leader_take_output(const void *stream, const char *data, size_t size)
 {
-    if (settings.leader.line == NULL || pattern() == NULL) {
+    if (settings.leader.line == NULL || leader_pattern() == NULL) {
         return;
     }
     struct line *line = leader.lines;
@@ -140,7 +132,7 @@ static void poll_status(void *argument)
 
 void leader_begin(void)
 {
-    if (settings.leader.status.is_given && pattern() != NULL) {
+    if (settings.leader.status.is_given && leader_pattern() != NULL) {
         threads_start(poll_status, NULL);
     }
 }

@@ -5,8 +5,10 @@
 
 #include "sim/base/json_write.h"
 
-/* Returns the words for "claims" in the declaration, separated by spaces. */
-const char *leader_claims(void);
+#define LEADER_TERM "{term}"
+
+/* Returns the pattern for a leader's line or reply, or NULL if none is used. */
+const char *leader_pattern(void);
 
 /* Begins to send status requests, if the settings have one. */
 void leader_begin(void);
