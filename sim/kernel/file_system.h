@@ -17,8 +17,8 @@
  *   torn        a prefix for each file, which ends within a write, and a prefix
  *               of the changes of names. A write that replaces bytes, or lies
  *               in the first sector, ends at a sector's boundary;
- *   any order   each sector, each file's size and each name as it was at a
- *               moment of its own. So a file may have zeros in place of data.
+ *   any order   each sector, each file's size and each name as it was at a time
+ * of its own. So a file may have zeros in place of data.
  *
  * Corruption flips one durable bit. No reader can tell a damaged last record
  * from a torn one (Alagappan et al., FAST 2018), so it spares the bytes that
@@ -52,27 +52,26 @@ struct sim_fs_content {
     size_t n_names, names_capacity;
 };
 
-/* These bytes of a file became durable together with all of the same batch. */
+/* A range of a file. All ranges of one batch became durable together. */
 struct sim_fs_extent {
     size_t offset, end;
     uint64_t batch;
 };
 
 /* An inode is a file or a folder. It is valid as long as its file system, but
- * its content only while it has a name or is held. */
+ * its content only while it has a name or a reference. */
 struct sim_inode {
     uint32_t number; /* The root has the number 1. */
     bool is_folder;
-    uint32_t n_links;         /* It has so many live names. */
-    struct sim_inode *parent; /* This folder has named it last. */
-    uint64_t modified_us;     /* The caller sets this time of day. */
-    char *label;              /* Reports call it by this name. */
-    struct sim_fs_content live;
-    /* The caller sets this if the file was closed and then renamed into place,
-     * so that no crash can have torn it. */
+    uint32_t n_links;           /* Number of its live names. */
+    struct sim_inode *parent;   /* Folder that has named it last. */
+    uint64_t modified_us;       /* Time of day, which the caller sets. */
+    char *label;                /* Its name in reports. */
+    struct sim_fs_content live; /* What the process sees. */
+    /* Set by the caller: closed and then renamed, so no crash has torn it. */
     bool is_complete;
     bool replaces_log; /* An earlier file of its name was written in batches. */
-    /* Unless this is 0, corruption has left it at `damaged_at`. */
+    /* The byte that corruption has left at the offset `damaged_at`, or 0. */
     uint8_t damaged_byte;
     size_t damaged_at;
 
@@ -80,13 +79,13 @@ struct sim_inode {
     struct sim_fs_content durable;
     struct sim_fs_extent *extents; /* The oldest comes first. */
     size_t n_extents, extents_capacity;
-    uint32_t n_references; /* So many names, changes and descriptors hold it. */
+    uint32_t n_references; /* By names, changes and descriptors. */
     /* `live` has something that neither `durable` nor a change has. */
     bool is_stale;
-    bool is_marked;
-    uint32_t n_waiting, n_seen; /* A power failure counts its changes here. */
-    /* The sync of this number was the first to keep a name in this folder since
-     * the folder's own. It is 0 if none has. */
+    bool is_marked;             /* Scratch flag of a sync or a power failure. */
+    uint32_t n_waiting, n_seen; /* Counts of its changes, in a power failure. */
+    /* Number of the first sync of another inode that has kept a name in this
+     * folder since the folder's own, or 0. */
     uint64_t implied_by_sync;
 };
 
@@ -106,7 +105,7 @@ struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
 void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
                  size_t size);
 
-/* Returns whether the files that have a name store more than so many bytes. */
+/* Returns whether the files that have a name store more than the limit. */
 bool sim_fs_exceeds(struct sim_fs *fs, uint64_t limit_bytes);
 
 /* Returns whether `above` is the inode, or a folder on the way to it. */
@@ -116,7 +115,7 @@ bool sim_fs_leads_to(const struct sim_inode *above,
 /* Adds the absolute path of a folder that has a name. */
 void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder);
 
-/* An inode keeps its content while it is held. Both accept NULL. */
+/* An inode keeps its content while it is retained. Both accept NULL. */
 void sim_fs_retain(struct sim_inode *inode);
 void sim_fs_release(struct sim_inode *inode);
 
@@ -135,19 +134,19 @@ void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
                   const uint8_t *bytes, size_t size);
 void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size);
 
-/* Ties each change since that moment to the one before it, so that a kill
- * cannot fall between them. A power failure still can. */
+/* Ties each change from that sequence number on to the one before it, so that a
+ * kill cannot fall between them. A power failure still can. */
 void sim_fs_join(struct sim_fs *fs, uint64_t sequence);
 
 /* --- syncs; an inode of NULL stands for all ------------------------------- */
 
-/* Returns the number of changes so far, which names what a sync covers. */
+/* Returns the next change's sequence number, which bounds a later sync. */
 uint64_t sim_fs_sequence(const struct sim_fs *fs);
 
-/* Makes the inode's changes before that moment durable. */
+/* Makes the inode's changes before that sequence number durable. */
 void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence);
 
-/* Does the same for all its changes, as a change that can be taken back. */
+/* Does the same for all its changes, as a change that can be undone. */
 void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 
 /* Lets a sync fail. Like Linux, it never tries those writes again. They can be
@@ -155,14 +154,14 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t sequence);
 
-/* --- crashes; `text` gets the words for a report, if there are any -------- */
+/* --- crashes; `text` gets a description for a report, if there is one ----- */
 
-/* Says that the changes so far have certainly been made. */
+/* Says that the changes so far were certainly made, and cannot be undone. */
 void sim_fs_confirm(struct sim_fs *fs);
 
-/* Takes back the changes since then, from one on that `prng` picks, or all for
+/* Undoes the changes since then, from one on that `prng` picks, or all for
  * NULL: the process has ended before it made them. Returns whether there was
- * one to take back. sim_fs_restart() has to follow. */
+ * one to undo. sim_fs_restart() has to follow. */
 bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
                  struct sim_text *text);
 

@@ -3,7 +3,7 @@
 
 #include "sim/kernel/file_system_internal.h"
 
-/* A report names at most so many losses. */
+/* A report names at most this number of losses. */
 #define MAX_LOSSES 3u
 
 static const char *label_of(const struct sim_inode *inode)
@@ -80,10 +80,10 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
 
 /* --- a power failure ------------------------------------------------------ */
 
-/* An outage decides the fate of each part of each inode. */
+/* An outage decides what is left of each part of each inode. */
 struct outage {
     uint64_t salt;
-    size_t n_kept; /* So many of the first changes are kept. */
+    size_t n_kept; /* Length of the prefix of changes that is kept. */
 };
 
 /* An inode has these two parts beside its sectors. */

@@ -10,7 +10,7 @@
  * record before them may be all that tells the two records apart. */
 #define SPARED_BATCHES 3u
 
-/* A file's start has so many bytes that are not 0. */
+/* The number of bytes other than 0 that count as a file's start. */
 #define START_SIZE 16u
 
 void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change)

@@ -16,23 +16,23 @@ enum fs_change_kind {
     FS_WRITE,
     FS_RESIZE,
     FS_NAME,
-    FS_SYNC, /* It takes effect when it is settled. */
+    FS_SYNC, /* Takes effect when it is confirmed. */
 };
 
-/* A change waits until it is durable, and holds its inodes meanwhile. */
+/* A change waits until it is durable, and retains its inodes meanwhile. */
 struct fs_change {
     enum fs_change_kind kind;
-    bool begins_rename;      /* It is the first half of a rename. */
-    bool is_own_name;        /* It creates or renames its target. */
+    bool begins_rename;      /* First half of a rename. */
+    bool is_own_name;        /* Creates or renames its target. */
     bool follows_atomically; /* No kill falls just before it. */
-    bool is_chosen;          /* It is about to leave the list. */
+    bool is_chosen;          /* About to leave the list. */
     uint64_t sequence;
     struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
-    /* FS_NAME names it, or removes the name for NULL. */
+    /* What FS_NAME names, or NULL if it removes the name. */
     struct sim_inode *target;
-    size_t offset; /* FS_RESIZE has the new size here. */
+    size_t offset; /* For FS_RESIZE, the new size. */
     size_t size;
-    uint8_t *bytes; /* These are the data, or the name with its NUL. */
+    uint8_t *bytes; /* The data, or the name with its NUL. */
 };
 
 struct sim_fs {
@@ -40,14 +40,14 @@ struct sim_fs {
     size_t n_inodes, inodes_capacity;
     struct fs_change *changes;
     size_t n_changes, changes_capacity;
-    size_t n_bytes; /* The changes hold so many bytes. */
+    size_t n_bytes; /* Bytes in all changes. */
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
-    uint64_t sequence;
-    uint64_t n_confirmed; /* No change before this moment can be taken back. */
+    uint64_t sequence;    /* Number of the next change. */
+    uint64_t n_confirmed; /* Changes below this number cannot be undone. */
     bool keeps_names;
     uint64_t n_syncs;
-    uint64_t n_batches; /* Changes have become durable so often. */
+    uint64_t n_batches; /* Times that changes have become durable. */
 };
 
 void fs__resize(struct sim_fs_content *content, size_t size);

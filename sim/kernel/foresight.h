@@ -1,14 +1,15 @@
-/* The kernel can tell the results of some calls before they are made, so that a
- * program does not have to wait for them. Such calls give no news of other
- * descriptors. To ask changes nothing. */
+/* The kernel can predict the results of some calls, so that a
+ * program does not have to wait for them. Such calls change no events of other
+ * descriptors. A prediction has no effect. */
 #ifndef SIM_KERNEL_FORESIGHT_H
 #define SIM_KERNEL_FORESIGHT_H
 
 #include "sim/kernel/kernel.h"
 
-/* This holds until the descriptor has news, or gets any other call. */
+/* A prediction that is valid until the descriptor has an event, or gets any
+ * other call. */
 struct sim_stream_foresight {
-    /* Writes of so many bytes in all succeed, and change no event. */
+    /* Bytes that can be written without an error or an event. */
     size_t room;
     /* A read of at least `size` bytes gives these, and ends POLLIN. If `size`
      * is 0, nothing is known of reads. */
@@ -16,12 +17,12 @@ struct sim_stream_foresight {
     size_t size;
 };
 
-/* This holds until the step ends, or any other call is made. */
+/* A prediction that is valid until the step ends, or any other call is made. */
 struct sim_file_foresight {
     int64_t descriptor;
-    size_t room;    /* Writes of so many bytes in all succeed. */
-    size_t offset;  /* The file is at this offset, and they advance it. */
-    int64_t ticket; /* Each fsync gives the next ticket, from this one on. */
+    size_t room;    /* Bytes that can be written without an error. */
+    size_t offset;  /* The file's offset, which writes advance. */
+    int64_t ticket; /* Ticket of the next fsync; later ones count up. */
 };
 
 /* These return false if they foresee nothing. The file is the last one that

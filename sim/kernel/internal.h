@@ -3,7 +3,7 @@
  *   calls.def      the list of calls
  *   calls.c        how a call is found and made
  *   kernel.c       machines, with their incarnations and steps
- *   descriptors.c  descriptors and their news
+ *   descriptors.c  descriptors and their pending events
  *   paths.c        the calls that follow a path (file_system.h)
  *   files.c        the data of open files, and the disk
  *   sockets.c      opening, connecting and closing sockets and pipes
@@ -91,10 +91,10 @@ enum linux_option {
 
 enum end_state {
     END_UNREACHED,  /* The request to connect has not reached a listener. */
-    END_CONNECTING, /* It waits for the listener's answer. */
-    END_ACCEPTING,  /* It has answered, and waits for the first packet. */
+    END_CONNECTING, /* Waits for the listener's reply. */
+    END_ACCEPTING,  /* Has replied, and waits for the first packet. */
     END_OPEN,
-    END_GONE, /* It was reset, has timed out, or has lost its power. */
+    END_GONE, /* Was reset, has timed out, or has lost its power. */
 };
 
 /* Each end of a stream holds the bytes that it writes. */
@@ -103,34 +103,35 @@ struct stream_end {
     /* The connecting end has an even number, and its peer the next. */
     uint32_t number;
     uint32_t node, port;
-    uint32_t incarnation; /* It was made in this incarnation of its machine. */
+    uint32_t incarnation; /* Its machine's, when it was made. */
     enum end_state state;
-    struct open_file *file; /* It is NULL once the socket is closed. */
-    bool is_local; /* It belongs to a pair or a pipe, and has no port. */
+    struct open_file *file; /* NULL once the socket is closed. */
+    bool is_local;          /* Part of a pair or a pipe, without a port. */
 
-    /* These are offsets in its bytes. It keeps those from `first` on. */
+    /* Offsets in its stream: of bytes[0], and up to where the peer has read and
+     * received, and this end has sent and written. */
     uint64_t first, read, arrived, sent, written;
     uint8_t *bytes;
     size_t capacity;
-    bool is_shut;         /* It writes no more. */
+    bool is_shut;         /* Writes no more. */
     bool has_ended;       /* The peer has heard that it is shut. */
-    bool is_full;         /* It waits to hear that the peer has read. */
-    bool lingers;         /* It was closed first, and so keeps its port. */
-    uint64_t posted;      /* This is the highest value that `sent` has had. */
-    uint32_t last_posted; /* post() returned this for its last new data. */
+    bool is_full;         /* Waits to hear that the peer has read. */
+    bool lingers;         /* Was closed first, and so keeps its port. */
+    uint64_t posted;      /* Highest value that `sent` has had. */
+    uint32_t last_posted; /* What post() returned for its last new data. */
 
     bool is_abandoned; /* Its reset brings no data. */
     bool has_packet_due;
     bool awaits_retry;
-    /* They count from when the peer was last reached. */
+    /* Retransmissions and keep-alives since the peer was last reached. */
     uint32_t n_retries, n_probes;
     uint64_t lost_since_us, heard_us, closed_us;
-    uint64_t keepalive_us; /* Its next alarm for a probe rings then. */
+    uint64_t keepalive_us; /* Time of its next alarm for a keep-alive. */
 };
 
 struct datagram {
     struct datagram *next;
-    uint32_t node, port; /* It comes from there, or goes to that node. */
+    uint32_t node, port; /* Its sender, or only the receiving node. */
     size_t size;
     uint8_t bytes[];
 };
@@ -155,41 +156,40 @@ struct open_file {
     enum open_kind kind;
     struct sim_kernel *kernel;
     uint32_t n_descriptors;
-    int64_t descriptor; /* This descriptor referred to it first. */
-    int64_t flags;      /* open() was given these. */
+    int64_t descriptor; /* First descriptor that referred to it. */
+    int64_t flags;      /* Flags of open(). */
 
     struct sim_inode *inode;
     size_t offset;
-    int64_t lock;       /* flock() has set it. */
-    int64_t sync_error; /* Its next sync reports this earlier failure. */
+    int64_t lock;       /* Its lock of flock(), or 0. */
+    int64_t sync_error; /* Earlier failure that its next sync reports. */
 
-    uint32_t port; /* It is 0 until the socket has one. */
+    uint32_t port; /* 0 until the socket has one. */
     bool is_bound; /* bind() or a listener has given it the port. */
-    /* A socket for datagrams is connected there. */
+    /* The peer of a connected socket for datagrams. */
     uint32_t peer_node, peer_port;
-    struct open_file
-        *pair_peer; /* It is the other one of a pair for datagrams. */
+    struct open_file *pair_peer; /* Other socket of a pair for datagrams. */
     struct stream_end *end;
-    uint32_t dialed_node, dialed_port; /* Its last connect() named these. */
+    uint32_t dialed_node, dialed_port; /* Target of its last connect(). */
     bool is_connect_pending; /* connect() has not reported the outcome. */
-    bool reads_nothing, writes_nothing; /* shutdown() and pipe() set these. */
-    int64_t error;                      /* The next call reports it. */
+    bool reads_nothing, writes_nothing; /* From shutdown() or pipe(). */
+    int64_t error;                      /* Error that the next call reports. */
     bool listens;
     size_t backlog;
-    struct open_file **waiting; /* These connections are not accepted yet. */
+    struct open_file **waiting; /* Connections that are not accepted yet. */
     size_t n_waiting, waiting_capacity;
     struct datagram *datagrams, *last_datagram;
     size_t n_queued_bytes;
     struct socket_option *options;
     size_t n_options, options_capacity;
-    int64_t events; /* kernel__update_events() saw these last. */
+    int64_t events; /* Events of poll() as they were last seen. */
 };
 
 struct kernel_sync {
     int64_t ticket;
-    int64_t result; /* Its call returns this, or else its error. */
+    int64_t result; /* What its call returns, or else its error. */
     struct sim_inode *inode;
-    struct open_file *file; /* It is NULL after close(), and for sync(). */
+    struct open_file *file; /* NULL after close(), and for sync(). */
     uint64_t sequence;
 };
 
@@ -205,49 +205,48 @@ struct sim_kernel {
     bool has_power, is_starting, is_in_step, has_failed;
     bool defers_sends; /* Nothing leaves for other machines. */
     struct sim_prng prng;
-    uint64_t salt; /* It decides the order of a folder's names. */
-    /* The time of day is so far ahead of the program's clock. */
+    uint64_t salt; /* Seed for the order of a folder's names. */
+    /* Offset of the time of day from the program's clock. */
     uint64_t day_us;
-    uint64_t
-        skipped_us; /* The call "skip" has added so much in this incarnation. */
-    uint64_t call_us; /* The current call is made at this time of day. */
-    int64_t moved_us;
+    uint64_t skipped_us; /* What the call "skip" has added since the start. */
+    uint64_t call_us;    /* Time of day of the current call. */
+    int64_t moved_us;    /* See sim_kernel_move_day(). */
 
-    struct open_file **files; /* A descriptor is a position in this table. */
+    struct open_file **files; /* Open files, by descriptor. */
     size_t n_files, files_capacity;
     size_t first_free;     /* No descriptor below it is free. */
-    uint32_t segment_size; /* The call "segment" sets it; 0 is the default. */
-    uint32_t n_ports;      /* So many free ports were given out. */
+    uint32_t segment_size; /* From the call "segment", or 0. */
+    uint32_t n_ports;      /* Count of free ports that were given out. */
 
     struct sim_fs *fs;
-    char *damage_read;         /* kernel.h explains it. */
+    char *damage_read;         /* See sim_kernel_damage_read(). */
     struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;
-    int64_t last_written; /* "write" last got this descriptor of a file. */
+    int64_t last_written; /* Descriptor of the file that was written last. */
 
-    struct kernel_numbers ready;    /* These descriptors have news. */
-    struct kernel_numbers due_ends; /* These ends owe a packet. */
-    size_t n_deferred; /* So many of the first wait for the step's end. */
-    struct datagram *outgoing, *last_outgoing; /* These leave with this step. */
-    uint32_t step; /* It counts on across incarnations. */
+    struct kernel_numbers ready;    /* Descriptors with pending events. */
+    struct kernel_numbers due_ends; /* Ends that have a packet due. */
+    size_t n_deferred; /* The first ones, which wait for the step's end. */
+    struct datagram *outgoing, *last_outgoing; /* For the step's end. */
+    uint32_t step; /* Count of steps, across incarnations. */
     uint64_t step_us;
-    struct kernel_numbers undone_steps; /* Their packets never arrive. */
+    struct kernel_numbers undone_steps; /* Steps whose packets never arrive. */
 
-    struct sim_call_value *values; /* The current call gives these. */
+    struct sim_call_value *values; /* Values that the current call gives. */
     size_t n_values, values_capacity;
 };
 
 struct sim_kernels {
     struct sim_kernel_world world;
-    bool is_alone;
+    bool is_alone; /* There is no world; see sim_kernels_new(). */
     uint32_t n;
-    struct sim_kernel *of;    /* It has the elements 1 to n. */
+    struct sim_kernel *of;    /* Kernels by node, from 1 to n. */
     struct stream_end **ends; /* Each stream's two ends are one allocation. */
     size_t n_ends, ends_capacity;
-    uint8_t *buffer; /* It holds the data that the current call gives. */
+    uint8_t *buffer; /* Data that the current call gives. */
     size_t buffer_capacity;
-    struct sim_text unsynced_folder; /* kernel.h explains it. */
+    struct sim_text unsynced_folder; /* See kernel.h. */
 };
 
 /* Every call has this signature. sim_kernel_call() has checked a descriptor
@@ -264,7 +263,7 @@ typedef int64_t kernel_call(struct sim_kernel *kernel,
 void kernel__add_number(struct kernel_numbers *numbers, int64_t number);
 uint64_t kernel__now_us(const struct sim_kernels *all);
 
-/* Returns the buffer of the kernels, with room for so many bytes. */
+/* Returns the buffer of the kernels, with room for `size` bytes. */
 uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
 
 /* Returns what the descriptor refers to, or NULL. */
@@ -293,14 +292,14 @@ int64_t kernel__add_descriptor(struct open_file *file);
 
 void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
 
-/* Adds the file, which may be NULL, to the news if its events have changed or
- * if `is_new` says that more has arrived. */
+/* Adds the file, which may be NULL, to the pending events if its events have
+ * changed or if `is_new` says that more has arrived. */
 void kernel__update_events(struct open_file *file, bool is_new);
 
 /* Replaces the bytes of a text that cannot be printed. */
 void kernel__make_printable(char *text);
 
-/* Reports words that may contain any name of a file, and frees them. */
+/* Reports a text that may contain any name of a file, and frees it. */
 void kernel__report(const struct sim_kernel *kernel, char *text);
 
 /* These two add a value to the result of the current call. */
@@ -372,7 +371,7 @@ struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,
 /* Lets the end send a packet with the next packets__flush(). */
 void packets__schedule(struct sim_kernel *kernel, struct stream_end *end);
 
-/* Ends a connection at this end, and tells the peer. */
+/* Ends a connection at this end, and informs the peer. */
 void packets__reset(struct sim_kernel *kernel, struct stream_end *end);
 
 /* Ends all connections of the machine, without the data that their peers still
@@ -385,7 +384,7 @@ void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end);
 void packets__send_datagram(struct open_file *file, uint32_t node,
                             uint32_t port, const struct sim_call_value *data);
 
-/* Sends the packets that are owed. Within a step, only those that stay on the
+/* Sends the packets that are due. Within a step, only those that stay on the
  * machine are sent. Returns whether one has left the machine. */
 bool packets__flush(struct sim_kernel *kernel, bool is_within_step);
 

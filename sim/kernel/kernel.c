@@ -1,5 +1,4 @@
-/* This file keeps the machines, with their incarnations, steps and time of day.
- */
+/* Starts, steps and stops the machines, and keeps their time of day. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

@@ -3,16 +3,16 @@
  * and they use its numbers for errors, flags and events, as on x86-64.
  *
  * No call blocks. A socket that is not ready gives EAGAIN, and a call that
- * waits for the disk gives a ticket. What changes later is collected as news,
- * for which the caller wakes the program.
+ * waits for the disk gives a ticket. What changes later is collected as pending
+ * events, for which the caller wakes the program.
  *
  * A stream's packet says how far its sender has written, and so stands for all
  * earlier ones too. A packet that is lost is sent again after a while. There
  * are no packets that only acknowledge.
  *
- * A crash that comes at the very moment of a step may fall between two of its
+ * A crash that comes at the very time of a step may fall between two of its
  * calls, unless the step has had an effect that others have seen. The later
- * changes of files are then taken back, and the step's packets never arrive.
+ * changes of files are then undone, and the step's packets never arrive.
  *
  * The kernels know nothing of the cluster but struct sim_kernel_world.
  */
@@ -23,7 +23,7 @@
 #include "sim/random/prng.h"
 #include "sim/scenario/actions.h"
 
-struct sim_kernels; /* It holds the kernels of all machines. */
+struct sim_kernels; /* The kernels of all machines. */
 struct sim_kernel;
 
 /* --- calls ---------------------------------------------------------------- */
@@ -39,7 +39,7 @@ struct sim_call_value {
 
 struct sim_call_type {
     const char *name;
-    /* Each argument has a letter: s for a string, n for any number, and for a
+    /* Each argument has a code: s for a string, n for any number, and for a
      * descriptor d (any), f (a file or folder) or k (a socket). */
     const char *arguments;
     int64_t (*make)(struct sim_kernel *kernel,
@@ -48,7 +48,7 @@ struct sim_call_type {
 
 /* The values of a result are valid until the kernel is used again. */
 struct sim_call_result {
-    int64_t result; /* A negative one is minus the number of an error. */
+    int64_t result; /* Minus the number of an error, if negative. */
     const struct sim_call_value *values;
     size_t n_values;
 };
@@ -66,7 +66,7 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
                                        const struct sim_call_value *arguments,
                                        uint64_t now_us);
 
-/* These two give the next piece of news, or return false. It is a descriptor
+/* These two give the next pending event, or return false. It is a descriptor
  * with its events of poll(), or a ticket with its result. */
 bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
                            int64_t *events);
@@ -82,7 +82,7 @@ uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
 bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 
 /* A disk is in the simulator's memory, with a live and a durable copy of each
- * byte. So it holds far less than the size that programs are told. */
+ * byte. So it holds far less than the size that programs see. */
 #define SIM_KERNEL_DISK_MIB 512u
 #define SIM_KERNEL_MEMORY_MIB 4096u /* Resident: runtimes reserve far more. */
 
@@ -101,18 +101,18 @@ struct sim_kernel_packet {
     uint32_t from, to;
     const uint8_t *bytes;
     size_t size;
-    bool is_new;     /* It has data that the current step has written. */
-    bool is_resent;  /* It repeats data of an earlier packet. */
-    uint32_t number; /* post() has returned this for that packet. */
+    bool is_new;     /* Has data that the current step has written. */
+    bool is_resent;  /* Repeats data of an earlier packet. */
+    uint32_t number; /* What post() returned for that packet. */
 };
 
 /* The cluster provides this to the kernels. All its times are virtual. */
 struct sim_kernel_world {
     void *context;
-    uint64_t retry_us;  /* A lost packet is first sent again after this time. */
-    uint64_t second_us; /* A second of the programs' clocks takes so long. */
+    uint64_t retry_us;      /* First timeout for a retransmission. */
+    uint64_t second_us;     /* Length of a second of the programs' clocks. */
     bool has_scratch_files; /* Each incarnation begins without files. */
-    bool fsync_keeps_names; /* file_system.h explains this. */
+    bool fsync_keeps_names; /* See `keeps_names` in file_system.h. */
 
     uint64_t (*now_us)(void *context);
     /* Sends a packet, and returns any number for it. Later, the packet is given
@@ -126,7 +126,7 @@ struct sim_kernel_world {
     /* Asks for a call of sim_kernel_end_sync() when the disk has worked. */
     void (*begin_sync)(void *context, uint32_t node, uint64_t ticket);
     bool (*is_disk_full)(void *context, uint32_t node);
-    /* Tells what has happened to a node's files. */
+    /* Reports what has happened to a node's files. */
     void (*report)(void *context, uint32_t node, const char *text);
 };
 
@@ -149,12 +149,12 @@ void sim_kernel_begin_step(struct sim_kernel *kernel);
 void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us);
 
 /* Sends what the step has written. If the step `is_seen` in another way, a
- * crash cannot take it back. That also holds for the first start, in which a
+ * crash cannot undo it. That also holds for the first start, in which a
  * program may set its machine up. Returns whether anything was sent. */
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen);
 
 /* Ends the process. If that is during a step, nothing of the step remains.
- * Otherwise SIM_UNFINISHED_KEPT takes nothing back. If it has
+ * Otherwise SIM_UNFINISHED_KEPT undoes nothing. If it has
  * `lost_power`, the machine is silent until its next start. */
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng);
@@ -170,13 +170,13 @@ bool sim_kernel_has_power(const struct sim_kernel *kernel);
 bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
                         struct sim_prng *prng);
 
-/* A census counts the descriptors of a process. */
+/* The counts of a process's descriptors, for the check of leaks. */
 struct sim_census {
     uint32_t all;
-    uint32_t ended; /* These are streams that have failed or were closed. */
-    uint32_t live;  /* These are the other streams that have a peer. */
-    /* These are of the highest descriptor of a stream, and of a file. They are
-     * 0 or NULL without one. */
+    uint32_t ended; /* Streams that have failed or were closed. */
+    uint32_t live;  /* Other streams that have a peer. */
+    /* The peer of the last stream, and the name of the last file; or 0 and
+     * NULL. */
     uint32_t peer_node, peer_port;
     const char *file;
     uint32_t files;
@@ -187,7 +187,7 @@ struct sim_census sim_kernel_census(const struct sim_kernel *kernel);
 /* Returns whether these bytes are a packet of a kernel. */
 bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
 
-/* Appends words for a packet, with the beginning of its data. */
+/* Describes a packet, with the beginning of its data. */
 void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
                          size_t size);
 
@@ -196,6 +196,7 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                          uint32_t to, const uint8_t *bytes, size_t size);
 void sim_kernels_lose(struct sim_kernels *kernels, const uint8_t *bytes);
 
+/* Takes an alarm of set_alarm() whose time has come. */
 void sim_kernels_fire_alarm(struct sim_kernels *kernels, uint64_t alarm);
 
 /* Ends the oldest sync that was begun, with or without an error. */

@@ -9,10 +9,10 @@
 #define CONNECT_TIMEOUT_S 127u
 #define SILENCE_TIMEOUT_S 925u
 
-/* The wait for a retransmission doubles so often. */
+/* How often the wait for a retransmission doubles. */
 #define MAX_BACKOFFS 2u
 
-/* A description shows at most so much of the data. */
+/* The most data that a description shows. */
 #define PREVIEW_SIZE 110u
 
 enum packet_kind {
@@ -30,10 +30,10 @@ struct packet_header {
     uint8_t kind;
     uint8_t is_last;      /* The sender writes no more. */
     uint8_t is_connected; /* The sender of a datagram hears of errors. */
-    uint32_t step;        /* The sender made it in this step. */
-    uint32_t end;         /* The end with this number sends it. */
+    uint32_t step;        /* The sender's step. */
+    uint32_t end;         /* Number of the sender's stream end. */
     uint16_t from_port, to_port;
-    uint64_t offset; /* Its data ends at this offset. */
+    uint64_t offset; /* Offset in the stream at which its data ends. */
 };
 
 /* An alarm is the number of an end times two, plus one of these. */

@@ -26,8 +26,8 @@ static struct path path_at(const struct sim_call_value *arguments)
 /* The result of following a path. */
 struct lookup {
     struct sim_inode *folder;
-    char name[NAME_SIZE];    /* It is empty after ".", ".." or the root. */
-    struct sim_inode *inode; /* It is NULL if nothing has that name. */
+    char name[NAME_SIZE];    /* Empty after ".", ".." or the root. */
+    struct sim_inode *inode; /* NULL if nothing has that name. */
     bool ends_in_slash;
 };
 
@@ -117,8 +117,7 @@ static void set_label(struct sim_inode *inode, struct path path)
                                   (path.size < 80 ? 0 : path.size - 80));
 }
 
-/* Makes a file or a folder under a name that is free. Returns an error, or 0.
- */
+/* Makes a file or a folder under a free name. Returns an error, or 0. */
 static int64_t create(struct sim_kernel *kernel, struct lookup *lookup,
                       struct path path, bool is_folder)
 {

@@ -20,7 +20,7 @@ enum linux_event {
 #define ATOMIC_PIPE_SIZE 4096u
 #define DATAGRAM_SIZE 65507u
 
-/* A datagram takes so much of the buffer beside its data. */
+/* The bytes of the buffer that a datagram takes beside its data. */
 #define DATAGRAM_OVERHEAD 768u
 
 #define SEGMENT_SIZE 1448u

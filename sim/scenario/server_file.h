@@ -55,8 +55,7 @@ struct sim_server_client {
     const char *encoding; /* Name of a placeholder, from the request "read". */
     struct sim_server_strings until;
     struct sim_server_frame frame;
-    /* The key that says where a reply ends, and its JSON, for error messages.
-     */
+    /* The key that says where a reply ends, and its JSON, for errors. */
     const char *framing_key, *framing_json;
 };
 

@@ -4,7 +4,7 @@
 
 #include "sim/kernel/kernel.h"
 
-/* Linux's numbers. */
+/* Linux's errors, as the calls return them. */
 enum {
     NO_ENTRY = -2,
     IO_ERROR = -5,
@@ -16,10 +16,11 @@ enum {
     REFUSED = -111,
     IN_PROGRESS = -115,
 };
-enum { CREATE = 0102, TRUNCATE = 01102 };
+enum { CREATE = 0102, TRUNCATE = 01102 }; /* flags of open(), with O_RDWR */
 
 #define SECOND_US UINT64_C(1000000)
 
+/* A packet on its way, or an alarm that is set. */
 struct in_flight {
     uint64_t at_us;
     uint32_t from, to; /* `from` is 0 for an alarm */
@@ -28,17 +29,18 @@ struct in_flight {
     size_t size;
 };
 
+/* The two kernels, and the network and disks around them. */
 struct pair {
     struct sim_kernels *kernels;
     struct sim_prng prng;
     uint64_t now_us;
-    uint32_t loss_ppm; /* as many packets are doubled */
-    bool is_cut, is_full;
-    uint32_t muted_node; /* the node whose packets are all lost, or 0 */
+    uint32_t loss_ppm;    /* as many packets are doubled */
+    bool is_cut, is_full; /* the link; the disks */
+    uint32_t muted_node;  /* the node whose packets are all lost, or 0 */
     struct in_flight *in_flight;
     size_t n_in_flight, capacity;
-    uint64_t n_wakings[3];
-    char reported[512];           /* the latest words */
+    uint64_t n_wakings[3]; /* by node: steps that pending events have caused */
+    char reported[512];    /* the latest report about files */
     struct sim_call_result reply; /* of the latest call */
 };
 

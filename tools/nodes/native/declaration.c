@@ -1,4 +1,4 @@
-/* The declaration, in which the kit says what the server shows and can do
+/* Makes the declaration, in which the kit says what the server shows and can do
  * (tools/manual/protocol.md). */
 #include <ctype.h>
 #include <fcntl.h>

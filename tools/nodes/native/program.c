@@ -1,6 +1,5 @@
 /* Puts the user's program on the simulated machine: its addresses, files,
- * environment and command, and the hooks that join linux/ to the other layers.
- */
+ * environment and command, and the hooks from linux/ to the other layers. */
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>

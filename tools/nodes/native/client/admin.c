@@ -15,14 +15,14 @@
 
 /* A node carries out one admin request of each sort at a time. */
 struct admin_request {
-    const char *key; /* It is NULL while there is none. */
+    const char *key; /* Its key in "admin", or NULL while idle. */
     const struct sim_server_admin_request *form;
     uint32_t node;
 };
 
 static struct {
     struct admin_request snapshot, transfer, change;
-    struct sim_json_writer results; /* It holds the items of a list. */
+    struct sim_json_writer results; /* Outcomes not yet reported. */
 } admin;
 
 const char *admin_join_command(void)

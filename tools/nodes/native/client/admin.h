@@ -1,5 +1,5 @@
-/* Carries out raftsim's orders to a server without glue, by the requests of
- * "admin": snapshots, transfers and changes of the members. */
+/* Makes a server without glue take a snapshot, transfer its leadership or
+ * change its members, by the requests under "admin" in the settings. */
 #ifndef NATIVE_ADMIN_H
 #define NATIVE_ADMIN_H
 
@@ -9,10 +9,10 @@
  * if it should also run the new version. */
 const char *admin_join_command(void);
 
-/* Accepts or rejects the input, if it is an order. */
+/* Accepts or rejects the input "snapshot", "transfer" or "change". */
 void admin_take_request(const cJSON *input, const char *kind);
 
-/* Adds the results so far to an answer. */
+/* Adds the outcomes of the finished requests to the step's output. */
 void admin_report(void);
 
 #endif

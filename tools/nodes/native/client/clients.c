@@ -15,7 +15,7 @@
 #include "tools/nodes/native/linux/sockets.h"
 #include "tools/nodes/native/linux/threads.h"
 
-/* A client waits so many of the longest election timeouts for a reply. */
+/* A client waits this number of the longest election timeouts. */
 #define REPLY_TIMEOUTS 10u
 
 /* A late reply counts, so some clients of a node wait many times as long. The
@@ -38,23 +38,23 @@ struct client {
 struct connection {
     struct description *socket;
     uint32_t node;
-    uint64_t n_sent, n_done;  /* These count requests. */
-    struct sim_text received; /* These bytes are not taken yet. */
-    long error;               /* This error has ended it, unless it is 0. */
-    bool is_shared;           /* It has had two requests at once. */
+    uint64_t n_sent, n_done;  /* Counts of requests. */
+    struct sim_text received; /* Bytes not yet parsed. */
+    long error;               /* Error that has ended it, or 0. */
+    bool is_shared;           /* Two requests were on it at once. */
 };
 
 enum delivery { NOT_SENT, ALONE, PIPELINED };
 
 static struct {
-    /* These connections lead to the own node. */
+    /* Unused connections to this node. */
     struct connection *idle[MAX_IDLE];
     size_t n_idle;
-    struct connection *busy; /* A further request may join it. */
+    struct connection *busy; /* Connection that a request may join. */
 
-    uint64_t last_us; /* The latest id was made from this time. */
-    size_t n_overdue; /* So many connections wait longer than usual. */
-    struct sim_json_writer results; /* It holds the items of a list. */
+    uint64_t last_us; /* Time in the latest id. */
+    size_t n_overdue; /* Connections that wait longer than usual. */
+    struct sim_json_writer results; /* Results not yet reported. */
 } clients;
 
 static const char *const call_names[] = {"write", "read", "append", "delete"};

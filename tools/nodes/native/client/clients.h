@@ -14,15 +14,15 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
 
-/* Begins a call. Only a write and an append have `digits`. With an `id` of 0,
- * no client waits for the result. */
+/* Begins a call. A write and an append have their value in hex `digits`. With
+ * an `id` of 0, no client waits for the result. */
 void clients_call(int64_t id, enum sim_server_call call, const char *key,
                   const char *digits);
 
 /* Begins the call that an input asks for. Returns false for any other kind. */
 bool clients_take_input(const cJSON *input, const char *kind);
 
-/* Adds the results so far to a reply. */
+/* Adds the results of the finished calls to the step's output. */
 void clients_report(void);
 
 /* Sends the node `to` a request of the settings, from a thread of the kit, and

@@ -20,8 +20,8 @@
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/threads.h"
 
-/* Unless the settings say otherwise, a turn is so many of the longest election
- * timeouts. A request is repeated so often in a turn. */
+/* Unless the settings say otherwise, a turn lasts this number of the longest
+ * election timeouts. */
 #define TURN_TIMEOUTS 4u
 #define ATTEMPTS_PER_TURN 8u
 

@@ -1,4 +1,4 @@
-/* Clusters that form by joining.
+/* Prepares the disks of a server whose nodes have to join its cluster.
  *
  * raftsim's runs begin with all nodes as members. So a run of its own, without
  * faults, first lets the nodes join one by one, and keeps their disks in the
@@ -13,7 +13,7 @@
  * program. */
 char *forming_disks(const char *fingerprint);
 
-/* For a thread: puts this node's disk from that folder in place. */
+/* Copies this node's files from that folder to its disk, in a thread. */
 void forming_restore(const char *folder);
 
 /* For the first thread of the run that forms the cluster: waits for this node's

@@ -20,7 +20,7 @@ struct claim {
 struct line {
     const void *stream;
     struct sim_text text;
-    int thread;      /* It has begun the line. */
+    int thread;      /* Id of the thread that began the line. */
     bool is_garbled; /* Another thread has added to it, or it is too long. */
 };
 
@@ -28,7 +28,7 @@ static struct {
     struct line lines[2];
     struct claim claim;
     bool is_unreported;
-    struct sim_text reply; /* The last status request got it. */
+    struct sim_text reply; /* Last status reply, for error messages. */
 } leader;
 
 const char *leader_pattern(void)

@@ -16,7 +16,7 @@ void leader_begin(void);
 /* Takes bytes that the current thread prints to one of the two streams. */
 void leader_take_output(const void *stream, const char *data, size_t size);
 
-/* Adds to an answer what the node has said since the last one. */
+/* Adds to a step's output whether the node leads, if it has said so since. */
 void leader_report(struct sim_json_writer *output);
 
 #endif

@@ -1,4 +1,4 @@
-/* Matches the shell patterns of the settings, which may have a gap such as
+/* Matches the shell patterns of the settings, which may have a marker such as
  * {term}, whose text is wanted. */
 #ifndef NATIVE_PATTERNS_H
 #define NATIVE_PATTERNS_H
@@ -9,8 +9,8 @@
 bool matches_any(const struct sim_server_strings *patterns, const char *text);
 
 /* Returns NULL unless the pattern matches the whole text. Otherwise returns
- * what stands in the gap, to be freed: the last run of these `alphabet` that
- * fits, or "" if the pattern does not have the gap. */
+ * the text at the marker, to be freed: the last run of characters from
+ * `alphabet` that fits, or "" if the pattern does not have the marker. */
 char *pattern_capture(const char *pattern, const char *marker,
                       const char *alphabet, const char *text);
 

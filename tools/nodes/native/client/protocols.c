@@ -38,7 +38,7 @@ static long size_at(const char *at, int base)
     return size < INT32_MAX ? size : INT32_MAX;
 }
 
-/* Returns what follows so many bytes and the end of their line, or NULL. */
+/* Returns what follows `size` bytes and the end of their line, or NULL. */
 static const char *after_block(const struct sim_text *received, const char *at,
                                long size)
 {
@@ -230,10 +230,10 @@ static void put_http(struct sim_text *bytes, const struct request *request)
 /* The head of a reply. Its pointers lead into the bytes that have come. */
 struct head {
     long status;
-    long length; /* The body has this size, or -1 if the head gives none. */
+    long length; /* Size of the body, or -1 if the head gives none. */
     bool is_chunked;
-    const char *malformed; /* It is the line that is not HTTP, or NULL. */
-    const char *body;      /* It is NULL until the head is whole. */
+    const char *malformed; /* Line that is not HTTP, or NULL. */
+    const char *body;      /* NULL until the head is whole. */
 };
 
 #define SPACE_IN_LIST ", \t\r\n"

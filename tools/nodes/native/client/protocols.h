@@ -13,9 +13,9 @@ struct request {
 };
 
 struct protocol {
-    bool keeps_connections;
+    bool keeps_connections; /* A connection can take a further request. */
 
-    /* The defaults of the settings. NULL means that there is none. */
+    /* Defaults for the keys of these names in the settings, or NULL. */
     const char *port, *refused;
     const char *requests[SIM_SERVER_CALLS], *oks[SIM_SERVER_CALLS];
     const char *missing[4]; /* Alternative patterns, ended by NULL. */
@@ -24,7 +24,7 @@ struct protocol {
     void (*put_request)(struct sim_text *bytes, const struct request *request);
 
     /* If `received` begins with a whole reply, adds its text and returns its
-     * size. Otherwise returns 0. `received` has data, if only its final NUL. */
+     * size. Otherwise returns 0. `is_at_end` means that the server hung up. */
     size_t (*take_reply)(const struct sim_text *received, bool is_at_end,
                          struct sim_text *text);
 };

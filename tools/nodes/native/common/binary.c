@@ -10,7 +10,7 @@
 /* An integer without a sign. */
 struct number_form {
     const char *name;
-    size_t size; /* It has so many bytes. */
+    size_t size; /* Bytes of the number. */
     bool is_big_endian;
 };
 

@@ -5,7 +5,7 @@
 
 #include "tools/nodes/native/common/settings.h"
 
-/* Returns whether these `size` letters name a binary placeholder. */
+/* Returns whether `name` of this `size` is a placeholder such as be32. */
 bool binary_has_placeholder(const char *name, size_t size);
 
 /* Adds what that placeholder makes of its text, or fails if it does not fit. */

@@ -7,12 +7,12 @@
 struct encoding {
     const char *name;
     const char *digits;
-    unsigned bits; /* Each digit holds so many. */
+    unsigned bits; /* Bits per digit. */
     /* '=' fills the text up to a multiple of this many digits. */
     size_t group;
 };
 
-/* Returns the encoding whose name has these `size` letters, or NULL. */
+/* Returns the encoding with the `name` of this `size`, or NULL. */
 const struct encoding *encoding_named(const char *name, size_t size);
 
 void encoding_add(const struct encoding *encoding, struct sim_text *result,
@@ -22,12 +22,12 @@ void encoding_add(const struct encoding *encoding, struct sim_text *result,
 void encoding_add_decoded(const struct encoding *encoding,
                           struct sim_text *result, const char *text);
 
-/* A command or value of raftsim's travels as a word: these around its
- * hexadecimal digits. */
+/* The server gets each command or value as a word like "cmd00ffx", so that it
+ * can be found in any text. */
 #define COMMAND_BEGINNING "cmd"
 #define COMMAND_END "x"
 
-/* Returns the digits of the first command in a text, or NULL. */
+/* Returns the digits of a text's first command and their count, or NULL. */
 const char *command_find(const char *text, size_t *size);
 
 #endif

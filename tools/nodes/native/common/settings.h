@@ -1,4 +1,4 @@
-/* The user's file, which tools/manual/native.md describes. */
+/* The settings: the JSON file of `--node`, which says how the server runs. */
 #ifndef NATIVE_SETTINGS_H
 #define NATIVE_SETTINGS_H
 

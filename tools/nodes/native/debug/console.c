@@ -21,7 +21,7 @@
 
 static struct {
     struct sim_text text;
-    struct sim_text panic; /* It begins with the report of the latest one. */
+    struct sim_text panic; /* Output from the latest panic on. */
     struct sim_text traceback;
     struct call_stack panic_stack;
     char *first_panic;
@@ -55,7 +55,7 @@ static bool shows_crash(const char *text)
         "SIGSEGV: ",                         /* Go, for its parts in C */
         "Traceback (most recent call last)", /* Python */
         "Exception in thread ",              /* Java */
-        "Node.js v",                         /* This is its last line. */
+        "Node.js v",                         /* Node.js, as its last line */
     };
     for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
         if (text[0] == beginnings[i][0] &&

@@ -1,4 +1,5 @@
-/* What the program prints. The end of it is kept, to tell why a run failed. */
+/* The standard streams of the program. The end of what it prints is kept, to
+ * explain why a run failed. */
 #ifndef NATIVE_CONSOLE_H
 #define NATIVE_CONSOLE_H
 

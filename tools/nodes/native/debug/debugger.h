@@ -5,13 +5,13 @@
 
 #include <cjson/cJSON.h>
 
+/* Notes whether the input of a step asks for gdb. */
 void debugger_take_input(const cJSON *input);
 
 /* Stops in gdb if this step is asked for, and the program is loaded. */
 void debugger_stop_before_step(void);
 
-/* Stops in gdb if this incarnation is debugged, at the location where the
- * program ends.
+/* Stops in gdb where the program ends, if an input has asked for gdb.
  */
 void debugger_stop_at_end(void);
 

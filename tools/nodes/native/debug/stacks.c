@@ -13,7 +13,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 
-/* The function that waits for a lock is among so many innermost ones. */
+/* The function that waits for a lock is among this number of innermost ones. */
 #define INNERMOST_CALLS 5u
 
 #define MAX_OBJECTS 256u
@@ -22,8 +22,8 @@
 /* This is all that is known of one address. */
 struct site {
     uintptr_t address;
-    const char *symbol;         /* It is NULL until it was looked up. */
-    bool is_resolved;           /* They were looked up. */
+    const char *symbol;         /* NULL until it was looked up. */
+    bool is_resolved;           /* The locations were looked up. */
     struct locations locations; /* Inlined functions give more than one. */
     struct site *next;
 };
@@ -32,7 +32,7 @@ static struct {
     struct object objects[MAX_OBJECTS + 1];
     int memory; /* A read of this file fails where a pointer would fault. */
     struct site *sites;
-    const greg_t *registers; /* The unwinding begins with these. */
+    const greg_t *registers; /* Registers of the innermost frame. */
 } stacks;
 
 /* --- the program's files -------------------------------------------------- */
@@ -331,8 +331,7 @@ static void correct_location(char **where, size_t *room, uintptr_t address)
     }
 }
 
-/* addr2line prints each address, and then two lines for each of its locations.
- */
+/* addr2line prints each address, and then two lines for each location. */
 static void read_locations(FILE *lines, const struct object *object)
 {
     struct site *site = NULL;

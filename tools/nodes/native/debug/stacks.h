@@ -21,7 +21,7 @@ struct call_stack {
 struct source_location {
     const char *file, *function;
     unsigned long line;
-    uintptr_t address; /* It is 0 if that is not known. */
+    uintptr_t address; /* 0 if it is not known. */
 };
 
 struct locations {
@@ -29,7 +29,7 @@ struct locations {
     size_t count;
 };
 
-/* A file of the program is loaded `bias` bytes above its own addresses. */
+/* A loaded ELF file, whose own addresses are moved up by `bias`. */
 struct object {
     char *path; /* NULL ends a list. */
     uintptr_t from, end, bias;
@@ -42,11 +42,10 @@ const struct object *stacks_objects(void);
  * signal, this is where the signal came. */
 struct call_stack stacks_of(const struct thread *thread);
 
-/* Returns the locations in the user's source, without the system's libraries.
- */
+/* Returns the locations in the user's source, without system libraries. */
 struct locations stacks_locate(const struct call_stack *stack);
 
-/* Returns whether the name of one of the innermost functions has the text. */
+/* Returns whether one of the innermost functions has the text in its name. */
 bool stacks_is_in(const struct call_stack *stack, const char *text);
 
 /* Returns the locations in a traceback that Go has printed, and cuts it up. */

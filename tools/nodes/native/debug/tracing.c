@@ -10,10 +10,10 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/debug/console.h"
 
-/* A mutex of glibc has the id of its owner so many ints after its futex. */
+/* A mutex of glibc has the id of its owner at this index from its futex. */
 #define OWNER_OF_MUTEX 2
 
-/* A step reports only so many calls, because each has to be unwound. */
+/* A step reports only this number of calls, because each has to be unwound. */
 #define MAX_CALLS 64u
 
 static struct {
@@ -25,7 +25,7 @@ static struct {
     } calls[MAX_CALLS];
     size_t n_calls;
     bool is_on;
-    char *lines; /* These were reported last. */
+    char *lines; /* Printed lines that were reported last. */
 
 } tracing;
 
@@ -131,7 +131,7 @@ static void put_holder(struct sim_json_writer *output,
     }
 }
 
-/* Of threads that leak, only so many and the last one are worth unwinding. */
+/* Of threads that leak, only this number and the last one are unwound. */
 #define MAX_WAITS 128u
 
 static void put_waits(struct sim_json_writer *output)

@@ -19,24 +19,24 @@
  */
 #define OLD_LINE_BYTES 511u
 
-/* The entries are compared with so many of the latest commands. */
+/* The entries are compared with this number of the latest commands. */
 #define KEPT_COMMANDS 16u
 
 #define DIGITS "0123456789abcdef"
 
 static struct {
     struct description *socket;
-    struct thread *reader; /* This thread, if any, blocks in a read of it. */
+    struct thread *reader; /* Thread that blocks in a read of it, or NULL. */
     struct sim_text to_glue, from_glue;
     bool is_asked; /* The glue still owes a reply. */
-    uint64_t from; /* The latest question began at this index. */
+    uint64_t from; /* First index of the latest request. */
     bool takes_long_lines;
 
     /* The digits of the latest commands that it was given in a first
      * incarnation. */
     char *given[KEPT_COMMANDS];
     size_t n_given;
-    uint64_t cut_index; /* This entry has only a part of a command. */
+    uint64_t cut_index; /* Last entry with only a part of a command. */
     size_t cut_digits;
 } glue;
 
@@ -123,14 +123,13 @@ void glue_end_invalid(const char *format, ...)
 
 /* --- commands that are cut ------------------------------------------------ */
 
-/* Returns the length of a word with so many digits. */
+/* Returns the length of a word with `n_digits`. */
 static size_t length_of_word(size_t n_digits)
 {
     return strlen(COMMAND_BEGINNING) + n_digits + strlen(COMMAND_END);
 }
 
-/* In a later incarnation, a cut command may be a torn write, and so a defect.
- */
+/* After a restart, a cut command may be a torn write, and so a defect. */
 static void remember_command(const char *line)
 {
     size_t n_digits = 0;
@@ -213,8 +212,7 @@ static bool take_reply(void)
 static char *ask(uint64_t from, size_t line_bytes)
 {
     static const char verb[] = "state ";
-    /* A reply that came late may be older than what the node has done since.
-     */
+    /* A late reply may be older than what the node has done since. */
     if (glue.socket == NULL || incarnation.has_exited ||
         (glue.is_asked && !take_reply())) {
         return NULL;

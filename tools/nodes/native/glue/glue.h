@@ -1,5 +1,6 @@
-/* The connection to the user's glue, which tells the state of the Raft and
- * proposes commands. tools/manual/native.md has its lines. */
+/* The connection to the glue: the user's code in the server that shows the
+ * Raft's state and proposes commands. tools/manual/native.md has the lines that
+ * it reads. */
 #ifndef NATIVE_GLUE_H
 #define NATIVE_GLUE_H
 
@@ -10,20 +11,20 @@ bool glue_connect(struct description *socket, uint16_t port);
 
 bool glue_is_connected(void);
 
-/* Sends a line of any length. Ends the command if the glue would cut it. */
+/* Sends a line of any length. Fails if the glue would cut it. */
 __attribute__((format(printf, 1, 2))) void glue_send(const char *format, ...);
 
-/* Asks for the state, with the entries from an index on. Returns the answer,
+/* Asks for the state, with the entries from an index on. Returns the reply,
  * without its last line, and valid until the next call; or NULL if the glue is
- * blocked. Other threads run only if the glue has none of its own. Ends the
- * command if the entries show that the Raft cuts commands. */
+ * blocked. Other threads run only if the glue has none of its own. Fails if the
+ * entries show that the Raft cuts commands. */
 char *glue_ask(uint64_t from);
 
 /* Lets the scheduler look at the state after a thread has sent something, if
  * that is possible without running any other. */
 void glue_note_send(void);
 
-/* Ends the run for a state that no answer can show, which is a finding. */
+/* Ends the run with a finding, because the state cannot be read. */
 __attribute__((format(printf, 1, 2))) _Noreturn void
 glue_end_invalid(const char *format, ...);
 

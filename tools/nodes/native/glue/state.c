@@ -8,7 +8,7 @@
 #include "tools/nodes/native/glue/glue.h"
 #include "tools/nodes/native/glue/state_parser.h"
 
-/* Committed entries are compared only in one of so many steps. */
+/* Committed entries are compared only at this interval of steps. */
 #define STEPS_PER_WHOLE_LOG 64u
 
 /* So are those before a command that is longer than this. */
@@ -17,7 +17,7 @@
 /* No log reaches this index, which still fits an int. */
 #define BEYOND_LOG UINT64_C(1000000000)
 
-/* The glue is suspected if the log shows no command after more than so many
+/* The glue is suspected if the log shows no command after these numbers of
  * commands and election timeouts. */
 #define MAX_UNSEEN_COMMANDS 8u
 #define MAX_UNSEEN_TIMEOUTS 3u
@@ -135,7 +135,7 @@ static void report_log(struct log *seen)
     sim_json_close_list(output);
 }
 
-/* --- a look --------------------------------------------------------------- */
+/* --- a poll --------------------------------------------------------------- */
 
 /* Returns the index from which on a usual step compares the log. */
 static uint64_t first_to_compare(const struct log *log)

@@ -1,5 +1,5 @@
-/* Puts the changes of the Raft's state and log into the answer. raftsim decides
- * what a half-made change means. */
+/* Puts the changes of the Raft's state and log into the step's output. raftsim
+ * decides what a half-made change means. */
 #ifndef NATIVE_STATE_H
 #define NATIVE_STATE_H
 
@@ -7,20 +7,20 @@
 
 #include "tools/nodes/native/common/input.h"
 
-/* Asks the glue, and adds the changes of the log to the answer. Returns false
+/* Asks the glue, and adds the changes of the log to the output. Returns false
  * if the state cannot be seen now. */
 bool state_poll(void);
 
 /* Adds the role, term, vote and commit index that were seen last. */
 void state_report(void);
 
-/* Returns whether the role, term or vote has changed since the last look. */
+/* Returns whether the role, term or vote has changed since the last poll. */
 bool state_has_changed(void);
 
-bool state_leads(void);
+bool state_leads(void); /* as of the last poll */
 
-/* Gives the glue a command, and doubts the glue if no command ever appears in
- * the log. */
+/* Gives the glue a command in hexadecimal, and suspects the glue if no command
+ * ever appears in the log. */
 void state_propose(const char *digits);
 
 /* Rejects the input "change" or "transfer", or passes it on to the glue. */

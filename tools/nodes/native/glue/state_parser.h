@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 struct glue_state {
-    const char *role; /* It is the protocol's word for the role. */
+    const char *role; /* Its name in the protocol, such as "leader". */
     uint64_t term, vote, commit;
 };
 
@@ -16,21 +16,22 @@ enum entry_set { VOTERS, LEARNERS, OLD_VOTERS, ADDED, REMOVED, ENTRY_SETS };
 
 struct entry {
     uint64_t term;
-    uint32_t sets[ENTRY_SETS]; /* Each node in one has the bit 1 << node. */
-    char *command;             /* It has hexadecimal digits, or is NULL. */
+    uint32_t sets[ENTRY_SETS]; /* Nodes as bits 1 << node. */
+    char *command;             /* Hexadecimal digits, or NULL. */
 };
 
 struct log {
-    uint64_t snapshot, snapshot_term;
-    uint64_t first; /* The first of `entries` has this index. */
+    uint64_t snapshot, snapshot_term; /* Its last index and term, or 0. */
+    uint64_t first;                   /* Index of the first entry. */
     struct entry *entries;
     size_t count, capacity;
 };
 
-/* Asks the glue. Returns false if it is blocked or not ready. */
+/* Reads the state, and the log from an index on. Returns false if the glue is
+ * blocked or not ready.  */
 bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log);
 
-void log_cut(struct log *log, size_t count);
+void log_cut(struct log *log, size_t count); /* Keeps `count` entries. */
 void log_append(struct log *log, struct entry entry);
 
 #endif

@@ -16,7 +16,7 @@
 struct route {
     struct address address;
     uint32_t node;
-    char *name; /* It is NULL if the host is given as a number. */
+    char *name; /* NULL if the host is given as a number. */
 };
 
 static struct {

@@ -24,7 +24,7 @@ uint32_t addresses_node_at(struct address address);
 /* Returns the first address of a node. */
 struct address addresses_of(uint32_t node);
 
-const char *addresses_own_name(void);
+const char *addresses_own_name(void); /* this machine's host name */
 
 /* Adds the text of /etc/hosts. */
 void addresses_put_hosts(struct sim_text *text);

@@ -20,7 +20,7 @@
 #define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
 
 struct context {
-    uintptr_t id; /* It is 0 once the context is destroyed. */
+    uintptr_t id; /* 0 once the context is destroyed. */
     struct sim_text events;
     size_t n_jobs;
     struct context *next;
@@ -30,9 +30,9 @@ struct context {
 struct job {
     struct context *context;
     struct iocb request;
-    uintptr_t address;           /* The program has its request here. */
-    int descriptor;              /* It is a duplicate of the file's. */
-    struct description *counter; /* It is an eventfd, or NULL. */
+    uintptr_t address;           /* The program's copy of the request. */
+    int descriptor;              /* Duplicate of the file's. */
+    struct description *counter; /* An eventfd, or NULL. */
     struct sim_text parts;
 };
 

@@ -11,9 +11,9 @@
 /* Reads the monotonic clock. */
 uint64_t clock_read_ns(void);
 
-bool clock_is_of_day(int clock);
+bool clock_is_of_day(int clock); /* as CLOCK_REALTIME is */
 
-/* Linux answers such a time with EINVAL. NULL is not wrong. */
+/* Returns whether Linux gives EINVAL for a time. NULL is valid. */
 bool clock_is_invalid(const struct timespec *time);
 
 /* Converts a duration. One of over a century is NEVER, and so is NULL. */

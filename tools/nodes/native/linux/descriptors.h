@@ -19,7 +19,7 @@ struct description_type {
     /* Returns the events of poll(). A type without this operation is a file,
      * which is always ready. */
     unsigned (*events)(const struct description *description);
-    /* It answers FIONREAD. */
+    /* Returns the bytes that can be read, for FIONREAD. */
     long (*unread)(const struct description *description);
     void (*close)(struct description *description);
     bool is_socket; /* Its descriptions are those of sockets_internal.h. */
@@ -28,11 +28,11 @@ struct description_type {
 /* A type that needs more fields has this struct as its first field. */
 struct description {
     const struct description_type *type;
-    int flags; /* F_GETFL returns these. */
+    int flags; /* Flags as F_GETFL returns them. */
     int n_references;
-    int number;      /* It is raftsim's descriptor, a real one, or -1. */
-    unsigned events; /* raftsim has reported these last. */
-    uint64_t edges;  /* So often has something new happened. */
+    int number;      /* The kernel's descriptor, a real one, or -1. */
+    unsigned events; /* Events of poll() that the kernel reported last. */
+    uint64_t edges;  /* Count of new events, for EPOLLET. */
     uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
 };
 
@@ -77,16 +77,16 @@ struct description *descriptors_get(int descriptor);
 
 long descriptors_close(int descriptor);
 
-/* Takes news from raftsim. */
+/* Takes the events that raftsim reports for one of the kernel's descriptors. */
 void descriptors_take_events(int number, unsigned events);
 
-/* Removes a description from all sets of epoll. */
+/* Removes a description from all sets of epoll. (polling.c) */
 void polling_forget(const struct description *description);
 
-/* Makes a description's edge one of each epoll that watches it. */
+/* Counts a new event for each nested epoll that has the description. */
 void polling_pass_on_edge(const struct description *description);
 
-/* Fires the timers that are due, and returns when the next one is. */
+/* Fires each timerfd that is due, and returns the next time. (counters.c) */
 uint64_t counters_run(void);
 
 #endif

@@ -1,4 +1,5 @@
-/* What inside.c, which runs within the program, and the kit agree on. */
+/* inside.c is a library that is preloaded into the program, to report its
+ * locks. It shares these constants with the kit. */
 #ifndef NATIVE_INSIDE_H
 #define NATIVE_INSIDE_H
 

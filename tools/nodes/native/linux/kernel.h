@@ -5,8 +5,8 @@
 
 #include <stddef.h>
 
-/* Makes a call, and waits for the disk if it has to. Each letter of `types` is
- * an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a pointer and a
+/* Makes a call, and waits for the disk if it has to. Each character of `types`
+ * is an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a pointer and a
  * size_t. Returns the result, which is negative for an error. */
 long kernel_call(const char *name, const char *types, ...);
 
@@ -15,7 +15,7 @@ long kernel_call(const char *name, const char *types, ...);
 long kernel_next_int(void);
 const char *kernel_next_data(size_t *size);
 
-/* Notes that the disk has finished what a thread waits for. */
+/* Wakes the thread whose call has waited for the disk with this ticket. */
 void kernel_take_result(long ticket, long result);
 
 #endif

@@ -14,7 +14,7 @@
 #include "sim/base/numbers.h"
 #include "sim/random/prng.h"
 
-#define NEVER UINT64_MAX
+#define NEVER UINT64_MAX /* as a time */
 #define NS_PER_US UINT64_C(1000)
 #define NS_PER_MS UINT64_C(1000000)
 #define NS_PER_S UINT64_C(1000000000)
@@ -26,18 +26,17 @@
 #define PROCESSORS 2
 
 struct machine {
-    uint32_t node, nodes; /* Its number on the network, and the count of all. */
+    uint32_t node, nodes; /* Its number, from 1, and the count of all. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
     bool is_starting;     /* The first step has not ended, so nothing pauses. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
     uint64_t timeout_ns;  /* The program's usual timeout, the unit of pauses. */
-    uint64_t
-        preempts_until_ns; /* End of the time in which preemption.h applies. */
-    uint64_t longest_wait_ns; /* Longest sleep or timeout so far. */
-    struct sim_prng random;   /* Source of the program's random bytes. */
-    struct sim_prng schedule; /* Source of the scheduler's choices. */
+    uint64_t preempts_until_ns; /* When preemption.h ends. */
+    uint64_t longest_wait_ns;   /* Longest sleep or timeout so far. */
+    struct sim_prng random;     /* Source of the program's random bytes. */
+    struct sim_prng schedule;   /* Source of the scheduler's choices. */
     const char *program_path, *inside_path; /* Real paths; see inside.h. */
 };
 
@@ -85,8 +84,8 @@ static inline long result_of(long result)
     return result < 0 ? -errno : result;
 }
 
-/* Ends the command with exit code 2, for something that is not the program's
- * fault. */
+/* Makes raftsim print an error and exit with 2, for something that is not the
+ * program's fault. */
 __attribute__((format(printf, 1, 2))) _Noreturn void
 kit_fail(const char *format, ...);
 

@@ -37,7 +37,7 @@ struct copy {
 struct map {
     uintptr_t from, end;
     size_t copy;
-    bool may_write; /* Its descriptor allowed that. */
+    bool may_write; /* It was mapped with O_RDWR. */
 };
 
 static struct {
@@ -47,7 +47,7 @@ static struct {
     size_t n_copies, copies_capacity;
     struct map *maps;
     size_t n_maps, maps_capacity;
-    bool has_stored; /* It is set once this write-back has written a page. */
+    bool has_stored; /* This write-back has written a page. */
 } memory = {.next = FIRST_ADDRESS};
 
 static size_t in_pages(size_t size)

@@ -18,18 +18,17 @@
 #define PASSED_FLAGS                                                           \
     (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
 
-/* A path in two forms: as the kernel takes it, and as an absolute one.
- */
+/* A path in two forms: as the kernel takes it, and absolute. */
 struct resolved {
-    int folder;       /* It is raftsim's descriptor, or -1. */
-    const char *name; /* This path begins at that folder. */
+    int folder;       /* The kernel's descriptor of a folder, or -1. */
+    const char *name; /* Path from that folder. */
     char whole[2 * PATH_MAX];
 };
 
 static struct {
-    char *folder; /* It is the working folder, or NULL for FIRST_FOLDER. */
+    char *folder; /* Working folder, or NULL for FIRST_FOLDER. */
 
-    /* It lists the real files that were found, each with its NUL. */
+    /* Paths of the real files that were found, each with its NUL. */
     struct sim_text seen;
 } paths;
 

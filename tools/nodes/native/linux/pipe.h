@@ -1,5 +1,4 @@
-/* The pipe to raftsim, which carries lines of JSON (tools/manual/protocol.md).
- */
+/* The pipe to raftsim, for the lines of JSON of tools/manual/protocol.md. */
 #ifndef NATIVE_PIPE_H
 #define NATIVE_PIPE_H
 

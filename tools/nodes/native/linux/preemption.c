@@ -3,23 +3,22 @@
 #include "tools/nodes/native/linux/sockets.h"
 
 /* A preemption lasts at most a quarter of a timeout. Preemptions take an eighth
- * of a long incarnation, but a new call site may be so many timeouts ahead of
+ * of a long incarnation, but a new call site may be CREDIT_TIMEOUTS ahead of
  * that.
  */
 #define LONGEST_DIVISOR 4u
 #define SHARE_DIVISOR 8u
 #define CREDIT_TIMEOUTS 16u
 
-/* The depth of the stack stands for the call site. It is aligned to
- * so many bytes. */
+/* The depth of the stack stands for the call site. It is a multiple of
+ * FRAME_BYTES. */
 #define SITES 256u
 #define FRAME_BYTES 16u
 
 static struct {
     uintptr_t count_offset; /* from a thread's register FS; 0: not known */
     uint8_t visits[SITES];
-    uint64_t budget_ns; /* The preemptions so far have used their share until
-                           then. */
+    uint64_t budget_ns; /* When the preemptions so far are paid for. */
     const char *latest;
 } preemptions;
 

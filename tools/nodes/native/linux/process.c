@@ -18,7 +18,7 @@
 
 static struct {
     char *warning;
-    struct sim_text unsupported; /* These have been reported. */
+    struct sim_text unsupported; /* Missing features that were reported. */
     unsigned mask;               /* umask() sets it. */
     /* The limits are reported, but not enforced. */
     struct rlimit limits[RLIM_NLIMITS];

@@ -10,16 +10,16 @@
 
 void process_begin(void);
 
-void process_random_bytes(void *bytes, size_t size);
+void process_random_bytes(void *bytes, size_t size); /* from the seed */
 
-/* Takes over the words. Only the first warning of a step is reported. */
+/* Takes over the text. Only the first warning of a step is reported. */
 void process_warn(char *warning);
 
 /* Returns minus the error, for a call that needs something that the machine
  * lacks. The first such call gets a warning. */
 long process_unsupported(const char *what, int error);
 
-/* Returns the first panic or lack since the last call, or NULL. The caller
+/* Returns the first warning since the last call, or NULL. The caller
  * frees it. */
 char *process_take_warning(void);
 

@@ -1,5 +1,4 @@
-/* The program's signals. Only those that a thread causes itself are delivered.
- */
+/* The program's signals. A thread gets only those that it causes itself. */
 #ifndef NATIVE_SIGNALS_H
 #define NATIVE_SIGNALS_H
 

@@ -23,8 +23,8 @@ struct transfer {
     size_t size, done;
     int flags;
     bool drops;    /* What is read is not stored. */
-    size_t n_lost; /* So many bytes of a datagram did not fit. */
-    uint32_t node; /* This node sends or receives a datagram. */
+    size_t n_lost; /* Bytes of a datagram that did not fit. */
+    uint32_t node; /* Sender or receiver of a datagram. */
     uint16_t port;
 };
 

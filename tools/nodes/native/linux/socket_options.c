@@ -8,7 +8,7 @@
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/sockets_internal.h"
 
-/* A read from one of raftsim's streams can end after so many bytes. */
+/* A read from one of raftsim's streams can end after this number of bytes. */
 #define SEGMENT_BYTES 1448
 
 /* This gives one number for a level and a name, for a switch. */

@@ -8,13 +8,12 @@
 
 /* What the program has done on the network. */
 struct traffic {
-    bool is_active;        /* It listens, or has tried to reach another node. */
-    bool has_reached_peer; /* It has addressed or heard a peer in this
-                              incarnation. */
-    struct sim_set sent_to;   /* It has sent to these nodes in this step. */
-    bool has_dialed;          /* It has dialed another node in this step. */
-    struct sim_text ports;    /* This text lists the ports that it has bound. */
-    struct sim_text unrouted; /* This address, if any, led to no other node. */
+    bool is_active;           /* Has bound a port, or addressed another node. */
+    bool has_reached_peer;    /* Has addressed or heard another node. */
+    struct sim_set sent_to;   /* Nodes that it has sent to in this step. */
+    bool has_dialed;          /* Has dialed another node in this step. */
+    struct sim_text ports;    /* Its bound ports, as in "80, 443". */
+    struct sim_text unrouted; /* Last address that led to no other node. */
 };
 
 extern struct traffic traffic;

@@ -14,7 +14,7 @@
 #include "tools/nodes/native/linux/addresses.h"
 #include "tools/nodes/native/linux/sockets.h"
 
-enum ip_kind { IP_FOUR = 1, IP_SIX = 2 };
+enum ip_kind { IP_FOUR = 1, IP_SIX = 2 }; /* IPv4 and IPv6 */
 
 struct socket {
     struct description base;
@@ -23,12 +23,12 @@ struct socket {
     /* The kit's own sockets raise no SIGPIPE, and do not count as traffic. */
     bool is_of_kit;
     uint32_t own_host, peer_host;
-    uint32_t peer; /* This is the peer's node, or 0. */
+    uint32_t peer; /* The peer's node, or 0. */
 
     /* bind() sets these. */
-    uint16_t bound_port; /* The program knows it by this port. */
-    bool has_spare_port; /* raftsim knows it by another port. */
-    unsigned kinds;      /* This is a set of enum ip_kind. */
+    uint16_t bound_port; /* Port as the program knows it. */
+    bool has_spare_port; /* The kernel knows it by another port. */
+    unsigned kinds;      /* Set of enum ip_kind. */
 };
 
 extern const struct description_type socket_type;

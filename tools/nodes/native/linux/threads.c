@@ -14,8 +14,8 @@
 /* A shorter sleep than this share of a timeout shares a step. */
 #define TICKS_PER_TIMEOUT 30u
 
-/* After so many polls without a wait, a thread is in a busy loop. It then gets
- * the second number for each step. */
+/* After this number of polls without a wait, a thread is in a busy loop. It
+ * then gets POLLS_PER_STEP in each step. */
 #define BUSY_POLLS 20000u
 #define POLLS_PER_STEP 20u
 

@@ -28,28 +28,27 @@ struct thread {
     uintptr_t tls;       /* its register FS */
     ucontext_t *context; /* of the system call that it is in */
     uint64_t blocked_signals, pending_signals;
-    unsigned n_handlers;   /* It is in so many handlers of signals. */
-    ucontext_t *signalled; /* The outermost of these has this context. */
-    stack_t
-        signal_stack; /* The program has asked for it, unless its size is 0. */
+    unsigned n_handlers;   /* Depth of nested signal handlers. */
+    ucontext_t *signalled; /* Context of the outermost handler. */
+    stack_t signal_stack;  /* from sigaltstack(); its size is 0 without one */
     char name[16];
-    int *clear_tid;
+    int *clear_tid; /* see set_tid_address(2) */
 
-    /* The rest is for threads.c. */
+    /* The rest is for the scheduler. */
     void *stack, *stack_pointer;
     enum wait wait;
     uint64_t until_ns;
-    uint64_t call_ns; /* when raftsim has to call for that */
+    uint64_t call_ns; /* when raftsim has to make a step for that */
     const int *futex; /* NULL once it is woken */
     unsigned futex_bits;
-    uint32_t polls;
+    uint32_t polls;    /* calls of threads_poll() since its last wait */
     uintptr_t creator; /* the stack pointer at the call that has made it */
     uint64_t no_pause_until_ns;
     void (*function)(void *argument);
     void *argument;
 };
 
-/* The one that runs, or NULL in the scheduler. */
+/* The thread that runs, or NULL in the scheduler. */
 extern struct thread *current;
 
 /* The kit's own value of the register FS. */
@@ -93,14 +92,14 @@ long threads_wake_futex(const int *futex, int most, unsigned bits);
 /* Lets the scheduler choose again. */
 void threads_yield(void);
 
-/* Counts a look at the clock, or at something that is not ready. */
+/* Counts a read of the clock, or a failed attempt, to notice a busy loop. */
 void threads_poll(void);
 
-/* Lets another thread run first, or holds this one up, if the seed says so. */
+/* Lets another thread run first, or pauses this one, if the seed says so. */
 void threads_offer_switch(void);
 void threads_offer_pause(void);
 
-/* Holds this thread up for so long. */
+/* Pauses this thread, as a busy machine would. */
 void threads_pause(uint64_t pause_ns);
 
 /* Pauses all threads of the program for ever, the current one too. */
@@ -117,8 +116,8 @@ bool threads_run(void);
 /* Runs only this one, until it waits. */
 void threads_run_only(struct thread *thread);
 
-/* Returns when the first wait ends. `*call_ns` gets when raftsim has to call:
- * short sleeps share a step. Both may be NEVER. */
+/* Returns when the first wait ends. `*call_ns` gets when raftsim has to make a
+ * step: short sleeps share a step. Both may be NEVER. */
 uint64_t threads_next_ns(uint64_t *call_ns);
 
 /* Returns whether a thread may be in the middle of a change: it waits for the
@@ -138,8 +137,7 @@ const struct thread *threads_find(int id);
 const struct thread *threads_at(size_t index);
 size_t threads_count(void);
 
-/* Returns the id that the next thread gets. Each gets one more than the last.
- */
+/* Returns the id that the next thread gets. Ids count up by one. */
 int threads_next_id(void);
 
 #endif

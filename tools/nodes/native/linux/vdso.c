@@ -11,7 +11,7 @@
 
 #define NAMES "\0__vdso_clock_gettime"
 
-/* Each so many readings make the real call, which notices a busy loop. */
+/* At this interval, a reading makes the real call, to notice a busy loop. */
 #define READINGS_PER_CALL 256u
 
 typedef int (*clock_function)(int clock, struct timespec *time);
@@ -25,7 +25,7 @@ struct vdso {
     Elf64_Sym symbols[2];
     uint32_t hash[5];
     char names[sizeof NAMES];
-    unsigned char code[8]; /* It makes the system call, and returns. */
+    unsigned char code[8]; /* Code that makes the system call. */
 };
 
 static clock_function call_clock;
