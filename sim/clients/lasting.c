@@ -6,7 +6,7 @@
  * overwritten. The same shares of the reads go to those keys.
  *
  * The workload's ordinary keys are never deleted, because one delete without an
- * answer would excuse a stale read of no value. */
+ * answer would allow a stale read of no value. */
 #include <inttypes.h>
 
 #include "sim/base/memory.h"

@@ -1,7 +1,7 @@
 /* Judges the reads of a service that declares that they may be stale.
  *
- * Such a read may return any value that its key has had, so the history excuses
- * it. Two reads are not excused, and fail the history: one of a value that no
+ * Such a read may return any value that its key has had, so the history exempts
+ * it. Two reads are not exempt, and fail the history: one of a value that no
  * client wrote, or whose write is refused, or that has an append twice; and a
  * last read that still misses an acknowledged write, although the reader has
  * been asking one node after the other for the whole time that the scenario

@@ -156,7 +156,7 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
 /* A program is back once it has stayed up for so many election timeouts. */
 #define STABLE_TIMEOUTS 4u
 
-/* The node counts as up meanwhile, so that its exits excuse no stall. */
+/* The node counts as up meanwhile, so that its exits hide no stall. */
 static void await_restart(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];

@@ -67,7 +67,7 @@ Test(served, a_cluster_that_commits_nothing_has_the_headline_of_that_stall)
 }
 
 /* It is the same while a minority is down. */
-Test(served, a_broken_minority_is_no_excuse)
+Test(served, a_broken_minority_is_no_exemption)
 {
     expect_unserved(RUN(", 'workload': {'operations': {'read': 1}},"
                         " 'faults': [{'at': '1s', 'crash': 'a follower'}]"),
