@@ -138,12 +138,10 @@ SIM_RARE static void note_unindexed(struct sim_checker *checker,
             output->accepted.position.index == 0 &&
             seen->input->kind == SIM_INPUT_PROPOSAL) {
             struct sim_entry entry = entry_of(seen->input);
-            checker->unindexed =
-                sim_grow(checker->unindexed, &checker->unindexed_capacity,
-                         checker->n_unindexed + 1, sizeof *checker->unindexed);
-            checker->unindexed[checker->n_unindexed++] =
-                (struct checker_unindexed){output->accepted.tag,
-                                           digest_of(&entry)};
+            SIM_PUSH(checker->unindexed, checker->n_unindexed,
+                     checker->unindexed_capacity,
+                     (struct checker_unindexed){output->accepted.tag,
+                                                digest_of(&entry)});
         }
         for (size_t k = 0;
              output->kind == SIM_OUTPUT_REJECTED && k < checker->n_unindexed;
@@ -193,11 +191,8 @@ static void postpone(struct checker_changes *changes, uint64_t term,
             return;
         }
     }
-    changes->postponed =
-        sim_grow(changes->postponed, &changes->capacity,
-                 changes->n_postponed + 1, sizeof *changes->postponed);
-    changes->postponed[changes->n_postponed++] =
-        (struct checker_change){term, *members};
+    SIM_PUSH(changes->postponed, changes->n_postponed, changes->capacity,
+             (struct checker_change){term, *members});
 }
 
 SIM_RARE static void note_postponed(struct sim_checker *checker,

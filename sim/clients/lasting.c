@@ -56,9 +56,8 @@ struct sim_phrase clients__new_key(const struct sim_clients *clients,
 
 void clients__keep_key(struct client *client, uint64_t key)
 {
-    client->own_keys = sim_grow(client->own_keys, &client->own_keys_capacity,
-                                client->n_own_keys + 1, sizeof key);
-    client->own_keys[client->n_own_keys++] = key;
+    SIM_PUSH(client->own_keys, client->n_own_keys, client->own_keys_capacity,
+             key);
 }
 
 static struct sim_phrase own_key(const struct sim_clients *clients,

@@ -57,15 +57,14 @@ void clients__open_call(const struct sim_clients *clients,
         *sim_intern_note(clients->keys, client->asked.key) = MAY_BE_EMPTY;
     }
     client->may_reuse_key = false;
-    client->calls = sim_grow(client->calls, &client->calls_capacity,
-                             client->n_calls + 1, sizeof *client->calls);
-    client->calls[client->n_calls++] = (struct client_call){
-        .attempt = client->attempt,
-        .operation = client->operation,
-        .key = client->asked.key,
-        .asked_us = now_us,
-        .writes_once = client->writes_once,
-        .is_write = client->asked.kind == SIM_HISTORY_WRITE};
+    SIM_PUSH(client->calls, client->n_calls, client->calls_capacity,
+             (struct client_call){.attempt = client->attempt,
+                                  .operation = client->operation,
+                                  .key = client->asked.key,
+                                  .asked_us = now_us,
+                                  .writes_once = client->writes_once,
+                                  .is_write =
+                                      client->asked.kind == SIM_HISTORY_WRITE});
     client->operation = SIM_NO_OPERATION;
 }
 

@@ -134,10 +134,8 @@ static void update_stacks(struct sim_injector *injector, uint32_t slot,
             if (fault->action != NULL) {
                 stack->until_us = sim_max(
                     stack->count > 0 ? stack->until_us : 0, fault->until_us);
-                stack->items = sim_grow(stack->items, &stack->capacity,
-                                        stack->count + 1, sizeof *stack->items);
-                stack->items[stack->count++] =
-                    (struct stacked_fault){slot, fault->serial};
+                SIM_PUSH(stack->items, stack->count, stack->capacity,
+                         (struct stacked_fault){slot, fault->serial});
                 sim_set_add(&injector->nodes[setting], node);
             }
             while (stack->count > 0 &&

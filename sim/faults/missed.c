@@ -74,11 +74,8 @@ void faults__note_past(struct sim_faults *faults,
                past->occurrences[past->count - 1].reach <= reach) {
             past->count--;
         }
-        past->occurrences =
-            sim_grow(past->occurrences, &past->capacity, past->count + 1,
-                     sizeof *past->occurrences);
-        past->occurrences[past->count++] =
-            (struct faults_occurrence){reach, faults->cluster->now_us};
+        SIM_PUSH(past->occurrences, past->count, past->capacity,
+                 (struct faults_occurrence){reach, faults->cluster->now_us});
     }
 }
 

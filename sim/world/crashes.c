@@ -14,10 +14,8 @@ void crashes__add(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_crashes *crashes = &world_of(cluster)->crashes;
     if (cluster->traits.hides_commits) {
-        crashes->items = sim_grow(crashes->items, &crashes->capacity,
-                                  crashes->count + 1, sizeof *crashes->items);
-        crashes->items[crashes->count++] =
-            (struct sim_crash){cluster->now_us, node, NULL};
+        SIM_PUSH(crashes->items, crashes->count, crashes->capacity,
+                 (struct sim_crash){cluster->now_us, node, NULL});
     }
 }
 

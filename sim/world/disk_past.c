@@ -9,16 +9,15 @@ void disk__note_state(struct sim_disk *disk)
     if (!disk->remembers) {
         return;
     }
-    disk->past = sim_grow(disk->past, &disk->past_capacity, disk->n_past + 1,
-                          sizeof *disk->past);
-    disk->past[disk->n_past++] = (struct disk_state){
-        .time_us = disk->time_us,
-        .tip = disk->tip,
-        .first = disk->first,
-        .snapshot = disk->snapshot,
-        .hard_state = disk->hard_state,
-        .commit_index = disk->commit_index,
-    };
+    SIM_PUSH(disk->past, disk->n_past, disk->past_capacity,
+             (struct disk_state){
+                 .time_us = disk->time_us,
+                 .tip = disk->tip,
+                 .first = disk->first,
+                 .snapshot = disk->snapshot,
+                 .hard_state = disk->hard_state,
+                 .commit_index = disk->commit_index,
+             });
     sim_archive_hold(disk->archive, disk->snapshot);
     if (!disk->lies) {
         disk->n_safe = disk->n_past;
