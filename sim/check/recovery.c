@@ -123,10 +123,8 @@ static void check_recovered(struct sim_checker *checker, uint32_t id,
                          "its vote in that term to node %" PRIu32 ".",
                          id, checker__hard_state(found).text, promised.vote);
     } else if (!sim_log_tree_contains(checker->tree, tip, node->promised_log)) {
-        sim_show_tip(&checker->evidence, "it had acknowledged", checker->tree,
-                     node->promised_log);
-        sim_show_tip(&checker->evidence, "its log ends with", checker->tree,
-                     tip);
+        SHOW_TIP(checker, "it had acknowledged", node->promised_log);
+        SHOW_TIP(checker, "its log ends with", tip);
         checker__violate(checker, SIM_CHECK_ENTRIES_FORGOTTEN, id, SIM_NONE,
                          "node %" PRIu32 " restarted without %s, which it had "
                          "acknowledged: its log %s.",

@@ -91,7 +91,7 @@ static void add_acceptance(struct sim_checker *checker,
 SIM_RARE static bool report_unasked(struct sim_checker *checker, uint32_t id,
                                     sim_tip tip)
 {
-    sim_show_tip(&checker->evidence, "in its log", checker->tree, tip);
+    SHOW_TIP(checker, "in its log", tip);
     sim_show_text(&checker->evidence, "accepted from a client", "no");
     return checker__violate(
         checker, SIM_CHECK_LOGGED_WITHOUT_REQUEST, id, SIM_NONE,

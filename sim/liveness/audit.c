@@ -174,10 +174,8 @@ static void attempt(struct sim_audit *audit, const struct liveness_check *check)
     audit->attempt_elections = cluster->counts.elections;
     audit->was_taken = false;
     if (audit->attempts == 1 && !check->in_every_run) {
-        sim_cluster_report(
-            cluster, &(struct sim_world_event){.kind = SIM_WORLD_LIVENESS_CHECK,
-                                               .node = audit->node,
-                                               .text = check->what});
+        SIM_REPORT(cluster, SIM_WORLD_LIVENESS_CHECK, .node = audit->node,
+                   .text = check->what);
     }
     if (check->attempt != NULL) {
         check->attempt(audit);

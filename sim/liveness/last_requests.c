@@ -137,9 +137,8 @@ static void ask(struct sim_audit *audit, enum sim_probe_request request)
         return;
     }
     struct sim_client_action action;
-    sim_cluster_report(cluster, &(struct sim_world_event){
-                                    .kind = SIM_WORLD_LAST_REQUEST,
-                                    .text = sim_probe_request_name(request)});
+    SIM_REPORT(cluster, SIM_WORLD_LAST_REQUEST,
+               .text = sim_probe_request_name(request));
     sim_clients_probe_ask(audit->clients, cluster->now_us, request, &action);
     sim_cluster_carry_out(cluster, &action);
     set_deadline(audit);

@@ -356,9 +356,7 @@ static void end_for_overload(struct sim_progress *progress)
     }
     progress->overloaded++;
     progress->backlog = sim_backlog_size(cluster);
-    sim_cluster_report(cluster,
-                       &(struct sim_world_event){.kind = SIM_WORLD_OVERLOAD,
-                                                 .number = progress->backlog});
+    SIM_REPORT(cluster, SIM_WORLD_OVERLOAD, .number = progress->backlog);
 }
 
 static bool leads_old_term(const struct sim_cluster *cluster, uint32_t node)

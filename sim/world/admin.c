@@ -119,16 +119,12 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
         cluster->machines[each].members = admin->next;
     }
     cluster->counts.view_changes++;
-    sim_cluster_report(
-        cluster,
-        &(struct sim_world_event){
-            .kind = SIM_WORLD_ORDER_DONE,
-            .node = node,
-            .text = sim_phrase("has %s node %u", is_added ? "added" : "removed",
-                               (unsigned)changed)
-                        .text});
-    cluster__note(cluster, &(struct sim_trigger_event){
-                               .kind = SIM_EVENT_CONFIGURED, .node = node});
+    SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
+               .text =
+                   sim_phrase("has %s node %u", is_added ? "added" : "removed",
+                              (unsigned)changed)
+                       .text);
+    NOTE_EVENT(cluster, SIM_EVENT_CONFIGURED, .node = node);
     /* A Raft may stop itself when it is removed, so the node starts again. */
     if (is_added) {
         admin->nodes[changed].generation++;
@@ -163,10 +159,7 @@ static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
                    enum sim_admin_request request, const char *text)
 {
     if ((done >> request & 1u) != 0) {
-        sim_cluster_report(
-            cluster, &(struct sim_world_event){.kind = SIM_WORLD_ORDER_DONE,
-                                               .node = node,
-                                               .text = text});
+        SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node, .text = text);
     }
 }
 

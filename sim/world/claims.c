@@ -55,11 +55,7 @@ static void take_lead(struct sim_cluster *cluster, uint32_t node, uint64_t term)
     struct claimant *nodes = world_of(cluster)->claims->nodes;
     uint32_t leader = sim_cluster_aim(cluster).leader;
     check(cluster, node);
-    sim_cluster_report(cluster, &(struct sim_world_event){
-                                    .kind = SIM_WORLD_CLAIM,
-                                    .node = node,
-                                    .term = term,
-                                });
+    SIM_REPORT(cluster, SIM_WORLD_CLAIM, .node = node, .term = term);
     nodes[node].leads = true;
     nodes[node].is_unchecked = term > 0;
     nodes[node].term = term;

@@ -39,10 +39,8 @@ void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
     }
     call->reason[0] = '\0';
     if (!output->result.is_read) {
-        cluster__note(cluster, &(struct sim_trigger_event){
-                                   .kind = SIM_EVENT_COMMITTED,
-                                   .node = node,
-                                   .index = cluster->counts.served.writes});
+        NOTE_EVENT(cluster, SIM_EVENT_COMMITTED, .node = node,
+                   .index = cluster->counts.served.writes);
         ask_for_snapshots(cluster);
     }
 }

@@ -138,8 +138,7 @@ void cluster__aim_at(struct sim_cluster *cluster, uint32_t node)
         guess->leader != node ? guess->leader : guess->former_leader;
     guess->leader = node;
     guess->leader_incarnation = cluster->machines[node].incarnation;
-    cluster__note(cluster, &(struct sim_trigger_event){
-                               .kind = SIM_EVENT_LEADER_ELECTED, .node = node});
+    NOTE_EVENT(cluster, SIM_EVENT_LEADER_ELECTED, .node = node);
 }
 
 void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)
@@ -151,9 +150,6 @@ void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)
     bool is_led = leader != SIM_NONE &&
                   (!cluster->traits.hides_role ||
                    count_partners(cluster, leader) >= cluster->n / 2);
-    cluster__note(cluster,
-                  &(struct sim_trigger_event){.kind = SIM_EVENT_WRITING,
-                                              .node = node,
-                                              .vote = !is_led,
-                                              .entries = is_led});
+    NOTE_EVENT(cluster, SIM_EVENT_WRITING, .node = node, .vote = !is_led,
+               .entries = is_led);
 }

@@ -174,12 +174,9 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
         host->state.stalled_until_us = end_us;
         cluster->counts.role_changes++;
         plan(cluster, node, TASK_UNSTALL, end_us);
-        sim_cluster_report(
-            cluster,
-            &(struct sim_world_event){.kind = restores ? SIM_WORLD_SLOW_RESTORE
-                                                       : SIM_WORLD_SLOW_APPLY,
-                                      .node = node,
-                                      .number = end_us - from_us});
+        SIM_REPORT(cluster,
+                   restores ? SIM_WORLD_SLOW_RESTORE : SIM_WORLD_SLOW_APPLY,
+                   .node = node, .number = end_us - from_us);
     }
 }
 

@@ -71,9 +71,7 @@ static bool is_disk_full(void *context, uint32_t node)
 static void report(void *context, uint32_t node, const char *text)
 {
     crashes__add_files(context, node, text);
-    sim_cluster_report(
-        context, &(struct sim_world_event){
-                     .kind = SIM_WORLD_FILES, .node = node, .text = text});
+    SIM_REPORT(context, SIM_WORLD_FILES, .node = node, .text = text);
 }
 
 uint64_t sim_cluster_second_us(const struct sim_cluster *cluster)

@@ -174,10 +174,8 @@ void cluster__look_for_exit(struct sim_cluster *cluster, uint32_t node)
     if (end.has_exited && !machine->exempt.exited) {
         machine->exempt.exited = true;
         machine->exits++;
-        sim_cluster_report(cluster,
-                           &(struct sim_world_event){.kind = SIM_WORLD_EXIT,
-                                                     .node = node,
-                                                     .number = end.exit_code});
+        SIM_REPORT(cluster, SIM_WORLD_EXIT, .node = node,
+                   .number = end.exit_code);
         await_restart(cluster, node);
     }
 }
