@@ -50,10 +50,9 @@ void checker__add_losses(const struct sim_checker *checker,
     if (n == 0) {
         return;
     }
-    sim_text_add(text, "the disk of node %" PRIu32, loss->node);
+    sim_text_add(text, "the disk of node %u", loss->node);
     if (n > 1) {
-        sim_text_add(text, ", like %" PRIu32 " other%s,", n - 1,
-                     n > 2 ? "s" : "");
+        sim_text_add(text, ", like %u other%s,", n - 1, n > 2 ? "s" : "");
     }
     sim_text_add(text, " lost what it had reported as durable (at %s: ",
                  sim_seconds(loss->time_us).text);

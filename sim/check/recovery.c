@@ -107,26 +107,26 @@ static void check_recovered(struct sim_checker *checker, uint32_t id,
         sim_show_term(&checker->evidence, "it restarted in", found.term);
         sim_show_term(&checker->evidence, "others relied on", promised.term);
         checker__violate(checker, SIM_CHECK_TERM_FORGOTTEN, id, SIM_NONE,
-                         "node %" PRIu32 " restarted in term %" PRIu64
+                         "node %u restarted in term %" PRIu64
                          ", but others had relied on it in term %" PRIu64 ".",
                          id, found.term, promised.term);
     } else if (found.term < sim_log_tree_position(checker->tree, tip).term) {
         checker__violate(checker, SIM_CHECK_TERM_FORGOTTEN, id, SIM_NONE,
-                         "node %" PRIu32 " restarted in term %" PRIu64
+                         "node %u restarted in term %" PRIu64
                          ", but its log %s.",
                          id, found.term, checker__end(checker, tip).text);
     } else if (!covers(checker, found, promised)) {
         sim_show_hard_state(&checker->evidence, "it restarted with", found);
         sim_show_hard_state(&checker->evidence, "it had promised", promised);
         checker__violate(checker, SIM_CHECK_VOTE_FORGOTTEN, id, promised.vote,
-                         "node %" PRIu32 " restarted with %s, but it had given "
-                         "its vote in that term to node %" PRIu32 ".",
+                         "node %u restarted with %s, but it had given its vote "
+                         "in that term to node %u.",
                          id, checker__hard_state(found).text, promised.vote);
     } else if (!sim_log_tree_contains(checker->tree, tip, node->promised_log)) {
         SHOW_TIP(checker, "it had acknowledged", node->promised_log);
         SHOW_TIP(checker, "its log ends with", tip);
         checker__violate(checker, SIM_CHECK_ENTRIES_FORGOTTEN, id, SIM_NONE,
-                         "node %" PRIu32 " restarted without %s, which it had "
+                         "node %u restarted without %s, which it had "
                          "acknowledged: its log %s.",
                          id, checker__entry(checker, node->promised_log).text,
                          checker__end(checker, tip).text);

@@ -95,8 +95,8 @@ SIM_RARE static bool report_unasked(struct sim_checker *checker, uint32_t id,
     sim_show_text(&checker->evidence, "accepted from a client", "no");
     return checker__violate(
         checker, SIM_CHECK_LOGGED_WITHOUT_REQUEST, id, SIM_NONE,
-        "the log of node %" PRIu32 " has a %s as %s, but no leader accepted "
-        "one from a client at that position.",
+        "the log of node %u has a %s as %s, but no leader accepted one from a "
+        "client at that position.",
         id,
         sim_log_tree_entry(checker->tree, tip).kind == SIM_ENTRY_COMMAND
             ? "command"
@@ -112,8 +112,8 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
     sim_show_text(&checker->evidence, "not as the client sent it", what);
     return checker__violate(
         checker, SIM_CHECK_LOGGED_DIFFERENT_REQUEST, id, SIM_NONE,
-        "node %" PRIu32 " accepted a client's request as %s, but what is in "
-        "the log there is not what the client sent: its %s differs.",
+        "node %u accepted a client's request as %s, but what is in the log "
+        "there is not what the client sent: its %s differs.",
         id, sim_phrase_position(position).text, what);
 }
 
@@ -363,7 +363,7 @@ bool checker__is_asked(struct sim_checker *checker, uint32_t id, uint64_t term,
     sim_show_members(&checker->evidence, "members before", before);
     return checker__violate(
         checker, SIM_CHECK_UNREQUESTED_MEMBERS, id, SIM_NONE,
-        "node %" PRIu32 ", leader of term %" PRIu64
+        "node %u, leader of term %" PRIu64
         ", changed the members to %.300s with %s, but the last change that it "
         "accepted in this term asked for %.300s.",
         id, term, is, checker__entry(checker, entry).text, shall);

@@ -83,8 +83,8 @@ static void check_limit(struct sim_settings *settings, enum sim_check check,
         sim_show_number(settings->evidence, what, number);
         sim_show_number(settings->evidence, key, limit);
         checker__violate(settings->checker, check, id, SIM_NONE,
-                         "node %" PRIu32 " has %" PRIu64
-                         " %s, but \"%s\" is %" PRIu64 ".",
+                         "node %u has %" PRIu64 " %s, but \"%s\" is %" PRIu64
+                         ".",
                          id, number, what, key, limit);
     }
 }
@@ -156,12 +156,12 @@ static void check_new_voters(struct sim_settings *settings,
                                                                    : "no");
             sim_show_text(settings->evidence, "it has answered",
                           peer->has_acknowledged ? "yes" : "no");
-            checker__violate(settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
-                             seen->node, id,
-                             "leader %" PRIu32 " makes node %" PRIu32
-                             " a voter, which has not caught up as a learner, "
-                             "although \"catch_up\" is on.",
-                             seen->node, id);
+            checker__violate(
+                settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP, seen->node,
+                id,
+                "leader %u makes node %u a voter, which has not caught up as a "
+                "learner, although \"catch_up\" is on.",
+                seen->node, id);
         }
     }
 }
@@ -229,8 +229,8 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
         sim_show_nodes(settings->evidence, "bound by it", &bound);
         checker__violate(
             settings->checker, SIM_CHECK_LEASE_TOO_LONG, id, SIM_NONE,
-            "leader %" PRIu32 " answers a read by lease, although no majority "
-            "has answered what it sent in the last %s, which is all that "
+            "leader %u answers a read by lease, although no majority has "
+            "answered what it sent in the last %s, which is all that "
             "\"election_timeout\" and \"clock_drift\" allow for.",
             id, sim_duration(lease_us).text);
     }
@@ -394,7 +394,7 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
                        &node->pre_votes, &node->members);
         checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_IGNORED, id,
                          SIM_NONE,
-                         "node %" PRIu32 " campaigns in term %" PRIu64
+                         "node %u campaigns in term %" PRIu64
                          " without the pre-votes of a majority, although "
                          "\"pre_vote\" is on.",
                          id, term);
@@ -419,9 +419,8 @@ static void check_pre_vote(struct sim_settings *settings, uint32_t id,
                           node->options->election_timeout_min_us);
         checker__violate(
             settings->checker, SIM_CHECK_PRE_VOTE_DISTURBS, id, to,
-            "node %" PRIu32 " grants node %" PRIu32
-            " a pre-vote %s after it heard from its leader, but "
-            "\"election_timeout\" begins at %s.",
+            "node %u grants node %u a pre-vote %s after it heard from its "
+            "leader, but \"election_timeout\" begins at %s.",
             id, to, sim_duration(since_us).text,
             sim_duration(node->options->election_timeout_min_us).text);
     }
@@ -434,11 +433,11 @@ static void check_transfer(struct sim_settings *settings, uint32_t id,
     if (transfer_to != SIM_NONE && fails(settings, to != transfer_to)) {
         sim_show_node(settings->evidence, "asked for", transfer_to);
         sim_show_node(settings->evidence, "told to campaign", to);
-        checker__violate(
-            settings->checker, SIM_CHECK_TRANSFER_TO_ANOTHER, id, to,
-            "leader %" PRIu32 " accepts a transfer to node %" PRIu32
-            ", but tells node %" PRIu32 " to campaign.",
-            id, transfer_to, to);
+        checker__violate(settings->checker, SIM_CHECK_TRANSFER_TO_ANOTHER, id,
+                         to,
+                         "leader %u accepts a transfer to node %u, but tells "
+                         "node %u to campaign.",
+                         id, transfer_to, to);
     }
 }
 

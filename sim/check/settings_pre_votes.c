@@ -3,7 +3,6 @@
  * The harm is what fails: a node grants a pre-vote to an older log, the asker
  * raises the term, and the node refuses its vote to that same log. A node that
  * grants the vote too has a worse defect, which the run goes on to show. */
-#include <inttypes.h>
 
 #include "sim/check/settings_internal.h"
 
@@ -57,13 +56,12 @@ void settings__check_response(struct sim_settings *settings, uint32_t id,
         struct sim_evidence *evidence = settings->evidence;
         sim_show_entry(evidence, "the candidate ends with", asker->last);
         sim_show_entry(evidence, "the voter ended with", asker->own);
-        checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_MISLEADS, id, to,
-                         "node %" PRIu32 " granted node %" PRIu32
-                         " a pre-vote although its own log was more "
-                         "up-to-date. Node %" PRIu32 " has raised the term, "
-                         "and does not get the vote, which \"pre_vote\" is "
-                         "there to prevent.",
-                         id, to, to);
+        checker__violate(
+            settings->checker, SIM_CHECK_PRE_VOTE_MISLEADS, id, to,
+            "node %u granted node %u a pre-vote although its own log was more "
+            "up-to-date. Node %u has raised the term, and does not get the "
+            "vote, which \"pre_vote\" is there to prevent.",
+            id, to, to);
     } else {
         asker->is_misled = asker->is_misled && !asker->campaigns;
         asker->campaigns = false;

@@ -1,6 +1,5 @@
 /* The settings that a node's timer shows: election timeouts, heartbeats, and
  * when a leader steps down. */
-#include <inttypes.h>
 
 #include "sim/base/numbers.h"
 #include "sim/check/settings_internal.h"
@@ -29,8 +28,7 @@ void settings__check_deadline(struct sim_settings *settings,
             settings->checker,
             leads ? SIM_CHECK_HEARTBEAT_LATE : SIM_CHECK_TIMEOUT_TOO_LONG,
             seen->node, SIM_NONE,
-            "node %" PRIu32
-            " sets its timer %s ahead, but \"%s\" allows for %s.",
+            "node %u sets its timer %s ahead, but \"%s\" allows for %s.",
             seen->node, sim_duration(deadline_us - node->now_us).text,
             leads ? "heartbeat_interval" : "election_timeout",
             sim_duration(most_us).text);
@@ -51,7 +49,7 @@ static void check_min_timeout(struct sim_settings *settings,
         checker__violate(
             settings->checker, SIM_CHECK_TIMEOUT_TOO_SHORT, seen->node,
             SIM_NONE,
-            "node %" PRIu32 " campaigns %s after it heard from its leader, but "
+            "node %u campaigns %s after it heard from its leader, but "
             "\"election_timeout\" begins at %s.",
             seen->node, sim_duration(waited_us).text,
             sim_duration(node->options->election_timeout_min_us).text);
@@ -77,8 +75,8 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
             sim_show_node(settings->evidence, "to", to);
             checker__violate(
                 settings->checker, SIM_CHECK_HEARTBEAT_LATE, id, to,
-                "leader %" PRIu32 " sent node %" PRIu32
-                " nothing for %s, but \"heartbeat_interval\" is %s.",
+                "leader %u sent node %u nothing for %s, but "
+                "\"heartbeat_interval\" is %s.",
                 id, to,
                 sim_duration(node->timer_us - node->peers[to].sent_us).text,
                 sim_duration(interval_us).text);
@@ -109,11 +107,11 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
                           node->unheard_us);
         sim_show_duration(settings->evidence, "longest election timeout",
                           options->election_timeout_max_us);
-        checker__violate(
-            settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id, SIM_NONE,
-            "node %" PRIu32 " still leads after it has not heard from a "
-            "majority for %s, although \"check_quorum\" is on.",
-            id, sim_duration(node->unheard_us).text);
+        checker__violate(settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id,
+                         SIM_NONE,
+                         "node %u still leads after it has not heard from a "
+                         "majority for %s, although \"check_quorum\" is on.",
+                         id, sim_duration(node->unheard_us).text);
     }
 }
 
@@ -149,8 +147,8 @@ static void check_stepping_down(struct sim_settings *settings,
                               node->options->election_timeout_max_us);
             checker__violate(
                 settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
-                "node %" PRIu32 " still leads after its disk has finished no "
-                "write for %s, although \"check_quorum\" is on.",
+                "node %u still leads after its disk has finished no write for "
+                "%s, although \"check_quorum\" is on.",
                 id, sim_duration(waited_us).text);
         }
     } else if (fails(settings, !hangs &&
@@ -159,12 +157,11 @@ static void check_stepping_down(struct sim_settings *settings,
                                                                &responders))) {
         sim_show_tally(settings->evidence, "answered it", &responders,
                        &node->members);
-        checker__violate(settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE,
-                         id, SIM_NONE,
-                         "node %" PRIu32
-                         " steps down, although its disk works and a majority "
-                         "has answered it within the election timeout.",
-                         id);
+        checker__violate(
+            settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE, id, SIM_NONE,
+            "node %u steps down, although its disk works and a majority has "
+            "answered it within the election timeout.",
+            id);
     }
 }
 

@@ -50,8 +50,8 @@ struct sim_phrase clients__new_key(const struct sim_clients *clients,
                                    struct client *client)
 {
     client->writes_once = true;
-    return sim_phrase("c%" PRIu32 "n%" PRIu32,
-                      clients__number_of(clients, client), ++client->n_named);
+    return sim_phrase("c%un%u", clients__number_of(clients, client),
+                      ++client->n_named);
 }
 
 void clients__keep_key(struct client *client, uint64_t key)

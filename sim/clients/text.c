@@ -116,7 +116,7 @@ static const char *origin_text(const struct sim_history_words *base,
         snprintf(text, size, " (written by nobody%s)",
                  clients->dropped_values ? ", or long ago" : "");
     } else {
-        snprintf(text, size, " (written by client %" PRIu32 ")", writer);
+        snprintf(text, size, " (written by client %u)", writer);
     }
     return text;
 }

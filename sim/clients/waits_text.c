@@ -136,11 +136,11 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
         } else if ((wait->left_us - wait->asked_us) * 4 < wait->waited_us) {
             sim_text_add(out, "the servers refused it again and again");
             if (wait->max_reads > 0) {
-                sim_text_add(out, " (\"max_pending_reads\" is %" PRIu32 ")",
+                sim_text_add(out, " (\"max_pending_reads\" is %u)",
                              wait->max_reads);
             }
         } else {
-            sim_text_add(out, "node %" PRIu32 " did not answer for %s", node,
+            sim_text_add(out, "node %u did not answer for %s", node,
                          sim_seconds(wait->left_us - wait->asked_us).text);
         }
         add_network(out, wait);
@@ -150,28 +150,25 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
                      sim_seconds(wait->leaderless_us).text);
         return;
     case SIM_WAIT_DOWN:
-        sim_text_add(out, "node %" PRIu32 " was down", node);
+        sim_text_add(out, "node %u was down", node);
         break;
     case SIM_WAIT_PAUSED:
-        sim_text_add(out, "node %" PRIu32 " was paused", node);
+        sim_text_add(out, "node %u was paused", node);
         break;
     case SIM_WAIT_CLIENTS_CUT:
-        sim_text_add(out, "node %" PRIu32 " was cut off from clients", node);
+        sim_text_add(out, "node %u was cut off from clients", node);
         break;
     case SIM_WAIT_LEADER_CUT_OFF:
-        sim_text_add(
-            out, "node %" PRIu32 " was cut off from a majority while it led",
-            node);
+        sim_text_add(out, "node %u was cut off from a majority while it led",
+                     node);
         if (wait->led_until_us < wait->until_us) {
             sim_text_add(out, ", until %s",
                          sim_seconds(wait->led_until_us).text);
         }
         break;
     case SIM_WAIT_CUT_OFF:
-        sim_text_add(out,
-                     "node %" PRIu32
-                     " got no answer from the leader: it was cut off",
-                     node);
+        sim_text_add(
+            out, "node %u got no answer from the leader: it was cut off", node);
         break;
     case SIM_WAIT_DISK:
         sim_text_add(out, "a fault made ");
@@ -179,8 +176,7 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
         sim_text_add(out, " slow or unusable");
         break;
     case SIM_WAIT_LINKS:
-        sim_text_add(out,
-                     "a fault made the links of node %" PRIu32 " slow or lossy",
+        sim_text_add(out, "a fault made the links of node %u slow or lossy",
                      node);
         break;
     case SIM_WAIT_BACKLOG:
@@ -192,8 +188,7 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
         add_network(out, wait);
         break;
     case SIM_WAIT_NOT_MEMBER:
-        sim_text_add(out, "node %" PRIu32 " was not a member of the cluster",
-                     node);
+        sim_text_add(out, "node %u was not a member of the cluster", node);
         break;
     case SIM_WAIT_NO_MAJORITY:
         add_no_majority(out, wait);
@@ -204,8 +199,7 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
         return;
     case SIM_WAIT_SESSION_CLOSED:
         sim_text_add(out,
-                     "its session had been closed (\"max_sessions\" is %" PRIu32
-                     ")",
+                     "its session had been closed (\"max_sessions\" is %u)",
                      wait->max_sessions);
         return;
     case SIM_WAIT_REASON_COUNT:
@@ -226,14 +220,14 @@ const char *sim_wait_describe(const struct sim_wait *wait,
 {
     struct sim_text out = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
     if (wait->end == SIM_WAIT_FORGOTTEN) {
-        sim_text_add(&out, "client %" PRIu32 " asked", wait->client);
+        sim_text_add(&out, "client %u asked", wait->client);
         add_request(&out, wait);
         sim_text_add(&out, " at %s, and was never answered: ",
                      sim_seconds(wait->from_us).text);
         add_reason(&out, wait);
         return text;
     }
-    sim_text_add(&out, "client %" PRIu32 " waited %s", wait->client,
+    sim_text_add(&out, "client %u waited %s", wait->client,
                  sim_seconds(wait->until_us - wait->from_us).text);
     add_request(&out, wait);
     sim_text_add(&out, ", from %s to %s%s", sim_seconds(wait->from_us).text,

@@ -42,7 +42,7 @@ void expect__note(struct sim_expect_tracker *tracker,
 static struct sim_phrase leader_text(uint32_t leader)
 {
     return leader == SIM_NONE ? sim_phrase("no leader")
-                              : sim_phrase("leader %" PRIu32, leader);
+                              : sim_phrase("leader %u", leader);
 }
 
 /* --- checks --------------------------------------------------------------- */
@@ -139,8 +139,8 @@ static void check_leader_within(struct sim_expect_tracker *tracker,
     } else if (state->leader_after_us > window->leader_within_us) {
         expect__note(
             tracker, state, "/leader_within", symptom, NULL,
-            "expected a leader within %s, saw the first after %s: node %" PRIu32
-            ", at %s",
+            "expected a leader within %s, saw the first after %s: node %u, at "
+            "%s",
             wanted.text, sim_duration(state->leader_after_us).text,
             state->first_leader,
             expect__seconds(window->from_us + state->leader_after_us).text);
@@ -168,8 +168,8 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
                      wanted.text);
     } else if (within_us > 0 && state->elected_after_us > within_us) {
         expect__note(tracker, state, "/new_leader_within", symptom, NULL,
-                     "expected a new leader within %s, saw the first after "
-                     "%s: node %" PRIu32 ", at %s",
+                     "expected a new leader within %s, saw the first after %s: "
+                     "node %u, at %s",
                      wanted.text, sim_duration(state->elected_after_us).text,
                      state->elected,
                      expect__seconds(from_us + state->elected_after_us).text);
@@ -227,12 +227,11 @@ static void check_log(struct sim_expect_tracker *tracker,
     struct sim_symptom symptom = {
         .kind = SIM_SYMPTOM_LOG, .node = log->node, .count = 1};
     char key[24];
-    snprintf(key, sizeof key, "/log/%" PRIu32, i);
+    snprintf(key, sizeof key, "/log/%u", i);
     sim_tip tip = sample->tips[log->node];
     if (tip == SIM_NO_TIP) {
         expect__note(tracker, state, key, symptom, &late,
-                     "expected a log at node %" PRIu32 ", but it is down",
-                     log->node);
+                     "expected a log at node %u, but it is down", log->node);
         return;
     }
     uint64_t end = sim_log_tree_position(tracker->tree, tip).index;
@@ -244,12 +243,12 @@ static void check_log(struct sim_expect_tracker *tracker,
             exists ? sim_log_tree_ancestor(tracker->tree, tip, index) : tip;
         uint64_t term = sim_log_tree_position(tracker->tree, entry).term;
         if (!exists || term != wanted) {
-            expect__note(
-                tracker, state, key, symptom, &late,
-                "expected node %" PRIu32 " to hold an entry of term %" PRIu64
-                " at index %" PRIu64 ", but %s %" PRIu64,
-                log->node, wanted, index,
-                exists ? "found term" : "its log ends at", exists ? term : end);
+            expect__note(tracker, state, key, symptom, &late,
+                         "expected node %u to hold an entry of term %" PRIu64
+                         " at index %" PRIu64 ", but %s %" PRIu64,
+                         log->node, wanted, index,
+                         exists ? "found term" : "its log ends at",
+                         exists ? term : end);
             return;
         }
     }

@@ -2,7 +2,6 @@
 #include "sim/expect/internal.h"
 #include "sim/node/traits.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -42,8 +41,8 @@ struct sim_expect_tracker *sim_expect_new(const struct sim_expect *expect,
             snprintf(state->pointer, sizeof state->pointer, "/expect");
         } else {
             state->window = &expect->during[i - 1];
-            snprintf(state->pointer, sizeof state->pointer,
-                     "/expect/during/%" PRIu32, i - 1);
+            snprintf(state->pointer, sizeof state->pointer, "/expect/during/%u",
+                     i - 1);
         }
         sim_timetable_add(&tracker->by_start, state->window->from_us);
     }
@@ -377,9 +376,8 @@ void sim_expect_remark(const struct sim_expect_tracker *tracker,
             state->start.leader != SIM_NONE) {
             sim_remarks_add(remarks, SIM_REMARK_TRUE_BEFORE,
                             sim_phrase("%s/leader_within", state->pointer).text,
-                            "node %" PRIu32
-                            " already led when this time window began; to "
-                            "require an election, use \"new_leader_within\"",
+                            "node %u already led when this time window began; "
+                            "to require an election, use \"new_leader_within\"",
                             state->start.leader);
         }
     }

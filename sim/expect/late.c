@@ -83,7 +83,7 @@ static struct sim_phrase what_came(const struct late *late)
     case LATE_ANY_LEADER:
         return late->leader == SIM_NONE
                    ? sim_phrase("there was none")
-                   : sim_phrase("node %" PRIu32 " became leader", late->leader);
+                   : sim_phrase("node %u became leader", late->leader);
     case LATE_VOTERS:
         return sim_phrase("the expected ones came");
     case LATE_LOG:
@@ -98,8 +98,8 @@ void expect__add_lateness(const struct late *late, char *text, size_t size)
 {
     size_t used = strlen(text);
     if (!late->came && late->led_until_us > 0 && late->node != SIM_NONE) {
-        snprintf(text + used, size - used, "; node %" PRIu32 " led until %s",
-                 late->node, expect__seconds(late->led_until_us).text);
+        snprintf(text + used, size - used, "; node %u led until %s", late->node,
+                 expect__seconds(late->led_until_us).text);
     }
     if (!late->came) {
         return;

@@ -107,13 +107,12 @@ static void blame_straggler(struct sim_audit *audit,
     struct sim_cluster *cluster = audit->cluster;
     uint64_t last = cluster->machines[node].view.last.index;
     uint64_t applied = cluster->machines[cluster->leader].last_applied;
-    sim_text_add(text,
-                 ", node %" PRIu32 " did not catch up, from %s to %s: its log "
-                 "ends at entry %" PRIu64 ", and leader %" PRIu32
-                 " has committed up to entry %" PRIu64 ".",
-                 node, sim_seconds(audit->attempt_us).text,
-                 sim_seconds(cluster->now_us).text, last, cluster->leader,
-                 applied);
+    sim_text_add(
+        text,
+        ", node %u did not catch up, from %s to %s: its log ends at entry "
+        "%" PRIu64 ", and leader %u has committed up to entry %" PRIu64 ".",
+        node, sim_seconds(audit->attempt_us).text,
+        sim_seconds(cluster->now_us).text, last, cluster->leader, applied);
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_STRAGGLER,
                                   .node = node,
                                   .time.from_us = audit->attempt_us};
@@ -139,11 +138,11 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
         blame_straggler(audit, check, straggler, &text);
         return;
     }
-    sim_text_add(&text, ", node %" PRIu32 " did not %s, from %s to %s",
-                 audit->node, check->what, sim_seconds(audit->began_us).text,
+    sim_text_add(&text, ", node %u did not %s, from %s to %s", audit->node,
+                 check->what, sim_seconds(audit->began_us).text,
                  sim_seconds(cluster->now_us).text);
     if (audit->attempts > 1) {
-        sim_text_add(&text, ", in %" PRIu32 " attempts", audit->attempts);
+        sim_text_add(&text, ", in %u attempts", audit->attempts);
     }
     sim_text_put(&text, ".");
     struct sim_symptom symptom = {.kind = check->symptom,

@@ -48,11 +48,11 @@ static void describe(struct sim_text *text, const struct sim_leaks *leaks,
     const struct sim_growth *growth = &leaks->of[node][resource];
     struct sim_census census = census_of(cluster, node);
     uint32_t streams = census.ended + census.live;
-    sim_text_add(text, "%" PRIu32 " %s", count_of(cluster, node, resource),
+    sim_text_add(text, "%u %s", count_of(cluster, node, resource),
                  resource == SIM_THREADS ? "threads" : "descriptors");
     if (growth->since_us < cluster->now_us) {
         sim_text_add(text,
-                     ", up from %" PRIu32 " in %" PRIu64
+                     ", up from %u in %" PRIu64
                      " s of its own time without clients",
                      growth->first,
                      (cluster->now_us - growth->since_us) /
@@ -61,13 +61,13 @@ static void describe(struct sim_text *text, const struct sim_leaks *leaks,
     if (resource == SIM_DESCRIPTORS && 2 * streams > census.all) {
         bool have_ended = census.ended > census.live;
         sim_text_add(text,
-                     "; %" PRIu32 " are sockets whose connection %s, such as "
-                     "one to port %" PRIu32 " of node %" PRIu32,
+                     "; %u are sockets whose connection %s, such as one to "
+                     "port %u of node %u",
                      have_ended ? census.ended : census.live,
                      have_ended ? "has failed or ended" : "is open or pending",
                      census.peer_port, census.peer_node);
     } else if (resource == SIM_DESCRIPTORS && 2 * census.files > census.all) {
-        sim_text_add(text, "; %" PRIu32 " are files or folders, such as %s",
+        sim_text_add(text, "; %u are files or folders, such as %s",
                      census.files, census.file != NULL ? census.file : ".");
     }
 }
@@ -114,8 +114,7 @@ static void end(struct sim_leaks *leaks, const struct sim_cluster *cluster)
         if (most > least && most - least >= PILED_UP) {
             struct sim_text text =
                 sim_text_in(leaks->remark, sizeof leaks->remark);
-            sim_text_add(&text,
-                         "no leak was shown, but node %" PRIu32 " ends with ",
+            sim_text_add(&text, "no leak was shown, but node %u ends with ",
                          worst);
             describe(&text, leaks, cluster, worst, resource);
             return;
@@ -168,7 +167,7 @@ static void look(struct sim_leaks *leaks, struct sim_cluster *cluster)
                 cluster,
                 resource == SIM_THREADS ? SIM_CHECK_THREADS_LEAK
                                         : SIM_CHECK_DESCRIPTORS_LEAK,
-                "node %" PRIu32 ": the program leaks: it has %s", node, buffer);
+                "node %u: the program leaks: it has %s", node, buffer);
             leaks->is_over = true;
             return;
         }

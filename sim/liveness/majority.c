@@ -1,7 +1,6 @@
 #include "sim/liveness/majority.h"
 
 #include <assert.h>
-#include <inttypes.h>
 
 #include "sim/faults/faults.h"
 
@@ -360,8 +359,7 @@ void sim_tolerance_add_faults(struct sim_text *text,
     for (uint32_t node = 1; tolerance->is_demanded && node <= cluster->n;
          node++) {
         if (!sim_set_has(&survey.core, node)) {
-            sim_text_add(text, "%snode %" PRIu32 " %s",
-                         count++ > 0 ? " and " : "", node,
+            sim_text_add(text, "%snode %u %s", count++ > 0 ? " and " : "", node,
                          fault_of(&survey, node));
         }
     }

@@ -379,8 +379,7 @@ static void find_missing(const struct sim_progress *progress,
         symptom->kind = SIM_SYMPTOM_STRAGGLER;
         symptom->node = exited;
         sim_text_add(text,
-                     "node %" PRIu32 " has exited %" PRIu32
-                     " times, and still does not stay up",
+                     "node %u has exited %u times, and still does not stay up",
                      exited, cluster->machines[exited].exits);
     } else if (!progress->committed && sim_has_no_leader(cluster)) {
         symptom->kind = SIM_SYMPTOM_FEW_ELECTIONS;
@@ -388,7 +387,7 @@ static void find_missing(const struct sim_progress *progress,
     } else if (!progress->committed) {
         symptom->kind = SIM_SYMPTOM_FEW_COMMITS;
         if (cluster->leader != SIM_NONE) {
-            sim_text_add(text, "node %" PRIu32 " leads, but ", cluster->leader);
+            sim_text_add(text, "node %u leads, but ", cluster->leader);
         }
         sim_text_put(text, cluster->traits.serves_writes
                                ? "no new write was answered with OK"
@@ -398,7 +397,7 @@ static void find_missing(const struct sim_progress *progress,
         symptom->kind = sim_has_no_leader(cluster) ? SIM_SYMPTOM_FEW_ELECTIONS
                                                    : SIM_SYMPTOM_STRAGGLER;
         symptom->node = straggler;
-        sim_text_add(text, "node %" PRIu32 " ", straggler);
+        sim_text_add(text, "node %u ", straggler);
         if (leads_old_term(cluster, straggler)) {
             sim_text_add(
                 text,
@@ -419,7 +418,7 @@ static void find_missing(const struct sim_progress *progress,
         symptom->kind = SIM_SYMPTOM_FEW_ELECTIONS;
         sim_text_put(text, "there is no longer a leader");
     } else {
-        sim_text_add(text, "node %" PRIu32 " leads, but %s", cluster->leader,
+        sim_text_add(text, "node %u leads, but %s", cluster->leader,
                      why_unconverged(progress));
     }
 }
@@ -440,8 +439,8 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
                      sim_seconds(livelock->since_us).text);
     } else if (progress->livelocked != SIM_LIVELOCK_NONE) {
         sim_text_add(text,
-                     ". This looks like a livelock: since %s, node %" PRIu32
-                     " has received %" PRIu64 " messages with %" PRIu64
+                     ". This looks like a livelock: since %s, node %u has "
+                     "received %" PRIu64 " messages with %" PRIu64
                      " KiB, and has not advanced. A larger \"progress_within\" "
                      "waits longer",
                      sim_seconds(laggard->since_us).text, laggard->node,

@@ -112,8 +112,8 @@ static void look_at_clients(struct sim_served *served)
     enum sim_stall_kind kind = SIM_STALL_UNNAMED;
     struct sim_text text = {0};
     sim_text_add(&text,
-                 "client %" PRIu32 " has been waiting for a %s since %s, and "
-                 "no other client got one, although a majority works",
+                 "client %u has been waiting for a %s since %s, and no other "
+                 "client got one, although a majority works",
                  unserved.client, requests[unserved.request],
                  sim_seconds(unserved.since_us).text);
     if (cluster->counts.elections == served->elections_before &&

@@ -1,6 +1,5 @@
 /* Notes why the calls of a service failed. A stall quotes that if the nodes
  * hide their commits, because nothing else can explain it. */
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -81,7 +80,7 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
     }
     for (uint32_t node = 1; node <= cluster->n && count < MAX_QUOTES; node++) {
         if (has_new_reason(cluster, node, of_reads)) {
-            sim_text_add(text, "%s at node %" PRIu32 " with \"%s\"",
+            sim_text_add(text, "%s at node %u with \"%s\"",
                          count++ > 0
                              ? ","
                              : sim_phrase(". The last %s failed", call).text,
