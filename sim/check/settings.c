@@ -404,28 +404,6 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
     node->may_campaign = false;
 }
 
-static void check_pre_vote(struct sim_settings *settings, uint32_t id,
-                           uint32_t to)
-{
-    const struct settings_node *node = &settings->nodes[id];
-    uint64_t since_us = node->now_us - node->heard_leader_us;
-    if (fails(settings,
-              node->leader != SIM_NONE && node->leader != id &&
-                  node->leader != to &&
-                  since_us < node->options->election_timeout_min_us)) {
-        sim_show_duration(settings->evidence, "since it heard its leader",
-                          since_us);
-        sim_show_duration(settings->evidence, "shortest election timeout",
-                          node->options->election_timeout_min_us);
-        checker__violate(
-            settings->checker, SIM_CHECK_PRE_VOTE_DISTURBS, id, to,
-            "node %u grants node %u a pre-vote %s after it heard from its "
-            "leader, but \"election_timeout\" begins at %s.",
-            id, to, sim_duration(since_us).text,
-            sim_duration(node->options->election_timeout_min_us).text);
-    }
-}
-
 static void check_transfer(struct sim_settings *settings, uint32_t id,
                            uint32_t to)
 {
@@ -489,7 +467,10 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         check_transfer(settings, from, to);
     } else if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) {
         if (message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
-            check_pre_vote(settings, from, to);
+            settings__check_waited(
+                settings, SIM_CHECK_PRE_VOTE_DISTURBS, from, to,
+                node->leader != SIM_NONE && node->leader != from &&
+                    node->leader != to);
         }
         settings__check_response(settings, from, to, message);
     } else if (message->kind == SIM_MESSAGE_VOTE_RESPONSE &&

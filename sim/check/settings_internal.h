@@ -93,6 +93,11 @@ void settings__check_deadline(struct sim_settings *settings,
 void settings__take_timer(struct sim_settings *settings,
                           const struct sim_observation *seen);
 
+/* Checks that a node that `has_leader` has waited for an election timeout
+ * before it campaigns, or grants a pre-vote `to` another node. */
+void settings__check_waited(struct sim_settings *settings, enum sim_check check,
+                            uint32_t id, uint32_t to, bool has_leader);
+
 /* Follow a request for a vote or a pre-vote, a truncation of the node's log,
  * and the answer to such a request. */
 void settings__take_candidate(struct sim_settings *settings,

@@ -35,24 +35,25 @@ void settings__check_deadline(struct sim_settings *settings,
     }
 }
 
-static void check_min_timeout(struct sim_settings *settings,
-                              const struct sim_observation *seen)
+void settings__check_waited(struct sim_settings *settings, enum sim_check check,
+                            uint32_t id, uint32_t to, bool has_leader)
 {
-    const struct settings_node *node = &settings->nodes[seen->node];
+    const struct settings_node *node = &settings->nodes[id];
+    uint64_t least_us = node->options->election_timeout_min_us;
     uint64_t waited_us = node->now_us - node->heard_leader_us;
-    if (seen->before->leader != SIM_NONE && seen->after->role != SIM_FOLLOWER &&
-        fails(settings, waited_us < node->options->election_timeout_min_us)) {
+    if (fails(settings, has_leader && waited_us < least_us)) {
         sim_show_duration(settings->evidence, "since it heard its leader",
                           waited_us);
         sim_show_duration(settings->evidence, "shortest election timeout",
-                          node->options->election_timeout_min_us);
+                          least_us);
         checker__violate(
-            settings->checker, SIM_CHECK_TIMEOUT_TOO_SHORT, seen->node,
-            SIM_NONE,
-            "node %u campaigns %s after it heard from its leader, but "
+            settings->checker, check, id, to,
+            "node %u %s %s after it heard from its leader, but "
             "\"election_timeout\" begins at %s.",
-            seen->node, sim_duration(waited_us).text,
-            sim_duration(node->options->election_timeout_min_us).text);
+            id,
+            to == SIM_NONE ? "campaigns"
+                           : sim_phrase("grants node %u a pre-vote", to).text,
+            sim_duration(waited_us).text, sim_duration(least_us).text);
     }
 }
 
@@ -174,8 +175,11 @@ void settings__take_timer(struct sim_settings *settings,
     if (promises(settings, SIM_PROMISES_TIMEOUTS)) {
         if (leads_on) {
             check_heartbeats(settings, seen->node);
-        } else if (seen->before->role == SIM_FOLLOWER) {
-            check_min_timeout(settings, seen);
+        } else if (seen->before->role == SIM_FOLLOWER &&
+                   seen->before->leader != SIM_NONE &&
+                   seen->after->role != SIM_FOLLOWER) {
+            settings__check_waited(settings, SIM_CHECK_TIMEOUT_TOO_SHORT,
+                                   seen->node, SIM_NONE, true);
         }
     }
     if (leads_on && has(settings, SIM_FEATURE_CHECK_QUORUM) &&

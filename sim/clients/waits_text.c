@@ -123,6 +123,13 @@ static void add_network(struct sim_text *out, const struct sim_wait *wait)
 
 static void add_reason(struct sim_text *out, const struct sim_wait *wait)
 {
+    static const char *const of_node[SIM_WAIT_REASON_COUNT] = {
+        [SIM_WAIT_DOWN] = "was down",
+        [SIM_WAIT_PAUSED] = "was paused",
+        [SIM_WAIT_CLIENTS_CUT] = "was cut off from clients",
+        [SIM_WAIT_LEADER_CUT_OFF] = "was cut off from a majority while it led",
+        [SIM_WAIT_CUT_OFF] = "got no answer from the leader: it was cut off",
+        [SIM_WAIT_NOT_MEMBER] = "was not a member of the cluster"};
     uint32_t node = wait->node;
     if (wait->takes_us > 0) {
         add_pace(out, wait);
@@ -150,25 +157,17 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
                      sim_seconds(wait->leaderless_us).text);
         return;
     case SIM_WAIT_DOWN:
-        sim_text_add(out, "node %u was down", node);
-        break;
     case SIM_WAIT_PAUSED:
-        sim_text_add(out, "node %u was paused", node);
-        break;
     case SIM_WAIT_CLIENTS_CUT:
-        sim_text_add(out, "node %u was cut off from clients", node);
-        break;
     case SIM_WAIT_LEADER_CUT_OFF:
-        sim_text_add(out, "node %u was cut off from a majority while it led",
-                     node);
-        if (wait->led_until_us < wait->until_us) {
+    case SIM_WAIT_CUT_OFF:
+    case SIM_WAIT_NOT_MEMBER:
+        sim_text_add(out, "node %u %s", node, of_node[wait->reason]);
+        if (wait->reason == SIM_WAIT_LEADER_CUT_OFF &&
+            wait->led_until_us < wait->until_us) {
             sim_text_add(out, ", until %s",
                          sim_seconds(wait->led_until_us).text);
         }
-        break;
-    case SIM_WAIT_CUT_OFF:
-        sim_text_add(
-            out, "node %u got no answer from the leader: it was cut off", node);
         break;
     case SIM_WAIT_DISK:
         sim_text_add(out, "a fault made ");
@@ -186,9 +185,6 @@ static void add_reason(struct sim_text *out, const struct sim_wait *wait)
                      "ended",
                      wait->entries_before);
         add_network(out, wait);
-        break;
-    case SIM_WAIT_NOT_MEMBER:
-        sim_text_add(out, "node %u was not a member of the cluster", node);
         break;
     case SIM_WAIT_NO_MAJORITY:
         add_no_majority(out, wait);

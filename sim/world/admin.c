@@ -120,10 +120,9 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
     }
     cluster->counts.view_changes++;
     SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
-               .text =
-                   sim_phrase("has %s node %u", is_added ? "added" : "removed",
-                              (unsigned)changed)
-                       .text);
+               .text = sim_phrase("has %s node %u",
+                                  is_added ? "added" : "removed", changed)
+                           .text);
     NOTE_EVENT(cluster, SIM_EVENT_CONFIGURED, .node = node);
     /* A Raft may stop itself when it is removed, so the node starts again. */
     if (is_added) {
@@ -155,24 +154,20 @@ static void follow_joiner(struct sim_cluster *cluster)
     }
 }
 
-static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
-                   enum sim_admin_request request, const char *text)
-{
-    if ((done >> request & 1u) != 0) {
-        SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node, .text = text);
-    }
-}
-
 void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
                                  struct sim_claim claim)
 {
     struct admin *admin = world_of(cluster)->admin;
     struct sim_service_counts *served = &cluster->counts.served;
     served->done |= claim.done;
-    report(cluster, node, claim.done, SIM_ADMIN_SNAPSHOT,
-           "has taken a snapshot");
-    report(cluster, node, claim.done, SIM_ADMIN_TRANSFER,
-           "transfers its leadership");
+    if ((claim.done >> SIM_ADMIN_SNAPSHOT & 1u) != 0) {
+        SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
+                   .text = "has taken a snapshot");
+    }
+    if ((claim.done >> SIM_ADMIN_TRANSFER & 1u) != 0) {
+        SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
+                   .text = "transfers its leadership");
+    }
     if (node != SIM_NONE && node == admin->joiner) {
         follow_joiner(cluster);
     }

@@ -65,8 +65,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     }
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_program_start start = {
-        .now_us =
-            sim_clock_local_from_virtual(&machine->clock, cluster->now_us),
+        .now_us = local_now_us(cluster, machine),
         .incarnation = machine->incarnation + 1,
         .is_upgraded = machine->runs_new_version,
         .first_members = cluster->traits.hides_role && machine->incarnation > 0
