@@ -1,6 +1,6 @@
-/* Do not edit this table. The first release (7f2cc16) had no identifiers, and
- * recognised a failure by its message, with "_" for each value. Failures that
- * it saved hold these words. A newer check needs no row. */
+/* The messages by which the first release (7f2cc16) recognised failures, with
+ * "_" for each value. It had no identifiers of checks, so failures that it
+ * saved hold these. Do not edit this table; a newer check needs no row. */
 #include "sim/check/checks.h"
 
 #include <assert.h>

@@ -1,4 +1,4 @@
-/* What the probe asks for after the run. */
+/* The requests of the probe, the simulator's own client, after the run. */
 #include <assert.h>
 
 #include "sim/clients/internal.h"

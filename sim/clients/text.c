@@ -1,4 +1,4 @@
-/* Clients' keys, values and operations in words. */
+/* Describes clients' keys, values and operations as text. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,11 +1,11 @@
-/* Puts the waits of clients into words. */
+/* Describes how long a client waited, and why. */
 #include <assert.h>
 #include <inttypes.h>
 
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
 
-/* Reports have the name, and sentences have the words. */
+/* Reports have the name, and sentences have the text. */
 struct wording {
     const char *name, *text;
 };

@@ -1,4 +1,4 @@
-/* What had no effect: for the remarks at the end of a run. */
+/* Makes the remarks on steps and nemeses that had no effect in a run. */
 #include "sim/faults/faults_internal.h"
 
 bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)

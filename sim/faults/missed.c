@@ -1,7 +1,7 @@
-/* When the steps further down the script could have happened. A step is told of
- * the last time at which what it waits for was so, while those above it had not
- * happened. Steps that wait for the same share one record, however far it has
- * to go for each, so that what an event costs does not grow with the script. */
+/* Remembers events that came too early for a step of the script, because a step
+ * above it had not happened. The report on that step names the last one. Steps
+ * that wait for the same event share a record, whatever index or term each
+ * needs, so that the cost of an event does not grow with the script. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -60,7 +60,7 @@ void faults__begin_past(struct sim_faults *faults)
     }
 }
 
-/* Keeps the earlier of two moments only if it went further. */
+/* Keeps the earlier of two occurrences only if it went further. */
 void faults__note_past(struct sim_faults *faults,
                        const struct sim_trigger_event *event)
 {

@@ -38,7 +38,7 @@ void sim_disk_set_lies(struct sim_disk *disk, uint32_t fsync_lie_ppm)
     disk->fsync_lie_ppm = fsync_lie_ppm;
 }
 
-/* Returns how many moments stay. It draws nothing if the disk did not lie. */
+/* Returns how many states stay. It draws nothing if the disk did not lie. */
 static size_t states_left(const struct sim_disk *disk, uint64_t now_us,
                           uint64_t lost_us, enum sim_unfinished unfinished,
                           struct sim_prng *prng)

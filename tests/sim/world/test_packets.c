@@ -1,4 +1,4 @@
-/* Letters in numbered slots: bytes are copied, slots are used again. */
+/* Packets in numbered slots: bytes are copied, slots are used again. */
 #include "sim/world/packets.h"
 
 #include <criterion/criterion.h>

@@ -1,3 +1,4 @@
+/* What a sync and a crash leave of a program's own data. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
