@@ -9,6 +9,7 @@ command_sources += files(
   'isolation.c',
   'replay.c',
   'replay_state.c',
+  'replay_text.c',
   'root_cause.c',
   'subject.c',
 )

@@ -53,6 +53,9 @@ void replay_search(const struct artifact *artifact,
                    const uint64_t *max_runs, const char *directory,
                    struct replay *replay);
 
+/* Returns the first recorded step that the run did not make, or 0. */
+uint64_t replay_diverged_at(const struct replay *replay);
+
 enum replay_state replay_state(const struct replay *replay);
 
 /* Returns whether the failure is fixed, and only its rate shows that. */

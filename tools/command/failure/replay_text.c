@@ -1,0 +1,254 @@
+/* Prints the result of a replay, and the evidence that it rests on. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/run/recording_json.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/replay.h"
+
+static void print_step(const char *label, bool has,
+                       const struct sim_recorded_step *step, FILE *out)
+{
+    char text[SIM_RECORDED_STEP_SIZE];
+    fprintf(out, "    %s  %s\n", label,
+            has ? sim_recorded_step_print(step, text) : "the end of the run");
+}
+
+static void print_divergence(const struct replay *replay, FILE *out)
+{
+    const struct sim_parting *divergence = &replay->divergence;
+    if (replay->twice) {
+        fputs("  The failure was a run that was not reproducible, so it was "
+              "run twice from its\n  seed and compared step by step.\n",
+              out);
+    } else if (!replay->has_recording) {
+        fputs("  The file records no decisions, so the run was repeated from "
+              "its seed.\n",
+              out);
+    } else if (divergence->parted && !divergence->has_recorded) {
+        fputs("  The run followed the recording to its end, and went on.\n",
+              out);
+    } else if (divergence->parted) {
+        fprintf(out,
+                "  The run diverged from the recording at step %" PRIu64
+                " (time in us, node, input):\n",
+                divergence->step);
+        print_step("recorded", true, &divergence->recorded, out);
+        print_step("now     ", divergence->has_here, &divergence->here, out);
+    } else if (replay->same_hash) {
+        fputs("  The run is identical to the recorded one, byte for byte.\n",
+              out);
+    } else {
+        fputs("  The nodes got the same input as in the recording in every "
+              "step, but behaved\n  differently (the hash differs).\n",
+              out);
+    }
+}
+
+static void add_search(struct sim_text *text, const struct artifact *artifact,
+                       const struct replay_search *search)
+{
+    if (search->found) {
+        sim_text_add(text,
+                     " A search of its scenario found the same failure with "
+                     "seed %" PRIu64 ", after %s.",
+                     search->seed, sim_count(search->runs, "run").text);
+    } else if (search->runs > 0) {
+        sim_text_add(text,
+                     " A search of its scenario did not find the same failure "
+                     "in %s, with the seeds from %" PRIu64 " on.",
+                     sim_count(search->runs, "run").text, artifact->seed + 1);
+    }
+    if (!search->found && search->others > 0) {
+        sim_text_add(text, " %" PRIu64 " of them failed differently.",
+                     search->others);
+    }
+    if (!search->found && search->rule_violations > 0) {
+        sim_text_add(text, " %" PRIu64 " of them broke the rule %s.",
+                     search->rule_violations, artifact->root_cause.rule);
+    }
+}
+
+static bool misses_guilty_step(const struct replay *replay)
+{
+    uint64_t diverged = replay_diverged_at(replay);
+    return diverged != 0 && diverged <= replay->root_cause.step;
+}
+
+/* Adds what became of the rule in a run without failure, and of the step that
+ * first broke it. */
+static void add_root_cause(struct sim_text *text, const struct replay *replay)
+{
+    const struct root_cause *root_cause = &replay->root_cause;
+    if (root_cause->step == 0 || replay->end != REPLAY_PASSED ||
+        replay_rests_on_rate(replay)) {
+        return;
+    }
+    if (root_cause->shown_in > root_cause->step) {
+        sim_text_add(text,
+                     " The guilty step was %" PRIu64
+                     ", but the code already went wrong in step %" PRIu64
+                     ", so a fix changes the run from there on.",
+                     root_cause->shown_in, root_cause->step);
+    }
+    if (replay->violation_step > 0) {
+        sim_text_add(text,
+                     " The run does not fail, but step %" PRIu64
+                     " breaks the rule %s, as step %" PRIu64 " did before.",
+                     replay->violation_step, root_cause->rule,
+                     root_cause->step);
+    } else if (misses_guilty_step(replay)) {
+        sim_text_add(text,
+                     " The run does not fail, and keeps the rule %s, but it "
+                     "did not reach step %" PRIu64
+                     ", which first broke it. A true fix may have that effect "
+                     "too.",
+                     root_cause->rule, root_cause->step);
+    } else {
+        sim_text_add(text,
+                     " The replay reached step %" PRIu64
+                     ", which first broke the rule %s. That step now keeps the "
+                     "rule, and so does the rest of the run.",
+                     root_cause->step, root_cause->rule);
+    }
+}
+
+/* Adds what the saved rate shows. Returns whether a longer search can use it.
+ */
+static bool add_rate(struct sim_text *text, const struct artifact *artifact,
+                     const struct replay *replay)
+{
+    const struct rate *rate = &artifact->rate;
+    uint64_t needed = rate_runs_needed(&replay->rate);
+    if (rate->runs == 0) {
+        return false;
+    }
+    sim_text_add(
+        text, " When it was saved, the defect showed with %" PRIu64 " of %s, ",
+        rate->failed, sim_count(rate->runs, "other seed").text);
+    if (needed > 0) {
+        sim_text_add(text, "so %s rule out chance, and %" PRIu64 " passed.",
+                     sim_count(needed, "passing run").text,
+                     replay->search.passed);
+    } else if (replay->rate.runs > 0) {
+        sim_text_put(text, "which is too few to rule out chance.");
+    } else {
+        sim_text_put(text,
+                     "but with other timeouts or rules, so that is ignored.");
+    }
+    return needed > replay->search.passed && replay->search.others == 0;
+}
+
+/* Prints what the answer rests on, and what to do if there is none. */
+static void print_evidence(const struct artifact *artifact,
+                           const struct replay *replay, FILE *out)
+{
+    const struct replay_search *search = &replay->search;
+    struct sim_text text = {0};
+    if (replay->raftsim_changed) {
+        sim_text_put(&text,
+                     " The saved run no longer repeats, because raftsim has "
+                     "changed: the file is from a version that simulated "
+                     "streams, files and clocks in another way.");
+    } else if (replay->end == REPLAY_OUTDATED) {
+        sim_text_put(&text, " The error still happens, but is only a remark.");
+    }
+    add_root_cause(&text, replay);
+    add_search(&text, artifact, search);
+    if (replay_rests_on_rate(replay)) {
+        add_rate(&text, artifact, replay);
+    } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
+        sim_text_put(&text, " So the defect may only have moved. 'raftsim "
+                            "test' shows where the rule is broken.");
+    } else if (replay_is_undecided(replay_state(replay))) {
+        bool can_use_rate =
+            !replay->raftsim_changed && add_rate(&text, artifact, replay);
+        /* A longer search could not call it fixed either. */
+        bool is_final =
+            !can_use_rate && misses_guilty_step(replay) && search->runs > 0;
+        sim_text_add(&text,
+                     " So it cannot be told whether the defect is still there. "
+                     "%s the file if 'raftsim test' passes.",
+                     failure_is_hang(&artifact->failure) || is_final
+                         ? "Delete"
+                         : "Search longer with --search N, or delete");
+    }
+    if (text.size > 0) {
+        terminal_wrap(out, text.bytes + 1, 2, terminal_width(out));
+    }
+    free(text.bytes);
+    if (search->saved != NULL) {
+        fprintf(out, "  Saved as %s; you can delete the old file.\n",
+                search->saved);
+    }
+}
+
+static const char *how_fixed(const struct replay *replay)
+{
+    if (replay_rests_on_rate(replay)) {
+        return "FIXED: its scenario no longer fails";
+    }
+    if (replay->root_cause.rule[0] != '\0') {
+        return "FIXED: the run now keeps the rule";
+    }
+    return replay->divergence.parted
+               ? "FIXED: the run went past the failing step"
+               : "FIXED: the same steps no longer fail";
+}
+
+static void print_state(const struct replay *replay, FILE *out)
+{
+    switch (replay_state(replay)) {
+    case REPLAY_STATE_STILL_FAILING:
+        terminal_print(out, TERMINAL_BAD,
+                       replay->search.found ? "STILL FAILING with another seed"
+                                            : "STILL FAILING in the same way");
+        break;
+    case REPLAY_STATE_FAILS_OTHERWISE:
+        terminal_print(out, TERMINAL_BAD, "FAILS DIFFERENTLY");
+        break;
+    case REPLAY_STATE_FIXED:
+        terminal_print(out, TERMINAL_GOOD, how_fixed(replay));
+        break;
+    case REPLAY_STATE_DIVERGED:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: the run took another way");
+        break;
+    case REPLAY_STATE_UNRECORDED:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: the run may have taken another way");
+        break;
+    case REPLAY_STATE_BREAKS_RULE:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: the rule is still broken");
+        break;
+    case REPLAY_STATE_OUTDATED:
+        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED: raftsim has changed");
+        break;
+    case REPLAY_STATE_INTERRUPTED:
+    case REPLAY_STATES:
+        terminal_print(out, TERMINAL_CAUTION, "INTERRUPTED");
+        break;
+    }
+}
+
+void replay_print(const struct artifact *artifact, const struct replay *replay,
+                  const char *implementation, FILE *out)
+{
+    char text[FAILURE_TEXT_SIZE];
+    print_state(replay, out);
+    fprintf(out, " (%s)\n", implementation);
+    /* After the guilty step, a fixed run is bound to take another way. */
+    bool rests_on_rule = replay->root_cause.step != 0 &&
+                         replay_state(replay) == REPLAY_STATE_FIXED &&
+                         !replay_rests_on_rate(replay);
+    if (!replay->raftsim_changed && !rests_on_rule) {
+        print_divergence(replay, out);
+    }
+    print_evidence(artifact, replay, out);
+    if (replay->end != REPLAY_SAME) {
+        fputs("  The recorded failure was:\n", out);
+        terminal_wrap(out, artifact_description(artifact, text), 4,
+                      terminal_width(out));
+    }
+}
