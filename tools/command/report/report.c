@@ -140,6 +140,27 @@ static void print_properties(FILE *out, const struct report *report)
     print_scope(out, report);
 }
 
+/* Prints each coverage point, and how often the run reached it. */
+static void print_coverage(const struct sim_result *result, FILE *out)
+{
+    fprintf(out, "\n  %-60s%18s\n", "coverage point", "times reached");
+    for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
+        enum sim_situation situation = (enum sim_situation)i;
+        uint64_t times = result->situations[i];
+        const char *heading = sim_situation_heading(situation);
+        if (heading != NULL) {
+            fprintf(out, "    %s\n", heading);
+        }
+        fprintf(out, "      %-56s", sim_situation_name(situation));
+        if (times == 0) {
+            terminal_print(out, TERMINAL_CAUTION, "             never");
+        } else {
+            fprintf(out, "%18" PRIu64, times);
+        }
+        fputc('\n', out);
+    }
+}
+
 void report_print_obstacle(const struct runner_outcome *outcome,
                            uint32_t number, FILE *out)
 {
@@ -401,7 +422,7 @@ void report_print(const struct report *report, FILE *out)
         print_properties(out, report);
     }
     if (report->options->situations && report->options->simulation.checks) {
-        report_print_coverage(result, out);
+        print_coverage(result, out);
     }
     print_last_steps(out, report);
     if (!report->is_quiet || report_fails_strict(report)) {

@@ -80,12 +80,6 @@ void report_print_next_obstacle(const struct runner_outcome *outcome,
 void report_order_unmet(const struct sim_result *result,
                         uint32_t order[SIM_MAX_UNMET]);
 
-/* Prints each coverage point, and how often the run reached it. */
-void report_print_coverage(const struct sim_result *result, FILE *out);
-
-/* Returns how many coverage points a run reached. */
-uint32_t report_points_reached(const struct sim_result *result);
-
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
 
@@ -131,9 +125,6 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_put_drawn(struct sim_json_writer *json,
                       const struct sim_scenario *scenario);
-
-/* Prints the latencies that clients saw (report_waits.c). */
-void report_print_waits(const struct sim_result *result, FILE *out);
 
 /* Returns whether clients waited for an operation of this kind. */
 bool report_has_waits(const struct sim_result *result, uint32_t kind);

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/report.h"
@@ -152,6 +153,58 @@ static void print_reads(FILE *out, const struct sim_result *r)
     }
 }
 
+bool report_has_waits(const struct sim_result *result, uint32_t kind)
+{
+    return result->latencies[kind].count > 0 ||
+           result->longest_without_us[kind] > 0;
+}
+
+/* Prints the latencies that clients saw, and the longest wait. */
+static void print_waits(const struct sim_result *result, FILE *out)
+{
+    bool any = false;
+    for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
+        const struct sim_latency *latency = &result->latencies[kind];
+        if (!report_has_waits(result, kind)) {
+            continue;
+        }
+        if (!any) {
+            fprintf(out, "  %-18s%14s%14s%14s%16s\n", "latency", "median",
+                    "99%", "longest", "no answer for");
+            any = true;
+        }
+        fprintf(out, "    %-16s", sim_waits_for_name(kind));
+        if (latency->count > 0) {
+            fprintf(out, "%14s%14s%14s", sim_seconds(latency->median_us).text,
+                    sim_seconds(latency->p99_us).text,
+                    sim_seconds(latency->longest_us).text);
+        } else {
+            fprintf(out, "%14s%14s%14s", "-", "-", "-");
+        }
+        fprintf(out, "%16s\n",
+                sim_seconds(result->longest_without_us[kind]).text);
+    }
+    if (result->longest_wait.waited_us > 0) {
+        char text[SIM_WAIT_TEXT_SIZE];
+        print_label(out, "longest wait");
+        terminal_hang(out, TERMINAL_PLAIN,
+                      sim_wait_describe(&result->longest_wait, text),
+                      REPORT_INDENT, terminal_width(out));
+    }
+    if (result->overloaded_waits > 0) {
+        char text[256];
+        snprintf(
+            text, sizeof text,
+            "%s entries were still not committed at the end. So it is not "
+            "known whether the cluster still makes progress: the command that "
+            "would show it waits behind them",
+            report_with_commas(result->backlog).text);
+        print_label(out, "backlog");
+        terminal_hang(out, TERMINAL_PLAIN, text, REPORT_INDENT,
+                      terminal_width(out));
+    }
+}
+
 static void print_disks(FILE *out, const struct sim_result *r)
 {
     bool all_well = r->write_errors + r->torn_records + r->refused_starts == 0;
@@ -246,8 +299,12 @@ static void print_lacks(FILE *out, const struct report *report)
 
 static void print_coverage(FILE *out, const struct sim_result *r)
 {
+    uint32_t reached = 0;
+    for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
+        reached += r->situations[i] > 0 ? 1 : 0;
+    }
     print_label(out, "coverage");
-    fprintf(out, "%" PRIu32 " of %d points reached\n", report_points_reached(r),
+    fprintf(out, "%" PRIu32 " of %d points reached\n", reached,
             SIM_SITUATION_COUNT);
 }
 
@@ -292,7 +349,7 @@ void report_print_metrics(const struct report *report, FILE *out)
         (const uint64_t[]){r->proposals, r->proposals_answered, r->reads,
                            r->sessions});
     print_reads(out, r);
-    report_print_waits(r, out);
+    print_waits(r, out);
     if (report->options->simulation.checks) {
         print_counts(out, "history", 1, (const char *const[]){"operation|s"},
                      (const uint64_t[]){r->history});

@@ -2,7 +2,6 @@ command_sources += files(
   'cmd_run.c',
   'help.c',
   'run_isolated.c',
-  'run_batches.c',
   'run_scenario.c',
   'run_seeds.c',
 )

@@ -85,7 +85,7 @@ void run_set_current(struct run *run, const char *path,
 bool run_isolated(struct run *run, struct isolated_work *work,
                   enum exit_code *code);
 
-/* --- run_seeds.c, run_batches.c ------------------------------------------- */
+/* --- run_seeds.c ---------------------------------------------------------- */
 
 /* Prints a line for a run among many, unless it was as expected. */
 void run_print_short(struct run *run, const struct report *report);
