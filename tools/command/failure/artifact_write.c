@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -181,14 +182,8 @@ bool artifact_check_folder(const char *directory)
         }
     } else if (errno == ENOENT) {
         char *parent = sim_strdup(directory);
-        char *slash = strrchr(parent, '/');
-        if (slash != NULL) {
-            *slash = '\0';
-        }
-        const char *above = slash == NULL     ? "."
-                            : slash == parent ? "/"
-                                              : parent;
-        bool good = *directory != '\0' && access(above, W_OK | X_OK) == 0;
+        bool good =
+            *directory != '\0' && access(dirname(parent), W_OK | X_OK) == 0;
         int error = errno;
         free(parent);
         errno = *directory == '\0' ? ENOENT : error;

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "tools/command/failure/failure_text.h"
 #include "tools/command/program/program.h"
 
 enum failure_type failure_type_of(const struct sim_result *result)
@@ -21,14 +20,6 @@ enum failure_type failure_type_of(const struct sim_result *result)
         return FAILURE_TIME_LIMIT;
     }
     return FAILURE_NONE;
-}
-
-void failure_of(struct failure *failure, const struct sim_result *result,
-                bool differs)
-{
-    failure__name(failure,
-                  differs ? FAILURE_NOT_REPEATABLE : failure_type_of(result),
-                  result);
 }
 
 const struct sim_unmet *failure_unmet(const struct sim_result *result)
@@ -50,23 +41,6 @@ const char *failure_message(const struct sim_result *result)
 bool failure_is_hang(const struct failure *failure)
 {
     return failure->death == DEATH_SILENCE || failure->death == DEATH_CPU_LIMIT;
-}
-
-void failure_of_death(struct failure *failure, const struct child_end *end)
-{
-    enum failure_death death = DEATH_EXIT;
-    if (end == NULL) {
-        death = DEATH_GARBAGE;
-    } else if (end->kind == CHILD_KILLED) {
-        death = DEATH_SIGNAL;
-    } else if (end->kind == CHILD_SILENT) {
-        death = DEATH_SILENCE;
-    } else if (end->kind == CHILD_CPU_LIMIT) {
-        death = DEATH_CPU_LIMIT;
-    } else if (end->kind == CHILD_LONG_LINE) {
-        death = DEATH_LONG_LINE;
-    }
-    failure__name_death(failure, death, end == NULL ? 0 : end->code);
 }
 
 enum exit_code failure_exit_code(enum failure_type type)

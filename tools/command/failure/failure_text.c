@@ -1,5 +1,4 @@
-#include "tools/command/failure/failure_text.h"
-
+/* Writes and reads the texts by which files and reports name a failure. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,6 +7,7 @@
 #include "sim/check/checks.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
 
@@ -125,9 +125,11 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
 
 /* --- writing -------------------------------------------------------------- */
 
-void failure__name(struct failure *failure, enum failure_type type,
-                   const struct sim_result *result)
+void failure_of(struct failure *failure, const struct sim_result *result,
+                bool differs)
 {
+    enum failure_type type =
+        differs ? FAILURE_NOT_REPEATABLE : failure_type_of(result);
     if (type == FAILURE_VIOLATION) {
         set(failure, type, sim_property_name(result->violation.property),
             result->check, result->violation.kind);
@@ -151,17 +153,22 @@ void failure__name(struct failure *failure, enum failure_type type,
     }
 }
 
-void failure__name_death(struct failure *failure, enum failure_death death,
-                         int code)
+void failure_of_death(struct failure *failure, const struct child_end *end)
 {
+    enum failure_death death = end == NULL                    ? DEATH_GARBAGE
+                               : end->kind == CHILD_KILLED    ? DEATH_SIGNAL
+                               : end->kind == CHILD_SILENT    ? DEATH_SILENCE
+                               : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
+                               : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
+                                                              : DEATH_EXIT;
     set(failure, FAILURE_DIED, whats[FAILURE_DIED], "", "");
     failure->death = death;
     struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
     sim_text_put(&kind, deaths[death]);
     if (death == DEATH_EXIT) {
-        sim_text_add(&kind, "%d before its report", code);
+        sim_text_add(&kind, "%d before its report", end->code);
     } else if (death == DEATH_SIGNAL) {
-        child_add_signal(&kind, code);
+        child_add_signal(&kind, end->code);
     }
 }
 

@@ -486,9 +486,6 @@ void report_print_death_json(const struct death_report *report, FILE *out)
         if (report->replay->binary_changed) {
             sim_json_put_bool(json, "binary_changed", true);
         }
-        if (report->replay->search.runs > 0) {
-            put_search(json, &report->replay->search);
-        }
         sim_json_close_object(json);
     }
     sim_json_put_text(json, "repeat", report->repeat);

@@ -128,11 +128,16 @@ static void print_path(const struct sim_why_story *narrative, FILE *out)
     }
 }
 
-static void print_paragraph(const char *title, const char *text, FILE *out)
+static void print_heading(const char *title, FILE *out)
 {
     fputs("\n  ", out);
     terminal_print(out, TERMINAL_TITLE, title);
     fputc('\n', out);
+}
+
+static void print_paragraph(const char *title, const char *text, FILE *out)
+{
+    print_heading(title, out);
     terminal_wrap(out, text, 4, terminal_width(out));
 }
 
@@ -259,9 +264,7 @@ static bool has_unmet(const struct sim_result *result)
 static void print_unmet(const struct runner_outcome *outcome, FILE *out)
 {
     const struct sim_result *result = &outcome->result;
-    fputs("\n  ", out);
-    terminal_print(out, TERMINAL_TITLE, "What was expected");
-    fputc('\n', out);
+    print_heading("What was expected", out);
     uint32_t order[SIM_MAX_UNMET];
     report_order_unmet(result, order);
     for (uint32_t i = 0; i < result->n_unmet; i++) {
@@ -331,19 +334,16 @@ static void print_narrative(const struct explanation *explanation,
 static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
 {
     if (diagnosis->statement.location.text != NULL) {
-        fputs("\n  ", out);
-        terminal_print(out, TERMINAL_TITLE, "In the source\n");
+        print_heading("In the source", out);
         diagnosis_print_statement(diagnosis, out);
     }
     if (diagnosis->n_threads > 0) {
-        fputs("\n  ", out);
-        terminal_print(out, TERMINAL_TITLE, "The threads at the end\n");
+        print_heading("The threads at the end", out);
         diagnosis_print_threads(diagnosis, all || !diagnosis->threads->is_stuck,
                                 out);
     }
     if (diagnosis->n_printed > 0) {
-        fputs("\n  ", out);
-        terminal_print(out, TERMINAL_TITLE, "The last lines\n");
+        print_heading("The last lines", out);
         diagnosis_print_printed(diagnosis, SIZE_MAX, out);
     }
 }

@@ -55,11 +55,7 @@ bool run_open_trace(struct run *run);
  * worst result was `code`. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
-/* Returns the note of origin.h for the scenario at `path`. */
-char *run_origin(const struct run *run, const char *path,
-                 const struct sim_scenario *scenario);
-
-/* Keeps that note for run_print_origins(), which prints before the totals. */
+/* Collects the scenario's note (origin.h), to be printed before the totals. */
 void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);

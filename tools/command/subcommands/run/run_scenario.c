@@ -55,17 +55,11 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
 
 /* --- files that were shrunk with another node ----------------------------- */
 
-char *run_origin(const struct run *run, const char *path,
-                 const struct sim_scenario *scenario)
-{
-    return origin_of_scenario(&run->request, run->program, "run", path,
-                              scenario);
-}
-
 void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario)
 {
-    char *note = run_origin(run, path, scenario);
+    char *note =
+        origin_of_scenario(&run->request, run->program, "run", path, scenario);
     if (note != NULL) {
         sim_text_put(&run->origins, note);
     }
@@ -101,7 +95,8 @@ static void print_report(struct run *run, const struct report *report,
         run_print_short(run, report);
     } else {
         struct report noted = *report;
-        char *origin = run_origin(run, report->path, report->scenario);
+        char *origin = origin_of_scenario(&run->request, run->program, "run",
+                                          report->path, report->scenario);
         noted.origin = origin;
         noted.is_quiet = run->request.quiet;
         report_print(&noted, stdout);

@@ -11,18 +11,22 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/subcommands/run/run.h"
 
+struct scenario_file {
+    const char *path;
+    struct input_text text;           /* Read once: it may be standard input. */
+    struct sim_scenario_text *parsed; /* NULL if the text is not JSON. */
+    bool is_composed;                 /* The text is made anew for each seed. */
+    struct remark_counts remarks;
+    struct guide *guide;
+};
+
 struct seed_loop {
     struct isolated_work base;
     struct run *run;
-    const char *const *files;
-    struct input_text *texts; /* read once: one may be standard input */
-    struct sim_scenario_text **parsed; /* the same, parsed; NULL: not JSON */
-    bool *composes; /* for each file: its text is read anew for each seed */
+    struct scenario_file *files;
     int n_files;
-    struct remark_counts *counts; /* for each file */
-    struct guide **guides;        /* for each file */
     struct seeds seeds;
-    uint64_t twice;
+    uint64_t n_double_checked;
 };
 
 void run_print_short(struct run *run, const struct report *report)
@@ -66,16 +70,16 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
     struct run_request request =
         run_request_single(&loop->run->request, seed, false);
     size_t size = 0;
-    char *bytes = run_request_read(&request, loop->files[i], &size);
+    char *bytes = run_request_read(&request, loop->files[i].path, &size);
     if (bytes == NULL) {
         return false;
     }
-    sim_scenario_text_free(loop->parsed[i]);
-    free((char *)loop->texts[i].bytes);
-    loop->texts[i] = (struct input_text){.bytes = bytes, .size = size};
-    loop->parsed[i] = sim_scenario_text_new(bytes, size);
+    sim_scenario_text_free(loop->files[i].parsed);
+    free((char *)loop->files[i].text.bytes);
+    loop->files[i].text = (struct input_text){.bytes = bytes, .size = size};
+    loop->files[i].parsed = sim_scenario_text_new(bytes, size);
     if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
-        sim_scenario_text_note_drawn(loop->parsed[i]);
+        sim_scenario_text_note_drawn(loop->files[i].parsed);
     }
     return true;
 }
@@ -83,7 +87,7 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
 /* Gives a composed file the text of this seed. Returns whether that worked. */
 static bool follow_seed(struct seed_loop *loop, int i, uint64_t seed)
 {
-    return !loop->composes[i] || read_file(loop, i, seed);
+    return !loop->files[i].is_composed || read_file(loop, i, seed);
 }
 
 /* Notes the run of file `i` with this seed, and returns its scenario, or NULL
@@ -92,10 +96,10 @@ static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
                                       uint64_t seed)
 {
     struct run *run = loop->run;
-    run->guide = loop->guides[i];
+    run->guide = loop->files[i].guide;
     struct sim_scenario *scenario =
-        guide_scenario(run->guide, loop->parsed[i], seed, &run->request);
-    run_set_current(run, loop->files[i], &loop->texts[i], seed);
+        guide_scenario(run->guide, loop->files[i].parsed, seed, &run->request);
+    run_set_current(run, loop->files[i].path, &loop->files[i].text, seed);
     return scenario;
 }
 
@@ -131,23 +135,24 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
     }
     struct sim_scenario *scenario = begin_run(loop, i, seed);
     if (scenario == NULL) { /* it says why */
-        scenario = input_parse(loop->files[i], loop->texts[i].bytes,
-                               loop->texts[i].size, &seed);
+        scenario = input_parse(loop->files[i].path, loop->files[i].text.bytes,
+                               loop->files[i].text.size, &seed);
     }
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
     }
     enum exit_code code = EXIT_BAD_INPUT;
-    if (without_apply(run->request.without, scenario, loop->files[i]) &&
+    if (without_apply(run->request.without, scenario, loop->files[i].path) &&
         run_open_trace(run)) {
-        run->counts = &loop->counts[i];
+        run->counts = &loop->files[i].remarks;
         if (seed == loop->seeds.first) {
-            run_add_origin(run, loop->files[i], scenario);
+            run_add_origin(run, loop->files[i].path, scenario);
         }
-        code =
-            run_scenario(run, loop->files[i], &loop->texts[i], scenario, seed);
+        code = run_scenario(run, loop->files[i].path, &loop->files[i].text,
+                            scenario, seed);
         run->state->done++;
-        loop->twice += run_request_is_twice(&run->request, seed) ? 1 : 0;
+        loop->n_double_checked +=
+            run_request_is_twice(&run->request, seed) ? 1 : 0;
         run->state->good += code == EXIT_AS_EXPECTED ? 1 : 0;
         show_progress(loop);
     }
@@ -205,13 +210,13 @@ static uint64_t print_idle(const struct seed_loop *loop, FILE *out)
     uint64_t idle = 0;
     for (int i = 0; i < loop->n_files; i++) {
         uint64_t runs = runs_of(loop, i);
-        uint64_t own = remark_counts_failed(&loop->counts[i], runs);
+        uint64_t own = remark_counts_failed(&loop->files[i].remarks, runs);
         if (own > 0) {
-            fprintf(out, "%s:\n", input_name(loop->files[i]));
+            fprintf(out, "%s:\n", input_name(loop->files[i].path));
             if (loop->run->request.strict) {
-                remark_counts_print(&loop->counts[i], runs, out);
+                remark_counts_print(&loop->files[i].remarks, runs, out);
             } else {
-                remark_counts_print_briefly(&loop->counts[i], runs, out);
+                remark_counts_print_briefly(&loop->files[i].remarks, runs, out);
             }
         }
         idle += own;
@@ -227,8 +232,8 @@ static void print_total(const struct seed_loop *loop)
         &run->duplicates, run->request.max_alike,
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
     for (int i = 0; i < loop->n_files; i++) {
-        remark_counts_print_allowed(&loop->counts[i],
-                                    input_name(loop->files[i]), stdout);
+        remark_counts_print_allowed(&loop->files[i].remarks,
+                                    input_name(loop->files[i].path), stdout);
     }
     run_print_origins(run);
     printf("%" PRIu64 " of %s as expected", run->state->good,
@@ -236,10 +241,10 @@ static void print_total(const struct seed_loop *loop)
     report_end_verdict(&run->runner, stdout);
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
-               loop->twice);
+               loop->n_double_checked);
     }
     for (int i = 0; i < loop->n_files; i++) {
-        duplicates_print_hint(&run->duplicates, loop->files[i],
+        duplicates_print_hint(&run->duplicates, loop->files[i].path,
                               runs_of(loop, i), stdout);
     }
     if (run->first_repeat != NULL) {
@@ -282,7 +287,7 @@ static enum exit_code print_end(const struct seed_loop *loop,
 static bool read_all(struct seed_loop *loop)
 {
     for (int i = 0; i < loop->n_files; i++) {
-        loop->composes[i] = run_request_composes(loop->files[i]);
+        loop->files[i].is_composed = run_request_composes(loop->files[i].path);
         if (!read_file(loop, i, loop->seeds.first)) {
             return false;
         }
@@ -318,8 +323,7 @@ static void print_end_by_death(const struct run *run)
 
 enum exit_code run_seeds(struct run *run, const char *const *files, int count)
 {
-    struct seed_loop loop = {
-        .base = {go}, .run = run, .files = files, .n_files = count};
+    struct seed_loop loop = {.base = {go}, .run = run, .n_files = count};
     enum exit_code code = EXIT_BAD_INPUT;
     loop.seeds =
         run->request.seeds.given
@@ -327,33 +331,26 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
             : (struct seeds){run->request.seed.given ? run->request.seed.value
                                                      : 1,
                              UINT64_MAX};
-    loop.texts = sim_calloc((size_t)count, sizeof *loop.texts);
-    loop.parsed = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
-    loop.composes = sim_calloc((size_t)count, sizeof *loop.composes);
-    loop.counts = sim_calloc((size_t)count, sizeof *loop.counts);
-    loop.guides = sim_calloc((size_t)count, sizeof(void *));
+    loop.files = sim_calloc((size_t)count, sizeof *loop.files);
     for (int i = 0; i < count; i++) {
-        loop.guides[i] = guide_new(&run->request);
+        loop.files[i].path = files[i];
+        loop.files[i].guide = guide_new(&run->request);
     }
     progress_bar_start(&run->bar);
     run->bar.wanted = run->bar.wanted && !run->request.quiet;
     runner_catch_interrupt();
     *run->state = (struct run_state){.failed = false};
-    run_set_current(run, files[0], &loop.texts[0], loop.seeds.first);
+    run_set_current(run, files[0], &loop.files[0].text, loop.seeds.first);
     if (read_all(&loop) && !run_isolated(run, &loop.base, &code)) {
         print_end_by_death(run);
     }
     for (int i = 0; i < count; i++) {
-        sim_scenario_text_free(loop.parsed[i]);
-        free((char *)loop.texts[i].bytes);
-        remark_counts_clear(&loop.counts[i]);
-        guide_free(loop.guides[i]);
+        sim_scenario_text_free(loop.files[i].parsed);
+        free((char *)loop.files[i].text.bytes);
+        remark_counts_clear(&loop.files[i].remarks);
+        guide_free(loop.files[i].guide);
     }
-    free(loop.guides);
-    free(loop.counts);
-    free(loop.composes);
-    free(loop.parsed);
-    free(loop.texts);
+    free(loop.files);
     free(run->first_repeat);
     free(run->first_explain);
     return code;
