@@ -1,21 +1,7 @@
 After a change, `raftsim replay FOLDER` says what became of each saved failure. The program
-`node` crashes at its timer if FAILS divides its seed, and LATER makes it take another way.
+`node` crashes at its timer if FAILS divides its seed, and WAIT makes it take another way.
 
-  $ cat >node <<'END'
-  > #!/bin/sh
-  > while read -r line; do
-  >     case $line in
-  >     *'"stop"'*) echo '{}' ;;
-  >     *'"life"'*) seed=${line#*'"seed":'}
-  >         echo "{\"role\": \"follower\", \"term\": 0, \"vote\": 0, \"deadline_us\": 100${LATER:-0}}" ;;
-  >     *'"timer"'*) [ $((${seed%%,*} % FAILS)) = 0 ] && echo "{\"crashed\": \"${ERROR:-KeyError}\"}" ||
-  >         echo '{"role": "follower", "term": 0, "vote": 0, "deadline_us": 2000000}' ;;
-  >     *) echo '{"declare": {"stays_alive": true}}' ;;
-  >     esac
-  > done
-  > END
-  $ chmod +x node
-  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >one.json
+  $ . ../tests/commands/replays.sh; crashing_node node
   $ FAILS=1 raftsim run one.json --node ./node --failures f >/dev/null
   [3]
   $ export FAILS=1000003
@@ -41,7 +27,7 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
 
 ## A run that takes another way does not show a fix
 
-  $ LATER=1 replay
+  $ WAIT=1001 replay
   f/one-1.json
   UNDECIDED: the run took another way (--node ./node)
     The run diverged from the recording at step 2 (time in us, node, input):
@@ -54,19 +40,19 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
       node 1: the program crashed: KeyError
   
   1 saved failure: 1 undecided
-  $ LATER=1 replay --json | members exit_code end state runs found
+  $ WAIT=1001 replay --json | members exit_code end state runs found
   "exit_code":0
   "end":"fixed"
   "state":"undecided"
   "runs":5
   "found":false
-  $ LATER=1 replay --strict --json | members exit_code
+  $ WAIT=1001 replay --strict --json | members exit_code
   "exit_code":1
   [1]
 
 ## The search finds a defect that another way has only hidden
 
-  $ LATER=1 FAILS=7 replay
+  $ WAIT=1001 FAILS=7 replay
   f/one-1.json
   STILL FAILING with another seed (--node ./node)
     The run diverged from the recording at step 2 (time in us, node, input):
@@ -79,7 +65,7 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
   
   1 saved failure: 1 still failing
   [3]
-  $ LATER=1 FAILS=7 replay --json | members state
+  $ WAIT=1001 FAILS=7 replay --json | members state
   "state":"still_failing"
   "state":"still_failing"
   [3]
@@ -90,7 +76,7 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
 Another check is counted, and is not taken for the same.
 
   $ rm f/one-4.json
-  $ LATER=1 FAILS=7 ERROR=TypeError replay --json | members state found failed_otherwise
+  $ WAIT=1001 FAILS=7 ERROR=TypeError replay --json | members state found failed_otherwise
   "state":"undecided"
   "found":false
   "failed_otherwise":1

@@ -2,22 +2,8 @@ Failures from a raftsim that simulated another machine under the kits. tests/rel
 real ones. The program `picky` makes system calls, and crashes at its timer if FAILS
 divides its seed. `old` saves its failure as such a raftsim did.
 
-  $ cat >picky <<'END'
-  > #!/bin/sh
-  > while read -r line; do
-  >     case $line in
-  >     *'"stop"'*) echo '{}' ;;
-  >     *'"life"'*) seed=${line#*'"seed":'}
-  >         echo '{"role": "follower", "term": 0, "vote": 0, "deadline_us": 1000}' ;;
-  >     *'"timer"'*) [ $((${seed%%,*} % FAILS)) = 0 ] && echo "{\"crashed\": \"${ERROR:-KeyError}\"}" ||
-  >         echo '{"role": "follower", "term": 0, "vote": 0, "deadline_us": 9000000}' ;;
-  >     *) echo "{\"declare\": {\"stays_alive\": true, \"storage\": \"files\", \"calls\": ${CALLS:-true}}}" ;;
-  >     esac
-  > done
-  > END
-  $ chmod +x picky
+  $ . ../tests/commands/replays.sh; crashing_node picky ', "storage": "files", "calls": '"'\${CALLS:-true}'"
   $ export FAILS=1000003
-  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >one.json
   $ new() { FAILS=1 raftsim run one.json --node ./picky --failures f >/dev/null; ls f; }
   $ old() { new && sed -i '/machine_version/d; s/"hash": "[^"]*/"hash": "1/' f/one-1.json; }
   $ ending() { sed -nE '/^(STILL|FAILS|FIXED|UNDECIDED)/,$p' | unwrap; }
@@ -167,7 +153,7 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   $ raftsim replay f/one-1.json --json | grep -c raftsim_changed
   0
   [1]
-  $ sed 's/\\"stays_alive/\\"name\\": \\"lab\\", &/' picky >lab; chmod +x lab
+  $ sed 's/"stays_alive/"name": "lab", &/' picky >lab; chmod +x lab
   $ raftsim replay f/one-1.json --node ./lab --json | members raftsim_changed
   "raftsim_changed":true
   [1]
@@ -176,7 +162,7 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
 
   $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
   one-1.json
-  $ sed 's/\\"stays_alive/\\"watches\\": true, \\"debugs\\": true, &/' picky >python; chmod +x python
+  $ sed 's/"stays_alive/"watches": true, "debugs": true, &/' picky >python; chmod +x python
   $ raftsim replay f/one-1.json --node ./python --json | grep -c raftsim_changed
   0
   [1]

@@ -1,22 +1,8 @@
 A fix whose run diverges, and edits that only move a defect. The program `picky` has a timer at WAIT.
 It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failure the rate that `test` would.
 
-  $ cat >picky <<'END'
-  > #!/bin/sh
-  > while read -r line; do
-  >     case $line in
-  >     *'"stop"'*) echo '{}' ;;
-  >     *'"life"'*) seed=${line#*'"seed":'}
-  >         echo "{\"role\": \"follower\", \"term\": 0, \"vote\": 0, \"deadline_us\": ${WAIT:-1000}}" ;;
-  >     *'"timer"'*) [ $((${seed%%,*} % FAILS)) = 0 ] && echo "{\"crashed\": \"$ERROR\"}" ||
-  >         echo '{"role": "follower", "term": 0, "vote": 0, "deadline_us": 9000000}' ;;
-  >     *) echo '{"declare": {"stays_alive": true}}' ;;
-  >     esac
-  > done
-  > END
-  $ chmod +x picky
+  $ . ../tests/commands/replays.sh; crashing_node picky
   $ export ERROR='panic: index -1 of 0xc0f in raft.go:144 in cut'
-  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >one.json
   $ FAILS=1 raftsim run one.json --node ./picky --failures f >/dev/null
   [3]
   $ rate() { # RUNS FAILED [STEPS [TIMEOUTS [NEMESES]]]
