@@ -35,6 +35,18 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
   $ sed -i '/"guilty"/d' f/*.json; answer
   UNDECIDED: the run took another way
 
+## A failure whose check is off is not fixed, although the run is the same
+
+  $ raftsim run ../scenarios/first-election.json --set expect.commits_at_least=99999 --failures f >/dev/null
+  [1]
+  $ sed -i 's/"commits_at_least": 99999/"commits_at_least": 0/' f/*.json
+  $ raftsim replay f --search 0 | pick -o '^FIXED'
+  FIXED
+  $ sed -i 's/"what": "expectation",/& "rule": "of_a_later_release",/' f/*.json
+  $ raftsim replay f --strict | pick -o '^UNDECIDED[^(]*node'
+  UNDECIDED: the check is off for this node
+  [1]
+
 ## A true fix whose run takes another way before the guilty step is undecided (all)
 
 This one also leaves out some replies.

@@ -81,6 +81,11 @@ Another check is counted, and is not taken for the same.
   "found":false
   "failed_otherwise":1
 
+A replay that makes the same steps is not fixed either while other seeds fail.
+
+  $ FAILS=7 ERROR=TypeError replay | pick '^(FIXED|UNDECIDED)'
+  UNDECIDED: other seeds fail differently (--node ./node)
+
 ## Each file of a folder has its own result
 
   $ FAILS=1 raftsim run one.json --seed 4 --node ./node --failures f >/dev/null

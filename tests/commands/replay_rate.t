@@ -35,7 +35,7 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   $ WAIT=1000 replay --json | members state evidence runs
   "state":"fixed"
   "evidence":"run"
-  "runs":100
+  "runs":120
 
 ## A rate shows nothing if it is too low, or was measured under other conditions
 

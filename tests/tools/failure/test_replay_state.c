@@ -9,61 +9,33 @@ Test(replay_state, without_a_guilty_step_only_the_same_run_shows_a_fix)
     static const struct {
         struct replay_facts facts;
         enum replay_state state;
-        bool is_undecided;
     } rows[] = {
-        {{REPLAY_PASSED, true, 0, false, 0, false, false, false},
-         REPLAY_STATE_FIXED,
-         false},
-        {{REPLAY_PASSED, true, 1, false, 0, false, false, false},
-         REPLAY_STATE_DIVERGED,
-         true},
-        {{REPLAY_PASSED, false, 0, false, 0, false, false, false},
-         REPLAY_STATE_UNRECORDED,
-         true},
-        {{REPLAY_OUTDATED, true, 0, false, 0, false, false, false},
-         REPLAY_STATE_OUTDATED,
-         true},
-        {{REPLAY_OUTDATED, true, 7, false, 0, false, false, false},
-         REPLAY_STATE_OUTDATED,
-         true},
-        {{REPLAY_OUTDATED, false, 0, false, 0, false, false, false},
-         REPLAY_STATE_OUTDATED,
-         true},
-        {{REPLAY_SAME, true, 0, false, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
-        {{REPLAY_SAME, true, 7, false, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
-        {{REPLAY_SAME, false, 0, false, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
-        {{REPLAY_OTHER, true, 0, false, 0, false, false, false},
-         REPLAY_STATE_FAILS_OTHERWISE,
-         false},
-        {{REPLAY_OTHER, true, 7, false, 0, false, false, false},
-         REPLAY_STATE_FAILS_OTHERWISE,
-         false},
-        {{REPLAY_INTERRUPTED, true, 0, false, 0, false, false, false},
-         REPLAY_STATE_INTERRUPTED,
-         false},
-        {{REPLAY_PASSED, true, 7, true, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
-        {{REPLAY_PASSED, false, 0, true, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
-        {{REPLAY_OTHER, true, 7, true, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
-        {{REPLAY_OUTDATED, true, 0, true, 0, false, false, false},
-         REPLAY_STATE_STILL_FAILING,
-         false},
+        {{REPLAY_PASSED, .has_recording = true}, REPLAY_STATE_FIXED},
+        {{REPLAY_PASSED, true, .diverged_at = 1}, REPLAY_STATE_DIVERGED},
+        {{REPLAY_PASSED, .has_recording = false}, REPLAY_STATE_UNRECORDED},
+        {{REPLAY_PASSED, true, .found_other = true},
+         REPLAY_STATE_OTHER_SEEDS_FAIL},
+        {{REPLAY_PASSED, true, .is_check_off = true}, REPLAY_STATE_CHECK_OFF},
+        {{REPLAY_OUTDATED, .has_recording = true}, REPLAY_STATE_OUTDATED},
+        {{REPLAY_OUTDATED, true, .diverged_at = 7}, REPLAY_STATE_OUTDATED},
+        {{REPLAY_OUTDATED, .has_recording = false}, REPLAY_STATE_OUTDATED},
+        {{REPLAY_SAME, .has_recording = true}, REPLAY_STATE_STILL_FAILING},
+        {{REPLAY_SAME, true, .diverged_at = 7}, REPLAY_STATE_STILL_FAILING},
+        {{REPLAY_SAME, .has_recording = false}, REPLAY_STATE_STILL_FAILING},
+        {{REPLAY_OTHER, .has_recording = true}, REPLAY_STATE_FAILS_OTHERWISE},
+        {{REPLAY_OTHER, true, .diverged_at = 7}, REPLAY_STATE_FAILS_OTHERWISE},
+        {{REPLAY_INTERRUPTED, .has_recording = true}, REPLAY_STATE_INTERRUPTED},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        enum replay_state state = replay_decide(&rows[i].facts);
+        struct replay_facts facts = rows[i].facts;
+        enum replay_state state = replay_decide(&facts);
+        bool has_passed =
+            facts.end == REPLAY_PASSED || facts.end == REPLAY_OUTDATED;
         cr_expect_eq(state, rows[i].state, "row %zu", i);
-        cr_expect_eq(replay_is_undecided(state), rows[i].is_undecided,
+        cr_expect_eq(replay_is_undecided(state),
+                     has_passed && state != REPLAY_STATE_FIXED, "row %zu", i);
+        facts.found_again = true;
+        cr_expect_eq(replay_decide(&facts), REPLAY_STATE_STILL_FAILING,
                      "row %zu", i);
     }
 }
@@ -74,7 +46,7 @@ Test(replay_state, a_fix_passes_the_guilty_step_and_a_clean_search)
                                      .has_recording = true,
                                      .diverged_at = 8,
                                      .guilty_step = 7,
-                                     .is_search_clean = true};
+                                     .was_searched = true};
     struct replay_facts facts = fix;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
     facts.diverged_at = 7;
@@ -83,8 +55,11 @@ Test(replay_state, a_fix_passes_the_guilty_step_and_a_clean_search)
     facts.guilty_step = 0;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_DIVERGED);
     facts = fix;
-    facts.is_search_clean = false;
+    facts.was_searched = false;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_DIVERGED);
+    facts = fix;
+    facts.found_other = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OTHER_SEEDS_FAIL);
     facts = fix;
     facts.breaks_rule = true;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
@@ -100,6 +75,9 @@ Test(replay_state, a_rate_that_is_gone_decides_only_what_is_otherwise_open)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
     facts.breaks_rule = true;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+    facts = fix;
+    facts.found_other = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_DIVERGED);
     facts = fix;
     facts.found_again = true;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_STILL_FAILING);

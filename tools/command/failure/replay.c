@@ -63,6 +63,21 @@ static bool keeps_timeouts(const struct rate *rate,
            rate->timeouts_us <= now_us + now_us / 4;
 }
 
+/* Returns whether the run could not have had the failure, whatever it did. */
+static bool is_check_off(const struct failure *failure,
+                         const struct sim_node_type *type,
+                         const struct sim_result *result)
+{
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if (strcmp(failure->what, sim_property_name((enum sim_property)i)) ==
+            0) {
+            return sim_property_hidden((enum sim_property)i, type) != NULL;
+        }
+    }
+    return failure->rule[0] != '\0' &&
+           !root_cause_is_checked(failure->rule, result);
+}
+
 void replay_differs(const struct artifact *artifact,
                     const struct sim_result *result, struct replay *replay)
 {
@@ -91,7 +106,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         runner_run(artifact->scenario, options, NULL, outcome);
     }
     options->rule = NULL;
-    if (!root_cause_is_checked(&replay->root_cause, &outcome->result)) {
+    if (!root_cause_is_checked(replay->root_cause.rule, &outcome->result)) {
         replay->root_cause = (struct root_cause){0};
     }
     if (replay->root_cause.step == artifact->root_cause.step &&
@@ -100,6 +115,8 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     }
     replay->violation_step = outcome->breach_step;
     failure_of(&replay->failure, &outcome->result, replay->differs);
+    replay->is_check_off = is_check_off(
+        &artifact->failure, simulation->node_type, &outcome->result);
     replay->same_hash = outcome->result.hash == artifact->hash;
     replay->raftsim_changed =
         machine_has_changed(simulation->node_type, artifact->node,
@@ -141,9 +158,10 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .guilty_step = replay->root_cause.step,
         .breaks_rule =
             replay->violation_step > 0 || search->rule_violations > 0,
-        .is_search_clean = search->runs > 0 && search->others == 0,
-        .is_rate_gone =
-            needed > 0 && search->passed >= needed && search->others == 0,
+        .is_check_off = replay->is_check_off,
+        .was_searched = search->runs > 0,
+        .found_other = search->others > 0,
+        .is_rate_gone = needed > 0 && search->passed >= needed,
     });
 }
 
@@ -164,6 +182,8 @@ const struct replay_labels replay_labels[REPLAY_STATES] = {
     [REPLAY_STATE_DIVERGED] = {"undecided", "undecided"},
     [REPLAY_STATE_UNRECORDED] = {"undecided", "undecided"},
     [REPLAY_STATE_BREAKS_RULE] = {"undecided", "undecided"},
+    [REPLAY_STATE_OTHER_SEEDS_FAIL] = {"undecided", "undecided"},
+    [REPLAY_STATE_CHECK_OFF] = {"undecided", "undecided"},
     [REPLAY_STATE_OUTDATED] = {"undecided", "undecided"},
     [REPLAY_STATE_INTERRUPTED] = {"interrupted", "interrupted"},
 };
@@ -258,18 +278,19 @@ static void try_seed(const struct artifact *artifact,
     sim_scenario_free(other->scenario);
 }
 
-/* Returns how long a search without a limit is, as far as is known now. It
- * makes up for runs that do not count, with at most as many again. */
+/* Returns how long a search without a limit is, as far as is known now. It is
+ * as long as the rate needs even if the replay already suggests a fix, because
+ * a shorter one would often miss a defect that has only moved. It makes up for
+ * runs that do not count, with at most as many again. */
 static uint64_t usual_runs(const struct replay *replay)
 {
     const struct replay_search *search = &replay->search;
-    enum replay_state state = replay_state(replay);
     uint64_t needed = rate_runs_needed(&replay->rate);
     uint64_t lost = search->runs - search->passed;
-    bool goes_on =
-        (state == REPLAY_STATE_DIVERGED || state == REPLAY_STATE_UNRECORDED) &&
-        needed + lost > USUAL_SEARCH_RUNS && lost <= needed &&
-        search->others == 0;
+    bool goes_on = replay->end == REPLAY_PASSED &&
+                   replay->violation_step == 0 &&
+                   search->rule_violations + search->others == 0 &&
+                   needed + lost > USUAL_SEARCH_RUNS && lost <= needed;
     return goes_on ? needed + lost : USUAL_SEARCH_RUNS;
 }
 
@@ -285,7 +306,7 @@ void replay_search(const struct artifact *artifact,
         !replay->raftsim_changed && replay_diverged_at(replay) == 0;
     /* A search could only find a hang by hanging. */
     if (fails_on_same_way || replay->end == REPLAY_SAME ||
-        failure_is_hang(&artifact->failure)) {
+        replay->is_check_off || failure_is_hang(&artifact->failure)) {
         return;
     }
     progress_bar_start(&bar);

@@ -31,6 +31,7 @@ struct replay {
     bool same_hash;          /* It was the very same run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
+    bool is_check_off;   /* The check that failed is off for this node. */
     bool binary_changed; /* The node names another build than the file. */
     struct replay_search search;
     bool is_strict; /* An undecided failure counts as failing. */

@@ -3,11 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-static bool has_made_guilty_step(const struct replay_facts *facts)
-{
-    return facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
-}
-
 enum replay_state replay_decide(const struct replay_facts *facts)
 {
     switch (facts->found_again ? REPLAY_SAME : facts->end) {
@@ -25,15 +20,21 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     if (facts->breaks_rule) {
         return REPLAY_STATE_BREAKS_RULE;
     }
-    if (facts->is_rate_gone) {
+    if (facts->is_check_off) {
+        return REPLAY_STATE_CHECK_OFF;
+    }
+    bool made_all_steps = facts->has_recording && facts->diverged_at == 0;
+    bool made_guilty_step =
+        facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
+    if (made_all_steps || (made_guilty_step && facts->was_searched)) {
+        return facts->found_other ? REPLAY_STATE_OTHER_SEEDS_FAIL
+                                  : REPLAY_STATE_FIXED;
+    }
+    if (facts->is_rate_gone && !facts->found_other) {
         return REPLAY_STATE_FIXED;
     }
-    if (facts->diverged_at != 0) {
-        return has_made_guilty_step(facts) && facts->is_search_clean
-                   ? REPLAY_STATE_FIXED
-                   : REPLAY_STATE_DIVERGED;
-    }
-    return facts->has_recording ? REPLAY_STATE_FIXED : REPLAY_STATE_UNRECORDED;
+    return facts->diverged_at != 0 ? REPLAY_STATE_DIVERGED
+                                   : REPLAY_STATE_UNRECORDED;
 }
 
 bool replay_is_undecided(enum replay_state state)

@@ -20,40 +20,42 @@ enum replay_end {
 
 struct replay_facts {
     enum replay_end end;
-    bool has_recording; /* The file has decisions and steps, which the run
-                           follows. */
-    /* This is the first recorded step that the run did not make, or 0. A run
-     * that goes on after the end of its recording has not diverged. */
+    bool has_recording; /* The file has the steps of the run that failed. */
+    /* First recorded step that the replay did not make, or 0. A replay that
+     * goes on after the end of its recording has not diverged. */
     uint64_t diverged_at;
-    bool found_again;     /* A search found the failure with another seed. */
-    uint64_t guilty_step; /* It is 0 if the file names none (root_cause.h). */
-    /* The run, or one of the search, broke the rule of the guilty step. */
-    bool breaks_rule;
-    bool is_search_clean; /* There was a search, and none of its runs failed. */
-    bool is_rate_gone;    /* The search rules out the saved rate (rate.h). */
+    uint64_t guilty_step; /* First step to break a rule (root_cause.h), or 0. */
+    bool breaks_rule;     /* The replay or the search broke that rule. */
+    bool is_check_off;    /* The check that failed is off for this node. */
+    bool was_searched;    /* Other seeds of the scenario were run. */
+    bool found_again;     /* One of them had the same failure. */
+    bool found_other;     /* One of them had another failure. */
+    bool is_rate_gone;    /* So many passed that the rate (rate.h) is gone. */
 };
 
-/* A failure is fixed if nothing fails or breaks the guilty step's rule, and the
- * run either made each recorded step, or made them through the guilty one and a
- * search was clean, or else its rate is gone. The states between FIXED and
- * INTERRUPTED are undecided: the run did not fail, but the defect may still be
- * there. */
+/* A failure is fixed if its check is on, no run fails or breaks the guilty
+ * step's rule, and there is one of three kinds of evidence: the replay made
+ * each recorded step; it made them through the guilty one, and there was a
+ * search; or the rate is gone. The states between FIXED and INTERRUPTED are
+ * undecided: the replay did not fail, but the defect may still be there. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE,
     REPLAY_STATE_FIXED,
-    REPLAY_STATE_DIVERGED,    /* It left the recording. */
+    REPLAY_STATE_DIVERGED,    /* The replay left the recording. */
     REPLAY_STATE_UNRECORDED,  /* The file has no steps to compare it with. */
     REPLAY_STATE_BREAKS_RULE, /* A step still breaks the rule. */
+    REPLAY_STATE_OTHER_SEEDS_FAIL, /* The defect may have another symptom. */
+    REPLAY_STATE_CHECK_OFF,
     REPLAY_STATE_OUTDATED, /* raftsim has changed since the file was saved. */
     REPLAY_STATE_INTERRUPTED,
     REPLAY_STATES,
 };
 
-/* A command has a table of these, by state. */
+/* What a command calls one state. Each command has a table of these. */
 struct replay_labels {
-    const char *key;     /* It stands in JSON: "fails_otherwise". */
-    const char *counted; /* It follows a number: "failing differently". */
+    const char *key;     /* Value in JSON: "fails_otherwise". */
+    const char *counted; /* Text after a count: "failing differently". */
 };
 
 enum replay_state replay_decide(const struct replay_facts *facts);

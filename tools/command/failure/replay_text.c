@@ -160,7 +160,13 @@ static void print_evidence(const struct artifact *artifact,
     } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
         sim_text_put(&text, " So the defect may only have moved. 'raftsim "
                             "test' shows where the rule is broken.");
-    } else if (replay_is_undecided(replay_state(replay))) {
+    } else if (replay_state(replay) == REPLAY_STATE_OTHER_SEEDS_FAIL) {
+        sim_text_put(
+            &text,
+            " That may be another defect, or this one in another form. Mend "
+            "what 'raftsim test' finds, and replay the file again.");
+    } else if (replay_is_undecided(replay_state(replay)) &&
+               !replay->is_check_off) {
         bool can_use_rate =
             !replay->raftsim_changed && add_rate(&text, artifact, replay);
         /* A longer search could not call it fixed either. */
@@ -183,64 +189,55 @@ static void print_evidence(const struct artifact *artifact,
     }
 }
 
-static const char *how_fixed(const struct replay *replay)
-{
-    if (replay_rests_on_rate(replay)) {
-        return "FIXED: its scenario no longer fails";
-    }
-    if (replay->root_cause.rule[0] != '\0') {
-        return "FIXED: the run now keeps the rule";
-    }
-    return replay->divergence.parted
-               ? "FIXED: the run went past the failing step"
-               : "FIXED: the same steps no longer fail";
-}
-
-static void print_state(const struct replay *replay, FILE *out)
+static const char *headline_of(const struct replay *replay)
 {
     switch (replay_state(replay)) {
     case REPLAY_STATE_STILL_FAILING:
-        terminal_print(out, TERMINAL_BAD,
-                       replay->search.found ? "STILL FAILING with another seed"
-                                            : "STILL FAILING in the same way");
-        break;
+        return replay->search.found ? "STILL FAILING with another seed"
+                                    : "STILL FAILING in the same way";
     case REPLAY_STATE_FAILS_OTHERWISE:
-        terminal_print(out, TERMINAL_BAD, "FAILS DIFFERENTLY");
-        break;
+        return "FAILS DIFFERENTLY";
     case REPLAY_STATE_FIXED:
-        terminal_print(out, TERMINAL_GOOD, how_fixed(replay));
-        break;
+        return replay_rests_on_rate(replay)
+                   ? "FIXED: its scenario no longer fails"
+               : replay->root_cause.rule[0] != '\0'
+                   ? "FIXED: the run now keeps the rule"
+               : replay->divergence.parted
+                   ? "FIXED: the run went past the failing step"
+                   : "FIXED: the same steps no longer fail";
     case REPLAY_STATE_DIVERGED:
-        terminal_print(out, TERMINAL_CAUTION,
-                       "UNDECIDED: the run took another way");
-        break;
+        return "UNDECIDED: the run took another way";
     case REPLAY_STATE_UNRECORDED:
-        terminal_print(out, TERMINAL_CAUTION,
-                       "UNDECIDED: the run may have taken another way");
-        break;
+        return "UNDECIDED: the run may have taken another way";
     case REPLAY_STATE_BREAKS_RULE:
-        terminal_print(out, TERMINAL_CAUTION,
-                       "UNDECIDED: the rule is still broken");
-        break;
+        return "UNDECIDED: the rule is still broken";
+    case REPLAY_STATE_OTHER_SEEDS_FAIL:
+        return "UNDECIDED: other seeds fail differently";
+    case REPLAY_STATE_CHECK_OFF:
+        return "UNDECIDED: the check is off for this node";
     case REPLAY_STATE_OUTDATED:
-        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED: raftsim has changed");
-        break;
+        return "UNDECIDED: raftsim has changed";
     case REPLAY_STATE_INTERRUPTED:
     case REPLAY_STATES:
-        terminal_print(out, TERMINAL_CAUTION, "INTERRUPTED");
         break;
     }
+    return "INTERRUPTED";
 }
 
 void replay_print(const struct artifact *artifact, const struct replay *replay,
                   const char *implementation, FILE *out)
 {
     char text[FAILURE_TEXT_SIZE];
-    print_state(replay, out);
+    enum replay_state state = replay_state(replay);
+    terminal_print(out,
+                   state == REPLAY_STATE_FIXED  ? TERMINAL_GOOD
+                   : state < REPLAY_STATE_FIXED ? TERMINAL_BAD
+                                                : TERMINAL_CAUTION,
+                   headline_of(replay));
     fprintf(out, " (%s)\n", implementation);
     /* After the guilty step, a fixed run is bound to take another way. */
     bool rests_on_rule = replay->root_cause.step != 0 &&
-                         replay_state(replay) == REPLAY_STATE_FIXED &&
+                         state == REPLAY_STATE_FIXED &&
                          !replay_rests_on_rate(replay);
     if (!replay->raftsim_changed && !rests_on_rule) {
         print_divergence(replay, out);

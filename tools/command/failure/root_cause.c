@@ -46,13 +46,12 @@ struct root_cause root_cause_find(struct sim_simulation *simulation)
     return root_cause;
 }
 
-bool root_cause_is_checked(const struct root_cause *root_cause,
-                           const struct sim_result *result)
+bool root_cause_is_checked(const char *rule, const struct sim_result *result)
 {
     const struct sim_rule_group *group;
     for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
         for (size_t k = 0; k < group->count; k++) {
-            if (strcmp(group->rules[k].name, root_cause->rule) == 0) {
+            if (strcmp(group->rules[k].name, rule) == 0) {
                 return sim_off_why(&group->rules[k], result->rules_off) == NULL;
             }
         }

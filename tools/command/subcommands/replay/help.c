@@ -27,8 +27,8 @@ static const struct help_line results[] = {
      "which may come before the guilty step. Now it keeps that rule in every "
      "step and does "
      "not fail, and neither does any run of the search. A failure is also "
-     "fixed if the run made all recorded steps without failing, and the search "
-     "did not find it."},
+     "fixed if the run made all recorded steps without failing, and no run of "
+     "the search failed."},
     {NULL,
      "If the run takes another way, the file's rate can still show a fix. "
      "'test' counts how many other seeds show the defect when it saves a "
@@ -39,7 +39,8 @@ static const struct help_line results[] = {
      "other election timeouts, or if any run fails differently."},
     {"UNDECIDED",
      "The run did not fail, but it took another way before that step, "
-     "the file names no such step, the rule is still broken, or the search "
+     "the file names no such step, the rule is still broken, the check is off "
+     "for this node, or the search "
      "was left out or met other failures; and no rate shows a fix."},
     {NULL,
      "A run makes a recorded step if the same node gets the same kind of input "

@@ -17,6 +17,8 @@ const struct replay_labels sweep_kept_words[REPLAY_STATES] = {
     [REPLAY_STATE_DIVERGED] = {"parted", "diverged"},
     [REPLAY_STATE_UNRECORDED] = {"undecided", "undecided"},
     [REPLAY_STATE_BREAKS_RULE] = {"undecided", "undecided"},
+    [REPLAY_STATE_OTHER_SEEDS_FAIL] = {"undecided", "undecided"},
+    [REPLAY_STATE_CHECK_OFF] = {"undecided", "undecided"},
     [REPLAY_STATE_OUTDATED] = {"outdated", "outdated"},
     [REPLAY_STATE_INTERRUPTED] = {"interrupted", "interrupted"},
 };
@@ -65,6 +67,8 @@ char *sweep_kept_text(const struct sweep_kept *kept)
                      "has changed, and 'raftsim replay' searches for it");
         break;
     case REPLAY_STATE_DIVERGED:
+    case REPLAY_STATE_OTHER_SEEDS_FAIL:
+    case REPLAY_STATE_CHECK_OFF:
     case REPLAY_STATE_INTERRUPTED:
     case REPLAY_STATES:
         sim_text_put(&text, "not failing");
