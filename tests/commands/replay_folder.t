@@ -120,6 +120,18 @@ A replay that makes the same steps is not fixed either while other seeds fail.
   $ mkdir empty; refused raftsim replay empty
   raftsim: no saved failures (*.json) in the folder empty
 
+## A node that is refused in one replay does not end the others
+
+  $ FAILS=1 raftsim run one.json --seed 4 --node ./node --failures f >/dev/null
+  [3]
+  $ sed -i 's/{."crashed.": /{\\"error\\": /' node
+  $ rm f/one-1.json; cp f/one-4.json f/again.json
+  $ FAILS=1 replay 2>&1 | pick -o '^f/.*json|^2 saved.*'
+  f/again.json
+  f/one-4.json
+  2 saved failures: 2 not replayed
+  [2]
+
 ## The search outlives a node that ends its process
 
 It dies with the seeds 3 and 5 of this scenario, and not with 4.

@@ -14,6 +14,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
@@ -282,6 +283,32 @@ static enum exit_code replay_file(const struct command_line *line,
 
 /* --- all files ------------------------------------------------------------ */
 
+struct file_work {
+    struct isolated_work base;
+    const struct command_line *line;
+    const char *path;
+};
+
+static enum exit_code replay_file_in_child(struct isolated_work *self)
+{
+    struct file_work *work = (struct file_work *)self;
+    enum exit_code code = replay_file(work->line, work->path);
+    program_end_idle_processes();
+    return code;
+}
+
+/* Replays one of several files. It has a process of its own, because raftsim
+ * exits when it refuses a node, as at the limit of memory. */
+static enum exit_code replay_file_apart(const struct command_line *line,
+                                        const char *path)
+{
+    struct file_work work = {{replay_file_in_child}, line, path};
+    struct death death;
+    enum exit_code code;
+    bool has_returned = isolation_run(&work.base, &code, &death);
+    return has_returned || code == EXIT_BAD_INPUT ? code : EXIT_BROKEN;
+}
+
 /* Prints "3 saved failures: 1 still failing, 2 fixed". */
 static void print_sum(const struct replaying *replaying, uint64_t n_files)
 {
@@ -323,13 +350,16 @@ static enum exit_code replay_all(const struct command_line *line)
     size_t shared = REPLAY_STATES * sizeof *replaying->counts;
     enum exit_code code =
         list_files(line, &files) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    /* A sweep has to see its worker end. */
+    bool is_apart = files.count > 1 && getenv(POOL_WORKER_VARIABLE) == NULL;
     replaying->counts = child_share(shared);
     for (size_t i = 0; i < files.count && code != EXIT_INTERRUPTED; i++) {
         if (replaying->is_brief) {
             terminal_hang(stdout, TERMINAL_TITLE, files.items[i], 0, UINT_MAX);
             fflush(stdout);
         }
-        enum exit_code one = replay_file(line, files.items[i]);
+        enum exit_code one = is_apart ? replay_file_apart(line, files.items[i])
+                                      : replay_file(line, files.items[i]);
         code = one > code ? one : code;
         fputs(replaying->is_brief ? "\n" : "", stdout);
     }
