@@ -22,9 +22,11 @@ The template declares one guess, and makes another with a value of the run as it
 ## Every verdict names the guesses of a program, each once (all)
 
   $ guessing; node='python3 mine.py'
-  $ raftsim run calm.json --node "$node" | pick '^Remark'
+  $ raftsim run calm.json --node "$node" --junit run.xml | pick '^Remark'
   Remark: <b> is a log
   Remark: a vote is enough: term 1
+  $ grep -c 'name="guess"' run.xml
+  2
   $ raftsim run calm.json --node "$node" --json | pick -o '"guesses":[^]]*]'
   "guesses":["<b> is a log","a vote is enough: term 1"]
   $ raftsim explain calm.json --node "$node" | pick '^Remark'

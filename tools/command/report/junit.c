@@ -147,10 +147,13 @@ static void add_suite(struct sim_text *xml, const struct junit_suite *suite,
 }
 
 char *junit_file(struct junit_suite *suites, size_t count, const char *node,
-                 const struct strvec *substituted)
+                 const struct strvec *substituted, const struct strvec *guesses)
 {
     char *implementation = implementation_describe(node, substituted);
     struct junit_suite all = {.name = suites[count - 1].name};
+    for (size_t i = 0; i < guesses->count; i++) {
+        junit_add_property(&suites[count - 1], "guess", guesses->items[i]);
+    }
     for (size_t i = 0; i < count; i++) {
         add_suite(&all.xml, &suites[i], implementation);
         all.cases += suites[i].cases;

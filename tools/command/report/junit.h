@@ -37,9 +37,11 @@ void junit_add(struct junit_suite *suite, struct junit_case one);
 void junit_add_property(struct junit_suite *suite, const char *name,
                         const char *value);
 
-/* Returns the file, to be freed, and frees the suites. It is named after the
- * last one, and each names the implementation (implementation.h). */
+/* Returns the file, to be freed, and frees the suites. Each names the
+ * implementation (implementation.h). The last one gives the file its name, and
+ * lists the guesses. */
 char *junit_file(struct junit_suite *suites, size_t count, const char *node,
-                 const struct strvec *substituted);
+                 const struct strvec *substituted,
+                 const struct strvec *guesses);
 
 #endif

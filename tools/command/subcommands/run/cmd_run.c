@@ -212,9 +212,9 @@ static void add_case(struct junit_suite *suite,
 /* Writes the report, if one is wanted, and frees the suite. */
 static bool write_junit(const struct run *run, struct junit_suite *suite)
 {
-    char *text =
-        junit_file(suite, 1, run->runner.node,
-                   program_substituted(run->runner.simulation.node_type));
+    char *text = junit_file(
+        suite, 1, run->runner.node,
+        program_substituted(run->runner.simulation.node_type), &run->guesses);
     if (run->junit != NULL) {
         return output_put(run->junit, text);
     }
@@ -302,6 +302,7 @@ static enum exit_code cmd_run(const struct command_line *line)
             : EXIT_BAD_INPUT;
     duplicates_clear(&run->duplicates);
     free(run->origins.bytes);
+    strvec_free(&run->guesses);
     strvec_free(&files);
     return code;
 }

@@ -42,6 +42,7 @@ struct run {
     char *first_explain; /* explains it; NULL: it cannot be explained */
     bool repeat_reads_stream;
     struct sim_text origins; /* the notes of the files, for the totals */
+    struct strvec guesses;
     struct runner_options runner;
 };
 

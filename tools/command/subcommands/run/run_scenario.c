@@ -13,6 +13,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/subcommands/run/run.h"
 
@@ -313,6 +314,10 @@ enum exit_code run_scenario(struct run *run, const char *path,
     sim_remarks_clear(&remarks);
     sim_samples_clear(&samples);
     lines_clear(&lines);
+    if (run->junit != NULL) {
+        implementation_join_guesses(&run->guesses,
+                                    program_guesses(simulation->node_type));
+    }
     program_forget_guesses(simulation->node_type);
     sim_difference_clear(&difference);
     return code;

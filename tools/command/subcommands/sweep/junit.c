@@ -106,10 +106,7 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
         sim_text_put(&one.message, "a shard or some seeds are missing");
         junit_add(&suites[1], one);
     }
-    for (size_t i = 0; i < report->guesses.count; i++) {
-        junit_add_property(&suites[1], "guess", report->guesses.items[i]);
-    }
     size_t first = report->corpus.wanted ? 0 : 1;
     return junit_file(suites + first, 2 - first, report->node,
-                      &report->substituted);
+                      &report->substituted, &report->guesses);
 }

@@ -90,9 +90,6 @@ char *test_verdict_junit(const struct test_verdict *verdict,
 {
     struct junit_suite suite = {.name = "test"};
     add_properties(&suite, verdict);
-    for (size_t i = 0; i < verdict->guesses.count; i++) {
-        junit_add_property(&suite, "guess", verdict->guesses.items[i]);
-    }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         junit_add(&suite, case_of_topic(verdict, topic, program));
     }
@@ -107,5 +104,6 @@ char *test_verdict_junit(const struct test_verdict *verdict,
         test_add_why_undecided(&one.message, verdict);
         junit_add(&suite, one);
     }
-    return junit_file(&suite, 1, verdict->node, &verdict->substituted);
+    return junit_file(&suite, 1, verdict->node, &verdict->substituted,
+                      &verdict->guesses);
 }
