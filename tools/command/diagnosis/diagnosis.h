@@ -14,55 +14,55 @@ struct sim_json_writer;
 struct diagnosis_frame {
     const char *file, *function;
     uint64_t line;
-    const char **source; /* These lines are around it, if they were read. */
+    const char **source; /* Lines around `line`, if they were read. */
     size_t n_source;
-    uint64_t source_from; /* The first of these lines has this number. */
+    uint64_t source_from; /* Number of the first of those lines. */
 };
 
-/* A location says what happened, and where. It is all zero if it was not found.
- */
+/* What happened, and where in the source. All zero if it was not found. */
 struct diagnosis_location {
     const char *text;
-    struct diagnosis_frame *frames; /* Callers follow the innermost one. */
-    size_t n_frames;                /* It is 0 if the line is not known. */
+    struct diagnosis_frame *frames; /* Stack, innermost frame first. */
+    size_t n_frames;                /* 0 if the line is not known. */
 };
 
+/* The guilty statement, and the other locations that explain it. */
 struct diagnosis_statement {
     struct diagnosis_location location;
     enum sim_state_change_kind kind;
-    uint64_t step; /* It ran in this step. */
-    bool was_lost; /* Its change was right, but a restart has lost it. */
-    struct diagnosis_location decision; /* It relied on this answer last. */
-    /* The apply before its own, or the return before its answer, was here. */
+    uint64_t step; /* Step in which the statement ran. */
+    bool was_lost; /* Its change was right, but a restart lost it. */
+    struct diagnosis_location decision; /* Helper that it last relied on. */
+    /* Previous apply, or the return before a response. */
     struct diagnosis_location earlier;
-    /* It has miscounted this reply, whose sender relied on that answer. */
+    /* Reply that it miscounted, and the helper that the sender relied on. */
     struct diagnosis_location reply, reply_decision;
-    /* raftsim had held a thread of its node up here. */
+    /* Where raftsim had preempted a thread of its node. */
     struct diagnosis_location preemption;
-    /* A lost change went to the disk and back at these locations. */
+    /* Where a lost change was written to the disk, and read back. */
     struct diagnosis_location write, read;
 };
 
-/* This stands for all threads that do the same at one line. */
+/* All threads that do the same at one line. */
 struct diagnosis_thread {
     struct diagnosis_location location;
-    struct diagnosis_location holder; /* Their lock is held here. */
+    struct diagnosis_location holder; /* Holder of the lock they wait for. */
     struct sim_set nodes;
-    uint64_t count;  /* There were so many waits, or exceptions. */
-    bool catches;    /* They keep catching an exception, and do not wait. */
-    bool panics;     /* They have panicked, and the program has gone on. */
-    bool is_stuck;   /* They have waited for a lock for too long. */
-    bool is_suspect; /* They are stuck, or the error is not the network's. */
+    uint64_t count;  /* Number of waits, or of exceptions. */
+    bool catches;    /* Keep catching an exception, and do not wait. */
+    bool panics;     /* Have panicked, and the program has gone on. */
+    bool is_stuck;   /* Have waited for a lock for too long. */
+    bool is_suspect; /* Are stuck, or the error is not the network's. */
 };
 
-/* These are the last lines that a node has printed. */
+/* The last lines that a node has printed. */
 struct diagnosis_printed {
     uint32_t node;
     const char **lines;
     size_t n_lines;
 };
 
-/* These blocks of memory are freed together. */
+/* An arena, whose blocks are freed together. */
 struct diagnosis_memory {
     void **blocks;
     size_t count, capacity;
@@ -70,20 +70,20 @@ struct diagnosis_memory {
 
 /* A zeroed diagnosis is empty. Its texts are safe to print. */
 struct diagnosis {
-    uint32_t node; /* It is SIM_NONE if no step is to blame. */
+    uint32_t node; /* Node of the guilty step, or SIM_NONE if there is none. */
     uint64_t step;
-    const char *rule, *headline; /* Each may be NULL. */
+    const char *rule, *headline; /* Rule that it broke, and how; or NULL. */
     /* The failure was traced back to the step. If not, the step has broken a
      * rule, but may have nothing to do with the failure. */
     bool led_there;
-    /* These describe a stall as struct sim_stall_summary does, or are NULL. */
+    /* Likely cause of a stall, and its messages (struct sim_clue); or NULL. */
     const char *clue, *exchange;
     struct diagnosis_statement statement;
-    struct diagnosis_thread *threads; /* The most suspect ones come first. */
+    struct diagnosis_thread *threads; /* Most suspect first. */
     size_t n_threads;
-    struct diagnosis_printed *printed; /* A crash has only its node's. */
+    struct diagnosis_printed *printed; /* Only its node's after a crash. */
     size_t n_printed;
-    struct diagnosis_memory memory; /* It owns all that the fields point to. */
+    struct diagnosis_memory memory; /* Owner of all that the fields point to. */
 };
 
 /* Returns the diagnosis of a run of runner_explain(), which it may repeat. */
@@ -105,7 +105,8 @@ void diagnosis_put(struct sim_json_writer *json,
 const struct diagnosis_location *
 diagnosis_first_location(const struct diagnosis *diagnosis);
 
-/* Returns the same, or NULL for an answer, in which any defect may show. */
+/* Returns the same, but NULL if the statement only sends a response to a
+ * client, because any defect may show there. */
 const struct diagnosis_location *
 diagnosis_guilty_location(const struct diagnosis *diagnosis);
 
@@ -130,7 +131,7 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
                              FILE *out);
 
-/* Prints up to so many of each node's last lines. */
+/* Prints up to `most` of each node's last lines. */
 void diagnosis_print_printed(const struct diagnosis *diagnosis, size_t most,
                              FILE *out);
 

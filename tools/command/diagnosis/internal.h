@@ -1,11 +1,10 @@
-/* The files of the diagnosis share what is declared here. */
+/* The functions that the files of the diagnosis (diagnosis.h) share. */
 #ifndef TOOLS_DIAGNOSIS_INTERNAL_H
 #define TOOLS_DIAGNOSIS_INTERNAL_H
 
 #include "tools/command/diagnosis/tracing.h"
 
-/* The first returns zeroed elements, the second a copy that is safe to print.
- */
+/* Allocate in the arena: zeroed elements, or a copy that is safe to print. */
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count,
                      size_t size);
 const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
@@ -17,7 +16,7 @@ bool diagnosis__read_frame(struct diagnosis_memory *memory,
                            const struct cJSON *object,
                            struct diagnosis_location *location);
 
-/* Reads up to so many lines before and after the frame's own from its file. */
+/* Reads the lines before and after the frame's own from its file. */
 void diagnosis__read_source(struct diagnosis_memory *memory,
                             struct diagnosis_frame *frame, uint32_t before,
                             uint32_t after);
@@ -29,6 +28,7 @@ struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
                                             const char *text, uint32_t before,
                                             uint32_t after);
 
+/* The inputs and the result of the search for the guilty statement. */
 struct search {
     struct diagnosis *diagnosis;
     const struct sim_blame *blame;
@@ -45,7 +45,8 @@ diagnosis__find_read(const struct search *search,
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct source_trace *trace);
 
-/* These are its parts. The first returns whether it found a crash. */
+/* The stages of diagnosis__find(). The first returns whether it found a crash.
+ */
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct source_trace *trace);
 void diagnosis__find_statement(struct diagnosis *diagnosis,

@@ -1,18 +1,19 @@
-/* In a traced replay, the run is repeated, and programs tell what the
- * statements of their source did in some of the steps. */
+/* Repeats a failed run while the nodes' programs report what the statements of
+ * their source do in chosen steps. The diagnosis is made from those events. */
 #ifndef TOOLS_TRACING_H
 #define TOOLS_TRACING_H
 
 #include "tools/command/diagnosis/diagnosis.h"
 
-/* An item is one of these, or an enum sim_state_change_kind. */
+/* What an event does: one of these, or an enum sim_state_change_kind. The
+ * protocol of programs describes each in its list "watched". */
 enum {
     TRACED_WRITE = SIM_STATE_CHANGE_KINDS,
     TRACED_SYNC,
     TRACED_READ,
     TRACED_RENAME,
     TRACED_LINK,
-    TRACED_DECIDE,
+    TRACED_DECIDE, /* A helper function returns a truth value. */
     TRACED_RETURN,
     TRACED_CATCH,
     TRACED_WAIT,
@@ -21,7 +22,7 @@ enum {
     TRACED_PRINT,
     TRACED_PREEMPTION,
     TRACED_OTHER,
-    TRACED_STEP, /* It stands before the items of each step. */
+    TRACED_STEP, /* Marker before the events of each step. */
 };
 
 struct traced_step {
@@ -29,19 +30,19 @@ struct traced_step {
     uint32_t node;
 };
 
-/* A program lists such items as "watched" in its answer. A number that is
+/* One item of the list "watched" in a program's output. A number that is
  * missing is UINT64_MAX, and a text is empty. */
 struct traced_event {
     struct traced_step step;
     unsigned what;
-    uint64_t value, message;
-    const char *to;
-    struct diagnosis_location
-        location; /* It has the item's "text" and "stack". */
+    uint64_t value;   /* New value of the state, or receiver of a message. */
+    uint64_t message; /* Position among the messages of the step. */
+    const char *to;   /* New path of a file that is renamed or linked. */
+    struct diagnosis_location location; /* Its "text" and "stack". */
 };
 
-/* The items of all steps are in one list, in their order. A last TRACED_STEP
- * stands at `end`, so each step's items lie between two of those. */
+/* The events of all steps, in their order. A last TRACED_STEP stands at `end`,
+ * so each step's events lie between two of those. */
 struct source_trace {
     struct traced_event *items, *end;
     size_t capacity;
@@ -54,7 +55,7 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
                                    const struct runner_options *options,
                                    const struct runner_outcome *outcome);
 
-/* Adds a step with the items of a node's answer, if that has a list of them. */
+/* Adds a step with the events in a program's output, if that lists any. */
 void tracing_add_step(struct source_trace *trace, struct traced_step step,
                       const char *output);
 

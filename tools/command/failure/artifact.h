@@ -1,21 +1,22 @@
-/* The file of a saved failure has all that is needed to reproduce it:
+/* Writes and reads saved failures, which the code calls artifacts. Such a file
+ * is JSON, with all that is needed to reproduce a run that failed:
  *
- *   format               It is "raftsim failure 1".
- *   version, compiler    They describe the raftsim that made the run.
- *   file, seed           They say what was run.
- *   node                 It names the Raft, unless that is the built-in one.
- *   machine_version      It comes with "node"; see machine.h.
- *   binary               It names the build, if the node's program does.
- *   max_steps, max_time_us  They are there if the run had such limits.
- *   failure              It has "what", "check", "kind" and "rule" (failure.h),
- *                        and a "text" that describes this one failure.
- *   steps, time_us, hash They describe the whole run.
- *   guilty               It has "step" and "rule", if they are known
- * (root_cause.h). rate                 It has the fields of rate.h, if `test`
- * measured them. faults               Its lines say which fault struck when.
- *   last_steps           It has the last lines of the trace.
- *   scenario             It is expanded; see sim/scenario/expand.h.
- *   decisions            See sim/run/recording_json.h.
+ *   format             "raftsim failure 1"
+ *   version, compiler  the raftsim that made the run
+ *   file, seed         the scenario's path, and the seed
+ *   node               the Raft, unless that is the built-in one
+ *   machine_version    with "node": see machine.h
+ *   binary             the node's build, if its program names one
+ *   max_steps, max_time_us  the run's limits, if it had any
+ *   failure            "what", "check", "kind" and "rule" (failure.h), and
+ *                      the "text" of this one failure
+ *   steps, time_us, hash  the length and the hash of the whole run
+ *   guilty             "step" and "rule", if they are known (root_cause.h)
+ *   rate               the fields of rate.h, if `test` measured them
+ *   faults             the lines of the trace at which faults struck
+ *   last_steps         the last lines of the trace
+ *   scenario           the expanded scenario (sim/scenario/expand.h)
+ *   decisions          the random decisions (sim/run/recording_json.h)
  *
  * A run that could not be repeated when it was saved, such as one whose node
  * ended the process ("what": "died"), has no decisions. It is repeated from the
@@ -32,27 +33,27 @@
 
 #define ARTIFACT_FORMAT "raftsim failure 1"
 
-/* It holds a saved failure that was read from its file. */
+/* A saved failure that was read from its file. */
 struct artifact {
     struct failure failure;
     struct root_cause root_cause;
     struct rate rate;
-    char *text; /* It tells people what happened. */
-    /* It has lines of the trace, each with its newline, or is "". */
+    char *text; /* Message of the failure. */
+    /* Lines of the trace, each with its newline, or "". */
     char *last_steps;
-    char *file;               /* This is the scenario's path. */
-    char *node;               /* It names the implementation (load/node.h). */
-    uint64_t machine_version; /* It is 0 if the file has none (machine.h). */
-    /* It names the build that failed, or is NULL if that is unknown. */
+    char *file;               /* Path of the scenario. */
+    char *node;               /* Value of --node (load/node.h). */
+    uint64_t machine_version; /* See machine.h; 0 if the file has none. */
+    /* Name of the build that failed, or NULL if that is unknown. */
     char *binary;
     uint64_t seed;
     uint64_t max_steps;   /* SIM_UNLIMITED means no limit. */
-    uint64_t max_time_us; /* It limits virtual time; 0 means no limit. */
+    uint64_t max_time_us; /* Limit on virtual time, or 0 for none. */
     uint64_t hash;
     uint64_t steps;
-    struct input_text expanded; /* This is the scenario's text. */
+    struct input_text expanded; /* Text of the scenario. */
     struct sim_scenario *scenario;
-    struct sim_recording *recording; /* It is NULL if there are no decisions. */
+    struct sim_recording *recording; /* Random decisions, or NULL. */
 };
 
 /* Repeats a run that failed with `outcome` to record it, and saves it in
@@ -106,8 +107,8 @@ bool artifact_matches(const struct input_text *text, const char *file,
 bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
-/* Returns the saved words on what went wrong. If there are none, it calls
- * failure_print() with `room`, which has FAILURE_TEXT_SIZE bytes. */
+/* Returns the saved message. If there is none, it calls failure_print() with
+ * `room`, which has FAILURE_TEXT_SIZE bytes. */
 const char *artifact_description(const struct artifact *artifact, char *room);
 
 /* Sets the options so that their next run is the saved one. */

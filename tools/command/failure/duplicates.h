@@ -1,7 +1,6 @@
-/* Failures that are alike: runs of one scenario in which the same thing went
- * wrong (failure/failure.h). A mistake in a scenario makes every seed
- * fail, which would fill a screen and a disk, so only the first of a kind are
- * printed and saved. All are counted. */
+/* Counts duplicates: runs of one scenario that have the same failure
+ * (failure.h). A mistake in a scenario makes every seed fail, which would fill
+ * a screen and a disk, so only the first of a group are printed and saved. */
 #ifndef TOOLS_DUPLICATES_H
 #define TOOLS_DUPLICATES_H
 
@@ -13,10 +12,10 @@
 #include "tools/command/failure/failure.h"
 
 struct duplicate_group {
-    const char *path; /* the scenario's */
+    const char *path; /* Path of the scenario. */
     struct failure failure;
     uint64_t count;
-    uint64_t first; /* the seed of the first that was added */
+    uint64_t first; /* Seed of the first run that was added. */
 };
 
 /* All zero is an empty list. */
@@ -25,11 +24,11 @@ struct duplicates {
     size_t count, capacity;
 };
 
-/* Adds a failure, and returns the count of its kind. `path` must outlive it. */
+/* Adds a failure, and returns the size of its group. `path` must outlive it. */
 uint64_t duplicates_add(struct duplicates *duplicates, const char *path,
                         const struct failure *failure, uint64_t seed);
 
-/* Prints a line for each kind with more than `most` failures. `none` says what
+/* Prints a line for each group with more than `most` failures. `none` says what
  * was not done with the others, such as "listed". */
 void duplicates_print_rest(const struct duplicates *duplicates, uint64_t most,
                            const char *none, FILE *out);

@@ -1,5 +1,5 @@
-/* This record describes a run that was not as expected. Workers' outcomes,
- * sweeps' reports, tests' findings and measurements' rows all hold it. */
+/* The summary of a run that was not as expected, which outlives the run.
+ * Workers send it, and the reports of `sweep`, `test` and `measure` hold it. */
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
@@ -11,7 +11,7 @@
 /* A hash has 16 hexadecimal digits and a zero byte. */
 #define RUN_HASH_SIZE 17u
 
-/* It says when a rule was first broken, and by which node. */
+/* When a rule was first broken, and by which node. */
 struct rule_violation {
     char rule[FAILURE_WHAT_SIZE];
     uint64_t time_us;
@@ -22,20 +22,19 @@ struct rule_violation {
 struct failed_run {
     struct failure id; /* A hang counts as a death: see failure_is_hang(). */
     uint64_t seed, steps;
-    char hash[RUN_HASH_SIZE]; /* It covers all steps; a death has none. */
+    char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
     char draws[DRAWS_SIZE];   /* See struct run_request. */
-    int exit_code;            /* After DEATH_EXIT, the worker had this code. */
-    struct rule_violation
-        rule_violations[SIM_MAX_BREACHES]; /* See struct sim_result. */
+    int exit_code;            /* Exit code of the worker, after DEATH_EXIT. */
+    struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
     enum sim_stall_kind stall;
-    char *problem;  /* It is one line: "... was violated in step 8". */
-    char *headline; /* It names a violation in a short line. */
-    char *detail;   /* It is the checker's paragraph, or how two runs differ. */
-    char *unmet; /* It is the last unmet expectation; a broken rule is last. */
-    char *last_steps; /* These lines of the trace came before a death. */
-    char *repeat;     /* This command reproduces the run. */
-    char *saved;      /* It is the path of the run's file, or NULL. */
+    char *problem;    /* One line: "... was violated in step 8". */
+    char *headline;   /* Short title of a violation. */
+    char *detail;     /* Paragraph of the checker, or how two runs differ. */
+    char *unmet;      /* Last unmet expectation; a broken rule is last. */
+    char *last_steps; /* Lines of the trace before a death. */
+    char *repeat;     /* Command that reproduces the run. */
+    char *saved;      /* Path of the saved failure, or NULL. */
 };
 
 /* Returns a record in which nothing is known. */

@@ -52,18 +52,18 @@ enum failure_type {
     FAILURE_VIOLATION, /* A property was violated. */
 };
 
-/* It says how the process of a run ended before its report. */
+/* How the process of a run ended before its report. */
 enum failure_death {
-    DEATH_NONE, /* It did not die, or a file names an unknown way. */
+    DEATH_NONE, /* No death, or one that this release does not know. */
     DEATH_SIGNAL,
     DEATH_EXIT,
-    DEATH_SILENCE,   /* It was killed for its wall-clock time. */
-    DEATH_CPU_LIMIT, /* It was killed for its processor time. */
-    DEATH_LONG_LINE, /* It was killed for a line without an end. */
-    DEATH_GARBAGE,   /* It was killed for a line that is not its report. */
+    DEATH_SILENCE,   /* Killed for its wall-clock time. */
+    DEATH_CPU_LIMIT, /* Killed for its processor time. */
+    DEATH_LONG_LINE, /* Killed for a line without an end. */
+    DEATH_GARBAGE,   /* Killed for a line that is not its report. */
 };
 
-/* The scenario demanded one of these, and did not get it. */
+/* The kind of an expectation that a run did not meet. */
 enum failure_demand {
     DEMAND_STEP,        /* A step of the script must happen. */
     DEMAND_RULES,       /* No rule may be broken. */
@@ -75,9 +75,9 @@ enum failure_demand {
 
 struct failure_expectation {
     enum failure_demand demand;
-    uint32_t window; /* It indexes /expect/during, or is FAILURE_WHOLE_RUN. */
-    char key[32];    /* It is a key such as "log", or "" for a step. */
-    char within[32]; /* It points into the key ("/0") or to a step. */
+    uint32_t window; /* Index in /expect/during, or FAILURE_WHOLE_RUN. */
+    char key[32];    /* Key of the expectation, such as "log"; "" for a step. */
+    char within[32]; /* JSON pointer below the key ("/0"), or to a step. */
 };
 
 /* Code decides by the enums, the flags and `unmet`. The texts are what files
@@ -86,7 +86,7 @@ struct failure_expectation {
 struct failure {
     enum failure_type type;
     enum failure_death death;
-    char what[FAILURE_WHAT_SIZE]; /* It is empty if nothing went wrong. */
+    char what[FAILURE_WHAT_SIZE]; /* Property or type; "" for no failure. */
     /* `check` ("contract.two_writes_in_step") and `rule` ("one_vote") are empty
      * if there is none, or if it is unknown. */
     char check[FAILURE_CHECK_SIZE];
@@ -95,7 +95,7 @@ struct failure {
     bool is_crash;         /* The node is a program, and has crashed. */
     bool may_be_any_crash; /* A program ended the run for no known error. */
     struct failure_expectation unmet[SIM_MAX_UNMET];
-    uint32_t n_unmet; /* It is 0 for other types, or if they are unknown. */
+    uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
 };
 
 enum failure_type failure_type_of(const struct sim_result *result);
@@ -126,15 +126,15 @@ bool failure_equal(const struct failure *a, const struct failure *b);
 /* Returns one word: the rule that was broken, or else `what`. */
 const char *failure_name(const struct failure *failure);
 
-/* Returns the text that tells failures of the same name apart: the identifier
- * of the check, or else the kind. */
+/* Returns what distinguishes failures of the same name: the identifier of the
+ * check, or else the kind. */
 const char *failure_identifier(const struct failure *failure);
 
 /* Returns the narrowest name that --allow takes: the check, rule or `what`. */
 const char *failure_check_name(const struct failure *failure);
 
 /* Returns whether its check, its rule or its `what` is among these names. A
- * broken rule does not excuse other expectations that were missed. */
+ * broken rule does not waive other expectations that were missed. */
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names);
 
@@ -151,8 +151,8 @@ void failure_read(struct failure *failure, const char *what, const char *check,
 void failure_read_identifier(struct failure *failure, const char *what,
                              const char *identifier, const char *rule);
 
-/* Reads the words that were saved with a failure. Releases named a crash after
- * any line with "rror" in it; such a failure matches every crash. */
+/* Reads the message of a failure that an earlier release saved. Those named a
+ * crash after any line with "rror" in it, so it matches every crash. */
 void failure_read_old_message(struct failure *failure, const char *message);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */

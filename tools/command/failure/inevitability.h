@@ -1,6 +1,6 @@
-/* Finds when a failure became inevitable. It counts how often the run fails if
- * the random choices change from some point on while the faults stay the same.
- * The failure was decided where that rises to always. */
+/* Finds when a failure became inevitable, for `explain --when`. It counts how
+ * often the run fails if the random choices change from some time on, while the
+ * faults stay the same. */
 #ifndef TOOLS_INEVITABILITY_H
 #define TOOLS_INEVITABILITY_H
 
@@ -13,12 +13,12 @@
 
 struct inevitability {
     struct {
-        uint64_t time_us; /* the choices change from then on */
-        uint32_t failed;  /* how many of `tries` runs failed in the same way */
-    } points[INEVITABILITY_POINTS]; /* in the order of time */
-    uint32_t count; /* 0: nothing failed, or the run is too long */
-    uint32_t tries;
-    uint64_t always_us; /* all runs fail from then on */
+        uint64_t time_us;           /* Time from which the choices change. */
+        uint32_t failed;            /* Runs that then failed in the same way. */
+    } points[INEVITABILITY_POINTS]; /* Sorted by time. */
+    uint32_t count; /* Points; 0 if nothing failed, or the run is too long. */
+    uint32_t tries; /* Runs for each point. */
+    uint64_t always_us; /* Time from which all runs fail. */
 };
 
 /* Searches for about `steps` steps, counted over all runs, so the result does

@@ -1,4 +1,5 @@
-/* Runs a node that may end its process in a child process. */
+/* Runs a node that may end its process, as by a failed assertion, in a child
+ * process, so that raftsim can report that death. */
 #ifndef TOOLS_ISOLATION_H
 #define TOOLS_ISOLATION_H
 
@@ -33,13 +34,13 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
 
 #define DEATH_TEXT_SIZE (FAILURE_KIND_SIZE + 160u)
 
-/* Writes and returns words such as "node 2 ended its process in step 812 at
- * 1.203412 s: killed by SIGABRT". */
+/* Writes and returns a text such as "node 2 ended its process in step 812
+ * at 1.203412 s: killed by SIGABRT". */
 const char *death_describe(const struct death *death,
                            char message[DEATH_TEXT_SIZE]);
 
 /* Prints how the run ended this time, and the last steps that were saved with
- * the failure. `implementation` has the words for the one that ran. */
+ * the failure. `implementation` names the Raft that ran. */
 void death_print(const struct artifact *artifact, const struct failure *failure,
                  const char *implementation, FILE *out);
 

@@ -14,15 +14,15 @@
 #define RATE_MIN_FAILED 3u
 #define RATE_EXPECTED 20u
 
-/* Measuring ends at either of these. */
+/* `test` stops measuring after this many failures, or runs. */
 #define RATE_ENOUGH_FAILED 5u
 #define RATE_MAX_RUNS 150u
 
 struct rate {
     uint64_t runs;
     uint64_t failed; /* Runs with the same failure, or its broken rule. */
-    uint64_t steps, nemeses; /* The faults that struck in all of those. */
-    uint64_t timeouts_us;    /* The node's trait, which scales the scenario. */
+    uint64_t steps, nemeses; /* Bits of the faults in all such runs. */
+    uint64_t timeouts_us;    /* Sum of the node's two election timeouts. */
 };
 
 /* Returns how many runs have to pass, or 0 if the rate shows nothing. */

@@ -1,4 +1,5 @@
-/* A replay runs a saved failure again, from its decisions. */
+/* Runs a saved failure again from its recorded decisions, and searches other
+ * seeds for it, to find out whether it is fixed (replay_state.h). */
 #ifndef TOOLS_REPLAY_H
 #define TOOLS_REPLAY_H
 
@@ -7,35 +8,35 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/replay_state.h"
 
-/* A search tries other seeds for a failure whose run does not repeat. */
+/* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
-    uint64_t runs;            /* It is 0 if there was no search. */
-    uint64_t others;          /* So many runs failed another check. */
-    uint64_t rule_violations; /* So many runs broke the guilty step's rule. */
-    /* Runs that made the steps of the saved rate, and did not fail. */
+    uint64_t runs;            /* 0 if there was no search. */
+    uint64_t others;          /* Runs that failed another check. */
+    uint64_t rule_violations; /* Runs that broke the root cause's rule. */
+    /* Runs that had the faults of the saved rate, and did not fail. */
     uint64_t passed;
-    bool found;
-    uint64_t seed;          /* The last run had this seed. */
-    enum failure_type type; /* The failure that was found has this type. */
-    char *saved;            /* It is the path of the new failure, or NULL. */
+    bool found;             /* A run had the same failure. */
+    uint64_t seed;          /* Seed of the last run. */
+    enum failure_type type; /* Type of the failure that was found. */
+    char *saved;            /* Path of its file, or NULL. */
 };
 
 struct replay {
     enum replay_end end;
-    struct failure failure; /* This run has failed so, if at all. */
+    struct failure failure; /* Failure of the replay, if any. */
     bool has_recording;     /* The file has decisions to follow. */
     struct sim_parting divergence;
-    struct root_cause root_cause; /* It is the file's. */
-    uint64_t violation_step; /* It first broke that rule now; 0 means none. */
-    struct rate rate;        /* The file's, if it holds for this node. */
-    bool same_hash;          /* It was the very same run. */
+    struct root_cause root_cause; /* The file's, if its rule is checked. */
+    uint64_t violation_step;      /* First step to break that rule now, or 0. */
+    struct rate rate;             /* The file's, if it holds for this node. */
+    bool same_hash; /* The replay is identical to the saved run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
     bool is_check_off;   /* The check that failed is off for this node. */
     bool binary_changed; /* The node names another build than the file. */
     struct replay_search search;
     bool is_strict; /* An undecided failure counts as failing. */
-    bool twice;     /* It was run twice. */
+    bool twice;     /* The run was made twice, and compared. */
     bool differs;   /* The two runs differed. */
     struct sim_difference difference;
 };
@@ -62,7 +63,7 @@ enum replay_state replay_state(const struct replay *replay);
 /* Returns whether the failure is fixed, and only its rate shows that. */
 bool replay_rests_on_rate(const struct replay *replay);
 
-/* These are the words of `raftsim replay`, by state. */
+/* The labels of `raftsim replay`, by state. */
 extern const struct replay_labels replay_labels[REPLAY_STATES];
 
 /* Returns the exit code of a replay whose own run has `code`. */

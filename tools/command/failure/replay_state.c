@@ -82,11 +82,11 @@ const char *replay_end_name(enum replay_end end)
     return labels[end];
 }
 
-enum replay_end replay_end_named(const char *word)
+enum replay_end replay_end_named(const char *name)
 {
     int end = REPLAY_SAME;
     while (end < REPLAY_INTERRUPTED &&
-           strcmp(word, replay_end_name((enum replay_end)end)) != 0) {
+           strcmp(name, replay_end_name((enum replay_end)end)) != 0) {
         end++;
     }
     return (enum replay_end)end;

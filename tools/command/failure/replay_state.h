@@ -1,6 +1,5 @@
-/* Is a saved failure fixed? Every command that answers this question gives the
- * facts of a replay to replay_decide(), and only has its own words for the
- * answer. */
+/* Decides whether a saved failure is fixed. `replay` and `sweep --corpus` both
+ * give the facts of a replay to replay_decide(), and differ only in labels. */
 #ifndef TOOLS_REPLAY_STATE_H
 #define TOOLS_REPLAY_STATE_H
 
@@ -9,13 +8,13 @@
 
 #include "tools/command/failure/failure.h"
 
-/* The replay's own run ends in one of these ways. */
+/* How the replay ended, leaving aside the search with other seeds. */
 enum replay_end {
-    REPLAY_SAME,        /* It failed the same check. */
-    REPLAY_OTHER,       /* It failed another check. */
-    REPLAY_PASSED,      /* It did not fail, which alone does not show a fix. */
-    REPLAY_OUTDATED,    /* It did not fail, but raftsim changed (machine.h). */
-    REPLAY_INTERRUPTED, /* It did not end, so nothing is known. */
+    REPLAY_SAME,        /* Failed the same check. */
+    REPLAY_OTHER,       /* Failed another check. */
+    REPLAY_PASSED,      /* Passed, which alone does not show a fix. */
+    REPLAY_OUTDATED,    /* Passed, but raftsim has changed (machine.h). */
+    REPLAY_INTERRUPTED, /* Did not end, so nothing is known. */
 };
 
 struct replay_facts {
@@ -63,7 +62,7 @@ enum replay_state replay_decide(const struct replay_facts *facts);
 bool replay_is_undecided(enum replay_state state);
 
 /* Prints ": 1 still failing, 2 fixed". Both arrays are indexed by state, and
- * neighbours that have the same words are counted together. */
+ * neighbours that have the same label are counted together. */
 void replay_print_counts(const uint64_t *counts,
                          const struct replay_labels *labels, FILE *out);
 
@@ -74,10 +73,10 @@ enum replay_end replay_end_of(const struct failure *now,
 /* Returns whether the replay's own run failed. */
 bool replay_has_failure(enum replay_end end);
 
-/* Returns the word for an end in JSON. That of REPLAY_PASSED is "fixed". */
+/* Returns the name of an end in JSON. That of REPLAY_PASSED is "fixed". */
 const char *replay_end_name(enum replay_end end);
 
-/* Returns the end with that word, or REPLAY_INTERRUPTED if there is none. */
-enum replay_end replay_end_named(const char *word);
+/* Returns the end with that name, or REPLAY_INTERRUPTED if there is none. */
+enum replay_end replay_end_named(const char *name);
 
 #endif

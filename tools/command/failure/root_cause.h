@@ -1,14 +1,15 @@
-/* A saved failure names the rule behind it, and where the run first broke that
- * rule, because the code that did so is gone when a fix is checked. */
+/* The root cause of a failure is the first step that broke the rule of Raft
+ * behind it. It is saved with the failure, so that a replay after a fix can
+ * check that this step now keeps the rule. */
 #ifndef TOOLS_ROOT_CAUSE_H
 #define TOOLS_ROOT_CAUSE_H
 
 #include "tools/command/failure/failure.h"
 
 struct root_cause {
-    uint64_t step;                /* It is 0 if no step is to blame. */
-    char rule[FAILURE_WHAT_SIZE]; /* The step was the first to break it. */
-    uint64_t shown_in; /* The guilty step of the explanation; 0 if unknown. */
+    uint64_t step;                /* 0 if no step is to blame. */
+    char rule[FAILURE_WHAT_SIZE]; /* Name of the rule. */
+    uint64_t shown_in; /* Guilty step that `explain` names; 0 if unknown. */
 };
 
 /* Returns whether whole runs of the scenario are short enough to be explained,
@@ -16,7 +17,7 @@ struct root_cause {
 bool root_cause_is_affordable(const struct sim_scenario *scenario,
                               const struct sim_result *result);
 
-/* Finds that step of a run with `explain` that has ended. */
+/* Returns the root cause of a run with `explain` that has ended. */
 struct root_cause root_cause_find(struct sim_simulation *simulation);
 
 /* Returns whether the rule was checked in a later run. If it was off, that run

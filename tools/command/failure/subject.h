@@ -1,5 +1,5 @@
-/* The one run that a command looks at closely: that of a scenario with a seed,
- * or that of a saved failure, from its decisions. */
+/* Loads the one run that `explain` or `view` is about, its subject: a scenario
+ * with a seed, or a saved failure with its recorded decisions. */
 #ifndef TOOLS_SUBJECT_H
 #define TOOLS_SUBJECT_H
 
@@ -10,10 +10,10 @@
  * `runner` beside its simulation. */
 struct subject {
     struct run_request request;
-    const char *program;
-    char *path; /* a scenario or a saved failure */
+    const char *program; /* argv[0], for the commands that are printed. */
+    char *path;          /* Path of a scenario or of a saved failure. */
     struct sim_scenario *scenario;
-    struct artifact artifact; /* all zero: `path` is a scenario */
+    struct artifact artifact; /* All zero if `path` is a scenario. */
     struct runner_options runner;
 };
 

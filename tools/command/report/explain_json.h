@@ -1,4 +1,5 @@
-/* The explanation of a failure for programs. */
+/* Writes the result of `raftsim explain` as JSON. The playground links this
+ * too. */
 #ifndef TOOLS_EXPLAIN_JSON_H
 #define TOOLS_EXPLAIN_JSON_H
 

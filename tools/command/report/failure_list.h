@@ -8,12 +8,12 @@
 
 /* Longer texts are cut off. */
 struct failure_list_entry {
-    const char *path; /* the scenario's */
+    const char *path; /* Path of the scenario. */
     char title[32], problem[1280], command[16384];
 };
 
-/* It is in shared memory: a process that is forked adds to it for its parent,
- * even if a node then ends that process. */
+/* The list is in shared memory, so that a child process can add to it for its
+ * parent, even if a node then ends that process. */
 struct failure_list {
     size_t count, capacity;
     struct failure_list_entry entries[];

@@ -1,4 +1,5 @@
-/* The names of a sum of SIM_FEATURE_... */
+/* Names the optional features of a Raft, such as snapshots, in reports. A set
+ * of them is a sum of SIM_FEATURE_... */
 #ifndef TOOLS_FEATURES_H
 #define TOOLS_FEATURES_H
 
@@ -12,8 +13,8 @@ void features_put(struct sim_json_writer *json, const char *key,
                   uint32_t features);
 uint32_t features_read(const cJSON *list);
 
-/* Returns the word by which a node declares one feature, or NULL if there is no
- * such feature. It is the name in JSON, except for "joint". */
+/* Returns the keyword by which a node declares one feature, or NULL if there is
+ * no such feature. It is the name in JSON, except for "joint". */
 const char *features_keyword(uint32_t feature);
 
 /* Appends "members, transfer". */

@@ -33,7 +33,7 @@ enum field_type {
 /* Without a flag, a member is always written, and the reader ignores it if it
  * is missing or has another type. */
 enum {
-    FIELD_IF_SET = 1,   /* It is not written while it is empty or `unset`. */
+    FIELD_IF_SET = 1,   /* Not written while it is empty or `unset`. */
     FIELD_CHECKED = 2,  /* The reader refuses another type. */
     FIELD_REQUIRED = 4, /* The reader also refuses an object without it. */
 };
@@ -51,11 +51,11 @@ enum field_merge {
 struct field {
     const char *key;
     enum field_type type;
-    size_t offset, size; /* FIELD_AT() sets them. */
+    size_t offset, size; /* Position of the field; see FIELD_AT(). */
     unsigned flags;
-    uint64_t unset; /* FIELD_IF_SET leaves this number out. */
+    uint64_t unset; /* Number that FIELD_IF_SET leaves out. */
     enum field_merge merge;
-    /* If the row has this message, reports that differ here are not merged. */
+    /* Error for reports that differ here, or NULL if they may differ. */
     const char *mismatch;
 };
 

@@ -8,15 +8,15 @@
 /* A path is NULL if the file is not wanted, and "-" for standard output. */
 struct report_files {
     const char *json, *junit;
-    const char *lcov; /* Only a test has this one. */
+    const char *lcov; /* Line coverage, which only `test` writes. */
     bool strict;      /* JUnit's test cases also fail if they tested nothing. */
     bool merged;      /* One more case fails if a shard or a seed is missing. */
 };
 
-/* These options set the two paths. */
+/* The options --json and --junit. */
 extern const struct option_row report_files_rows[];
 
-/* This option sets the third. */
+/* The option --lcov. */
 extern const struct option_row report_lcov_rows[];
 
 /* Returns whether the files can be written without replacing anything but

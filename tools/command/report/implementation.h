@@ -1,7 +1,7 @@
-/* Names the implementation that a result is about, in words and as JSON.
+/* Names the implementation that a result is about, as text and as JSON.
  *
  * Two plain values say which it is, so that a report can be read without
- * loading its node: `node` is the word of --node (load/node.h), and
+ * loading its node: `node` is the value of --node (load/node.h), and
  * `substituted` has a text for each library that its build took in place of the
  * one that its sources ask for (program_substituted()). NULL is an empty list.
  */
@@ -21,7 +21,7 @@
 char *implementation_describe(const char *node,
                               const struct strvec *substituted);
 
-/* Ends a title or a verdict: prints a space, these words in parentheses, and a
+/* Ends a title or a verdict: prints a space, that line in parentheses, and a
  * newline. */
 void implementation_end_line(const char *node, const struct strvec *substituted,
                              FILE *out);

@@ -15,17 +15,17 @@
  * message, and passes if it has none. */
 struct junit_case {
     const char *name;
-    const char *file; /* Services link to this source, unless it is NULL. */
+    const char *file; /* Source that services link to, or NULL. */
     uint64_t line;
-    const char *failure; /* This is the type of the failure, or NULL. */
+    const char *failure; /* Type of the failure, or NULL. */
     struct sim_text message;
-    /* This is the body of the failure, or the output of a case that passes. */
+    /* Body of the failure, or output of a case that passes. */
     struct sim_text text;
 };
 
 /* A suite that is zero except for its name has no cases. */
 struct junit_suite {
-    const char *name; /* It names the class of its cases too. */
+    const char *name; /* Also the class of its cases. */
     struct sim_text xml, properties;
     uint64_t cases, failed, skipped;
 };

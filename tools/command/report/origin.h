@@ -1,5 +1,5 @@
-/* Notes on a file that came from one implementation and is run with another, or
- * that came from another version of raftsim (failure/machine.h). Such a
+/* Warns when a saved failure or a shrunk scenario is run with another Raft, or
+ * another raftsim (failure/machine.h), than the one it came from. Such a
  * run may well pass, and would look like a confirmed fix.
  *
  * A note is two lines that are safe to print: what ran, and the command that

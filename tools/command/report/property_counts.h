@@ -14,7 +14,8 @@
 struct property_counts {
     uint64_t evaluated[SIM_MAX_PROPERTIES];
     uint32_t listed; /* The properties that the runs asked for. */
-    uint32_t partly; /* Those in which raftsim stood in for the node. */
+    uint32_t
+        partly; /* Those for which raftsim did a part of the node's work. */
 };
 
 static inline uint32_t property_bit(uint32_t property)

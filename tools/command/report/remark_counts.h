@@ -15,9 +15,9 @@
 struct remark_count {
     enum sim_remark_kind kind;
     char *pointer;
-    uint64_t seeds; /* how many have it */
-    uint64_t first; /* the least of them, */
-    char *text;     /* and its text there */
+    uint64_t seeds; /* Number of seeds that have the remark. */
+    uint64_t first; /* Least of those seeds. */
+    char *text;     /* Text of the remark with that seed. */
 };
 
 /* All zero is an empty one. */

@@ -10,7 +10,7 @@ struct failure;
 struct replay;
 struct sim_json_writer;
 
-/* The words on what is wrong with a run fit into this many bytes. */
+/* The size of the text of report_problem(). */
 #define REPORT_PROBLEM_SIZE 512u
 
 /* This many of the steps before a failure are printed. */
@@ -19,26 +19,25 @@ struct sim_json_writer;
 struct lines;
 
 struct report {
-    const char *path; /* It is the scenario's path, as typed. */
+    const char *path; /* Path of the scenario, as typed. */
     const struct sim_scenario *scenario;
     const struct runner_options *options;
     const struct runner_outcome *outcome;
-    const char *last_steps; /* It has lines of the trace, or is NULL. */
+    const char *last_steps; /* Lines of the trace, or NULL. */
     bool twice;             /* The run was made twice, and compared. */
     bool differs;           /* A second run did not end as the first did. */
-    const struct sim_difference *difference; /* It says how, or is NULL. */
-    const char *repeat;                      /* This command repeats the run. */
-    const char *explain; /* This command explains a violation. */
-    bool reads_stream;   /* Both commands read a stream, such as stdin. */
-    const char *origin;  /* It is the note of origin.h, or NULL. */
-    const char
-        *saved_path; /* The run is saved in this file, unless it is NULL. */
-    const struct replay *replay; /* It is NULL unless a failure was replayed. */
-    /* They say what the run did not test, or are NULL if that is unknown. */
+    const struct sim_difference *difference; /* How they differ, or NULL. */
+    const char *repeat;                      /* Command that repeats the run. */
+    const char *explain;    /* Command that explains a violation. */
+    bool reads_stream;      /* Both commands read a stream, such as stdin. */
+    const char *origin;     /* Note of origin.h, or NULL. */
+    const char *saved_path; /* Path of the saved failure, or NULL. */
+    const struct replay *replay; /* NULL unless a failure was replayed. */
+    /* What the run did not test, or NULL if that is unknown. */
     const struct sim_remarks *remarks;
-    const struct sim_samples *samples; /* It is NULL if none were taken. */
-    const struct lines *lines;         /* It is NULL if they are not wanted. */
-    bool strict;                       /* The remarks make the run fail. */
+    const struct sim_samples *samples; /* NULL if none were taken. */
+    const struct lines *lines;         /* Line coverage, or NULL. */
+    bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
 };
@@ -48,10 +47,10 @@ enum exit_code report_exit_code(const struct report *report);
 /* Returns whether a run that is as expected fails because of its remarks. */
 bool report_fails_strict(const struct report *report);
 
-/* Returns the words for the implementation that runs, to be freed. */
+/* Returns implementation_describe() of the Raft that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);
 
-/* Ends a verdict with these words, as implementation_end_line() does. */
+/* Ends a verdict with that text, as implementation_end_line() does. */
 void report_end_verdict(const struct runner_options *options, FILE *out);
 
 /* Writes the members "node", "substituted" and "guesses". */
@@ -65,7 +64,7 @@ void report_print(const struct report *report, FILE *out);
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 
-/* Prints the outcome's obstacle of this number, unless it is empty. */
+/* Prints what prevented the expectation of this number, if that is known. */
 void report_print_obstacle(const struct runner_outcome *outcome,
                            uint32_t number, FILE *out);
 
@@ -83,22 +82,22 @@ void report_order_unmet(const struct sim_result *result,
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
 
-/* The line of JSON for a run whose node ended its process is made of this. */
+/* What is known of a run whose node ended its process. */
 struct death_report {
-    const char *path; /* This file was run; the path is as typed. */
+    const char *path; /* Path of the file that was run, as typed. */
     const struct runner_options *options;
     uint64_t seed, steps;
     const struct failure *failure;
-    const char *last_steps; /* It has lines, or is NULL if they are unknown. */
-    const struct replay *replay; /* It is NULL unless a failure was replayed. */
-    const char *repeat;          /* This command repeats the run. */
+    const char *last_steps;      /* Lines of the trace, or NULL. */
+    const struct replay *replay; /* NULL unless a failure was replayed. */
+    const char *repeat;          /* Command that repeats the run. */
     bool is_allowed;             /* --allow waives the failure. */
     bool explains; /* The line has the form of 'raftsim explain'. */
 };
 
 void report_print_death_json(const struct death_report *report, FILE *out);
 
-/* Writes a few words on what is wrong with a run that is not as expected:
+/* Writes one line on what is wrong with a run that is not as expected:
  * "election_safety was violated in step 812". */
 void report_problem(const struct report *report,
                     char text[REPORT_PROBLEM_SIZE]);
@@ -119,8 +118,8 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 /* Prints the column of metrics (report_metrics.c). */
 void report_print_metrics(const struct report *report, FILE *out);
 
-/* These print what the seed drew (report_drawn.c): as lines of that column, as
- * comments at the head of a trace, and as a member of the line of JSON. */
+/* Print the values that the seed chose from the scenario's ranges: as lines of
+ * that column, as comments at the head of a trace, and as a member of JSON. */
 void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_put_drawn(struct sim_json_writer *json,

@@ -1,4 +1,6 @@
-/* Carries the counts of run_counts.def from a worker to the verdict. */
+/* Counters of one run that `raftsim test` adds up, as run_counts.def lists
+ * them. A worker writes them into the run's line of JSON, and `test` reads
+ * them. */
 #ifndef TOOLS_RUN_COUNTS_H
 #define TOOLS_RUN_COUNTS_H
 

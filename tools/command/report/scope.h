@@ -1,8 +1,7 @@
-/* What a pass does not cover with a node: the parts of its service that raftsim
- * stands in for, the rules that are off, and the features that it lacks.
- *
- * A scope is plain data. All words are made from it alone, so a report that was
- * read back from JSON can be printed without loading the node. */
+/* The scope of a result: what a pass does not cover with this node. That is the
+ * parts of its service that raftsim stands in for, the rules that are off, and
+ * the features that it lacks. A scope is plain data, so a report that was read
+ * from JSON can be printed without loading the node. */
 #ifndef TOOLS_SCOPE_H
 #define TOOLS_SCOPE_H
 
@@ -15,9 +14,9 @@
 /* A run may leave these parts of a service untested. */
 enum {
     SCOPE_READS = 1,
-    SCOPE_RESPONSES = 2, /* These are its answers to clients. */
+    SCOPE_RESPONSES = 2, /* Its responses to clients. */
     SCOPE_STATE_MACHINE = 4,
-    SCOPE_APPLY_ORDER = 8, /* Only a run can tell this. */
+    SCOPE_APPLY_ORDER = 8, /* Known only after a run. */
     SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
     /* A service that reads lacks this call. Only a test's verdict says so. */
@@ -26,11 +25,13 @@ enum {
 };
 
 struct scope {
-    uint32_t untested;   /* This is a sum of SCOPE_... */
-    uint32_t rules_off;  /* The reasons are a sum of SIM_OFF_... */
-    uint32_t declarable; /* Such a node can have these features. */
+    uint32_t untested;   /* Sum of SCOPE_... */
+    uint32_t rules_off;  /* Sum of SIM_OFF_..., the reasons for which rules are
+                            off. */
+    uint32_t declarable; /* Features that a node of this kind can declare. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
-    bool claims_lead, claims_term; /* These are the traits of the same names. */
+    bool claims_lead,
+        claims_term; /* It reports when it leads, and in which term. */
 };
 
 /* Returns what holds for every run of the type. */
@@ -60,8 +61,8 @@ const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
                         const struct sim_result *result);
 
-/* Returns the words for the untested part of this number, counted from 0, such
- * as "its reads"; or NULL. */
+/* Returns the untested part of this number, counted from 0, such as "its
+ * reads"; or NULL. */
 const char *scope_untested_part(const struct scope *scope, size_t number);
 
 /* Counts the rules that are off, or those of them that are about safety. */

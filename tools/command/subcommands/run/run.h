@@ -1,4 +1,5 @@
-/* What the parts of `raftsim run` share. */
+/* The state of the command `raftsim run`, and the functions that its files
+ * share. */
 #ifndef TOOLS_RUN_H
 #define TOOLS_RUN_H
 
@@ -13,36 +14,38 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/runner/without.h"
 
-/* What has to be known when a node has ended the process of the runs. It is in
- * memory that this process shares with that one. */
+/* The run in progress. It is in memory that a child process shares, so that it
+ * can be reported if a node ends that process. */
 struct run_state {
-    const char *path; /* the scenario of the present run */
+    const char *path; /* Path of its scenario. */
     const struct input_text *text;
     uint64_t seed;
     char draws[DRAWS_SIZE];
-    uint64_t done, good; /* the runs before it, with many seeds */
-    bool failed; /* the trace, or standard output, could not be written */
+    uint64_t done, good; /* Earlier runs, and those of them that passed. */
+    bool failed; /* The trace or standard output could not be written. */
 };
 
 struct run {
     const char *program;
-    struct run_request request; /* its draws are those of the present run */
+    struct run_request request; /* The options, with the current run's draws. */
     enum sim_trace_format trace_format;
-    const char *junit;   /* It is the path of --junit, or NULL. */
-    bool many;           /* --seeds: only a line for each failure is printed */
-    struct guide *guide; /* learns from the present run; NULL: none does */
-    FILE *trace;         /* opened with the first run */
-    struct remark_counts *counts; /* with `many`: gets the remarks of each run
-                                     of the present file */
+    const char *junit; /* Path of --junit, or NULL. */
+    bool many; /* With --seeds: only a line for each failure is printed. */
+    struct guide *guide; /* Guided search of the current file, or NULL. */
+    FILE *trace;         /* File of --trace, opened with the first run. */
+    struct remark_counts
+        *counts; /* With `many`: remarks of the current file. */
     struct duplicates duplicates;
     struct failure_list *failures;
     struct run_state *state;
-    struct progress_bar bar; /* for many runs together, or for each */
-    char *first_repeat;  /* with `many`: repeats the first failure; or NULL */
-    char *first_explain; /* explains it; NULL: it cannot be explained */
+    struct progress_bar bar; /* For many runs together, or for each. */
+    char *
+        first_repeat; /* With `many`: command that repeats the first failure. */
+    char *first_explain; /* Command that explains it, or NULL. */
     bool repeat_reads_stream;
-    struct sim_text origins; /* the notes of the files, for the totals */
-    struct strvec guesses;
+    struct sim_text origins; /* Notes of origin.h, for the totals. */
+    struct strvec
+        guesses; /* Guesses about the node in all runs, for --junit. */
     struct runner_options runner;
 };
 
