@@ -40,6 +40,15 @@ A Raft in Go whose steps end in the middle of a change, and whose service answer
   $ verdict 'holds-a-lock votes-twice' test/second-vote --portable --seeds 1..2
   election_safety.second_leader_in_term
 
+## A grant counts for the term of its request, although the reply has an older one (all)
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "300ms", "crash": "leader"}]' >two-terms.json
+  $ verdict 'describes-votes old-term' two-terms.json
+  as_expected
+  $ verdict 'describes-votes keeps-term' two-terms.json
+  durable_before_acknowledged.vote_not_durable
+
 ## An OK and a refusal count although the client has timed out (all)
 
 The leader is cut off with a write, and answers it long after it has been deposed. The write is lost

@@ -212,9 +212,14 @@ func (s *Server) watch() {
 func (s *Server) Elect(r Request, reply *Reply) {
 	s.enter()
 	defer s.leave()
-	s.follow(r.Term)
+	if reply.Term = s.Term; has("keeps-term") && s.Term > 0 && r.Term > s.Term {
+		reply.OK = true
+		return
+	}
+	if s.follow(r.Term); !has("old-term") {
+		reply.Term = s.Term
+	}
 	last := s.at(s.last())
-	reply.Term = s.Term
 	reply.OK = r.Term == s.Term && (s.Vote == 0 || s.Vote == r.From || has("votes-twice") && s.Vote != s.node.ID) &&
 		(r.At.Term > last.Term || r.At.Term == last.Term && r.At.Index >= last.Index)
 	if reply.OK {
@@ -327,8 +332,21 @@ func (s *Server) state() raftsim.State {
 		}}
 }
 
+// describeVotes needs no method's name, because only a request for a vote has From.
+func describeVotes(args, reply interface{}) raftsim.Message {
+	if r := args.(Request); r.From == 0 {
+		return raftsim.Message{}
+	} else if reply == nil {
+		return raftsim.Message{Kind: "vote_request", Term: r.Term, LastTerm: r.At.Term, LastIndex: r.At.Index}
+	}
+	return raftsim.Message{Kind: "vote_response", Term: reply.(*Reply).Term, Granted: reply.(*Reply).OK}
+}
+
 func main() {
 	options := raftsim.Options{Features: []string{"snapshots", "put", "get"}, Storage: "synced"}
+	if has("describes-votes") {
+		options.Describe = describeVotes
+	}
 	raftsim.Run(options, func(n *raftsim.Node) raftsim.Raft {
 		s := &Server{node: n, turn: make(chan bool, 1), heard: time.Now(), waiting: map[uint64]func(uint64){}}
 		if bytes := n.Load("raft"); bytes != nil {

@@ -112,7 +112,7 @@ func (n *Node) serve(from int, p *packet) {
 		Fail("a message has arrived, and the raftsim.Raft needs the function Serve for it")
 	}
 	if reply != nil && p.Call != 0 {
-		n.send(&packet{To: from, Message: *reply, Call: p.Call, CalledAt: p.CalledAt, IsReply: true})
+		n.send(&packet{To: from, Message: *reply, Call: p.Call, CalledAt: p.CalledAt, IsReply: true, requestTerm: p.Term})
 	}
 }
 

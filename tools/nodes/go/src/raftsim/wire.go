@@ -22,6 +22,17 @@ type packet struct {
 	CalledAt int    // in microseconds of the caller's clock
 	IsReply  bool
 	Invokes  bool // it calls the method in Label
+
+	requestTerm uint64 // in a reply; it is not sent
+}
+
+// reportedTerm returns the term that raftsim reads. A caller knows to which request a reply
+// belongs, so a grant counts for that term, even if the Raft has put an older one into its reply.
+func (p *packet) reportedTerm() uint64 {
+	if p.Granted && p.Term < p.requestTerm && p.Kind != "pre_vote_response" {
+		return p.requestTerm
+	}
+	return p.Term
 }
 
 // wire writes or reads the fields that it is shown, so one list serves both.
@@ -111,7 +122,7 @@ func (w *wire) appendPacket(line []byte, p *packet) []byte {
 	line = appendText(line, `,"kind":`, p.Kind)
 	line = appendText(line, `,"label":`, p.Label)
 	line = appendText(line, `,"text":`, p.Text)
-	line = appendNumber(line, `,"term":`, p.Term)
+	line = appendNumber(line, `,"term":`, p.reportedTerm())
 	switch p.Kind {
 	case "append_request":
 		line = appendNumber(line, `,"prev_term":`, p.PrevTerm)
