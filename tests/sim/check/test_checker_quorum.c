@@ -308,6 +308,30 @@ Test(checker_quorum, takes_either_configuration_in_the_step_of_a_change)
     }
 }
 
+/* A leader that waits for its disk goes on counting by the old members. Only
+ * for the change itself, entry 3, do those not suffice. */
+Test(checker_quorum, takes_the_old_configuration_for_entries_before_a_change)
+{
+    for (uint64_t index = 2; index <= 3; index++) {
+        for (uint32_t copies = 1; copies <= 2; copies++) {
+            struct sim_configuration first = sim_configuration_of(3);
+            struct sim_configuration second = sim_configuration_of(4);
+            struct paper *c = paper_start_of(4, &first);
+            paper_elect(c, 1, 1);
+            commit_on(c, 7);
+            paper_append(c, 1, "b");
+            paper_change(c, 1, &second);
+            paper_store(c, 1);
+            if (copies == 2) {
+                paper_replicate(c, 1, 2);
+            }
+            paper_commit(c, 1, index);
+            bool enough = index == 2 && copies == 2;
+            paper_finish(c, enough ? HOLDS : SIM_COMMITTED_ON_QUORUM);
+        }
+    }
+}
+
 /* But what the step appended itself is not for those of before. */
 Test(checker_quorum, takes_the_new_configuration_for_the_change_itself)
 {
