@@ -47,6 +47,19 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
   UNDECIDED: the check is off for this node
   [1]
 
+## A true fix is fixed, although the Raft still deviates from another rule (all)
+
+A candidate ignores the term in a refusal, which does no harm.
+
+  $ deviates='s/m\["term"\] > self.term/& and m["kind"] != "vote_response"/'
+  $ mend "$deviates; s/ and self.vote in (0, sender)\$//"; save test/churn --portable --seed 6 --rules
+  [1]
+  $ mend "$deviates"; raftsim run test/churn --portable --seed 6 --rules --node mine.py | pick -o '^FAILED.*broken'
+  FAILED: the rule higher_term_wins was broken
+  [1]
+  $ answer --strict
+  FIXED: the run now keeps the rule
+
 ## A true fix whose run takes another way before the guilty step is undecided (all)
 
 This one also leaves out some replies.

@@ -96,6 +96,10 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                               .root_cause = artifact->root_cause};
     options->rule =
         artifact->root_cause.rule[0] != '\0' ? artifact->root_cause.rule : NULL;
+    /* A deviation from any other rule says nothing about this failure. */
+    if (artifact->failure.type != FAILURE_EXPECTATION) {
+        artifact->scenario->expect.keeps_rules = false;
+    }
     artifact_prepare_replay(artifact, simulation);
     program_report_hangs();
     simulation->recording = followed;
