@@ -16,7 +16,7 @@ import (
 const probeSteps = 4000
 
 // The probe takes half a second on an idle machine.
-const probePatience = 2 * time.Minute
+const probeTimeout = 2 * time.Minute
 
 // The replies to the probe's calls, by name. Any other call gives EPERM.
 var probeReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
@@ -38,7 +38,7 @@ func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	}
 	defer command.Wait()
 	defer in.Close()
-	defer time.AfterFunc(probePatience, func() { command.Process.Kill() }).Stop()
+	defer time.AfterFunc(probeTimeout, func() { command.Process.Kill() }).Stop()
 
 	var answers []byte
 	reader := bufio.NewReader(out)

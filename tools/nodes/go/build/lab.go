@@ -314,7 +314,7 @@ func (l *lab) build() error {
 // A Raft that crashes or hangs there is built with what was found before, so that
 // a run can show how it fails.
 func (l *lab) survey() (layout string, err error) {
-	limit, cancel := context.WithTimeout(context.Background(), lockPatience)
+	limit, cancel := context.WithTimeout(context.Background(), lockTimeout)
 	defer cancel()
 	// Only processor time may cut it short, or a busy machine would change the layout.
 	command := exec.CommandContext(limit, "/bin/sh", append([]string{

@@ -19,7 +19,7 @@ import (
 )
 
 // The first build with a Go takes some minutes on a loaded machine.
-const lockPatience = 15 * time.Minute
+const lockTimeout = 15 * time.Minute
 
 // build falls back on the libraries that are installed as source, if those that a
 // module needs are not downloaded: see modules.go.
@@ -63,7 +63,7 @@ func lock(folder string) error {
 		return err
 	}
 	told := false
-	for began := time.Now(); time.Since(began) < lockPatience; time.Sleep(20 * time.Millisecond) {
+	for began := time.Now(); time.Since(began) < lockTimeout; time.Sleep(20 * time.Millisecond) {
 		if !told && time.Since(began) > time.Minute {
 			told = true
 			fmt.Fprintf(os.Stderr, "raftsim: waiting for another build in %s\n", folder)
@@ -73,7 +73,7 @@ func lock(folder string) error {
 		}
 	}
 	return fmt.Errorf("another build has held %s for %v; end it, or set XDG_CACHE_HOME to another folder",
-		folder, lockPatience)
+		folder, lockTimeout)
 }
 
 // replace writes a file so that a reader sees the old one or the new one.

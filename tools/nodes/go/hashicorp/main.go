@@ -27,7 +27,7 @@ var (
 )
 
 // A change of members that the main loop does not take within this time is rejected.
-const changePatience = time.Millisecond
+const changeTimeout = time.Millisecond
 
 // No step has more changes of leadership, so the library never waits to announce one.
 const noticesInStep = 16
@@ -132,16 +132,16 @@ func (s *server) change(wanted raftsim.Members) bool {
 	var future raft.Future
 	if id := missing(wanted.Voters, now.Voters); id != 0 {
 		name, address := names(id)
-		future = s.raft.AddVoter(name, address, 0, changePatience)
+		future = s.raft.AddVoter(name, address, 0, changeTimeout)
 	} else if id := missing(wanted.Learners, now.Voters, now.Learners); id != 0 {
 		name, address := names(id)
-		future = s.raft.AddNonvoter(name, address, 0, changePatience)
+		future = s.raft.AddNonvoter(name, address, 0, changeTimeout)
 	} else if id := missing(wanted.Learners, now.Learners); id != 0 {
 		name, _ := names(id)
-		future = s.raft.DemoteVoter(name, 0, changePatience)
+		future = s.raft.DemoteVoter(name, 0, changeTimeout)
 	} else if id := missing(append(now.Voters, now.Learners...), wanted.Voters, wanted.Learners); id != 0 {
 		name, _ := names(id)
-		future = s.raft.RemoveServer(name, 0, changePatience)
+		future = s.raft.RemoveServer(name, 0, changeTimeout)
 	}
 	return future != nil && future.Error() == nil
 }
