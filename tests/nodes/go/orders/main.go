@@ -152,8 +152,8 @@ func (s *Server) apply(committed []entry, index uint64) {
 		if index++; index == s.applied+1 {
 			s.applied, s.values[e.Key] = index, e.Command
 			s.node.Applied(index, e.Command)
-			if tell := s.waiting[index]; tell != nil {
-				tell(e.Term)
+			if notify := s.waiting[index]; notify != nil {
+				notify(e.Term)
 			}
 		}
 	}

@@ -62,10 +62,10 @@ func lock(folder string) error {
 	if err != nil {
 		return err
 	}
-	told := false
+	hasWarned := false
 	for began := time.Now(); time.Since(began) < lockTimeout; time.Sleep(20 * time.Millisecond) {
-		if !told && time.Since(began) > time.Minute {
-			told = true
+		if !hasWarned && time.Since(began) > time.Minute {
+			hasWarned = true
 			fmt.Fprintf(os.Stderr, "raftsim: waiting for another build in %s\n", folder)
 		}
 		if err := syscall.Flock(fd, syscall.LOCK_EX|syscall.LOCK_NB); err != syscall.EWOULDBLOCK {

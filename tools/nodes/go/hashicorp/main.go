@@ -39,8 +39,8 @@ type server struct {
 	transport *transport
 	commit    reflect.Value // the library shows it only in Stats, which is slow
 
-	notices       chan bool // the library's NotifyCh
-	wasToldToLead bool      // the last of them
+	notices    chan bool // the library's NotifyCh
+	lastNotice bool      // the last of them
 }
 
 func must(err error) {
@@ -99,7 +99,7 @@ func missing(ids []int, lists ...[]int) int {
 
 func (s *server) state() raftsim.State {
 	for len(s.notices) > 0 {
-		s.wasToldToLead = <-s.notices
+		s.lastNotice = <-s.notices
 	}
 	state := s.store.state()
 	state.Role = [...]string{"follower", "candidate", "leader"}[s.raft.State()]
@@ -117,7 +117,7 @@ func (s *server) leads() bool { return s.raft.State() == raft.Leader }
 // propose goes on until the library has announced the end of its leadership, as an
 // application does that follows NotifyCh.
 func (s *server) propose(command string) bool {
-	if !s.leads() && !s.wasToldToLead {
+	if !s.leads() && !s.lastNotice {
 		return false
 	}
 	err := s.raft.Apply([]byte(command), 0).Error()

@@ -24,7 +24,7 @@ type clock struct {
 	timer     int64 // the runtime's next timer, when it last settled
 	alarms    []*alarm
 
-	longest, told int64 // the longest wait so far, and what raftsim knows of it
+	longest, reportedLongest int64 // the longest wait so far, and what raftsim knows of it
 
 	idle   int   // steps in a row in which only timers ran, without any effect
 	putOff int64 // the runtime's timers wait until then
@@ -66,11 +66,11 @@ func (c *clock) noteWait(wait int64) {
 
 // longerWait returns the longest wait in microseconds, or 0 if raftsim knows it.
 func (c *clock) longerWait() int64 {
-	if c.noteWait(longestTimer()); c.longest == c.told {
+	if c.noteWait(longestTimer()); c.longest == c.reportedLongest {
 		return 0
 	}
-	c.told = c.longest
-	return c.told/1000 + 1
+	c.reportedLongest = c.longest
+	return c.reportedLongest/1000 + 1
 }
 
 // ring ends the waits for alarms, unless they are over.

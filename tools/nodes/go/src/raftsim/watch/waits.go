@@ -65,16 +65,16 @@ func waits() (all []*Item) {
 			threads = append(threads, thread{id, isBlocked, lock, stack, reasonOf(callees)})
 		}
 	})
-	told, counts := map[string]bool{}, map[string]int{}
+	isListed, counts := map[string]bool{}, map[string]int{}
 	for _, t := range threads {
 		counts[fmt.Sprint(t.text, t.stack)]++
 	}
 	for _, t := range threads {
 		key := fmt.Sprint(t.text, t.stack)
-		if !t.isBlocked || told[key] {
+		if !t.isBlocked || isListed[key] {
 			continue
 		}
-		told[key] = true
+		isListed[key] = true
 		all = append(all, &Item{What: "wait", Value: t.value, Text: t.text, Stack: t.stack})
 		if counts[key] >= crowd {
 			all[len(all)-1].Text += ", like hundreds of others"
