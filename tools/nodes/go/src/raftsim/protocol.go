@@ -284,7 +284,7 @@ func (p *pipe) send(value interface{}, packets ...*packet) {
 
 func (p *pipe) writeAnswer(line []byte) {
 	if the.Life > 0 && !isAlone() && !bytes.HasPrefix(line, []byte(`{"error":`)) {
-		line = sites.WithNews(line)
+		line = sites.WithNewLines(line)
 	}
 	if p.shadow.isSelf {
 		p.shadow.report(line)

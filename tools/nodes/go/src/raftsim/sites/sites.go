@@ -41,8 +41,8 @@ type File struct {
 }
 
 var (
-	files   *File
-	hasNews bool
+	files       *File
+	hasNewLines bool
 
 	// Offer is called before each statement, unless it is nil.
 	Offer func(*Site)
@@ -66,7 +66,7 @@ func (s *Site) reach() {
 		return
 	}
 	if s.state == unseen {
-		s.state, hasNews = hasRun, hasNews || s.Line != 0
+		s.state, hasNewLines = hasRun, hasNewLines || s.Line != 0
 	}
 	if Offer != nil {
 		Offer(s)
@@ -102,13 +102,13 @@ func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { ret
 
 var room [1 << 18]byte
 
-// WithNews returns the answer with the lines that have run for the first time. The result
+// WithNewLines returns the answer with the lines that have run for the first time. The result
 // is valid until the next call.
-func WithNews(answer []byte) []byte {
-	if !hasNews {
+func WithNewLines(answer []byte) []byte {
+	if !hasNewLines {
 		return answer
 	}
-	hasNews = false
+	hasNewLines = false
 	text := appendLines(append(append(room[:0], answer[:len(answer)-len("}\n")]...), `,"lines":`...), `,"ran":[`,
 		func(s *Site) bool {
 			isNew := s.state == hasRun
