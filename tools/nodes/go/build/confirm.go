@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// The probe's life has so many steps, in which it collects garbage about 60 times.
+// The probe's incarnation has so many steps, in which it collects garbage about 60 times.
 const probeSteps = 4000
 
 // The probe takes half a second on an idle machine.
@@ -21,7 +21,7 @@ const probeTimeout = 2 * time.Minute
 // The replies to the probe's calls, by name. Any other call gives EPERM.
 var probeReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
 
-// probe returns the answers of the program to a life. With `disturbed`, it changes
+// probe returns the answers of the program to an incarnation. With `disturbed`, it changes
 // everything that must not matter.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	command := exec.Command(program)

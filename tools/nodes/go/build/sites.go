@@ -90,7 +90,7 @@ func mayLoopOverEvents(statement ast.Stmt) bool {
 	return false
 }
 
-// sitesText declares the file's sites. They are static data, so a life allocates nothing for them.
+// sitesText declares the file's sites. They are static data, so an incarnation allocates nothing for them.
 func (m *marker) sitesText() string {
 	path, _ := json.Marshal(m.real)
 	return fmt.Sprintf("var %[1]s = [...]raftsimSites.Site{\n%[2]s}\n"+

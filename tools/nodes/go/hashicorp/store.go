@@ -38,7 +38,7 @@ type store struct {
 	logs        map[uint64]*entry
 	first, last uint64
 
-	snapshots map[string]*snapshot // those of this life, by ID
+	snapshots map[string]*snapshot // those of this incarnation, by ID
 	latest    *snapshot
 }
 

@@ -33,7 +33,7 @@ var ErrNoReply = errors.New("raftsim: no reply")
 // Send sends a message, which may be lost, overtaken or delivered twice.
 func (n *Node) Send(to int, m *Message) { n.send(&packet{To: to, Message: *m}) }
 
-// Call sends a request, which is served at most once in a life of the receiver.
+// Call sends a request, which is served at most once in an incarnation of the receiver.
 // It returns the reply, or nil after the timeout. A timeout of 0 follows the speed
 // of the network: a third of the election timeout, or twice a recent round trip.
 func (n *Node) Call(to int, request *Message, timeout time.Duration) *Message {
@@ -50,7 +50,7 @@ func (n *Node) call(p *packet, timeout time.Duration) *Message {
 	if c.count++; c.waiting == nil {
 		c.waiting = map[uint64]*call{}
 	}
-	// A reply must not fit a call of another life.
+	// A reply must not fit a call of another incarnation.
 	p.Call, p.CalledAt = uint64(n.Life)*1e9+c.count, int(n.clock.now/1000)
 	waiting := &call{over: n.clock.alarm(timeout)}
 	c.waiting[p.Call] = waiting

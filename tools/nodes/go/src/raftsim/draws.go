@@ -2,11 +2,11 @@ package raftsim
 
 import "math/rand"
 
-// draws has the scheduler's random numbers. Each depends only on the life, the step, its purpose
+// draws has the scheduler's random numbers. Each depends only on the incarnation, the step, its purpose
 // and the earlier draws for that purpose in that step. So an edit that takes one more lock, as
 // gob does in a call of persist, moves no timer and no later step.
 type draws struct {
-	life, yield, delay, hold, arrival, service, idle *rand.Rand
+	incarnation, yield, delay, hold, arrival, service, idle *rand.Rand
 }
 
 func newDraws(seed uint64, hasOneStream bool) draws {

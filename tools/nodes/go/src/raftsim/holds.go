@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	holdShare  = 8  // holds take one part in so many of a long life
+	holdShare  = 8  // holds take one part in so many of a long incarnation
 	holdCredit = 16 // a new site may be so many election timeouts ahead of that share
 	lateShare  = 4  // the service is late for one call in so many, and for at most that part of its time
 )
@@ -18,7 +18,7 @@ const (
 // machine may. So a new goroutine, or a send after an unlock, can be overtaken by later
 // messages, and two goroutines can interleave statements that have no lock.
 //
-// As in PCT (Burckhardt et al., 2010), a life has only a few of them. PCT draws their positions
+// As in PCT (Burckhardt et al., 2010), an incarnation has only a few of them. PCT draws their positions
 // from the length of the run, which is not known here. So the chance of a site falls with
 // its visits, and each doubling of those gets about as many holds.
 //
@@ -28,7 +28,7 @@ const (
 // its glue may rely on this kit to run one call at a time.
 type holds struct {
 	until  int64 // no hold begins from then on
-	rarity int   // in this life, of holds at sites without a channel
+	rarity int   // in this incarnation, of holds at sites without a channel
 	rested int64 // the holds so far have used up their share until then
 	served int64 // the same for those of the service
 
@@ -50,7 +50,7 @@ const (
 )
 
 func (h *holds) begin(t *turns) {
-	h.rarity, h.roles = 2<<t.draws.life.Intn(3), map[uint64]role{}
+	h.rarity, h.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]role{}
 	sites.Offer = func(s *sites.Site) { t.reach(s) }
 }
 

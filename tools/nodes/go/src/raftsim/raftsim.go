@@ -2,7 +2,7 @@
 // node of the simulator raftsim. It exists only in programs that are built with
 // "raftsim build-go". The manual is tools/manual/go.md.
 //
-// A process is one life of one node. It has one thread, and goroutines switch only where
+// A process is one incarnation of one node. It has one thread, and goroutines switch only where
 // they block or lock, or in the Raft's own files, so nothing in this package is locked.
 package raftsim
 
@@ -34,7 +34,7 @@ type Options struct {
 	MaxCommands      int // about so many in a run (default: 200, but 1,500 in a few)
 	MaxCommandLength int // digits of one, from 10 (default: 336, but 82,000 in a few)
 
-	// ScratchFiles keeps files off the simulated disk, so that each life begins
+	// ScratchFiles keeps files off the simulated disk, so that each incarnation begins
 	// without any. It is for a Raft that has another store, and logs to files.
 	ScratchFiles bool
 
@@ -149,21 +149,21 @@ type Message struct {
 	Body []byte
 }
 
-// Node is this node in this life, with the settings of the scenario.
+// Node is this node in this incarnation, with the settings of the scenario.
 type Node struct {
 	ID    int    // 1 to Nodes
 	Nodes int    // how many exist
 	Life  int    // 1 at its first start
-	Seed  uint64 // new in each life; math/rand and crypto/rand follow it already
+	Seed  uint64 // new in each incarnation; math/rand and crypto/rand follow it already
 
-	Members Members // the first ones of the cluster, in every life
+	Members Members // the first ones of the cluster, in every incarnation
 
 	ElectionMin, ElectionMax, Heartbeat time.Duration
 	MaxEntries                          int // in one message
 	PreVote, CheckQuorum                bool
 	SnapshotEvery, SnapshotKeep         uint64 // entries; every 0: never
 
-	// With Options.TakesInitial, in the first life: what to store before the Raft
+	// With Options.TakesInitial, in the first incarnation: what to store before the Raft
 	// starts.
 	Initial struct {
 		Term uint64

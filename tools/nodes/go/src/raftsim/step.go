@@ -40,7 +40,7 @@ type step struct {
 
 	starting, observing bool
 
-	// What the adapter has done correctly in this life: see blame.
+	// What the adapter has done correctly in this incarnation: see blame.
 	hasShownState, hasShownEntry, hasSent bool
 	readsEntries                          bool
 }
@@ -52,7 +52,7 @@ func init() {
 	n.step.pipe.open()
 	in, limit := &input{Node: 1, Nodes: 1, Life: 1, ElectionMin: 150000}, never
 	if !isAlone() {
-		forkLives(&n.step.pipe)
+		forkIncarnations(&n.step.pipe)
 		in, limit = n.step.pipe.read(), boot+int64(startLimit)
 	} else {
 		startTicks()

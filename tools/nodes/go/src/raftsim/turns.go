@@ -13,7 +13,7 @@ const (
 	busyTurns  = 100000  // so many in one step mean that a goroutine polls
 	spinTurns  = 1000000 // the same for the turns of a loop that takes no lock
 	pollTurns  = 20      // the turns that a place which polls gets in a step
-	delayShare = 16      // delays take at most one part in so many of a life
+	delayShare = 16      // delays take at most one part in so many of an incarnation
 	hotVisits  = 64      // a place does not become less likely after so many
 )
 
@@ -25,7 +25,7 @@ const (
 // mutex is held, because other goroutines would only wait for it.
 type turns struct {
 	draws          draws
-	yields, delays bool // in this life
+	yields, delays bool // in this incarnation
 	open           bool // false in start and in Try, which neither yield nor are delayed
 
 	// The first lock after an input is not delayed: the network does that.
@@ -53,7 +53,7 @@ type place struct {
 
 func (t *turns) seed(seed uint64) {
 	t.draws = newDraws(seed, the.step.start.OneStream)
-	t.yields, t.delays = t.draws.life.Intn(2) == 0, t.draws.life.Intn(4) != 0
+	t.yields, t.delays = t.draws.incarnation.Intn(2) == 0, t.draws.incarnation.Intn(4) != 0
 	t.places = map[[3]uintptr]*place{}
 }
 

@@ -67,7 +67,7 @@ func (l *layout) options() raftsim.Options {
 	return o
 }
 
-// node is one life of a server.
+// node is one incarnation of a server.
 type node struct {
 	layout
 	*server
@@ -93,7 +93,7 @@ type node struct {
 	stored             [][]byte // what the disk has of the persister
 }
 
-// notes are what the kit itself keeps across lives.
+// notes are what the kit itself keeps across incarnations.
 type notes struct {
 	// The vote that it has acted on, by a grant or by leading. Its own field may
 	// hold something else without harm, such as the leader of the term.

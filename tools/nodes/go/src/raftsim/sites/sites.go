@@ -2,7 +2,7 @@
 // (see build/sites.go), so that the kit can tell which lines have run, and can hold a goroutine
 // up before one. It is not meant to be called by a Raft's own files.
 //
-// Nothing here allocates in a life, because that would move the next collection, and with it
+// Nothing here allocates in an incarnation, because that would move the next collection, and with it
 // the order of goroutines.
 package sites
 

@@ -6,25 +6,25 @@ import (
 	"unsafe"
 )
 
-// stopped is the exit code of a life that raftsim has ended.
+// stopped is the exit code of an incarnation that raftsim has ended.
 const stopped = 251
 
-// forkLives returns once for each life, in a copy of this process. That saves the start of
+// forkIncarnations returns once for each incarnation, in a copy of this process. That saves the start of
 // the runtime and of this package's imports. The process has one thread, and allocates nothing
-// between two copies, so all lives begin alike. It ends as its copy does, unless that was stopped.
-func forkLives(p *pipe) {
+// between two copies, so all incarnations begin alike. It ends as its copy does, unless that was stopped.
+func forkIncarnations(p *pipe) {
 	json.Unmarshal([]byte("{}"), new(input)) // encoding/json studies each type once
 	json.Marshal(new(answer))
 	done, status := []byte("{}\n"), new(syscall.WaitStatus)
 	for {
-		life, _, err := realCall(syscall.SYS_CLONE, uintptr(syscall.SIGCHLD), 0, 0, 0, 0, 0)
+		child, _, err := realCall(syscall.SYS_CLONE, uintptr(syscall.SIGCHLD), 0, 0, 0, 0, 0)
 		if err != 0 {
 			Fail("this machine allows no more processes: %v", err)
-		} else if life == 0 {
+		} else if child == 0 {
 			return
 		}
 		for err = syscall.EINTR; err == syscall.EINTR; {
-			_, _, err = realCall(syscall.SYS_WAIT4, life, uintptr(unsafe.Pointer(status)), 0, 0, 0, 0)
+			_, _, err = realCall(syscall.SYS_WAIT4, child, uintptr(unsafe.Pointer(status)), 0, 0, 0, 0)
 		}
 		if status.Signaled() {
 			exit(128 + uintptr(status.Signal()))
