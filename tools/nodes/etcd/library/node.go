@@ -194,7 +194,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 	case C.SIM_INPUT_SNAPSHOT:
 		n.takeSnapshot(input)
 	}
-	n.settle()
+	n.handleReadies()
 	if input.kind == C.SIM_INPUT_START || input.kind == C.SIM_INPUT_TIMER {
 		C.sim_answers_timer(n.answers, C.uint64_t(n.nextTickUs))
 	}

@@ -31,9 +31,9 @@ type pending struct {
 	alone bool   // it leads by its own vote alone, which is written only now
 }
 
-// settle handles one Ready after the other, until one of them waits for the disk. The
+// handleReadies handles one Ready after the other, until one of them waits for the disk. The
 // library goes on taking messages and commands meanwhile, as it does behind its own Node.
-func (n *node) settle() {
+func (n *node) handleReadies() {
 	n.leaveJoint()
 	for n.ready == nil && n.raft.HasReady() {
 		n.ready = &pending{state: n.raft.BasicStatus().HardState, Ready: n.raft.Ready()}

@@ -21,7 +21,7 @@ const (
 type clock struct {
 	now, wall int64 // the time of day is their sum
 	day       int64 // the last day_us
-	timer     int64 // the runtime's next timer, when it last settled
+	timer     int64 // the runtime's next timer, when it was last idle
 	alarms    []*alarm
 
 	longest, reportedLongest int64 // the longest wait so far, and what raftsim knows of it
@@ -95,7 +95,7 @@ func (c *clock) set(now int64) {
 	c.alarms = later
 }
 
-func (c *clock) settle() { c.timer = awaitIdle() }
+func (c *clock) runUntilIdle() { c.timer = awaitIdle() }
 
 // next returns when a goroutine wakes by itself, or never.
 func (c *clock) next() int64 {
@@ -150,10 +150,10 @@ func (c *clock) advance(now int64) {
 			break
 		}
 		c.set(next)
-		c.settle()
+		c.runUntilIdle()
 	}
 	c.set(now)
-	c.settle()
+	c.runUntilIdle()
 }
 
 // collect frees memory when a step begins, where it cannot change the order of goroutines,
@@ -161,6 +161,6 @@ func (c *clock) advance(now int64) {
 func (c *clock) collect() {
 	if now, live := heapBytes(); now > 2*live+garbageBytes {
 		runtime.GC()
-		c.settle()
+		c.runUntilIdle()
 	}
 }

@@ -220,7 +220,7 @@ func Try(f func()) bool {
 		f()
 		returned = true
 	}()
-	if the.clock.settle(); !returned && the.turns.delayed != nil { // f may wait for that goroutine
+	if the.clock.runUntilIdle(); !returned && the.turns.delayed != nil { // f may wait for that goroutine
 		the.turns.release()
 	}
 	return returned

@@ -106,7 +106,7 @@ func (n *Node) guard(limit int64) {
 		complaint = "all its goroutines are blocked"
 	}
 	for {
-		if n.clock.settle(); !n.step.starting {
+		if n.clock.runUntilIdle(); !n.step.starting {
 			Fail("State is blocked. It must read the Raft's fields without taking a lock")
 		}
 		n.skip(limit, complaint)
@@ -141,7 +141,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 		Fail("this program needs a newer raftsim")
 	}
 	go func() { n.raft = start(n); s.starting = false }()
-	for n.clock.settle(); s.starting; n.clock.settle() {
+	for n.clock.runUntilIdle(); s.starting; n.clock.runUntilIdle() {
 		n.skip(boot+int64(startLimit), "the function that was given to raftsim.Run does not return. "+
 			"It must not wait for other nodes: start what does with 'go'")
 	}
@@ -201,7 +201,7 @@ func (n *Node) handle(in *input) {
 	if in.Input != "timer" {
 		t.first, t.holds.arrived = isArrival, isArrival
 		taken = n.deliver(in)
-		n.clock.settle()
+		n.clock.runUntilIdle()
 	}
 	t.resume(&n.clock)
 	t.open = false

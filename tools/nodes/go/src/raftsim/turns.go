@@ -158,7 +158,7 @@ func (t *turns) delay(longest time.Duration, odds int, talks bool) int64 {
 func (t *turns) release() {
 	the.step.answer.Held = ""
 	the.clock.ring(t.delayed)
-	the.clock.settle()
+	the.clock.runUntilIdle()
 }
 
 // again gives the places that poll their turns anew.
@@ -183,6 +183,6 @@ func (t *turns) resume(c *clock) {
 	if t.polling = nil; len(waits) > 0 {
 		t.again()
 		c.ring(waits...)
-		c.settle()
+		c.runUntilIdle()
 	}
 }

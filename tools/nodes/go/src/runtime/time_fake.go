@@ -17,7 +17,7 @@ var sim struct {
 	wall    int64 // the time of day is faketime plus this
 	read    int64 // the program's last reading of the monotonic clock
 	longest int64 // of the program's timers so far
-	waiters gList // in simSettle; the last one wakes first
+	waiters gList // in simAwaitIdle; the last one wakes first
 	polled  []*pollDesc
 	held    int // mutexes that are locked or waited for
 
@@ -30,7 +30,7 @@ var sim struct {
 
 	showsStack bool // the runtime prints to that descriptor
 
-	settled, settledAtTick uint64
+	idleCount, idleCountAtTick uint64
 }
 
 //go:nosplit
@@ -146,10 +146,10 @@ func simShowStack(c *sigctxt, gp *g) {
 }
 
 // simTick handles the signal that comes every few seconds of processor time in a process
-// that raftsim does not time. If no goroutine has settled since the last one, the step will not end.
+// that raftsim does not time. If the process has not been idle since the last one, the step will not end.
 func simTick() {
-	if sim.settled != sim.settledAtTick {
-		sim.settledAtTick = sim.settled
+	if sim.idleCount != sim.idleCountAtTick {
+		sim.idleCountAtTick = sim.idleCount
 		return
 	}
 	simEnd(`{"error":"a goroutine has run for seconds without blocking. ` +
@@ -178,9 +178,9 @@ func simPollOpen(fd uintptr, pd *pollDesc) {
 
 // The rest is declared and explained in raftsim/runtime.go.
 
-//go:linkname simSettle raftsim.awaitIdle
-func simSettle() int64 {
-	sim.settled++
+//go:linkname simAwaitIdle raftsim.awaitIdle
+func simAwaitIdle() int64 {
+	sim.idleCount++
 	sim.waiters.push(getg())
 	gopark(nil, nil, waitReasonZero, 0, 1)
 	return timeSleepUntil()
