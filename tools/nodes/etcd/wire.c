@@ -119,9 +119,9 @@ bool etcd_configuration(const uint8_t *payload, size_t size,
 bool etcd_snapshot_configuration(const uint8_t *meta, size_t size,
                                  struct sim_configuration *members)
 {
-    const size_t place_size = 16;
-    return size >= place_size &&
-           read_members(meta + place_size, size - place_size, members);
+    const size_t position_size = 16;
+    return size >= position_size &&
+           read_members(meta + position_size, size - position_size, members);
 }
 
 static size_t write_members(const struct sim_configuration *members,
@@ -248,18 +248,18 @@ void etcd_classify(const uint8_t *bytes, size_t size,
     *message = (struct sim_message){.term = numbers[TERM]};
     message->kind =
         numbers[TYPE] < MSG_COUNT ? kinds[numbers[TYPE]] : SIM_MESSAGE_OTHER;
-    struct sim_position place = {numbers[LOG_TERM], numbers[INDEX]};
+    struct sim_position position = {numbers[LOG_TERM], numbers[INDEX]};
     bool granted = numbers[REJECT] == 0;
     switch (message->kind) {
     case SIM_MESSAGE_VOTE_REQUEST:
         message->granted = read.has_context; /* CampaignTransfer */
-        message->place = place;
+        message->place = position;
         break;
     case SIM_MESSAGE_PRE_VOTE_REQUEST:
-        message->place = place;
+        message->place = position;
         break;
     case SIM_MESSAGE_APPEND_REQUEST:
-        message->place = place;
+        message->place = position;
         message->n_entries = read.n_entries;
         message->commit_index = numbers[COMMIT];
         break;

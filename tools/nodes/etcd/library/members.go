@@ -14,8 +14,8 @@ import (
 
 // membership is the configuration from an entry on.
 type membership struct {
-	place C.struct_sim_position
-	state raftpb.ConfState
+	position C.struct_sim_position
+	state    raftpb.ConfState
 }
 
 func (n *node) isVoter() bool {
@@ -23,10 +23,10 @@ func (n *node) isVoter() bool {
 	return has(state.Voters, n.config.ID) || has(state.VotersOutgoing, n.config.ID)
 }
 
-func (n *node) setMembers(place C.struct_sim_position, state raftpb.ConfState) {
-	n.members = append(n.members, membership{place, state})
+func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
+	n.members = append(n.members, membership{at, state})
 	n.storage.members = state
-	n.out.view.configuration = place
+	n.out.view.configuration = at
 	n.showMembers(state)
 }
 
@@ -54,7 +54,7 @@ func (n *node) known() raftpb.ConfState {
 // membersAt returns the members after the entry at an index.
 func (n *node) membersAt(index uint64) *membership {
 	i := len(n.members) - 1
-	for i > 0 && uint64(n.members[i].place.index) > index {
+	for i > 0 && uint64(n.members[i].position.index) > index {
 		i--
 	}
 	return &n.members[i]

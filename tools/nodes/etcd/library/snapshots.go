@@ -18,9 +18,9 @@ const snapshotTimeouts = 5
 // The library keeps the members with a snapshot, and its data is up to the application.
 // Here it is the position of the members' entry, and the state machine's image. On the
 // disk, that position stands before the members instead.
-const placeSize = 16
+const positionSize = 16
 
-func placeOf(data []byte) C.struct_sim_position {
+func positionIn(data []byte) C.struct_sim_position {
 	return position(binary.LittleEndian.Uint64(data), binary.LittleEndian.Uint64(data[8:]))
 }
 
@@ -28,13 +28,13 @@ func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
 	meta := C.GoBytes(unsafe.Pointer(from.meta), C.int(from.meta_size))
 	image := C.GoBytes(unsafe.Pointer(from.image), C.int(from.image_size))
 	snapshot := raftpb.Snapshot{
-		Data: append(meta[:placeSize:placeSize], image...),
+		Data: append(meta[:positionSize:positionSize], image...),
 		Metadata: raftpb.SnapshotMetadata{
 			Index: uint64(from.position.index),
 			Term:  uint64(from.position.term),
 		},
 	}
-	must(snapshot.Metadata.ConfState.Unmarshal(meta[placeSize:]))
+	must(snapshot.Metadata.ConfState.Unmarshal(meta[positionSize:]))
 	return snapshot
 }
 
@@ -42,9 +42,9 @@ func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
 func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 	members, err := snapshot.Metadata.ConfState.Marshal()
 	must(err)
-	place := snapshot.Data[:placeSize:placeSize]
-	meta, metaSize := cBytes(append(place, members...))
-	image, imageSize := cBytes(snapshot.Data[placeSize:])
+	at := snapshot.Data[:positionSize:positionSize]
+	meta, metaSize := cBytes(append(at, members...))
+	image, imageSize := cBytes(snapshot.Data[positionSize:])
 	C.etcd_snapshot(n.answers, C.uint64_t(snapshot.Metadata.Term),
 		C.uint64_t(snapshot.Metadata.Index), meta, metaSize, image, imageSize,
 		C.uint64_t(dropBefore))
@@ -55,7 +55,7 @@ func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 func (n *node) keepSnapshot(snapshot raftpb.Snapshot) {
 	n.storage.ApplySnapshot(snapshot)
 	n.members = nil
-	n.setMembers(placeOf(snapshot.Data), snapshot.Metadata.ConfState)
+	n.setMembers(positionIn(snapshot.Data), snapshot.Metadata.ConfState)
 }
 
 // restore gives the latest snapshot to the state machine.
@@ -65,15 +65,15 @@ func (n *node) restore() {
 	if metadata.Index == 0 {
 		return
 	}
-	image, size := cBytes(snapshot.Data[placeSize:])
+	image, size := cBytes(snapshot.Data[positionSize:])
 	C.etcd_restore(n.out, C.uint64_t(metadata.Term), C.uint64_t(metadata.Index), image, size)
 	n.out.view.last_applied = C.uint64_t(metadata.Index)
 }
 
 func snapshotOf(term, index uint64, members *membership, image []byte) raftpb.Snapshot {
-	data := make([]byte, placeSize, placeSize+len(image))
-	binary.LittleEndian.PutUint64(data, uint64(members.place.term))
-	binary.LittleEndian.PutUint64(data[8:], uint64(members.place.index))
+	data := make([]byte, positionSize, positionSize+len(image))
+	binary.LittleEndian.PutUint64(data, uint64(members.position.term))
+	binary.LittleEndian.PutUint64(data[8:], uint64(members.position.index))
 	return raftpb.Snapshot{
 		Data:     append(data, image...),
 		Metadata: raftpb.SnapshotMetadata{Index: index, Term: term, ConfState: members.state},

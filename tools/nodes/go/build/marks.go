@@ -100,8 +100,8 @@ func (m *marker) markList(list []ast.Stmt) {
 		}
 		m.markSite(statement)
 		if follows = changes; isLocking(statement) && !m.isGlue() {
-			place := fmt.Sprint(m.line(statement.Pos()), " ", declaredName(m.function), " ", m.real)
-			m.after[statement.End()] += fmt.Sprintf("; raftsimWatch.Locked(%q)", place)
+			location := fmt.Sprint(m.line(statement.Pos()), " ", declaredName(m.function), " ", m.real)
+			m.after[statement.End()] += fmt.Sprintf("; raftsimWatch.Locked(%q)", location)
 		}
 	}
 }

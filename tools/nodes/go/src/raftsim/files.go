@@ -17,8 +17,8 @@ const (
 	openDirectory, openNameless = 0o200000, 0o20000000
 )
 
-// place translates the folder and the path of a call such as openat.
-func (k *kernel) place(folder, address uintptr) (int, []byte) {
+// resolvePath translates the folder and the path of a call such as openat.
+func (k *kernel) resolvePath(folder, address uintptr) (int, []byte) {
 	size := uintptr(0)
 	for address != 0 && *at[byte](address + size) != 0 {
 		size++
@@ -34,7 +34,7 @@ func (k *kernel) place(folder, address uintptr) (int, []byte) {
 
 func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	const removeFolder = 0x200
-	folder, name := k.place(a[0], a[1])
+	folder, name := k.resolvePath(a[0], a[1])
 	switch {
 	case len(name) == 0 && folder == -1:
 		return 0, syscall.ENOENT
@@ -86,7 +86,7 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 // giveName renames or links a file. An open file follows a rename, because later writes to it
 // are watched under its name.
 func (k *kernel) giveName(call string, folder int, name []byte, a [6]uintptr) (uintptr, errno) {
-	toFolder, toName := k.place(a[2], a[3])
+	toFolder, toName := k.resolvePath(a[2], a[3])
 	if _, err := k.ask(call, folder, name, toFolder, toName); err != 0 {
 		return 0, err
 	}

@@ -108,7 +108,7 @@ type State struct {
 	Entry    func(index uint64) Entry // for indexes after Snapshot, up to Last
 }
 
-// Position is the place of an entry in the log.
+// Position is the index and term of an entry in the log.
 type Position struct {
 	Index uint64 `json:"index"`
 	Term  uint64 `json:"term"`

@@ -403,7 +403,7 @@ func isAssertion(function string) bool {
 		strings.Contains(name, "fatal") || name == "must"
 }
 
-// crash adds the innermost place in the program's own code, by which raftsim tells
+// crash adds the innermost location in the program's own code, by which raftsim tells
 // crashes apart.
 func crash(text string) {
 	watch.Crashes(text, isAssertion)

@@ -12,9 +12,9 @@ import (
 const (
 	busyTurns  = 100000  // so many in one step mean that a goroutine polls
 	spinTurns  = 1000000 // the same for the turns of a loop that takes no lock
-	pollTurns  = 20      // the turns that a place which polls gets in a step
+	pollTurns  = 20      // the turns that a call site which polls gets in a step
 	delayShare = 16      // delays take at most one part in so many of an incarnation
-	hotVisits  = 64      // a place does not become less likely after so many
+	hotVisits  = 64      // a call site does not become less likely after so many
 )
 
 // turns decides where goroutines give way to others.
@@ -36,15 +36,15 @@ type turns struct {
 	rested  int64  // no delay at a lock begins before this
 	holds   holds
 
-	count   int // in this step
-	step    int
-	polls   bool // some place polls
-	polling []*alarm
-	places  map[[3]uintptr]*place
+	count     int // in this step
+	step      int
+	polls     bool // some call site polls
+	polling   []*alarm
+	callSites map[[3]uintptr]*callSite
 }
 
-// A place is where the program locks, selects or yields.
-type place struct {
+// A callSite is where the program locks, selects or yields.
+type callSite struct {
 	own         bool // not in the standard library
 	visits      int
 	polls       bool
@@ -54,17 +54,17 @@ type place struct {
 func (t *turns) seed(seed uint64) {
 	t.draws = newDraws(seed, the.step.start.OneStream)
 	t.yields, t.delays = t.draws.incarnation.Intn(2) == 0, t.draws.incarnation.Intn(4) != 0
-	t.places = map[[3]uintptr]*place{}
+	t.callSites = map[[3]uintptr]*callSite{}
 }
 
-// here returns the place from which turn was called.
-func (t *turns) here() *place {
+// currentCallSite returns the call site from which turn was called.
+func (t *turns) currentCallSite() *callSite {
 	var calls [3]uintptr
 	runtime.Callers(6, calls[:]) // up to simLock, or to the caller of select
-	p := t.places[calls]
+	p := t.callSites[calls]
 	if p == nil {
-		p = &place{}
-		t.places[calls] = p
+		p = &callSite{}
+		t.callSites[calls] = p
 		for frames, more := runtime.CallersFrames(calls[:]), true; more; {
 			var frame runtime.Frame
 			if frame, more = frames.Next(); !strings.HasPrefix(frame.Function, "sync.") {
@@ -79,7 +79,7 @@ func (t *turns) here() *place {
 func turn(atLock bool, held int) {
 	t := &the.turns
 	if t.count++; t.polls || t.count > busyTurns {
-		p := t.here()
+		p := t.currentCallSite()
 		t.visitBusy(p, busyTurns/10, pollTurns)
 		t.polls = t.polls || p.polls
 	}
@@ -87,7 +87,7 @@ func turn(atLock bool, held int) {
 		return
 	}
 	if t.delays && held == 0 && t.delayed == nil && the.clock.now >= t.rested {
-		t.visit(t.here())
+		t.visit(t.currentCallSite())
 	}
 	odds := 8
 	if held > 0 { // another goroutine may wait for the mutex that this one has just let go
@@ -101,15 +101,15 @@ func turn(atLock bool, held int) {
 
 // Loop counts the turns of a loop. The build command adds one to each loop of the program
 // that has no post statement.
-type Loop struct{ place }
+type Loop struct{ callSite }
 
 // Turn begins the loop's body. A loop that seems to poll still gets many turns in a step,
 // because it may only be long.
-func (l *Loop) Turn() { the.turns.visitBusy(&l.place, spinTurns, spinTurns/100) }
+func (l *Loop) Turn() { the.turns.visitBusy(&l.callSite, spinTurns, spinTurns/100) }
 
 // visitBusy lets a goroutine that polls wait for the next step, which it would
-// otherwise keep from coming. A place polls if a step has come to it so often.
-func (t *turns) visitBusy(p *place, often, allowed int) {
+// otherwise keep from coming. A call site polls if a step has come to it so often.
+func (t *turns) visitBusy(p *callSite, often, allowed int) {
 	if p.step != t.step {
 		p.step, p.turns = t.step, 0
 	}
@@ -123,8 +123,8 @@ func (t *turns) visitBusy(p *place, often, allowed int) {
 	}
 }
 
-// visit may delay the goroutine. It prefers rare places, such as those of elections.
-func (t *turns) visit(p *place) {
+// visit may delay the goroutine. It prefers rare call sites, such as those of elections.
+func (t *turns) visit(p *callSite) {
 	if !p.own {
 		return
 	}
@@ -161,7 +161,7 @@ func (t *turns) release() {
 	the.clock.runUntilIdle()
 }
 
-// again gives the places that poll their turns anew.
+// again gives the call sites that poll their turns anew.
 func (t *turns) again() {
 	t.count = 0
 	t.step++

@@ -11,7 +11,7 @@ import "unsafe"
 type simHold struct {
 	lock      unsafe.Pointer
 	goroutine uint64
-	place     string
+	location  string
 }
 
 var simWatch struct {
@@ -102,18 +102,18 @@ func simSetChannel(channel unsafe.Pointer, room []uintptr) {
 //go:linkname simLastSender raftsim/watch.lastSender
 func simLastSender() []uintptr { return simWatch.sender }
 
-//go:linkname simSetLockPlace raftsim/watch.setLockPlace
-func simSetLockPlace(place string) {
+//go:linkname simSetLockLocation raftsim/watch.setLockLocation
+func simSetLockLocation(location string) {
 	if w := &simWatch; w.nHolds > 0 && w.holds[w.nHolds-1].goroutine == simGoroutine() {
-		w.holds[w.nHolds-1].place = place
+		w.holds[w.nHolds-1].location = location
 	}
 }
 
 //go:linkname simHolder raftsim/watch.holder
-func simHolder(lock uintptr) (goroutine uint64, place string) {
+func simHolder(lock uintptr) (goroutine uint64, location string) {
 	for _, hold := range simWatch.holds[:simWatch.nHolds] {
 		if uintptr(hold.lock) == lock {
-			return hold.goroutine, hold.place
+			return hold.goroutine, hold.location
 		}
 	}
 	return 0, ""

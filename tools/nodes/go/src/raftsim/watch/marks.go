@@ -56,8 +56,8 @@ func Gives(line int) {
 	}
 }
 
-// Locked follows a call of Lock, in all steps. The place has the line, the function and the file.
-func Locked(place string) { setLockPlace(place) }
+// Locked follows a call of Lock, in all steps. The location has the line, the function and the file.
+func Locked(location string) { setLockLocation(location) }
 
 // A handler is a goroutine's call of such a function from outside the Raft.
 type handler struct {

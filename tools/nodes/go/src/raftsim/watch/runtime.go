@@ -34,15 +34,15 @@ func setChannel(channel unsafe.Pointer, room []uintptr)
 //go:linkname lastSender
 func lastSender() []uintptr
 
-// setLockPlace adds a text to the mutex that the goroutine has just locked.
+// setLockLocation adds a text to the mutex that the goroutine has just locked.
 //
-//go:linkname setLockPlace
-func setLockPlace(place string)
+//go:linkname setLockLocation
+func setLockLocation(location string)
 
 // holder returns the goroutine that has held a mutex longest, or 0, and that text.
 //
 //go:linkname holder
-func holder(lock uintptr) (goroutine uint64, place string)
+func holder(lock uintptr) (goroutine uint64, location string)
 
 // visitGoroutines gives the calls of each goroutine, and the last mutex that it has asked for.
 //

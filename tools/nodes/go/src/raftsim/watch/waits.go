@@ -8,7 +8,7 @@ import (
 
 const waitsForLock = "waits for a lock"
 
-// So many goroutines at one place are pointed out, because they may be a leak.
+// So many goroutines at one location are pointed out, because they may be a leak.
 const crowd = 500
 
 // A reason says what a goroutine does that is blocked in a function with such a name.
@@ -57,7 +57,7 @@ type thread struct {
 	reason
 }
 
-// waits returns an item for each place at which goroutines are blocked in the Raft, and one for the holder of its lock.
+// waits returns an item for each location at which goroutines are blocked in the Raft, and one for the holder of its lock.
 func waits() (all []*Item) {
 	var threads []thread
 	visitGoroutines(make([]uintptr, maxCalls), func(id uint64, isBlocked bool, lock uintptr, calls []uintptr) {
@@ -88,7 +88,7 @@ func waits() (all []*Item) {
 
 // holderOf returns an item without a stack if the holder is not known.
 func holderOf(waiter thread, threads []thread) *Item {
-	id, place := holder(waiter.lock)
+	id, location := holder(waiter.lock)
 	item := &Item{What: "holds"}
 	for _, t := range threads {
 		if t.id == id {
@@ -100,7 +100,7 @@ func holderOf(waiter thread, threads []thread) *Item {
 			return item
 		}
 	}
-	if parts := strings.SplitN(place, " ", 3); len(parts) == 3 {
+	if parts := strings.SplitN(location, " ", 3); len(parts) == 3 {
 		line, _ := strconv.Atoi(parts[0])
 		item.Text, item.Stack = "took it here, and has returned without releasing it", []frame{{parts[2], line, parts[1]}}
 	}
