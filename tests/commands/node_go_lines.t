@@ -12,7 +12,7 @@ The statements of a Raft in Go that a watched step names: tools/nodes/go/src/raf
   send 2 message 0 | r.send(2) | Raft.next Raft.Statements
   term 1 | r.term, r.vote = | Raft.Statements
   vote 1 | r.term, r.vote = | Raft.Statements
-  role 3 | if r.leads = true; answer(r.leads) { | Raft.Statements
+  role 3 | if r.leads = true; flag(r.leads) { | Raft.Statements
   term 2 | atomic.AddUint64(&r.term, 1) | Raft.Statements
   append 1 | for r.log = []uint64{1, 1}; r.commit < 2; r.commit++ { | Raft.Statements
   apply 1 | r.apply(r.commit + 1) | Raft.Statements

@@ -45,12 +45,12 @@ type (
 	}
 )
 
-func askForVote(c call) interface{} { return &voteArgs{c.term, c.from, c.index, c.logTerm} }
-func answerVote(c call) interface{} { return &voteReply{c.term, c.yes} }
+func askForVote(c call) interface{}  { return &voteArgs{c.term, c.from, c.index, c.logTerm} }
+func replyToVote(c call) interface{} { return &voteReply{c.term, c.yes} }
 func sendEntries(c call) interface{} {
 	return &appendArgs{c.term, c.from, c.index, c.logTerm, c.commit, c.entries()}
 }
-func answerEntries(c call) interface{} { return &appendReply{c.term, 0, c.yes} }
+func replyToEntries(c call) interface{} { return &appendReply{c.term, 0, c.yes} }
 
 func choose[T any](condition bool, yes, no T) T {
 	if condition {
@@ -63,16 +63,16 @@ func choose[T any](condition bool, yes, no T) T {
 func (f *findings) study(name, kind string, request, reply func(call) interface{}) {
 	f.kinds[name] = kind
 	for _, c := range calls {
-		args, answer := reflect.ValueOf(request(c)), reflect.ValueOf(reply(c))
+		args, response := reflect.ValueOf(request(c)), reflect.ValueOf(reply(c))
 		f.sample(requestTerm, name, args, uint64(c.term))
 		f.sample(choose(kind == "vote", lastIndex, prevIndex), name, args, uint64(c.index))
 		f.sample(choose(kind == "vote", lastTerm, prevTerm), name, args, uint64(c.logTerm))
-		f.sample(choose(kind == "vote", granted, success), name, answer, choose[uint64](c.yes, 1, 0))
+		f.sample(choose(kind == "vote", granted, success), name, response, choose[uint64](c.yes, 1, 0))
 		if kind == "append" {
 			f.entries[name] = &commandSlices(args)[0]
 			f.sample(leaderCommit, name, args, uint64(c.commit))
 			if c.yes {
-				f.sample(matchIndex, name, answer, uint64(c.index+2))
+				f.sample(matchIndex, name, response, uint64(c.index+2))
 			}
 		}
 	}
@@ -89,8 +89,8 @@ var methods = []struct {
 	request, reply func(call) interface{}
 	want           string
 }{
-	{"the paper's RequestVote", "vote", askForVote, answerVote, "granted M: VoteGranted, " + voteRequestFields},
-	{"the paper's AppendEntries", "append", sendEntries, answerEntries,
+	{"the paper's RequestVote", "vote", askForVote, replyToVote, "granted M: VoteGranted, " + voteRequestFields},
+	{"the paper's AppendEntries", "append", sendEntries, replyToEntries,
 		"leader-commit M: LeaderCommit, " + appendRequestFields + ", success M: Success, term M: Term"},
 	{"a refusal in place of a grant", "vote", askForVote, func(c call) interface{} {
 		type reply struct{ Refused bool }
@@ -107,7 +107,7 @@ var methods = []struct {
 	{"a request with the commit index, and the length of the log", "vote", func(c call) interface{} {
 		type args struct{ Epoch, LastCommit, Length, Top int }
 		return args{c.term, c.commit, c.index + 1, c.logTerm}
-	}, answerVote, "granted M: VoteGranted, last-index M: Length, last-term M: Top, term M: Epoch"},
+	}, replyToVote, "granted M: VoteGranted, last-index M: Length, last-term M: Top, term M: Epoch"},
 	{"a header that all requests share, and the last entry as a whole", "vote", func(c call) interface{} {
 		type Header struct{ From, Term int }
 		type args struct {
@@ -115,14 +115,14 @@ var methods = []struct {
 			Last entry
 		}
 		return &args{Header{c.from, c.term}, entry{Term: c.logTerm, Index: c.index}}
-	}, answerVote, "granted M: VoteGranted, last-index M: Last.Index, last-term M: Last.Term, term M: Header.Term"},
+	}, replyToVote, "granted M: VoteGranted, last-index M: Last.Index, last-term M: Last.Term, term M: Header.Term"},
 	{"a position in a struct without a name", "vote", func(c call) interface{} {
 		type args struct {
 			Term int
 			Last struct{ Index, Term int }
 		}
 		return &args{c.term, struct{ Index, Term int }{c.index, c.logTerm}}
-	}, answerVote, "granted M: VoteGranted, last-index M: Last.Index, last-term M: Last.Term, term M: Term"},
+	}, replyToVote, "granted M: VoteGranted, last-index M: Last.Index, last-term M: Last.Term, term M: Term"},
 	{"a reply with the next index", "append", sendEntries, func(c call) interface{} {
 		type reply struct {
 			Ok        bool
@@ -133,7 +133,7 @@ var methods = []struct {
 	{"a request without the commit index", "append", func(c call) interface{} {
 		c.commit = 0
 		return sendEntries(c)
-	}, answerEntries, appendRequestFields + ", success M: Success, term M: Term"},
+	}, replyToEntries, appendRequestFields + ", success M: Success, term M: Term"},
 }
 
 func TestMethods(t *testing.T) {
@@ -185,8 +185,8 @@ func TestUnreadableMethods(t *testing.T) {
 	t.Run("a name that two methods lack is refused with each field once", func(t *testing.T) {
 		f := newFindings()
 		f.give([]string{"term=Epoch"})
-		f.study("PreVote", "vote", askForVote, answerVote)
-		f.study("Vote", "vote", askForVote, answerVote)
+		f.study("PreVote", "vote", askForVote, replyToVote)
+		f.study("Vote", "vote", askForVote, replyToVote)
 		expect(t, "the error", fmt.Sprint(f.checkGiven()),
 			"--field term=Epoch: there is no such field among CandidateId, LastLogIndex, LastLogTerm, Term")
 	})
@@ -210,8 +210,8 @@ func TestKindsOfRequests(t *testing.T) {
 	snapshot := mark{index: 7, term: 2, number: 7}.bytes()
 
 	f := newFindings()
-	f.study("Append", "append", sendEntries, answerEntries)
-	f.study("Vote", "vote", func(c call) interface{} { return &marked{c.term, c.index, c.logTerm, 0, false} }, answerVote)
+	f.study("Append", "append", sendEntries, replyToEntries)
+	f.study("Vote", "vote", func(c call) interface{} { return &marked{c.term, c.index, c.logTerm, 0, false} }, replyToVote)
 	f.Methods["Install"] = &method{Kind: "install", Term: &field{Path: []int{0}}}
 	f.PreVotes = map[string]bool{
 		shapeOf("Vote", reflect.ValueOf(marked{Trial: true})):    true,

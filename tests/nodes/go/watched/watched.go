@@ -27,7 +27,7 @@ type Raft struct {
 
 type Reply struct{ Granted bool }
 
-type answer bool
+type flag bool
 
 func (r *Raft) Do(command string) bool {
 	reflect.ValueOf(r).MethodByName(command).Call(nil)
@@ -42,7 +42,7 @@ func (r *Raft) next() uint64 {
 func (r *Raft) Statements() {
 	r.term, r.vote =
 		r.next(), 1
-	if r.leads = true; answer(r.leads) {
+	if r.leads = true; flag(r.leads) {
 		atomic.AddUint64(&r.term, 1)
 	}
 	for r.log = []uint64{1, 1}; r.commit < 2; r.commit++ {

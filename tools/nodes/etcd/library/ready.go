@@ -58,7 +58,7 @@ func (n *node) take() {
 		n.sendAll()
 	}
 	for _, state := range ready.ReadStates {
-		n.answerRead(state)
+		n.completeRead(state)
 	}
 }
 

@@ -87,7 +87,7 @@ func (n *node) read(input *C.struct_etcd_input) {
 	n.raft.ReadIndex(context)
 }
 
-func (n *node) answerRead(state raft.ReadState) {
+func (n *node) completeRead(state raft.ReadState) {
 	n.endReads(func(each *read) bool {
 		if each.context != string(state.RequestCtx) {
 			return false

@@ -21,7 +21,7 @@ const probeTimeout = 2 * time.Minute
 // The replies to the probe's calls, by name. Any other call gives EPERM.
 var probeReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
 
-// probe returns the answers of the program to an incarnation. With `disturbed`, it changes
+// probe returns the outputs of the program to an incarnation. With `disturbed`, it changes
 // everything that must not matter.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	command := exec.Command(program)
@@ -40,7 +40,7 @@ func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	defer in.Close()
 	defer time.AfterFunc(probeTimeout, func() { command.Process.Kill() }).Stop()
 
-	var answers []byte
+	var outputs []byte
 	reader := bufio.NewReader(out)
 	fmt.Fprintf(in, `{"input":"start","node":1,"nodes":2,"life":1,"seed":%d,"election_timeout_min_us":150000}`+"\n", seed)
 	for step := 1; step <= steps; step++ {
@@ -55,13 +55,13 @@ func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 		if err != nil || !bytes.Contains(line, []byte(`"send"`)) {
 			return nil, fmt.Errorf("the probe has failed in step %d: %s", step, bytes.TrimSpace(line))
 		}
-		answers = append(answers, line...)
+		outputs = append(outputs, line...)
 		fmt.Fprintf(in, `{"input":"timer","now_us":%d}`+"\n", step*10000)
 	}
 	if threads, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", command.Process.Pid)); err == nil && len(threads) > 1 {
 		return nil, fmt.Errorf("the probe has %d threads", len(threads))
 	}
-	return answers, nil
+	return outputs, nil
 }
 
 func compareProbes(program string) error {

@@ -1,5 +1,5 @@
 // The probe is a node without a Raft. It sends digests of all that Go leaves to chance, so
-// its answers change if any of that does not follow from the seed.
+// its outputs change if any of that does not follow from the seed.
 package main
 
 import (

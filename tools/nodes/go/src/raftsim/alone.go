@@ -22,7 +22,7 @@ func newStandIn() *standIn {
 	return &standIn{modes: map[string]int{"/": folder, "/tmp": folder, firstFolder: folder, os.DevNull: syscall.S_IFCHR}}
 }
 
-func (s *standIn) answer(call string, arguments []interface{}) values {
+func (s *standIn) respond(call string, arguments []interface{}) values {
 	result, mode := 0, syscall.S_IFREG
 	switch call {
 	case "open", "mkdir", "stat":

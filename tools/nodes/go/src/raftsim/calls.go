@@ -73,8 +73,8 @@ func (n *Node) send(p *packet) {
 			"a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
 	} else {
 		n.step.hasSent = true
-		watch.Sends(p.To, len(n.step.answer.send), p.IsReply)
-		n.step.answer.send = append(n.step.answer.send, p)
+		watch.Sends(p.To, len(n.step.output.send), p.IsReply)
+		n.step.output.send = append(n.step.output.send, p)
 	}
 }
 

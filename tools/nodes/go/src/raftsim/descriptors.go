@@ -230,7 +230,7 @@ func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to end
 			receiver = d.caller
 		}
 		watch.Sends(receiver, -1, true)
-		the.step.answer.noteSentTo(receiver)
+		the.step.output.noteSentTo(receiver)
 	}
 	switch {
 	case d.kind == file:

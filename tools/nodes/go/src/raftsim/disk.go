@@ -46,7 +46,7 @@ func (n *Node) Store(changes ...Change) {
 		}
 	}
 	if len(changes) > 0 {
-		n.step.answer.Store = append(n.step.answer.Store, append([]Change(nil), changes...))
+		n.step.output.Store = append(n.step.output.Store, append([]Change(nil), changes...))
 	}
 }
 
@@ -55,7 +55,7 @@ func (n *Node) Sync() {
 	if d := &n.disk; !n.step.starting {
 		done := make(chan struct{})
 		d.waiting = append(d.waiting, done)
-		n.step.answer.Sync = d.durable + uint64(len(d.waiting))
+		n.step.output.Sync = d.durable + uint64(len(d.waiting))
 		<-done
 	}
 }

@@ -112,7 +112,7 @@ func (n *Node) Late(call string) time.Duration {
 	if wait > h.until-now { // the wait for progress begins then
 		wait = h.until - now
 	}
-	h.served, n.step.answer.Held = now+lateShare*wait, "the service's call of "+call
+	h.served, n.step.output.Held = now+lateShare*wait, "the service's call of "+call
 	return time.Duration(wait)
 }
 

@@ -14,7 +14,7 @@ const stopped = 251
 // between two copies, so all incarnations begin alike. It ends as its copy does, unless that was stopped.
 func forkIncarnations(p *pipe) {
 	json.Unmarshal([]byte("{}"), new(input)) // encoding/json studies each type once
-	json.Marshal(new(answer))
+	json.Marshal(new(output))
 	done, status := []byte("{}\n"), new(syscall.WaitStatus)
 	for {
 		child, _, err := realCall(syscall.SYS_CLONE, uintptr(syscall.SIGCHLD), 0, 0, 0, 0, 0)

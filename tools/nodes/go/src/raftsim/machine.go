@@ -63,7 +63,7 @@ func (v *values) data() []byte {
 // waits for the disk, other goroutines go on.
 func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
 	if m.standIn != nil {
-		m.reply = m.standIn.answer(name, arguments)
+		m.reply = m.standIn.respond(name, arguments)
 	} else {
 		m.format(name, arguments)
 		the.step.pipe.write(m.line)

@@ -59,7 +59,7 @@ type input struct {
 	OneStream               bool   `json:"one_stream"`
 }
 
-type answer struct {
+type output struct {
 	Role     string      `json:"role,omitempty"`
 	Leads    *bool       `json:"leads,omitempty"`
 	Term     uint64      `json:"term"`
@@ -88,7 +88,7 @@ type answer struct {
 	send []*packet
 }
 
-func (a *answer) noteSentTo(node int) {
+func (a *output) noteSentTo(node int) {
 	for _, each := range a.SentTo {
 		if each == node {
 			return
@@ -202,7 +202,7 @@ type pipe struct {
 	shadow shadow
 }
 
-// open moves the answers out of the way of what the program prints.
+// open moves the outputs out of the way of what the program prints.
 func (p *pipe) open() {
 	p.out, _, _ = realCall(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
 	realCall(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
@@ -272,17 +272,17 @@ func (p *pipe) send(value interface{}, packets ...*packet) {
 		Fail("%v", err)
 	}
 	if len(packets) == 0 {
-		p.writeAnswer(p.text.Bytes())
+		p.writeOutput(p.text.Bytes())
 		return
 	}
 	p.sent = append(append(p.sent[:0], bytes.TrimSuffix(p.text.Bytes(), []byte("}\n"))...), `,"send":[`...)
 	for _, each := range packets {
 		p.sent = append(p.wire.appendPacket(p.sent, each), ',')
 	}
-	p.writeAnswer(append(p.sent[:len(p.sent)-1], "]}\n"...))
+	p.writeOutput(append(p.sent[:len(p.sent)-1], "]}\n"...))
 }
 
-func (p *pipe) writeAnswer(line []byte) {
+func (p *pipe) writeOutput(line []byte) {
 	if the.Life > 0 && !isAlone() && !bytes.HasPrefix(line, []byte(`{"error":`)) {
 		line = sites.WithNewLines(line)
 	}

@@ -198,14 +198,14 @@ func Run(options Options, start func(n *Node) Raft) {
 // without a command may be left out.
 func (n *Node) Applied(index uint64, command string) {
 	watch.Applies(index)
-	n.step.answer.Apply = append(n.step.answer.Apply, applied{Index: index, Command: known(command)})
+	n.step.output.Apply = append(n.step.output.Apply, applied{Index: index, Command: known(command)})
 }
 
 // Restored reports that the state machine was replaced by its state after the
 // entry at this index.
 func (n *Node) Restored(index uint64) {
 	watch.Applies(index)
-	n.step.answer.Apply = append(n.step.answer.Apply, applied{Restore: &index})
+	n.step.output.Apply = append(n.step.output.Apply, applied{Restore: &index})
 }
 
 // Try is for State, where a call might wait for a lock. It runs f in a new

@@ -27,7 +27,7 @@ func setSeed(seed uint64)
 // panic that is not recovered, and at an exit; and where the runtime prints a stack.
 //
 //go:linkname setHooks
-func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), answers int)
+func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), outputFD int)
 
 // heldMutexes returns how many mutexes are locked or waited for.
 //

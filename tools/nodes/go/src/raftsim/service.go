@@ -77,10 +77,10 @@ func (n *Node) addResult(in *input, name, value string, err error) {
 	if err != nil {
 		r = result{ID: in.ID, Outcome: "unknown", Reason: fmt.Sprintf("%s returned %q", name, err)}
 	} else {
-		watch.Answers()
+		watch.Responds()
 	}
 	if errors.Is(err, ErrRefused) {
 		r.Outcome, r.Leader = "refused", n.step.shown.state.Leader
 	}
-	n.step.answer.Results = append(n.step.answer.Results, r)
+	n.step.output.Results = append(n.step.output.Results, r)
 }

@@ -25,7 +25,7 @@ type shadow struct {
 var watchKey = []byte(`,"watch":true`)
 
 // begin returns the input without that key. If it had the key, begin returns in the shadow too.
-func (s *shadow) begin(line []byte, answers uintptr) []byte {
+func (s *shadow) begin(line []byte, outputFD uintptr) []byte {
 	at := bytes.Index(line, watchKey)
 	if at < 0 {
 		return line
@@ -44,7 +44,7 @@ func (s *shadow) begin(line []byte, answers uintptr) []byte {
 		closeReal(other)
 		s.exists, s.process, s.fd = true, process, own
 	default:
-		closeReal(own, 0, 1, 2, answers)
+		closeReal(own, 0, 1, 2, outputFD)
 		s.isSelf, s.fd = true, other
 		startTicks()
 		watch.Begin()
@@ -100,20 +100,20 @@ func (s *shadow) compare(line []byte) {
 }
 
 // report ends the shadow.
-func (s *shadow) report(answer []byte) {
-	s.compare(answer)
+func (s *shadow) report(output []byte) {
+	s.compare(output)
 	s.pass(watch.End())
 	exit(0)
 }
 
-// complete writes the answer, with the shadow's report if there is one.
-func (s *shadow) complete(answer []byte, p *pipe) {
-	s.pass(answer)
+// complete writes the output, with the shadow's report if there is one.
+func (s *shadow) complete(output []byte, p *pipe) {
+	s.pass(output)
 	realCall(syscall.SYS_SHUTDOWN, s.fd, syscall.SHUT_WR, 0, 0, 0, 0)
 	s.exists = false
 	if s.moveSize(syscall.SYS_RECVFROM) && s.size > 0 {
-		end := len(answer) - len("}\n")
-		p.write(answer[:end])
+		end := len(output) - len("}\n")
+		p.write(output[:end])
 		p.write(append(s.buffer[:0], `,"watched":`...))
 		for part := s.buffer[:]; s.size > 0; s.size -= uint64(len(part)) {
 			if s.size < uint64(len(part)) {
@@ -124,13 +124,13 @@ func (s *shadow) complete(answer []byte, p *pipe) {
 			}
 			p.write(part)
 		}
-		answer = answer[end:]
+		output = output[end:]
 	}
 	closeReal(s.fd)
 	for err := syscall.EINTR; err == syscall.EINTR; {
 		_, _, err = realCall(syscall.SYS_WAIT4, s.process, 0, 0, 0, 0, 0)
 	}
-	p.write(answer)
+	p.write(output)
 }
 
 // peek is State for a shadow.

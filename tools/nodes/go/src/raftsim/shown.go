@@ -19,8 +19,8 @@ func (e *Entry) equals(other *Entry) bool {
 		(e.Members == other.Members || reflect.DeepEqual(e.Members, other.Members))
 }
 
-// update puts into the answer what has changed.
-func (s *shown) update(now State, hides []string, a *answer) {
+// update puts into the output what has changed.
+func (s *shown) update(now State, hides []string, a *output) {
 	before := s.state
 	s.state = now
 	a.Term, a.Applied = now.Term, now.Applied

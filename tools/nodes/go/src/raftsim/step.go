@@ -32,7 +32,7 @@ type step struct {
 	pipe   pipe
 	start  *input
 	offset int64 // the process's clock minus raftsim's
-	answer answer
+	output output
 	shown  shown
 	number uint64
 
@@ -153,8 +153,8 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 	n.turns.holds.until = s.start.PreemptsUntil*1000 + s.offset
 	n.observe(false)
 	for {
-		s.pipe.send(&s.answer, s.answer.send...)
-		s.answer, n.kernel.hasActed = answer{}, false
+		s.pipe.send(&s.output, s.output.send...)
+		s.output, n.kernel.hasActed = output{}, false
 		n.handle(s.pipe.read())
 	}
 }
@@ -211,11 +211,11 @@ func (n *Node) handle(in *input) {
 		return
 	}
 	if state := &s.shown.state; *taken {
-		s.answer.Accepted = true
+		s.output.Accepted = true
 	} else if state.Leads {
-		s.answer.Rejected = "later"
+		s.output.Rejected = "later"
 	} else {
-		s.answer.Rejected = state.Leader
+		s.output.Rejected = state.Leader
 	}
 }
 
@@ -261,7 +261,7 @@ func (n *Node) deliver(in *input) *bool {
 
 func (n *Node) read(in *input) {
 	ready := n.raft.Read(in.Lease)
-	if a := &n.step.answer; ready {
+	if a := &n.step.output; ready {
 		a.Ready = append(a.Ready, in.ID)
 	} else {
 		a.Refused = append(a.Refused, refusal{in.ID, n.step.shown.state.Leader})
@@ -287,7 +287,7 @@ func (n *Node) state() State {
 func (n *Node) look() {
 	s, state := &n.step, n.state()
 	s.observing, s.readsEntries = true, true
-	s.shown.update(state, n.options.Hides, &s.answer)
+	s.shown.update(state, n.options.Hides, &s.output)
 	s.observing, s.readsEntries = false, false
 }
 
@@ -297,7 +297,7 @@ func (n *Node) lookBesideHold() {
 	before.log = append([]Entry(nil), before.log...)
 	if !watch.Attempt(n.look) {
 		s.shown, s.observing, s.readsEntries = before, false, false
-		s.answer.Snapshot, s.answer.Truncate, s.answer.Append = nil, 0, nil
+		s.output.Snapshot, s.output.Truncate, s.output.Append = nil, 0, nil
 		if n.turns.delayed != nil {
 			n.turns.release()
 		}
@@ -305,7 +305,7 @@ func (n *Node) lookBesideHold() {
 	}
 }
 
-// observe completes the answer.
+// observe completes the output.
 func (n *Node) observe(isTimer bool) {
 	s, before := &n.step, n.step.shown.state
 	if n.turns.holds.isOn {
@@ -318,7 +318,7 @@ func (n *Node) observe(isTimer bool) {
 	s.hasShownEntry = s.hasShownEntry || len(s.shown.log) > 0
 
 	// raftsim decides which parts of an unfinished change count.
-	a := &s.answer
+	a := &s.output
 	a.Unfinished = heldMutexes() > 0 || n.turns.delayed != nil || len(n.disk.waiting)+len(n.kernel.tickets) > 0
 	for _, p := range a.send {
 		if p.Kind == "other" {
@@ -341,14 +341,14 @@ func (n *Node) observe(isTimer bool) {
 	}
 }
 
-// end gives the last answer of this process.
+// end gives the last output of this process.
 func (s *step) end(key, text string) {
 	the.turns.open = false
 	s.pipe.send(map[string]string{key: text})
 	exit(2)
 }
 
-// blame ends the run for something that no answer can show, which is a finding. Unless
+// blame ends the run for something that no output can show, which is a finding. Unless
 // the same has worked before, raftsim first looks whether the adapter is wrong.
 func blame(hasWorked bool, format string, values ...interface{}) {
 	text := fmt.Sprintf(format, values...)

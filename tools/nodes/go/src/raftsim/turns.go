@@ -146,7 +146,7 @@ func (t *turns) delay(longest time.Duration, odds int, talks bool) int64 {
 	since := the.clock.now
 	t.delayed, t.odds = the.clock.alarm(longest), odds
 	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
-		the.step.answer.Held = watch.Holds(talks)
+		the.step.output.Held = watch.Holds(talks)
 	}
 	<-t.delayed.rung
 	watch.GoesOn()
@@ -156,7 +156,7 @@ func (t *turns) delay(longest time.Duration, odds int, talks bool) int64 {
 
 // release ends a delay that keeps raftsim from reading the state.
 func (t *turns) release() {
-	the.step.answer.Held = ""
+	the.step.output.Held = ""
 	the.clock.ring(t.delayed)
 	the.clock.runUntilIdle()
 }

@@ -21,12 +21,12 @@ var sim struct {
 	polled  []*pollDesc
 	held    int // mutexes that are locked or waited for
 
-	turn    func(atLock bool, held int)
-	panics  func(value any)
-	exits   func(code int)
-	main    func()
-	inMain  bool
-	answers uintptr // the descriptor
+	turn     func(atLock bool, held int)
+	panics   func(value any)
+	exits    func(code int)
+	main     func()
+	inMain   bool
+	outputFD uintptr // the descriptor
 
 	showsStack bool // the runtime prints to that descriptor
 
@@ -71,7 +71,7 @@ func SimStack() (low, high uintptr) { return getg().stack.lo, getg().stack.hi }
 //go:nosplit
 func write(fd uintptr, p unsafe.Pointer, n int32) int32 {
 	if sim.showsStack {
-		fd = sim.answers
+		fd = sim.outputFD
 	}
 	return write1(fd, p, n)
 }
@@ -137,7 +137,7 @@ func simMain(own func()) func() {
 // simShowStack prints where the running goroutine is, and ends the process. If the
 // runtime is on a stack of its own, the signal comes again.
 func simShowStack(c *sigctxt, gp *g) {
-	if sim.answers != 0 && gp == gp.m.curg {
+	if sim.outputFD != 0 && gp == gp.m.curg {
 		sim.showsStack = true
 		print("\n")
 		tracebacktrap(c.sigpc(), c.sigsp(), c.siglr(), gp)
@@ -162,8 +162,8 @@ func simBypass() {
 		`Use those of package syscall"}` + "\n")
 }
 
-func simEnd(answer string) {
-	write1(sim.answers, stringStructOf(&answer).str, int32(len(answer)))
+func simEnd(output string) {
+	write1(sim.outputFD, stringStructOf(&output).str, int32(len(output)))
 	exit(2)
 }
 
@@ -198,8 +198,8 @@ func simSetSeed(seed uint64) {
 }
 
 //go:linkname simSetHooks raftsim.setHooks
-func simSetHooks(turn func(bool, int), panics func(any), exits func(int), answers int) {
-	sim.turn, sim.panics, sim.exits, sim.answers = turn, panics, exits, uintptr(answers)
+func simSetHooks(turn func(bool, int), panics func(any), exits func(int), outputFD int) {
+	sim.turn, sim.panics, sim.exits, sim.outputFD = turn, panics, exits, uintptr(outputFD)
 }
 
 //go:linkname simReplaceMain raftsim.replaceMain

@@ -49,13 +49,13 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	if _, hasSnapshot := markIn(x.body); !hasSnapshot { // a snapshot may not restart the timer
 		to.heard, to.asked = time.Now(), time.Time{}
 	}
-	answer := encode(s.deliver(x).Interface())
+	response := encode(s.deliver(x).Interface())
 	if s.lastCommand != "" && carries(sent, s.lastCommand) {
 		to.cut = true
 		return false
 	}
 	time.Sleep(time.Millisecond)
-	decode(answer, reply)
+	decode(response, reply)
 	return true
 }
 

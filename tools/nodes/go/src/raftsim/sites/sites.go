@@ -102,14 +102,14 @@ func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { ret
 
 var room [1 << 18]byte
 
-// WithNewLines returns the answer with the lines that have run for the first time. The result
+// WithNewLines returns the output with the lines that have run for the first time. The result
 // is valid until the next call.
-func WithNewLines(answer []byte) []byte {
+func WithNewLines(output []byte) []byte {
 	if !hasNewLines {
-		return answer
+		return output
 	}
 	hasNewLines = false
-	text := appendLines(append(append(room[:0], answer[:len(answer)-len("}\n")]...), `,"lines":`...), `,"ran":[`,
+	text := appendLines(append(append(room[:0], output[:len(output)-len("}\n")]...), `,"lines":`...), `,"ran":[`,
 		func(s *Site) bool {
 			isNew := s.state == hasRun
 			if isNew {

@@ -109,7 +109,7 @@ func decides(line int) {
 // results has each goroutine's last return, apart from those of the calls in it.
 var results map[uint64][]frame
 
-// A step that returns more often is in a loop, and its answers have no statement.
+// A step that returns more often is in a loop, and its responses have no statement.
 const maxReturns = 1 << 16
 
 var nReturns int

@@ -27,11 +27,11 @@ type Item struct {
 }
 
 var (
-	on      bool // the step is watched, and no peek is under way
-	peeking bool
-	items   []*Item
-	answers int64
-	applyCh unsafe.Pointer
+	on         bool // the step is watched, and no peek is under way
+	peeking    bool
+	items      []*Item
+	nResponses int64
+	applyCh    unsafe.Pointer
 )
 
 // aside runs this package's own work so that the step goes on as it would have.
@@ -80,7 +80,7 @@ func End() (list []byte) {
 	return list
 }
 
-// Sends notes a message, with its position among those of the answer, or -1. If it may be a
+// Sends notes a message, with its position among those of the output, or -1. If it may be a
 // reply, it belongs to the handler from which the goroutine has just returned.
 func Sends(to, position int, mayReply bool) {
 	aside(func() {
@@ -130,12 +130,12 @@ func noteHold() { add(Item{What: "held", Stack: stackOf(hold.calls[:hold.count])
 // ForgetHold says that the last hold is long over.
 func ForgetHold() { hold.count = 0 }
 
-// Answers notes that the goroutine's Put or Get has succeeded.
-func Answers() {
+// Responds notes that the goroutine's Put or Get has succeeded.
+func Responds() {
 	aside(func() {
 		// Without a stack, End would leave the item out.
-		add(Item{What: "answer", Value: answers, Stack: append([]frame{}, results[goroutine()]...)})
-		answers++
+		add(Item{What: "answer", Value: nResponses, Stack: append([]frame{}, results[goroutine()]...)})
+		nResponses++
 	})
 }
 
