@@ -84,8 +84,8 @@ func (s *Server) save() {
 	s.node.Sync()
 }
 
-// holdUp may be delayed before a lock, sleeps with one, or waits for the disk.
-func (s *Server) holdUp() {
+// delay may be delayed before a lock, sleeps with one, or waits for the disk.
+func (s *Server) delay() {
 	var other sync.Mutex
 	switch rand.Intn(3) {
 	case 0:
@@ -103,7 +103,7 @@ func (s *Server) holdUp() {
 func (s *Server) change(assignments ...func()) {
 	for _, i := range rand.Perm(len(assignments)) {
 		assignments[i]()
-		s.holdUp()
+		s.delay()
 	}
 	s.save()
 }
@@ -140,7 +140,7 @@ func (s *Server) compact(_, _ uint64) {
 	s.enter()
 	defer s.leave()
 	s.Snapshot = snapshot{s.at(s.applied), copyOf(s.values)}
-	s.holdUp()
+	s.delay()
 	s.trim(false)
 	s.save()
 }
@@ -277,7 +277,7 @@ func (s *Server) Append(r Request, reply *Reply) {
 		s.Snapshot = *r.Snapshot
 		s.save()
 		s.restore()
-		s.holdUp()
+		s.delay()
 		s.trim(has("keeps-conflicts"))
 		s.save()
 	}
@@ -291,7 +291,7 @@ func (s *Server) Append(r Request, reply *Reply) {
 		if before := r.At.Index + uint64(i); before == s.last() || s.at(before+1).Term != e.Term {
 			kept := before - s.Dropped
 			s.Log = s.Log[:kept:kept]
-			s.holdUp()
+			s.delay()
 			s.Log = append(s.Log, r.Entries[i:]...)
 			s.save()
 			break

@@ -6,7 +6,7 @@ import "math/rand"
 // and the earlier draws for that purpose in that step. So an edit that takes one more lock, as
 // gob does in a call of persist, moves no timer and no later step.
 type draws struct {
-	incarnation, yield, delay, hold, arrival, service, idle *rand.Rand
+	incarnation, yield, delay, preemption, arrival, service, idle *rand.Rand
 }
 
 func newDraws(seed uint64, hasOneStream bool) draws {

@@ -83,7 +83,7 @@ type output struct {
 
 	Unfinished bool   `json:"unfinished,omitempty"`
 	SentTo     []int  `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
-	Held       string `json:"held,omitempty"`
+	Preempted  string `json:"held,omitempty"`
 
 	send []*packet
 }

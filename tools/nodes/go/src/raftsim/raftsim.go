@@ -213,7 +213,7 @@ func (n *Node) Restored(index uint64) {
 func Try(f func()) bool {
 	returned := false
 	go func() {
-		if roles := the.turns.holds.roles; roles != nil {
+		if roles := the.turns.preemptions.roles; roles != nil {
 			roles[watch.Goroutine()] = isTried
 			defer delete(roles, watch.Goroutine())
 		}

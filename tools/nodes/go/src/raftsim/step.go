@@ -67,7 +67,7 @@ func init() {
 	n.clock.begin(in)
 	n.turns.seed(n.Seed)
 	if in.PreemptsUntil != 0 {
-		n.turns.holds.begin(&n.turns)
+		n.turns.preemptions.begin(&n.turns)
 	}
 	n.kernel.boot(n)
 	setHooks(turn, panicked, exited, int(n.step.pipe.out))
@@ -150,7 +150,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 		watch.Peek = n.peek
 	}
 	s.offset = n.clock.now - s.start.Now*1000
-	n.turns.holds.until = s.start.PreemptsUntil*1000 + s.offset
+	n.turns.preemptions.until = s.start.PreemptsUntil*1000 + s.offset
 	n.observe(false)
 	for {
 		s.pipe.send(&s.output, s.output.send...)
@@ -192,14 +192,14 @@ func (n *Node) handle(in *input) {
 	if in.Input != "timer" {
 		t.arrive(now)
 	}
-	if t.delayed == nil && now > t.holds.shown {
-		watch.ForgetHold()
+	if t.delayed == nil && now > t.preemptions.shown {
+		watch.ForgetPreemption()
 	}
 	n.clock.advance(now)
 
 	var taken *bool
 	if in.Input != "timer" {
-		t.first, t.holds.arrived = isArrival, isArrival
+		t.first, t.preemptions.arrived = isArrival, isArrival
 		taken = n.deliver(in)
 		n.clock.runUntilIdle()
 	}
@@ -291,8 +291,8 @@ func (n *Node) look() {
 	s.observing, s.readsEntries = false, false
 }
 
-// lookBesideHold ends the hold if State fails, because the hold may be the reason.
-func (n *Node) lookBesideHold() {
+// readStateWhilePreempted ends the preemption if State fails, because the preemption may be the reason.
+func (n *Node) readStateWhilePreempted() {
 	s, before := &n.step, n.step.shown
 	before.log = append([]Entry(nil), before.log...)
 	if !watch.Attempt(n.look) {
@@ -308,8 +308,8 @@ func (n *Node) lookBesideHold() {
 // observe completes the output.
 func (n *Node) observe(isTimer bool) {
 	s, before := &n.step, n.step.shown.state
-	if n.turns.holds.isOn {
-		n.lookBesideHold()
+	if n.turns.preemptions.isOn {
+		n.readStateWhilePreempted()
 	} else {
 		n.look()
 	}

@@ -31,10 +31,10 @@ type turns struct {
 	// The first lock after an input is not delayed: the network does that.
 	first bool
 
-	delayed *alarm // wakes the one goroutine that is delayed
-	odds    int    // an input ends that delay with a chance of one in so many
-	rested  int64  // no delay at a lock begins before this
-	holds   holds
+	delayed     *alarm // wakes the one goroutine that is delayed
+	odds        int    // an input ends that delay with a chance of one in so many
+	rested      int64  // no delay at a lock begins before this
+	preemptions preemptions
 
 	count     int // in this step
 	step      int
@@ -95,7 +95,7 @@ func turn(atLock bool, held int) {
 	}
 	if t.yields && t.draws.yield.Intn(odds) == 0 {
 		runtime.Gosched()
-		t.holds.yields()
+		t.preemptions.yields()
 	}
 }
 
@@ -146,17 +146,17 @@ func (t *turns) delay(longest time.Duration, odds int, talks bool) int64 {
 	since := the.clock.now
 	t.delayed, t.odds = the.clock.alarm(longest), odds
 	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
-		the.step.output.Held = watch.Holds(talks)
+		the.step.output.Preempted = watch.Preempted(talks)
 	}
 	<-t.delayed.rung
 	watch.GoesOn()
-	t.delayed, t.holds.shown = nil, the.clock.now+int64(longest)
+	t.delayed, t.preemptions.shown = nil, the.clock.now+int64(longest)
 	return the.clock.now - since
 }
 
 // release ends a delay that keeps raftsim from reading the state.
 func (t *turns) release() {
-	the.step.output.Held = ""
+	the.step.output.Preempted = ""
 	the.clock.ring(t.delayed)
 	the.clock.runUntilIdle()
 }
@@ -178,7 +178,7 @@ func (t *turns) arrive(now int64) {
 
 // resume lets the goroutines that poll see what the input has changed.
 func (t *turns) resume(c *clock) {
-	t.first, t.holds.arrived = false, false
+	t.first, t.preemptions.arrived = false, false
 	waits := t.polling
 	if t.polling = nil; len(waits) > 0 {
 		t.again()

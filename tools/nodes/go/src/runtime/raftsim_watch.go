@@ -7,8 +7,8 @@ package runtime
 
 import "unsafe"
 
-// A simHold is a mutex that is locked, or one reader of it.
-type simHold struct {
+// A simHeldLock is a mutex that is locked, or one reader of it.
+type simHeldLock struct {
 	lock      unsafe.Pointer
 	goroutine uint64
 	location  string
@@ -16,8 +16,8 @@ type simHold struct {
 
 var simWatch struct {
 	// A lock may be taken long before a watched step, so all steps keep this list.
-	holds  [64]simHold // the oldest first
-	nHolds int
+	locks  [64]simHeldLock // the oldest first
+	nLocks int
 
 	switches uint64
 	peeks    bool
@@ -32,25 +32,25 @@ var simWatch struct {
 func SimPeeks() bool { return simWatch.peeks }
 
 func SimTaken(lock unsafe.Pointer) {
-	if w := &simWatch; w.nHolds < len(w.holds) {
-		w.holds[w.nHolds] = simHold{lock: lock, goroutine: simGoroutine()}
-		w.nHolds++
+	if w := &simWatch; w.nLocks < len(w.locks) {
+		w.locks[w.nLocks] = simHeldLock{lock: lock, goroutine: simGoroutine()}
+		w.nLocks++
 	}
 }
 
-// SimReleased prefers the goroutine's own hold, but any goroutine may unlock a mutex.
+// SimReleased prefers the goroutine's own lock, but any goroutine may unlock a mutex.
 func SimReleased(lock unsafe.Pointer) {
 	w, found := &simWatch, -1
-	for i := w.nHolds - 1; i >= 0; i-- {
-		if w.holds[i].lock == lock {
-			if found = i; w.holds[i].goroutine == simGoroutine() {
+	for i := w.nLocks - 1; i >= 0; i-- {
+		if w.locks[i].lock == lock {
+			if found = i; w.locks[i].goroutine == simGoroutine() {
 				break
 			}
 		}
 	}
 	if found >= 0 {
-		for w.nHolds--; found < w.nHolds; found++ {
-			w.holds[found] = w.holds[found+1]
+		for w.nLocks--; found < w.nLocks; found++ {
+			w.locks[found] = w.locks[found+1]
 		}
 	}
 }
@@ -104,16 +104,16 @@ func simLastSender() []uintptr { return simWatch.sender }
 
 //go:linkname simSetLockLocation raftsim/watch.setLockLocation
 func simSetLockLocation(location string) {
-	if w := &simWatch; w.nHolds > 0 && w.holds[w.nHolds-1].goroutine == simGoroutine() {
-		w.holds[w.nHolds-1].location = location
+	if w := &simWatch; w.nLocks > 0 && w.locks[w.nLocks-1].goroutine == simGoroutine() {
+		w.locks[w.nLocks-1].location = location
 	}
 }
 
 //go:linkname simHolder raftsim/watch.holder
 func simHolder(lock uintptr) (goroutine uint64, location string) {
-	for _, hold := range simWatch.holds[:simWatch.nHolds] {
-		if uintptr(hold.lock) == lock {
-			return hold.goroutine, hold.location
+	for _, held := range simWatch.locks[:simWatch.nLocks] {
+		if uintptr(held.lock) == lock {
+			return held.goroutine, held.location
 		}
 	}
 	return 0, ""
@@ -121,12 +121,12 @@ func simHolder(lock uintptr) (goroutine uint64, location string) {
 
 //go:linkname simHasMutex raftsim.hasMutex
 func simHasMutex() bool {
-	for i := 0; i < simWatch.nHolds; i++ {
-		if simWatch.holds[i].goroutine == simGoroutine() {
+	for i := 0; i < simWatch.nLocks; i++ {
+		if simWatch.locks[i].goroutine == simGoroutine() {
 			return true
 		}
 	}
-	return simWatch.nHolds == len(simWatch.holds)
+	return simWatch.nLocks == len(simWatch.locks)
 }
 
 //go:linkname simVisit raftsim/watch.visitGoroutines

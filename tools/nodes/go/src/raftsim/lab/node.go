@@ -75,19 +75,19 @@ type node struct {
 	service service
 	random  *rand.Rand
 
-	current     uint64 // the term
-	asks        uint64 // the last term in which it has asked for votes
-	led         uint64 // the last term in which it has sent entries or heartbeats
-	leaderKnown uint64 // the last term whose leader it has heard, or GetState has shown it to be
-	leads       bool
-	asked       time.Time // the start of a call of GetState that has not returned
-	steps       int       // the steps since that start
-	held        uint64    // the last term in which its field had a vote
-	unlocked    chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
-	votes       bool      // it has voted in this step
-	commit      uint64
-	terms       map[uint64]uint64 // the term at the last index of each snapshot that it was given
-	delivered   map[uint64]string // the command at each index that the service has got
+	current       uint64 // the term
+	asks          uint64 // the last term in which it has asked for votes
+	led           uint64 // the last term in which it has sent entries or heartbeats
+	leaderKnown   uint64 // the last term whose leader it has heard, or GetState has shown it to be
+	leads         bool
+	asked         time.Time // the start of a call of GetState that has not returned
+	steps         int       // the steps since that start
+	voteFieldTerm uint64    // the last term in which its field had a vote
+	unlocked      chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
+	votes         bool      // it has voted in this step
+	commit        uint64
+	terms         map[uint64]uint64 // the term at the last index of each snapshot that it was given
+	delivered     map[uint64]string // the command at each index that the service has got
 
 	notes, storedNotes notes
 	stored             [][]byte // what the disk has of the persister
@@ -180,9 +180,9 @@ func (n *node) shownVote() int {
 	isNew, atRest := n.votes, n.asked.IsZero()
 	n.votes = false
 	if atRest && n.hasVote() {
-		n.held = n.current
+		n.voteFieldTerm = n.current
 	}
-	isCleared := atRest && !isNew && n.held == n.current && !n.hasVote()
+	isCleared := atRest && !isNew && n.voteFieldTerm == n.current && !n.hasVote()
 	switch {
 	case n.notes.VoteTerm == n.current && !isCleared:
 		return n.notes.Vote

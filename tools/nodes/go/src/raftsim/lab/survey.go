@@ -89,10 +89,10 @@ func (s *survey) await(limit time.Duration, condition func() bool) bool {
 	return false
 }
 
-func (s *survey) all(holds func(*member) bool) func() bool {
+func (s *survey) all(condition func(*member) bool) func() bool {
 	return func() bool {
 		for _, m := range s.members {
-			if !holds(m) {
+			if !condition(m) {
 				return false
 			}
 		}

@@ -23,7 +23,7 @@ type Site struct {
 	Locks   bool // it calls Lock
 	Loops   bool // it may be a loop over events
 
-	Visits uint8 // at which it could have been held
+	Visits uint8 // at which it could have been preempted
 	state  uint8
 }
 

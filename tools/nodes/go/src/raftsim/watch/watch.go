@@ -60,8 +60,8 @@ func Begin() {
 		setChannel(applyCh, make([]uintptr, maxCalls))
 		handlers, results = map[uint64]*handler{}, map[uint64][]frame{}
 		look(noStatement)
-		if hold.talks {
-			noteHold()
+		if lastPreemption.talks {
+			notePreemption()
 		}
 	})
 }
@@ -96,39 +96,41 @@ func Sends(to, position int, mayReply bool) {
 	})
 }
 
-// The last hold may have begun before the watched step, so all steps keep it. It counts when
+// The last preemption may have begun before the watched step, so all steps keep it. It counts when
 // its goroutine goes on, and also before that if it keeps a value from a channel.
-var hold struct {
+var lastPreemption struct {
 	calls     [maxCalls]uintptr
 	count     int
 	goroutine uint64
 	talks     bool
 }
 
-// Holds notes that the goroutine is held up, and returns its file and line, or "".
-func Holds(talks bool) string {
-	hold.count, hold.goroutine, hold.talks = runtime.Callers(1, hold.calls[:]), goroutine(), talks
+// Preempted notes that the goroutine is preempted, and returns its file and line, or "".
+func Preempted(talks bool) string {
+	lastPreemption.count, lastPreemption.goroutine, lastPreemption.talks = runtime.Callers(1, lastPreemption.calls[:]), goroutine(), talks
 	if talks {
-		aside(noteHold)
+		aside(notePreemption)
 	}
-	if stack := stackOf(hold.calls[:hold.count]); stack != nil {
+	if stack := stackOf(lastPreemption.calls[:lastPreemption.count]); stack != nil {
 		return path.Base(stack[0].File) + ":" + strconv.Itoa(stack[0].Line)
 	}
 	return ""
 }
 
-// GoesOn is called by a goroutine that may have been held up.
+// GoesOn is called by a goroutine that may have been preempted.
 func GoesOn() {
-	if on && hold.goroutine == goroutine() {
-		hold.goroutine = 0
-		aside(noteHold)
+	if on && lastPreemption.goroutine == goroutine() {
+		lastPreemption.goroutine = 0
+		aside(notePreemption)
 	}
 }
 
-func noteHold() { add(Item{What: "held", Stack: stackOf(hold.calls[:hold.count])}) }
+func notePreemption() {
+	add(Item{What: "held", Stack: stackOf(lastPreemption.calls[:lastPreemption.count])})
+}
 
-// ForgetHold says that the last hold is long over.
-func ForgetHold() { hold.count = 0 }
+// ForgetPreemption says that the last preemption is long over.
+func ForgetPreemption() { lastPreemption.count = 0 }
 
 // Responds notes that the goroutine's Put or Get has succeeded.
 func Responds() {

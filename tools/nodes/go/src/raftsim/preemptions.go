@@ -9,27 +9,27 @@ import (
 )
 
 const (
-	holdShare  = 8  // holds take one part in so many of a long incarnation
-	holdCredit = 16 // a new site may be so many election timeouts ahead of that share
-	lateShare  = 4  // the service is late for one call in so many, and for at most that part of its time
+	preemptionShare  = 8  // preemptions take one part in so many of a long incarnation
+	preemptionCredit = 16 // a new site may be so many election timeouts ahead of that share
+	lateShare        = 4  // the service is late for one call in so many, and for at most that part of its time
 )
 
-// holds stop a goroutine before a statement of the Raft while it has no mutex, as a busy
+// preemptions stop a goroutine before a statement of the Raft while it has no mutex, as a busy
 // machine may. So a new goroutine, or a send after an unlock, can be overtaken by later
 // messages, and two goroutines can interleave statements that have no lock.
 //
 // As in PCT (Burckhardt et al., 2010), an incarnation has only a few of them. PCT draws their positions
 // from the length of the run, which is not known here. So the chance of a site falls with
-// its visits, and each doubling of those gets about as many holds.
+// its visits, and each doubling of those gets about as many preemptions.
 //
 // A goroutine that loops over events or uses a channel may own the state without a lock. It
-// is held only while it has changed nothing since it woke or had a lock, so that raftsim does
-// not see half of a change. A Raft that starts no goroutine is not held at all, because
+// is preempted only while it has changed nothing since it woke or had a lock, so that raftsim does
+// not see half of a change. A Raft that starts no goroutine is not preempted at all, because
 // its glue may rely on this kit to run one call at a time.
-type holds struct {
-	until  int64 // no hold begins from then on
-	rarity int   // in this incarnation, of holds at sites without a channel
-	rested int64 // the holds so far have used up their share until then
+type preemptions struct {
+	until  int64 // no preemption begins from then on
+	rarity int   // in this incarnation, of preemptions at sites without a channel
+	rested int64 // the preemptions so far have used up their share until then
 	served int64 // the same for those of the service
 
 	hasThreads bool
@@ -38,8 +38,8 @@ type holds struct {
 	switches uint64 // as of the last site
 	changed  bool   // the running goroutine may be in the middle of a change
 	arrived  bool   // no site has run since a message: the network delays that
-	isOn     bool   // a goroutine is held
-	shown    int64  // a watched step names the last hold until then
+	isOn     bool   // a goroutine is preempted
+	shown    int64  // a watched step names the last preemption until then
 }
 
 type role uint8
@@ -49,19 +49,19 @@ const (
 	isTried      // it reads the state for raftsim, which must not get an old one
 )
 
-func (h *holds) begin(t *turns) {
+func (h *preemptions) begin(t *turns) {
 	h.rarity, h.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]role{}
 	sites.Offer = func(s *sites.Site) { t.reach(s) }
 }
 
 func (t *turns) reach(s *sites.Site) {
-	h, isLocked := &t.holds, hasMutex()
+	h, isLocked := &t.preemptions, hasMutex()
 	watch.GoesOn()
 	if isLocked || h.switches != watch.Switches() {
 		h.changed = false
 	}
 	if s.Shares && !isLocked && t.open && !h.arrived && h.hasThreads && t.delayed == nil {
-		t.offerHold(s)
+		t.maybePreempt(s)
 	}
 	if (s.Talks || s.Loops) && h.roles[watch.Goroutine()] == 0 {
 		h.roles[watch.Goroutine()] = mayOwn
@@ -70,8 +70,8 @@ func (t *turns) reach(s *sites.Site) {
 	h.hasThreads, h.arrived = h.hasThreads || s.Starts, h.arrived && s.Line == 0
 }
 
-func (t *turns) offerHold(s *sites.Site) {
-	h, now, timeout := &t.holds, the.clock.now, the.ElectionMin
+func (t *turns) maybePreempt(s *sites.Site) {
+	h, now, timeout := &t.preemptions, the.clock.now, the.ElectionMin
 	if now >= h.until || s.Locks && !t.first && heldMutexes() == 0 { // that lock has its own delay
 		return
 	}
@@ -82,7 +82,7 @@ func (t *turns) offerHold(s *sites.Site) {
 	if !s.Talks {
 		odds *= h.rarity
 	}
-	if now+holdCredit*int64(timeout)/int64(s.Visits) < h.rested || t.draws.hold.Intn(odds) >= 2 {
+	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < h.rested || t.draws.preemption.Intn(odds) >= 2 {
 		return
 	}
 	role, longest := h.roles[watch.Goroutine()], timeout/2 // long enough for the next heartbeat
@@ -95,7 +95,7 @@ func (t *turns) offerHold(s *sites.Site) {
 		h.rested = now
 	}
 	h.isOn = true
-	h.rested += holdShare * t.delay(longest, 2<<t.draws.hold.Intn(4), s.Talks)
+	h.rested += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.Talks)
 	h.isOn = false
 	watch.Before()
 }
@@ -104,7 +104,7 @@ func (t *turns) offerHold(s *sites.Site) {
 // call. It returns how long the goroutine has to wait first, which is 0 without host.preempts.
 // No election waits for a service, so that may be long enough for a follower to fall behind.
 func (n *Node) Late(call string) time.Duration {
-	h, chance, now := &n.turns.holds, n.turns.draws.service, n.clock.now
+	h, chance, now := &n.turns.preemptions, n.turns.draws.service, n.clock.now
 	if now >= h.until || now < h.served || chance.Intn(lateShare) != 0 {
 		return 0
 	}
@@ -112,9 +112,9 @@ func (n *Node) Late(call string) time.Duration {
 	if wait > h.until-now { // the wait for progress begins then
 		wait = h.until - now
 	}
-	h.served, n.step.output.Held = now+lateShare*wait, "the service's call of "+call
+	h.served, n.step.output.Preempted = now+lateShare*wait, "the service's call of "+call
 	return time.Duration(wait)
 }
 
 // yields notes that the goroutine has given way at a point that it has not chosen.
-func (h *holds) yields() { h.switches, h.changed = watch.Switches(), true }
+func (h *preemptions) yields() { h.switches, h.changed = watch.Switches(), true }
