@@ -1,9 +1,9 @@
-The statements of a Raft in Go that a watched step names: tools/nodes/go/src/raftsim/watch.
+The statements of a Raft in Go that a traced step names: tools/nodes/go/src/raftsim/tracing.
 
   $ command -v go >/dev/null || exit 80
   $ slow
-  $ built() { raftsim build-go ../tests/nodes/go/watched -o watched 2>&1 | without_build_notices; }
-  $ steps() { ../tests/support/watch_steps.py ./watched "$@"; }
+  $ built() { raftsim build-go ../tests/nodes/go/traced -o traced 2>&1 | without_build_notices; }
+  $ steps() { ../tests/support/watch_steps.py ./traced "$@"; }
 
 ## A change belongs to the statement that has made it (all)
 
@@ -77,10 +77,10 @@ The effects of a State do not reach the run.
 
 ## A program that does not compile with marks is built without them (all)
 
-  $ cp -r ../tests/nodes/go/watched/ mine; echo 'var raftsimWatch int' >>mine/watched.go
-  $ raftsim build-go mine -o watched 2>&1 | without_build_notices
+  $ cp -r ../tests/nodes/go/traced/ mine; echo 'var raftsimTracing int' >>mine/traced.go
+  $ raftsim build-go mine -o traced 2>&1 | without_build_notices
   $ steps +Statements
-  $ echo 'func wrong(r *Raft) { r.vote = 1; r.term = nothing }' >>mine/watched.go
+  $ echo 'func wrong(r *Raft) { r.vote = 1; r.term = nothing }' >>mine/traced.go
   $ refused raftsim build-go mine | pick -o ':[0-9]*: undefined.*'
   :44: undefined: nothing
 

@@ -185,7 +185,7 @@ func (s *Server) call(id int, method string, r Request) *Reply {
 	return &reply
 }
 
-func (s *Server) watch() {
+func (s *Server) runElections() {
 	for n := s.node; ; s.leave() {
 		timeout := n.ElectionMin + time.Duration(rand.Int63n(int64(n.ElectionMax-n.ElectionMin)+1))
 		time.Sleep(timeout)
@@ -358,7 +358,7 @@ func main() {
 		if has("holds-a-lock") {
 			new(sync.Mutex).Lock()
 		}
-		go s.watch()
+		go s.runElections()
 		return raftsim.Raft{State: s.state, Put: s.execute, Get: s.get, Snapshot: s.compact}
 	})
 }

@@ -76,7 +76,7 @@ var edits = []edit{
 	{file: "sync/rwmutex.go", old: ") TryRLock() bool {",
 		new: ") TryRLock() (locked bool) { if simPeeks() { return true }; defer simTried(&rw.w, &locked);"},
 
-	// A watched step peeks at the state between statements, and asks who has run, and who has sent on a channel.
+	// A traced step peeks at the state between statements, and asks who has run, and who has sent on a channel.
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) Lock() {", new: "@ if simPeeks() { return };"},
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) Unlock() {", new: "@ if simPeeks() { return };"},
 	{file: "sync/rwmutex.go", old: ") TryLock() bool {", new: "@ if simPeeks() { return true };"},
@@ -86,7 +86,7 @@ var edits = []edit{
 		new: "@ simHands(c, getg());"},
 	{file: "runtime/chan.go", old: "func recv(c *hchan, sg *sudog, ep unsafe.Pointer, unlockf func(), skip int) {",
 		new: "@ simHands(c, sg.g);"},
-	{file: "runtime/proc.go", old: "func execute(gp *g, inheritTime bool) {", new: "@ simWatch.switches++;"},
+	{file: "runtime/proc.go", old: "func execute(gp *g, inheritTime bool) {", new: "@ simTracing.switches++;"},
 
 	// Files and sockets are simulated, and so are the names of hosts.
 	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall(", new: "\nfunc unusedSyscall("},

@@ -9,8 +9,8 @@ import (
 )
 
 // A marker surrounds each statement of a file that may change the Raft's state with calls of
-// package raftsim/watch, which then knows the statement that has made a change. Outside a
-// watched step, a mark only tests a flag. A change by a statement without marks is either
+// package raftsim/tracing, which then knows the statement that has made a change. Outside a
+// traced step, a mark only tests a flag. A change by a statement without marks is either
 // that of a marked caller, or has no statement.
 type marker struct {
 	*source
@@ -51,8 +51,8 @@ func (s *source) withMarks(inserts map[token.Pos]string, isOwn bool) map[token.P
 		m.function, _ = decl.(*ast.FuncDecl)
 		s.inspect(decl, visit)
 	}
-	m.after[s.Name.End()] = `; import raftsimWatch "raftsim/watch"; import raftsimSites "raftsim/sites"`
-	m.after[token.Pos(len(s.text)+1)] += fmt.Sprintf("\nvar _ = raftsimWatch.File(%q, %q, %t)\n", s.path, m.real, s.isGlue()) +
+	m.after[s.Name.End()] = `; import raftsimTracing "raftsim/tracing"; import raftsimSites "raftsim/sites"`
+	m.after[token.Pos(len(s.text)+1)] += fmt.Sprintf("\nvar _ = raftsimTracing.File(%q, %q, %t)\n", s.path, m.real, s.isGlue()) +
 		m.sitesText()
 	all := map[token.Pos]string{}
 	for _, texts := range []map[token.Pos]string{m.before, inserts, m.after} {
@@ -91,17 +91,17 @@ func (m *marker) markList(list []ast.Stmt) {
 		if header, condition := m.changingHeader(statement); header != nil {
 			m.before[condition.Pos()] += m.markAfter(header) + " == 0 && ("
 			m.after[condition.End()] += ")"
-			m.before[statement.Pos()] += "raftsimWatch.Before(); "
+			m.before[statement.Pos()] += "raftsimTracing.Before(); "
 		} else if changes {
 			if !follows {
-				m.before[statement.Pos()] += "raftsimWatch.Before(); "
+				m.before[statement.Pos()] += "raftsimTracing.Before(); "
 			}
 			m.after[statement.End()] += "; " + m.markAfter(statement)
 		}
 		m.markSite(statement)
 		if follows = changes; isLocking(statement) && !m.isGlue() {
 			location := fmt.Sprint(m.line(statement.Pos()), " ", declaredName(m.function), " ", m.real)
-			m.after[statement.End()] += fmt.Sprintf("; raftsimWatch.Locked(%q)", location)
+			m.after[statement.End()] += fmt.Sprintf("; raftsimTracing.Locked(%q)", location)
 		}
 	}
 }
@@ -126,11 +126,11 @@ func (m *marker) markAfter(statement ast.Stmt) string {
 	if assignment, is := statement.(*ast.AssignStmt); is {
 		for _, target := range assignment.Lhs {
 			if name := m.pointerParameterOf(target); name != "" {
-				return fmt.Sprintf("raftsimWatch.Sets(%d, %s)", m.line(statement.Pos()), name)
+				return fmt.Sprintf("raftsimTracing.Sets(%d, %s)", m.line(statement.Pos()), name)
 			}
 		}
 	}
-	return fmt.Sprintf("raftsimWatch.After(%d)", m.line(statement.Pos()))
+	return fmt.Sprintf("raftsimTracing.After(%d)", m.line(statement.Pos()))
 }
 
 // pointerParameterOf returns "reply" for a target such as reply.Term, or "".
@@ -219,7 +219,7 @@ func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	}
 	ast.Inspect(body, func(n ast.Node) bool {
 		if _, is := n.(*ast.ReturnStmt); is {
-			m.before[n.Pos()] += fmt.Sprintf("raftsimWatch.%s(%d); ", mark, m.line(n.Pos()))
+			m.before[n.Pos()] += fmt.Sprintf("raftsimTracing.%s(%d); ", mark, m.line(n.Pos()))
 		}
 		_, isFunction := n.(*ast.FuncLit)
 		return !isFunction
@@ -236,15 +236,15 @@ func (m *marker) markHandler(function *ast.FuncType, body *ast.BlockStmt) {
 	if !isPointer(last) || last.Names == nil || last.Names[len(last.Names)-1].Name == "_" {
 		return
 	}
-	m.before[body.Lbrace+1] += fmt.Sprintf("raftsimWatch.Serves(%s); ", last.Names[len(last.Names)-1])
+	m.before[body.Lbrace+1] += fmt.Sprintf("raftsimTracing.Serves(%s); ", last.Names[len(last.Names)-1])
 	ast.Inspect(body, func(n ast.Node) bool {
 		if _, is := n.(*ast.ReturnStmt); is {
-			m.before[n.Pos()] += fmt.Sprintf("raftsimWatch.Returns(%d); ", m.line(n.Pos()))
+			m.before[n.Pos()] += fmt.Sprintf("raftsimTracing.Returns(%d); ", m.line(n.Pos()))
 		}
 		_, isFunction := n.(*ast.FuncLit)
 		return !isFunction
 	})
 	if function.Results.NumFields() == 0 {
-		m.after[body.Rbrace] += fmt.Sprintf("; raftsimWatch.Returns(%d)", m.line(body.Rbrace))
+		m.after[body.Rbrace] += fmt.Sprintf("; raftsimTracing.Returns(%d)", m.line(body.Rbrace))
 	}
 }

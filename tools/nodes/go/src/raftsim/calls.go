@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 // A round trip counts as at most so many election timeouts. A trip that a pause has made
@@ -73,7 +73,7 @@ func (n *Node) send(p *packet) {
 			"a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
 	} else {
 		n.step.hasSent = true
-		watch.Sends(p.To, len(n.step.output.send), p.IsReply)
+		tracing.Sends(p.To, len(n.step.output.send), p.IsReply)
 		n.step.output.send = append(n.step.output.send, p)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 const (
@@ -210,7 +210,7 @@ func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []by
 	if d.kind == stream || d.kind == datagrams {
 		_, err = k.take(fd, d, flags, "recv", fd, size, flags&syscall.MSG_PEEK)
 	} else {
-		watch.Accesses("read", d.name)
+		tracing.Accesses("read", d.name)
 		_, err = k.take(fd, d, flags, "read", fd, size)
 	}
 	if err != 0 {
@@ -229,12 +229,12 @@ func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to end
 		if receiver == 0 {
 			receiver = d.caller
 		}
-		watch.Sends(receiver, -1, true)
+		tracing.Sends(receiver, -1, true)
 		the.step.output.noteSentTo(receiver)
 	}
 	switch {
 	case d.kind == file:
-		watch.Accesses("write", d.name)
+		tracing.Accesses("write", d.name)
 		return k.ask("write", fd, data)
 	case d.kind == datagrams:
 		return k.ask("send", fd, data, to.node, to.port)

@@ -5,7 +5,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 const (
@@ -84,13 +84,13 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 }
 
 // giveName renames or links a file. An open file follows a rename, because later writes to it
-// are watched under its name.
+// are traced under its name.
 func (k *kernel) giveName(call string, folder int, name []byte, a [6]uintptr) (uintptr, errno) {
 	toFolder, toName := k.resolvePath(a[2], a[3])
 	if _, err := k.ask(call, folder, name, toFolder, toName); err != 0 {
 		return 0, err
 	}
-	watch.Names(call, name, toName)
+	tracing.Names(call, name, toName)
 	for _, d := range k.descriptors {
 		if call == "rename" && d != nil && d.name == string(name) {
 			d.name = string(toName)
@@ -137,13 +137,13 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 	const keepSize = 1
 	switch trap {
 	case syscall.SYS_PREAD64:
-		watch.Accesses("read", d.name)
+		tracing.Accesses("read", d.name)
 		if _, err := k.ask("pread", fd, a[2], a[3]); err != 0 {
 			return 0, err
 		}
 		return uintptr(copy(memory(a[1], a[2]), k.reply.data())), 0
 	case syscall.SYS_PWRITE64:
-		watch.Accesses("write", d.name)
+		tracing.Accesses("write", d.name)
 		return k.ask("pwrite", fd, memory(a[1], a[2]), a[3])
 	case syscall.SYS_LSEEK:
 		d.entries = nil
@@ -153,7 +153,7 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 	case syscall.SYS_FSTATFS:
 		return k.space(at[syscall.Statfs_t](a[1]))
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
-		watch.Accesses("sync", d.name)
+		tracing.Accesses("sync", d.name)
 		return k.ask("fsync", fd)
 	case sysSyncFS:
 		return k.ask("sync")

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unsafe"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 type errno = syscall.Errno
@@ -80,7 +80,7 @@ func refuseCall(meaning string, number uintptr) (uintptr, errno) {
 }
 
 func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
-	if watch.Peeks() { // a State may log
+	if tracing.Peeks() { // a State may log
 		return 0, syscall.EIO
 	}
 	switch trap {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftsim/sites"
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 const (
@@ -39,7 +39,7 @@ type preemptions struct {
 	changed  bool   // the running goroutine may be in the middle of a change
 	arrived  bool   // no site has run since a message: the network delays that
 	isOn     bool   // a goroutine is preempted
-	shown    int64  // a watched step names the last preemption until then
+	shown    int64  // a traced step names the last preemption until then
 }
 
 type role uint8
@@ -56,17 +56,17 @@ func (h *preemptions) begin(t *turns) {
 
 func (t *turns) reach(s *sites.Site) {
 	h, isLocked := &t.preemptions, hasMutex()
-	watch.GoesOn()
-	if isLocked || h.switches != watch.Switches() {
+	tracing.GoesOn()
+	if isLocked || h.switches != tracing.Switches() {
 		h.changed = false
 	}
 	if s.Shares && !isLocked && t.open && !h.arrived && h.hasThreads && t.delayed == nil {
 		t.maybePreempt(s)
 	}
-	if (s.Talks || s.Loops) && h.roles[watch.Goroutine()] == 0 {
-		h.roles[watch.Goroutine()] = mayOwn
+	if (s.Talks || s.Loops) && h.roles[tracing.Goroutine()] == 0 {
+		h.roles[tracing.Goroutine()] = mayOwn
 	}
-	h.switches, h.changed = watch.Switches(), h.changed || s.Changes && !isLocked
+	h.switches, h.changed = tracing.Switches(), h.changed || s.Changes && !isLocked
 	h.hasThreads, h.arrived = h.hasThreads || s.Starts, h.arrived && s.Line == 0
 }
 
@@ -85,7 +85,7 @@ func (t *turns) maybePreempt(s *sites.Site) {
 	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < h.rested || t.draws.preemption.Intn(odds) >= 2 {
 		return
 	}
-	role, longest := h.roles[watch.Goroutine()], timeout/2 // long enough for the next heartbeat
+	role, longest := h.roles[tracing.Goroutine()], timeout/2 // long enough for the next heartbeat
 	if role == isTried || role == mayOwn && h.changed {
 		return
 	} else if role == mayOwn { // all else may wait for it
@@ -97,7 +97,7 @@ func (t *turns) maybePreempt(s *sites.Site) {
 	h.isOn = true
 	h.rested += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.Talks)
 	h.isOn = false
-	watch.Before()
+	tracing.Before()
 }
 
 // Late is for a goroutine that plays the service above the Raft, and is about to make the named
@@ -117,4 +117,4 @@ func (n *Node) Late(call string) time.Duration {
 }
 
 // yields notes that the goroutine has given way at a point that it has not chosen.
-func (h *preemptions) yields() { h.switches, h.changed = watch.Switches(), true }
+func (h *preemptions) yields() { h.switches, h.changed = tracing.Switches(), true }

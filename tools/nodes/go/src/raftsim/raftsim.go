@@ -10,7 +10,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 // Options say what the Raft can do. The zero value is valid.
@@ -197,14 +197,14 @@ func Run(options Options, start func(n *Node) Raft) {
 // Applied reports that the state machine got the command at this index. Entries
 // without a command may be left out.
 func (n *Node) Applied(index uint64, command string) {
-	watch.Applies(index)
+	tracing.Applies(index)
 	n.step.output.Apply = append(n.step.output.Apply, applied{Index: index, Command: known(command)})
 }
 
 // Restored reports that the state machine was replaced by its state after the
 // entry at this index.
 func (n *Node) Restored(index uint64) {
-	watch.Applies(index)
+	tracing.Applies(index)
 	n.step.output.Apply = append(n.step.output.Apply, applied{Restore: &index})
 }
 
@@ -214,8 +214,8 @@ func Try(f func()) bool {
 	returned := false
 	go func() {
 		if roles := the.turns.preemptions.roles; roles != nil {
-			roles[watch.Goroutine()] = isTried
-			defer delete(roles, watch.Goroutine())
+			roles[tracing.Goroutine()] = isTried
+			defer delete(roles, tracing.Goroutine())
 		}
 		f()
 		returned = true

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 // ErrRefused is for Put, Append and Delete, if the write can never take effect. raftsim checks that.
@@ -77,7 +77,7 @@ func (n *Node) addResult(in *input, name, value string, err error) {
 	if err != nil {
 		r = result{ID: in.ID, Outcome: "unknown", Reason: fmt.Sprintf("%s returned %q", name, err)}
 	} else {
-		watch.Responds()
+		tracing.Responds()
 	}
 	if errors.Is(err, ErrRefused) {
 		r.Outcome, r.Leader = "refused", n.step.shown.state.Leader

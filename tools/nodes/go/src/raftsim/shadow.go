@@ -5,12 +5,12 @@ import (
 	"syscall"
 	"unsafe"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
-// A shadow is a copy of the process that repeats one step, and watches it.
+// A shadow is a copy of the process that repeats one step, and traces it.
 //
-// The process itself must not watch. The garbage of that would move its next collection, and
+// The process itself must not trace. The garbage of that would move its next collection, and
 // with it the order of goroutines, and a State may have effects or fail between two statements.
 // So it runs the step as ever, allocates nothing more, and passes each line from and to raftsim on to
 // the shadow. The shadow's report counts only if it would have written the same lines.
@@ -22,15 +22,15 @@ type shadow struct {
 	buffer [1 << 12]byte
 }
 
-var watchKey = []byte(`,"watch":true`)
+var tracingKey = []byte(`,"watch":true`)
 
 // begin returns the input without that key. If it had the key, begin returns in the shadow too.
 func (s *shadow) begin(line []byte, outputFD uintptr) []byte {
-	at := bytes.Index(line, watchKey)
+	at := bytes.Index(line, tracingKey)
 	if at < 0 {
 		return line
 	}
-	line = append(line[:at], line[at+len(watchKey):]...)
+	line = append(line[:at], line[at+len(tracingKey):]...)
 	ends := (*[2]int32)(unsafe.Pointer(&s.size))
 	if _, _, err := realCall(syscall.SYS_SOCKETPAIR, syscall.AF_UNIX, syscall.SOCK_STREAM, 0, uintptr(unsafe.Pointer(ends)), 0, 0); err != 0 {
 		return line
@@ -47,7 +47,7 @@ func (s *shadow) begin(line []byte, outputFD uintptr) []byte {
 		closeReal(own, 0, 1, 2, outputFD)
 		s.isSelf, s.fd = true, other
 		startTicks()
-		watch.Begin()
+		tracing.Begin()
 	}
 	return line
 }
@@ -102,7 +102,7 @@ func (s *shadow) compare(line []byte) {
 // report ends the shadow.
 func (s *shadow) report(output []byte) {
 	s.compare(output)
-	s.pass(watch.End())
+	s.pass(tracing.End())
 	exit(0)
 }
 
@@ -134,11 +134,11 @@ func (s *shadow) complete(output []byte, p *pipe) {
 }
 
 // peek is State for a shadow.
-func (n *Node) peek() watch.State {
+func (n *Node) peek() tracing.State {
 	state := n.raft.State()
 	unlessHidden := func(word string, value int) int64 {
 		if has(n.options.Hides, word) {
-			return watch.Unknown
+			return tracing.Unknown
 		}
 		return int64(value)
 	}
@@ -149,11 +149,11 @@ func (n *Node) peek() watch.State {
 	if state.Last < state.Snapshot.Index {
 		state.Last = state.Snapshot.Index
 	}
-	return watch.State{Term: int64(state.Term), Vote: unlessHidden("vote", state.Vote),
+	return tracing.State{Term: int64(state.Term), Vote: unlessHidden("vote", state.Vote),
 		Role: unlessHidden("role", role[state.Role]), Commit: unlessHidden("commit", int(state.Commit)),
 		Applied: int64(state.Applied), Snapshot: state.Snapshot.Index, Last: state.Last,
-		Entry: func(index uint64) watch.Entry {
+		Entry: func(index uint64) tracing.Entry {
 			entry := state.Entry(index)
-			return watch.Entry{Term: entry.Term, Command: entry.Command}
+			return tracing.Entry{Term: entry.Term, Command: entry.Command}
 		}}
 }

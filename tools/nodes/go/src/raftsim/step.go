@@ -13,7 +13,7 @@ import (
 	"time"
 	"unsafe"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 const (
@@ -71,9 +71,9 @@ func init() {
 	}
 	n.kernel.boot(n)
 	setHooks(turn, panicked, exited, int(n.step.pipe.out))
-	watching := make(chan struct{})
-	go func() { close(watching); n.guard(limit) }()
-	<-watching
+	started := make(chan struct{})
+	go func() { close(started); n.guard(limit) }()
+	<-started
 }
 
 // startTicks limits the steps of a process that is not raftsim's node: see simTick in the runtime.
@@ -146,8 +146,8 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 			"It must not wait for other nodes: start what does with 'go'")
 	}
 	n.checkRaft()
-	if watch.Peek == nil { // the lab has its own
-		watch.Peek = n.peek
+	if tracing.Peek == nil { // the lab has its own
+		tracing.Peek = n.peek
 	}
 	s.offset = n.clock.now - s.start.Now*1000
 	n.turns.preemptions.until = s.start.PreemptsUntil*1000 + s.offset
@@ -193,7 +193,7 @@ func (n *Node) handle(in *input) {
 		t.arrive(now)
 	}
 	if t.delayed == nil && now > t.preemptions.shown {
-		watch.ForgetPreemption()
+		tracing.ForgetPreemption()
 	}
 	n.clock.advance(now)
 
@@ -295,7 +295,7 @@ func (n *Node) look() {
 func (n *Node) readStateWhilePreempted() {
 	s, before := &n.step, n.step.shown
 	before.log = append([]Entry(nil), before.log...)
-	if !watch.Attempt(n.look) {
+	if !tracing.Attempt(n.look) {
 		s.shown, s.observing, s.readsEntries = before, false, false
 		s.output.Snapshot, s.output.Truncate, s.output.Append = nil, 0, nil
 		if n.turns.delayed != nil {
@@ -373,7 +373,7 @@ func isOfKit() bool {
 	calls := make([]uintptr, 64)
 	for frames, more := runtime.CallersFrames(calls[:runtime.Callers(0, calls)]), true; more; {
 		var frame runtime.Frame
-		if frame, more = frames.Next(); !watch.IsKit(frame.Function) && !strings.HasPrefix(frame.Function, "runtime.") {
+		if frame, more = frames.Next(); !tracing.IsKit(frame.Function) && !strings.HasPrefix(frame.Function, "runtime.") {
 			return false
 		}
 	}
@@ -406,7 +406,7 @@ func isAssertion(function string) bool {
 // crash adds the innermost location in the program's own code, by which raftsim tells
 // crashes apart.
 func crash(text string) {
-	watch.Crashes(text, isAssertion)
+	tracing.Crashes(text, isAssertion)
 	calls := make([]uintptr, 64)
 	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
 	for more := true; more; {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftsim/sites"
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 const (
@@ -146,10 +146,10 @@ func (t *turns) delay(longest time.Duration, odds int, talks bool) int64 {
 	since := the.clock.now
 	t.delayed, t.odds = the.clock.alarm(longest), odds
 	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
-		the.step.output.Preempted = watch.Preempted(talks)
+		the.step.output.Preempted = tracing.Preempted(talks)
 	}
 	<-t.delayed.rung
-	watch.GoesOn()
+	tracing.GoesOn()
 	t.delayed, t.preemptions.shown = nil, the.clock.now+int64(longest)
 	return the.clock.now - since
 }

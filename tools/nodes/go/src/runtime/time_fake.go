@@ -96,7 +96,7 @@ func simNextSlot(n uint32) uint32 {
 // simTurn is called where a goroutine of the program may give way to others.
 func simTurn(atLock bool) {
 	gp := getg()
-	if sim.turn != nil && !simWatch.peeks && gp == gp.m.curg && gp.goid != 1 && gp.m.locks == 0 &&
+	if sim.turn != nil && !simTracing.peeks && gp == gp.m.curg && gp.goid != 1 && gp.m.locks == 0 &&
 		gp.m.preemptoff == "" && (atLock || !isSystemGoroutine(gp, false)) {
 		sim.turn(atLock, sim.held)
 	}

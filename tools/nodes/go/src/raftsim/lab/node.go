@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"raftsim"
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 // surveyed is the layout, as parts of JSON in base 64 with "." between them, filled up with
@@ -112,10 +112,10 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 		n.terms[saved.index] = saved.term
 		n.service.restore(saved)
 	}
-	watch.SetApplyChannel(n.applyCh.UnsafePointer())
+	tracing.SetApplyChannel(n.applyCh.UnsafePointer())
 	go n.service.run()
 	n.start(sim.ID, sim.Nodes, n.call)
-	watch.Peek = n.peek
+	tracing.Peek = n.peek
 	n.checkSnapshot()
 	if term, _ := n.GetState(); n.term(term) != n.notes.VoteTerm || !n.hasVote() {
 		n.notes.VoteTerm, n.notes.Vote = 0, 0

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"time"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 // service reads applyCh and takes snapshots, in one goroutine as the lab's tester does. It
@@ -17,7 +17,7 @@ type service struct {
 	resume chan bool // ends a pause
 	stuck  string    // for the report of a deadlock
 
-	received *watch.Item // of the last delivery, in a watched step
+	received *tracing.Item // of the last delivery, in a traced step
 
 	number   int // the delivered index of the last entry
 	cut      int // the delivered index of the last snapshot
@@ -31,8 +31,8 @@ type service struct {
 
 type event struct {
 	delivery
-	restores mark
-	watched  *watch.Item
+	restores  mark
+	traceItem *tracing.Item
 }
 
 func (s *service) run() {
@@ -46,7 +46,7 @@ func (s *service) run() {
 			return
 		}
 		if chosen == 0 {
-			s.received = watch.Received()
+			s.received = tracing.Received()
 			s.take(deliveryOf(message))
 		}
 		if every := int(s.sim.SnapshotEvery); chosen == 1 || every > 0 && s.number >= s.cut+every {
@@ -85,7 +85,7 @@ func (s *service) take(d delivery) {
 	case s.CondInstalls && d.index <= s.restored: // it was in flight when CondInstallSnapshot agreed
 	case d.index <= s.number && s.isHarmlessRepeat(d):
 	default:
-		s.number, s.pending = d.index, append(s.pending, event{delivery: d, watched: s.received})
+		s.number, s.pending = d.index, append(s.pending, event{delivery: d, traceItem: s.received})
 	}
 }
 
@@ -166,7 +166,7 @@ func (s *service) report(log *log) {
 		if e.isSnapshot {
 			s.applied = e.restores
 			s.sim.Restored(s.applied.index)
-			e.watched.Applies(s.applied.index)
+			e.traceItem.Applies(s.applied.index)
 			continue
 		}
 		index := s.applied.index + uint64(e.index-s.applied.number)
@@ -175,7 +175,7 @@ func (s *service) report(log *log) {
 		}
 		s.applied = mark{index, log.entry(index).Term, e.index}
 		s.sim.Applied(index, e.command)
-		e.watched.Applies(index)
+		e.traceItem.Applies(index)
 		s.delivered[index] = e.command
 		raise(&s.commit, index) // an old snapshot may follow in this step
 	}

@@ -9,7 +9,7 @@ package sites
 import (
 	"strconv"
 
-	"raftsim/watch"
+	"raftsim/tracing"
 )
 
 // A Site is a statement, without the blocks in it.
@@ -62,7 +62,7 @@ func (s *Site) Reach() {
 }
 
 func (s *Site) reach() {
-	if watch.Peeks() {
+	if tracing.Peeks() {
 		return
 	}
 	if s.state == unseen {

@@ -1,4 +1,4 @@
-package watch
+package tracing
 
 import (
 	"path"
@@ -73,7 +73,7 @@ func frameOf(call runtime.Frame) (frame, bool) {
 // isStandard goes by the file, because an inlined function literal is named after its caller.
 func isStandard(file string) bool {
 	_, own, _, _ := runtime.Caller(0)
-	return strings.HasPrefix(file, strings.TrimSuffix(own, "raftsim/watch/stacks.go"))
+	return strings.HasPrefix(file, strings.TrimSuffix(own, "raftsim/tracing/stacks.go"))
 }
 
 // split returns the Raft's frames, and the functions that the innermost one is calling.

@@ -1,10 +1,10 @@
-// Package watch tells which statements of the Raft's source have changed its state in a step,
+// Package tracing tells which statements of the Raft's source have changed its state in a step,
 // which have sent its messages, and where its goroutines wait. It makes the list "watched"
 // of the protocol of programs, and is not meant to be called by a Raft's own files.
 //
 // It works only in a copy of the process that ends with the step: see ../shadow.go. In any
 // other process, most of its functions return at once.
-package watch
+package tracing
 
 import (
 	"encoding/json"
@@ -27,7 +27,7 @@ type Item struct {
 }
 
 var (
-	on         bool // the step is watched, and no peek is under way
+	on         bool // the step is traced, and no peek is under way
 	peeking    bool
 	items      []*Item
 	nResponses int64
@@ -53,7 +53,7 @@ func add(item Item) *Item {
 	return &item
 }
 
-// Begin starts to watch.
+// Begin starts to trace.
 func Begin() {
 	on = true
 	aside(func() {
@@ -96,7 +96,7 @@ func Sends(to, position int, mayReply bool) {
 	})
 }
 
-// The last preemption may have begun before the watched step, so all steps keep it. It counts when
+// The last preemption may have begun before the traced step, so all steps keep it. It counts when
 // its goroutine goes on, and also before that if it keeps a value from a channel.
 var lastPreemption struct {
 	calls     [maxCalls]uintptr

@@ -1,6 +1,6 @@
-// Package watched is not a Raft. Each command names a method that changes the state, or
-// blocks, in another way, for the tests of watched steps.
-package watched
+// Package traced is not a Raft. Each command names a method that changes the state, or
+// blocks, in another way, for the tests of traced steps.
+package traced
 
 import (
 	"reflect"

@@ -1,4 +1,4 @@
-package watch
+package tracing
 
 // A log is a copy of the Raft's.
 type log struct {

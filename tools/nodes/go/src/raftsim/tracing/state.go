@@ -1,4 +1,4 @@
-package watch
+package tracing
 
 // Unknown is a number of State that cannot be read.
 const Unknown = -1

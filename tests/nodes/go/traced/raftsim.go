@@ -1,6 +1,6 @@
 //go:build raftsim
 
-package watched
+package traced
 
 import (
 	"raftsim"
@@ -19,7 +19,7 @@ func init() {
 	})
 }
 
-// state takes the lock only in the middle of a step, where the watched goroutine holds it.
+// state takes the lock only in the middle of a step, where the traced goroutine holds it.
 func (r *Raft) state() raftsim.State {
 	if r.stateLocks {
 		r.mu.Lock()

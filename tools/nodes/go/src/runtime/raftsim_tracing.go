@@ -1,6 +1,6 @@
 //go:build faketime
 
-// What package raftsim/watch needs of the runtime. The functions with its names are
+// What package raftsim/tracing needs of the runtime. The functions with its names are
 // explained in its runtime.go, and one in that of package raftsim.
 
 package runtime
@@ -14,8 +14,8 @@ type simHeldLock struct {
 	location  string
 }
 
-var simWatch struct {
-	// A lock may be taken long before a watched step, so all steps keep this list.
+var simTracing struct {
+	// A lock may be taken long before a traced step, so all steps keep this list.
 	locks  [64]simHeldLock // the oldest first
 	nLocks int
 
@@ -29,10 +29,10 @@ var simWatch struct {
 }
 
 // SimPeeks, SimTaken and SimReleased are for package sync.
-func SimPeeks() bool { return simWatch.peeks }
+func SimPeeks() bool { return simTracing.peeks }
 
 func SimTaken(lock unsafe.Pointer) {
-	if w := &simWatch; w.nLocks < len(w.locks) {
+	if w := &simTracing; w.nLocks < len(w.locks) {
 		w.locks[w.nLocks] = simHeldLock{lock: lock, goroutine: simGoroutine()}
 		w.nLocks++
 	}
@@ -40,7 +40,7 @@ func SimTaken(lock unsafe.Pointer) {
 
 // SimReleased prefers the goroutine's own lock, but any goroutine may unlock a mutex.
 func SimReleased(lock unsafe.Pointer) {
-	w, found := &simWatch, -1
+	w, found := &simTracing, -1
 	for i := w.nLocks - 1; i >= 0; i-- {
 		if w.locks[i].lock == lock {
 			if found = i; w.locks[i].goroutine == simGoroutine() {
@@ -57,14 +57,14 @@ func SimReleased(lock unsafe.Pointer) {
 
 // simCommunicates is called before a channel is used. A peek must not block, or wake a goroutine.
 func simCommunicates(mayAct bool) {
-	if mayAct && simWatch.peeks {
+	if mayAct && simTracing.peeks {
 		panic(plainError("a peek uses a channel"))
 	}
 }
 
 // simHands is called when a value goes directly from one goroutine to another.
 func simHands(c *hchan, sender *g) {
-	if w := &simWatch; unsafe.Pointer(c) == w.channel {
+	if w := &simTracing; unsafe.Pointer(c) == w.channel {
 		w.sender = simCalls(sender, w.sender[:cap(w.sender)])
 	}
 }
@@ -76,15 +76,15 @@ func simCalls(gp *g, room []uintptr) []uintptr {
 	return room[:gcallers(gp, 0, room)]
 }
 
-//go:linkname simGoroutine raftsim/watch.goroutine
+//go:linkname simGoroutine raftsim/tracing.goroutine
 func simGoroutine() uint64 { return uint64(getg().goid) }
 
-//go:linkname simSwitches raftsim/watch.switches
-func simSwitches() uint64 { return simWatch.switches }
+//go:linkname simSwitches raftsim/tracing.switches
+func simSwitches() uint64 { return simTracing.switches }
 
-//go:linkname simSetPeeking raftsim/watch.setPeeking
+//go:linkname simSetPeeking raftsim/tracing.setPeeking
 func simSetPeeking(peeks bool) {
-	w := &simWatch
+	w := &simTracing
 	if w.peeks = peeks; peeks {
 		w.random.save(getg().m)
 		w.read = sim.read
@@ -94,24 +94,24 @@ func simSetPeeking(peeks bool) {
 	}
 }
 
-//go:linkname simSetChannel raftsim/watch.setChannel
+//go:linkname simSetChannel raftsim/tracing.setChannel
 func simSetChannel(channel unsafe.Pointer, room []uintptr) {
-	simWatch.channel, simWatch.sender = channel, room[:0]
+	simTracing.channel, simTracing.sender = channel, room[:0]
 }
 
-//go:linkname simLastSender raftsim/watch.lastSender
-func simLastSender() []uintptr { return simWatch.sender }
+//go:linkname simLastSender raftsim/tracing.lastSender
+func simLastSender() []uintptr { return simTracing.sender }
 
-//go:linkname simSetLockLocation raftsim/watch.setLockLocation
+//go:linkname simSetLockLocation raftsim/tracing.setLockLocation
 func simSetLockLocation(location string) {
-	if w := &simWatch; w.nLocks > 0 && w.locks[w.nLocks-1].goroutine == simGoroutine() {
+	if w := &simTracing; w.nLocks > 0 && w.locks[w.nLocks-1].goroutine == simGoroutine() {
 		w.locks[w.nLocks-1].location = location
 	}
 }
 
-//go:linkname simHolder raftsim/watch.holder
+//go:linkname simHolder raftsim/tracing.holder
 func simHolder(lock uintptr) (goroutine uint64, location string) {
-	for _, held := range simWatch.locks[:simWatch.nLocks] {
+	for _, held := range simTracing.locks[:simTracing.nLocks] {
 		if uintptr(held.lock) == lock {
 			return held.goroutine, held.location
 		}
@@ -121,15 +121,15 @@ func simHolder(lock uintptr) (goroutine uint64, location string) {
 
 //go:linkname simHasMutex raftsim.hasMutex
 func simHasMutex() bool {
-	for i := 0; i < simWatch.nLocks; i++ {
-		if simWatch.locks[i].goroutine == simGoroutine() {
+	for i := 0; i < simTracing.nLocks; i++ {
+		if simTracing.locks[i].goroutine == simGoroutine() {
 			return true
 		}
 	}
-	return simWatch.nLocks == len(simWatch.locks)
+	return simTracing.nLocks == len(simTracing.locks)
 }
 
-//go:linkname simVisit raftsim/watch.visitGoroutines
+//go:linkname simVisit raftsim/tracing.visitGoroutines
 func simVisit(room []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr)) {
 	for _, gp := range allgs {
 		if status := readgstatus(gp); status == _Gwaiting || status == _Grunnable || status == _Grunning {
