@@ -201,7 +201,7 @@ func TestUnreadableMethods(t *testing.T) {
 func TestKindsOfRequests(t *testing.T) {
 	type marked struct {
 		Term, LastLogIndex, LastLogTerm, MessageType int
-		Trial                                        bool
+		IsProbe                                      bool
 	}
 	type install struct {
 		Term int
@@ -214,7 +214,7 @@ func TestKindsOfRequests(t *testing.T) {
 	f.study("Vote", "vote", func(c call) interface{} { return &marked{c.term, c.index, c.logTerm, 0, false} }, replyToVote)
 	f.Methods["Install"] = &method{Kind: "install", Term: &field{Path: []int{0}}}
 	f.PreVotes = map[string]bool{
-		shapeOf("Vote", reflect.ValueOf(marked{Trial: true})):    true,
+		shapeOf("Vote", reflect.ValueOf(marked{IsProbe: true})):  true,
 		shapeOf("Vote", reflect.ValueOf(marked{MessageType: 1})): true,
 	}
 	for name, row := range map[string]struct {
@@ -222,7 +222,7 @@ func TestKindsOfRequests(t *testing.T) {
 		args   interface{}
 		want   raftsim.Message
 	}{
-		"a pre-vote with a flag":   {"Vote", &marked{Term: 3, Trial: true}, raftsim.Message{Kind: "other"}},
+		"a pre-vote with a flag":   {"Vote", &marked{Term: 3, IsProbe: true}, raftsim.Message{Kind: "other"}},
 		"a pre-vote with a number": {"Vote", &marked{Term: 3, MessageType: 1}, raftsim.Message{Kind: "other"}},
 		"an unknown method":        {"Ping", &marked{Term: 3}, raftsim.Message{Kind: "other"}},
 		"an empty log whose placeholder has a term": {"Vote", &marked{Term: 3, LastLogTerm: 1},

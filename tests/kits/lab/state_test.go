@@ -11,15 +11,15 @@ import (
 	"testing"
 )
 
-// A moment is a state of a server, in the numbers of the paper. Servers count from 0.
-type moment struct {
+// A serverState is a state of a server, in the numbers of the paper. Servers count from 0.
+type serverState struct {
 	term, vote, commit, applied, snapshot int
 	terms                                 []int // the terms of the entries from index 1 on
 }
 
 var (
-	atStart = moment{vote: -1}
-	history = []moment{
+	atStart = serverState{vote: -1}
+	history = []serverState{
 		{term: 1, vote: 2, commit: 3, applied: 0, terms: []int{1, 1, 1}},
 		{term: 3, vote: 0, commit: 4, applied: 4, terms: []int{1, 1, 1, 1, 3}},
 		{term: 4, vote: 4, commit: 7, applied: 5, snapshot: 2, terms: []int{1, 1, 1, 1, 3, 4, 4}},
@@ -27,7 +27,7 @@ var (
 	}
 )
 
-func (m moment) last() int { return len(m.terms) }
+func (m serverState) last() int { return len(m.terms) }
 
 type entry struct {
 	Term, Index int
@@ -35,7 +35,7 @@ type entry struct {
 }
 
 // entries returns the log behind the snapshot, after so many placeholders.
-func (m moment) entries(placeholders int) []entry {
+func (m serverState) entries(placeholders int) []entry {
 	all := make([]entry, placeholders)
 	for i := range all {
 		all[i].Index = m.snapshot
@@ -54,7 +54,7 @@ func convert[T any](entries []entry, to func(entry) T) (all []T) {
 }
 
 // infer shows the history to the inference as a survey does.
-func infer(t *testing.T, build func(moment) interface{}, fields ...string) *findings {
+func infer(t *testing.T, build func(serverState) interface{}, fields ...string) *findings {
 	f := newFindings()
 	if err := f.give(fields); err != nil {
 		t.Fatal(err)
@@ -98,12 +98,12 @@ type paperRaft struct {
 	lastIncludedTerm, lastIncludedIndex int
 }
 
-func asInPaper(m moment) *paperRaft {
+func asInPaper(m serverState) *paperRaft {
 	return &paperRaft{me: 3, currentTerm: m.term, votedFor: m.vote, log: m.entries(1), lastApplied: m.applied,
 		commitIndex: m.commit, lastIncludedIndex: m.snapshot}
 }
 
-func paper(m moment) interface{} { return asInPaper(m) }
+func paper(m serverState) interface{} { return asInPaper(m) }
 
 const paperFields = "log log, entry-term Term, vote votedFor, commit commitIndex, snapshot-index lastIncludedIndex"
 
@@ -115,20 +115,20 @@ type raftLog struct {
 // common has the fields that a row is not about.
 type common struct{ vote, commit, snapshot int }
 
-func (m moment) common() common { return common{m.vote, m.commit, m.snapshot} }
+func (m serverState) common() common { return common{m.vote, m.commit, m.snapshot} }
 
 const commonFields = "vote common.vote, commit common.commit, snapshot-index common.snapshot"
 
 var layouts = []struct {
 	name   string
-	build  func(moment) interface{}
+	build  func(serverState) interface{}
 	fields []string
 	want   string
 }{
 	{name: "the names of the paper", build: paper, want: paperFields},
 	{
 		name: "names that say nothing, and no placeholder",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type record struct {
 				X interface{}
 				Y int
@@ -144,7 +144,7 @@ var layouts = []struct {
 	},
 	{
 		name: "names that mislead",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				votes, votedTerm, leader, commitApplied, done, snapshotTerm, offset int
 				log                                                                 []entry
@@ -155,7 +155,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a log with a type of its own, behind a pointer",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				votedFor, commitIndex int
 				logs                  *raftLog
@@ -166,7 +166,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a log behind an interface",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				storage interface{}
@@ -177,7 +177,7 @@ var layouts = []struct {
 	},
 	{
 		name: "the snapshot's index in the placeholder",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				votedFor, commitIndex int
 				log                   []entry
@@ -188,7 +188,7 @@ var layouts = []struct {
 	},
 	{
 		name: "pointers to entries, with nil as the placeholder",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				log []*entry
@@ -199,7 +199,7 @@ var layouts = []struct {
 	},
 	{
 		name: "entries that wrap an ApplyMsg",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type applyMsg struct {
 				Command      interface{}
 				CommandIndex int
@@ -220,7 +220,7 @@ var layouts = []struct {
 	},
 	{
 		name: "indexes from 0, and -1 for none",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			raft := asInPaper(m)
 			raft.log, raft.commitIndex, raft.lastIncludedIndex = m.entries(0), m.commit-1, m.snapshot-1
 			return raft
@@ -229,7 +229,7 @@ var layouts = []struct {
 	},
 	{
 		name: "the first index in place of the snapshot's last",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			raft := asInPaper(m)
 			raft.lastIncludedIndex++
 			return raft
@@ -238,7 +238,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a vote and a snapshot that are nil while there is none",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type snapshot struct{ Index int }
 			type raft struct {
 				votedFor    *int
@@ -259,7 +259,7 @@ var layouts = []struct {
 	},
 	{
 		name: "atomic fields",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				votedFor    atomic.Int32
 				commitIndex atomic.Uint64
@@ -276,7 +276,7 @@ var layouts = []struct {
 	},
 	{
 		name: "groups of fields in structs without a name",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				persistent struct {
 					votedFor, base int
@@ -294,7 +294,7 @@ var layouts = []struct {
 	},
 	{
 		name: "entries without a type name, and a named struct in them",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type id struct{ Index, Term int }
 			type element = struct {
 				ID      id
@@ -310,7 +310,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a helper that points back to the Raft, and one that points to itself",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type ring struct {
 				owner interface{}
 				next  *ring
@@ -328,7 +328,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a queue that has as many commands as the log",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				queue, log []entry
@@ -339,7 +339,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a queue with fewer commands and a better name",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				newEntries, tail []entry
@@ -350,7 +350,7 @@ var layouts = []struct {
 	},
 	{
 		name: "copies that a name or a shorter path decides between",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				saved                     common
 				leader, vote, commit, cut int
@@ -362,7 +362,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a commit index that is wrong once",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			raft := asInPaper(m)
 			if m.term == 4 {
 				raft.commitIndex = 1
@@ -373,7 +373,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a log in a map",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				log map[int]entry
@@ -388,7 +388,7 @@ var layouts = []struct {
 	},
 	{
 		name: "terms and commands in two slices",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				terms    []int
@@ -400,7 +400,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a slice that has its full length from the start",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				log []entry
@@ -419,7 +419,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a log that the user names",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				log   []entry
@@ -432,7 +432,7 @@ var layouts = []struct {
 	},
 	{
 		name: "a name of the user's that is also the end of a longer one",
-		build: func(m moment) interface{} {
+		build: func(m serverState) interface{} {
 			type raft struct {
 				common
 				vote int
@@ -467,7 +467,7 @@ func TestLayouts(t *testing.T) {
 	}
 }
 
-func expectLog(t *testing.T, view log, m moment) {
+func expectLog(t *testing.T, view log, m serverState) {
 	t.Helper()
 	expect(t, "the last index", view.last, uint64(m.last()))
 	for _, e := range m.entries(0) {
@@ -532,9 +532,9 @@ func TestSnapshotTerm(t *testing.T) {
 }
 
 func TestGuessedFields(t *testing.T) {
-	unusual := func(m moment) interface{} {
+	unusual := func(m serverState) interface{} {
 		type raft struct {
-			ballot, commit, cut int
+			choice, commit, cut int
 			log                 []entry
 		}
 		return &raft{m.vote, m.commit, m.snapshot, m.entries(0)}
@@ -542,17 +542,17 @@ func TestGuessedFields(t *testing.T) {
 	const start = "these fields were recognised only by their values: "
 	t.Run("usual names", func(t *testing.T) { expect(t, "the guess", infer(t, paper).guessedFields(), "") })
 	t.Run("other names", func(t *testing.T) {
-		expect(t, "the guess", infer(t, unusual).guessedFields(), start+"vote=ballot, snapshot-index=cut")
+		expect(t, "the guess", infer(t, unusual).guessedFields(), start+"vote=choice, snapshot-index=cut")
 	})
 	t.Run("a name that the user gives", func(t *testing.T) {
-		expect(t, "the guess", infer(t, unusual, "vote=ballot").guessedFields(), start+"snapshot-index=cut")
+		expect(t, "the guess", infer(t, unusual, "vote=choice").guessedFields(), start+"snapshot-index=cut")
 	})
 }
 
 func TestOptions(t *testing.T) {
 	const usage = ": write MEANING=NAME, where MEANING is one of log, log-end, entry-term, vote, commit, snapshot-index, " +
 		"snapshot-term, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match"
-	for _, option := range []string{"vote", "vote=", "ballot=votedFor"} {
+	for _, option := range []string{"vote", "vote=", "choice=votedFor"} {
 		t.Run(option, func(t *testing.T) {
 			f := newFindings()
 			expect(t, "the error", fmt.Sprint(f.give([]string{option})), "--field "+option+usage)
