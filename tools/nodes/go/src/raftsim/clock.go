@@ -125,7 +125,7 @@ func (c *clock) deadline(isIdle bool) int64 {
 	}
 	if c.idle > 0 { // a random time, or different timeouts would end together
 		wait <<= 2*c.idle - 1
-		wait += the.turns.draws.idle.Int63n(wait + 1)
+		wait += the.scheduler.draws.idle.Int63n(wait + 1)
 	}
 	if c.putOff = c.now + wait; c.timer >= c.putOff {
 		return c.next()

@@ -27,52 +27,52 @@ const (
 // not see half of a change. A Raft that starts no goroutine is not preempted at all, because
 // its glue may rely on this kit to run one call at a time.
 type preemptions struct {
-	until  int64 // no preemption begins from then on
-	rarity int   // in this incarnation, of preemptions at sites without a channel
-	rested int64 // the preemptions so far have used up their share until then
-	served int64 // the same for those of the service
+	until                 int64 // no preemption begins from then on
+	rarity                int   // in this incarnation, of preemptions at sites without a channel
+	shareUsedUntil        int64 // the preemptions so far have used up their share until then
+	serviceShareUsedUntil int64 // the same for those of the service
 
 	hasThreads bool
-	roles      map[uint64]role // the key is the goroutine
+	roles      map[uint64]goroutineRole // the key is the goroutine
 
-	switches uint64 // as of the last site
-	changed  bool   // the running goroutine may be in the middle of a change
-	arrived  bool   // no site has run since a message: the network delays that
-	isOn     bool   // a goroutine is preempted
-	shown    int64  // a traced step names the last preemption until then
+	switches       uint64 // as of the last site
+	isMidChange    bool   // the running goroutine may be in the middle of a change
+	isAfterMessage bool   // no site has run since a message: the network delays that
+	isActive       bool   // a goroutine is preempted
+	reportUntil    int64  // a traced step names the last preemption until then
 }
 
-type role uint8
+type goroutineRole uint8
 
 const (
-	mayOwn  role = 1 + iota
-	isTried      // it reads the state for raftsim, which must not get an old one
+	mayOwnState goroutineRole = 1 + iota
+	readsState                // it reads the state for raftsim, which must not get an old one
 )
 
-func (h *preemptions) begin(t *turns) {
-	h.rarity, h.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]role{}
-	sites.Offer = func(s *sites.Site) { t.reach(s) }
+func (h *preemptions) begin(t *scheduler) {
+	h.rarity, h.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]goroutineRole{}
+	sites.Offer = func(s *sites.Site) { t.reachSite(s) }
 }
 
-func (t *turns) reach(s *sites.Site) {
+func (t *scheduler) reachSite(s *sites.Site) {
 	h, isLocked := &t.preemptions, hasMutex()
 	tracing.GoesOn()
 	if isLocked || h.switches != tracing.Switches() {
-		h.changed = false
+		h.isMidChange = false
 	}
-	if s.Shares && !isLocked && t.open && !h.arrived && h.hasThreads && t.delayed == nil {
+	if s.Shares && !isLocked && t.mayDelay && !h.isAfterMessage && h.hasThreads && t.delayed == nil {
 		t.maybePreempt(s)
 	}
 	if (s.Talks || s.Loops) && h.roles[tracing.Goroutine()] == 0 {
-		h.roles[tracing.Goroutine()] = mayOwn
+		h.roles[tracing.Goroutine()] = mayOwnState
 	}
-	h.switches, h.changed = tracing.Switches(), h.changed || s.Changes && !isLocked
-	h.hasThreads, h.arrived = h.hasThreads || s.Starts, h.arrived && s.Line == 0
+	h.switches, h.isMidChange = tracing.Switches(), h.isMidChange || s.Changes && !isLocked
+	h.hasThreads, h.isAfterMessage = h.hasThreads || s.Starts, h.isAfterMessage && s.Line == 0
 }
 
-func (t *turns) maybePreempt(s *sites.Site) {
+func (t *scheduler) maybePreempt(s *sites.Site) {
 	h, now, timeout := &t.preemptions, the.clock.now, the.ElectionMin
-	if now >= h.until || s.Locks && !t.first && heldMutexes() == 0 { // that lock has its own delay
+	if now >= h.until || s.Locks && !t.isFirstLock && heldMutexes() == 0 { // that lock has its own delay
 		return
 	}
 	if s.Visits < math.MaxUint8 {
@@ -82,21 +82,21 @@ func (t *turns) maybePreempt(s *sites.Site) {
 	if !s.Talks {
 		odds *= h.rarity
 	}
-	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < h.rested || t.draws.preemption.Intn(odds) >= 2 {
+	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < h.shareUsedUntil || t.draws.preemption.Intn(odds) >= 2 {
 		return
 	}
 	role, longest := h.roles[tracing.Goroutine()], timeout/2 // long enough for the next heartbeat
-	if role == isTried || role == mayOwn && h.changed {
+	if role == readsState || role == mayOwnState && h.isMidChange {
 		return
-	} else if role == mayOwn { // all else may wait for it
+	} else if role == mayOwnState { // all else may wait for it
 		longest /= 2
 	}
-	if h.rested < now {
-		h.rested = now
+	if h.shareUsedUntil < now {
+		h.shareUsedUntil = now
 	}
-	h.isOn = true
-	h.rested += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.Talks)
-	h.isOn = false
+	h.isActive = true
+	h.shareUsedUntil += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.Talks)
+	h.isActive = false
 	tracing.Before()
 }
 
@@ -104,17 +104,17 @@ func (t *turns) maybePreempt(s *sites.Site) {
 // call. It returns how long the goroutine has to wait first, which is 0 without host.preempts.
 // No election waits for a service, so that may be long enough for a follower to fall behind.
 func (n *Node) Late(call string) time.Duration {
-	h, chance, now := &n.turns.preemptions, n.turns.draws.service, n.clock.now
-	if now >= h.until || now < h.served || chance.Intn(lateShare) != 0 {
+	h, chance, now := &n.scheduler.preemptions, n.scheduler.draws.service, n.clock.now
+	if now >= h.until || now < h.serviceShareUsedUntil || chance.Intn(lateShare) != 0 {
 		return 0
 	}
 	wait := 1 + chance.Int63n(int64(n.ElectionMin))
 	if wait > h.until-now { // the wait for progress begins then
 		wait = h.until - now
 	}
-	h.served, n.step.output.Preempted = now+lateShare*wait, "the service's call of "+call
+	h.serviceShareUsedUntil, n.step.output.Preempted = now+lateShare*wait, "the service's call of "+call
 	return time.Duration(wait)
 }
 
-// yields notes that the goroutine has given way at a point that it has not chosen.
-func (h *preemptions) yields() { h.switches, h.changed = tracing.Switches(), true }
+// noteYield notes that the goroutine has given way at a point that it has not chosen.
+func (h *preemptions) noteYield() { h.switches, h.isMidChange = tracing.Switches(), true }

@@ -171,14 +171,14 @@ type Node struct {
 		Log  []Entry
 	}
 
-	options Options
-	raft    Raft
-	step    step
-	clock   clock
-	turns   turns
-	calls   calls
-	disk    disk
-	kernel  kernel
+	options   Options
+	raft      Raft
+	step      step
+	clock     clock
+	scheduler scheduler
+	calls     calls
+	disk      disk
+	kernel    kernel
 }
 
 // Run makes this process a node. It calls start once, which creates the Raft and
@@ -213,15 +213,15 @@ func (n *Node) Restored(index uint64) {
 func Try(f func()) bool {
 	returned := false
 	go func() {
-		if roles := the.turns.preemptions.roles; roles != nil {
-			roles[tracing.Goroutine()] = isTried
+		if roles := the.scheduler.preemptions.roles; roles != nil {
+			roles[tracing.Goroutine()] = readsState
 			defer delete(roles, tracing.Goroutine())
 		}
 		f()
 		returned = true
 	}()
-	if the.clock.runUntilIdle(); !returned && the.turns.delayed != nil { // f may wait for that goroutine
-		the.turns.release()
+	if the.clock.runUntilIdle(); !returned && the.scheduler.delayed != nil { // f may wait for that goroutine
+		the.scheduler.endDelay()
 	}
 	return returned
 }

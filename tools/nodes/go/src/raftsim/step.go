@@ -65,12 +65,12 @@ func init() {
 	setSeed(n.Seed)
 	rand.Seed(int64(n.Seed))
 	n.clock.begin(in)
-	n.turns.seed(n.Seed)
+	n.scheduler.seed(n.Seed)
 	if in.PreemptsUntil != 0 {
-		n.turns.preemptions.begin(&n.turns)
+		n.scheduler.preemptions.begin(&n.scheduler)
 	}
 	n.kernel.boot(n)
-	setHooks(turn, panicked, exited, int(n.step.pipe.out))
+	setHooks(schedulingPoint, panicked, exited, int(n.step.pipe.out))
 	started := make(chan struct{})
 	go func() { close(started); n.guard(limit) }()
 	<-started
@@ -129,7 +129,7 @@ func (n *Node) skip(limit int64, complaint string) {
 	if n.step.start.Day != 0 {
 		n.kernel.ask("skip", int(next/1000-n.clock.now/1000))
 	}
-	n.turns.again()
+	n.scheduler.resetPolling()
 	n.clock.set(next)
 }
 
@@ -150,7 +150,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 		tracing.Peek = n.peek
 	}
 	s.offset = n.clock.now - s.start.Now*1000
-	n.turns.preemptions.until = s.start.PreemptsUntil*1000 + s.offset
+	n.scheduler.preemptions.until = s.start.PreemptsUntil*1000 + s.offset
 	n.observe(false)
 	for {
 		s.pipe.send(&s.output, s.output.send...)
@@ -179,32 +179,32 @@ func (n *Node) checkRaft() {
 }
 
 func (n *Node) handle(in *input) {
-	s, t := &n.step, &n.turns
+	s, t := &n.step, &n.scheduler
 	isArrival := in.Input == "message" || len(in.ready) > 0
 	n.kernel.takeEvents(in.ready) // before any call can bring newer ones
 	n.clock.collect()
 	n.clock.setDay(in.Day)
 	s.number++
 	setSeed(n.Seed + s.number*0x9e3779b97f4a7c15)
-	t.open = true
-	t.again()
+	t.mayDelay = true
+	t.resetPolling()
 	now := in.Now*1000 + s.offset
 	if in.Input != "timer" {
-		t.arrive(now)
+		t.noteArrival(now)
 	}
-	if t.delayed == nil && now > t.preemptions.shown {
+	if t.delayed == nil && now > t.preemptions.reportUntil {
 		tracing.ForgetPreemption()
 	}
 	n.clock.advance(now)
 
 	var taken *bool
 	if in.Input != "timer" {
-		t.first, t.preemptions.arrived = isArrival, isArrival
+		t.isFirstLock, t.preemptions.isAfterMessage = isArrival, isArrival
 		taken = n.deliver(in)
 		n.clock.runUntilIdle()
 	}
-	t.resume(&n.clock)
-	t.open = false
+	t.resumePolling(&n.clock)
+	t.mayDelay = false
 	n.observe(in.Input == "timer")
 
 	if taken == nil {
@@ -298,8 +298,8 @@ func (n *Node) readStateWhilePreempted() {
 	if !tracing.Attempt(n.look) {
 		s.shown, s.observing, s.readsEntries = before, false, false
 		s.output.Snapshot, s.output.Truncate, s.output.Append = nil, 0, nil
-		if n.turns.delayed != nil {
-			n.turns.release()
+		if n.scheduler.delayed != nil {
+			n.scheduler.endDelay()
 		}
 		n.look()
 	}
@@ -308,7 +308,7 @@ func (n *Node) readStateWhilePreempted() {
 // observe completes the output.
 func (n *Node) observe(isTimer bool) {
 	s, before := &n.step, n.step.shown.state
-	if n.turns.preemptions.isOn {
+	if n.scheduler.preemptions.isActive {
 		n.readStateWhilePreempted()
 	} else {
 		n.look()
@@ -319,7 +319,7 @@ func (n *Node) observe(isTimer bool) {
 
 	// raftsim decides which parts of an unfinished change count.
 	a := &s.output
-	a.Unfinished = heldMutexes() > 0 || n.turns.delayed != nil || len(n.disk.waiting)+len(n.kernel.tickets) > 0
+	a.Unfinished = heldMutexes() > 0 || n.scheduler.delayed != nil || len(n.disk.waiting)+len(n.kernel.tickets) > 0
 	for _, p := range a.send {
 		if p.Kind == "other" {
 			a.noteSentTo(p.To)
@@ -343,7 +343,7 @@ func (n *Node) observe(isTimer bool) {
 
 // end gives the last output of this process.
 func (s *step) end(key, text string) {
-	the.turns.open = false
+	the.scheduler.mayDelay = false
 	s.pipe.send(map[string]string{key: text})
 	exit(2)
 }
@@ -361,7 +361,7 @@ func blame(hasWorked bool, format string, values ...interface{}) {
 // doubt ends the run with the finding, unless that part of the adapter does not work in a
 // run without faults either. raftsim then prints the mistake.
 func doubt(about, mistake, finding string) {
-	the.turns.open = false
+	the.scheduler.mayDelay = false
 	the.step.pipe.send(map[string]interface{}{"invalid": finding,
 		"doubt": map[string]string{"about": about, "text": mistake}})
 	exit(2)
@@ -381,7 +381,7 @@ func isOfKit() bool {
 }
 
 func panicked(value interface{}) {
-	the.turns.open = false
+	the.scheduler.mayDelay = false
 	fmt.Fprintf(os.Stderr, "panic: %v\n", value)
 	if !isOfKit() {
 		fmt.Fprintf(os.Stderr, "\n%s", debug.Stack())
@@ -391,7 +391,7 @@ func panicked(value interface{}) {
 
 // exited is called by os.Exit, and so by log.Fatal.
 func exited(code int) {
-	if the.turns.open = false; !the.step.starting || the.Life > 1 || isAlone() && code != 0 { // otherwise raftsim quotes its last line
+	if the.scheduler.mayDelay = false; !the.step.starting || the.Life > 1 || isAlone() && code != 0 { // otherwise raftsim quotes its last line
 		crash(fmt.Sprint("exit: code ", code))
 	}
 }

@@ -19,7 +19,7 @@ type reason struct {
 
 // Of several, the first counts. The runtime's count only if the Raft calls them itself.
 var reasons = []reason{
-	{"raftsim.(*turns).", "is about to go on", 0},
+	{"raftsim.(*scheduler).", "is about to go on", 0},
 	{"raftsim.(*Node).call", "waits for a reply", 0},
 	{"raftsim/lab.(*node).call", "waits for a reply", 0},
 	{"raftsim.(*Node).Sync", "waits for the disk", 0},

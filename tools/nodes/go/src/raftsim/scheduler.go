@@ -1,0 +1,190 @@
+package raftsim
+
+import (
+	"runtime"
+	"strings"
+	"time"
+
+	"raftsim/sites"
+	"raftsim/tracing"
+)
+
+const (
+	maxSchedulingPoints = 100000  // so many in one step mean that a goroutine polls
+	maxLoopIterations   = 1000000 // the same for the turns of a loop that takes no lock
+	pollsPerStep        = 20      // the turns that a call site which polls gets in a step
+	delayShare          = 16      // delays take at most one part in so many of an incarnation
+	hotVisits           = 64      // a call site does not become less likely after so many
+)
+
+// scheduler decides where goroutines give way to others.
+//
+// A yield changes the order of goroutines within a step. A race between two
+// critical sections often needs another message in between, so a goroutine can
+// also be delayed before a lock, until a later step. That happens only while no
+// mutex is held, because other goroutines would only wait for it.
+type scheduler struct {
+	draws                  draws
+	usesYields, usesDelays bool // in this incarnation
+	mayDelay               bool // false in start and in Try, which neither yield nor are delayed
+
+	// The first lock after an input is not delayed: the network does that.
+	isFirstLock bool
+
+	delayed     *alarm // wakes the one goroutine that is delayed
+	odds        int    // an input ends that delay with a chance of one in so many
+	nextDelayAt int64  // no delay at a lock begins before this
+	preemptions preemptions
+
+	count      int // in this step
+	step       int
+	hasPolling bool // some call site polls
+	polling    []*alarm
+	callSites  map[[3]uintptr]*callSite
+}
+
+// A callSite is where the program locks, selects or yields.
+type callSite struct {
+	isOwn            bool // not in the standard library
+	visits           int
+	polls            bool
+	step, stepVisits int
+}
+
+func (s *scheduler) seed(seed uint64) {
+	s.draws = newDraws(seed, the.step.start.OneStream)
+	s.usesYields, s.usesDelays = s.draws.incarnation.Intn(2) == 0, s.draws.incarnation.Intn(4) != 0
+	s.callSites = map[[3]uintptr]*callSite{}
+}
+
+// currentCallSite returns the call site from which turn was called.
+func (s *scheduler) currentCallSite() *callSite {
+	var calls [3]uintptr
+	runtime.Callers(6, calls[:]) // up to simLock, or to the caller of select
+	p := s.callSites[calls]
+	if p == nil {
+		p = &callSite{}
+		s.callSites[calls] = p
+		for frames, more := runtime.CallersFrames(calls[:]), true; more; {
+			var frame runtime.Frame
+			if frame, more = frames.Next(); !strings.HasPrefix(frame.Function, "sync.") {
+				p.isOwn = !isStandard(frame.Function)
+				break
+			}
+		}
+	}
+	return p
+}
+
+func schedulingPoint(atLock bool, held int) {
+	s := &the.scheduler
+	if s.count++; s.hasPolling || s.count > maxSchedulingPoints {
+		p := s.currentCallSite()
+		s.throttlePolling(p, maxSchedulingPoints/10, pollsPerStep)
+		s.hasPolling = s.hasPolling || p.polls
+	}
+	if !atLock || !s.mayDelay {
+		return
+	}
+	if s.usesDelays && held == 0 && s.delayed == nil && the.clock.now >= s.nextDelayAt {
+		s.maybeDelay(s.currentCallSite())
+	}
+	odds := 8
+	if held > 0 { // another goroutine may wait for the mutex that this one has just let go
+		odds = 2
+	}
+	if s.usesYields && s.draws.yield.Intn(odds) == 0 {
+		runtime.Gosched()
+		s.preemptions.noteYield()
+	}
+}
+
+// Loop counts the turns of a loop. The build command adds one to each loop of the program
+// that has no post statement.
+type Loop struct{ callSite }
+
+// Turn begins the loop's body. A loop that seems to poll still gets many turns in a step,
+// because it may only be long.
+func (l *Loop) Turn() {
+	the.scheduler.throttlePolling(&l.callSite, maxLoopIterations, maxLoopIterations/100)
+}
+
+// throttlePolling lets a goroutine that polls wait for the next step, which it would
+// otherwise keep from coming. A call site polls if a step has come to it so often.
+func (s *scheduler) throttlePolling(p *callSite, often, allowed int) {
+	if p.step != s.step {
+		p.step, p.stepVisits = s.step, 0
+	}
+	if p.stepVisits++; p.stepVisits > often {
+		p.polls = true
+	}
+	if p.polls && p.stepVisits > allowed {
+		wait := the.clock.alarm(the.ElectionMin / 16)
+		s.polling = append(s.polling, wait)
+		<-wait.rung
+	}
+}
+
+// maybeDelay may delay the goroutine. It prefers rare call sites, such as those of elections.
+func (s *scheduler) maybeDelay(p *callSite) {
+	if !p.isOwn {
+		return
+	}
+	if s.isFirstLock {
+		s.isFirstLock = false
+		return
+	}
+	if p.visits < hotVisits {
+		p.visits++
+	}
+	if s.draws.delay.Intn(1+p.visits) == 0 {
+		took := s.delay(the.ElectionMin/8, 2, false)
+		s.nextDelayAt = the.clock.now + took*(delayShare-1)
+	}
+}
+
+// delay blocks the goroutine until a later step, and returns how long that took.
+func (s *scheduler) delay(longest time.Duration, odds int, talks bool) int64 {
+	since := the.clock.now
+	s.delayed, s.odds = the.clock.alarm(longest), odds
+	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
+		the.step.output.Preempted = tracing.Preempted(talks)
+	}
+	<-s.delayed.rung
+	tracing.GoesOn()
+	s.delayed, s.preemptions.reportUntil = nil, the.clock.now+int64(longest)
+	return the.clock.now - since
+}
+
+// endDelay ends a delay that keeps raftsim from reading the state.
+func (s *scheduler) endDelay() {
+	the.step.output.Preempted = ""
+	the.clock.ring(s.delayed)
+	the.clock.runUntilIdle()
+}
+
+// resetPolling gives the call sites that poll their turns anew.
+func (s *scheduler) resetPolling() {
+	s.count = 0
+	s.step++
+}
+
+// noteArrival is called before the clock is set for a message or a request. A delay may
+// end because of it, but in a step of its own: raftsim takes what a step does for
+// the reaction to its input.
+func (s *scheduler) noteArrival(now int64) {
+	if a := s.delayed; a != nil && (a.at <= now || s.draws.arrival.Intn(s.odds) == 0) {
+		a.at = now + 1
+	}
+}
+
+// resumePolling lets the goroutines that poll see what the input has changed.
+func (s *scheduler) resumePolling(c *clock) {
+	s.isFirstLock, s.preemptions.isAfterMessage = false, false
+	waits := s.polling
+	if s.polling = nil; len(waits) > 0 {
+		s.resetPolling()
+		c.ring(waits...)
+		c.runUntilIdle()
+	}
+}
