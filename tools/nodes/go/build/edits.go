@@ -83,9 +83,9 @@ var edits = []edit{
 	{file: "runtime/chan.go", old: "block bool, callerpc uintptr) bool {", new: "@ simCommunicates(true);"},
 	{file: "runtime/chan.go", old: "block bool) (selected, received bool) {", new: "@ simCommunicates(block);"},
 	{file: "runtime/chan.go", old: "func send(c *hchan, sg *sudog, ep unsafe.Pointer, unlockf func(), skip int) {",
-		new: "@ simHands(c, getg());"},
+		new: "@ simHandOff(c, getg());"},
 	{file: "runtime/chan.go", old: "func recv(c *hchan, sg *sudog, ep unsafe.Pointer, unlockf func(), skip int) {",
-		new: "@ simHands(c, sg.g);"},
+		new: "@ simHandOff(c, sg.g);"},
 	{file: "runtime/proc.go", old: "func execute(gp *g, inheritTime bool) {", new: "@ simTracing.switches++;"},
 
 	// Files and sockets are simulated, and so are the names of hosts.

@@ -211,11 +211,11 @@ func isLocking(statement ast.Stmt) bool {
 
 // markResults marks each return of a function that has a result. One bool is a decision.
 func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
-	mark := "Gives"
+	mark := "ReturnsValue"
 	if count := function.Results.NumFields(); count == 0 {
 		return
 	} else if count == 1 && fmt.Sprint(function.Results.List[0].Type) == "bool" {
-		mark = "Decides"
+		mark = "ReturnsBool"
 	}
 	ast.Inspect(body, func(n ast.Node) bool {
 		if _, is := n.(*ast.ReturnStmt); is {

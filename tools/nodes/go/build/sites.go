@@ -43,14 +43,14 @@ func (m *marker) markSite(statement ast.Stmt) {
 	if isLabeled {
 		statement = label.Stmt
 	}
-	shares, talks := m.uses(statement)
+	shares, usesChannel := m.uses(statement)
 	header, _ := m.changingHeader(statement)
-	has("Changes", header != nil || m.mayChange(statement))
-	has("Talks", talks)
-	has("Loops", mayLoopOverEvents(statement))
+	has("ChangesState", header != nil || m.mayChange(statement))
+	has("UsesChannel", usesChannel)
+	has("MayLoop", mayLoopOverEvents(statement))
 	if _, starts := statement.(*ast.GoStmt); m.isOwn && !isLabeled {
-		has("Starts", starts)
-		has("Shares", talks || shares && !bytes.HasPrefix(m.textOf(statement), []byte("time.Sleep(")))
+		has("StartsGoroutine", starts)
+		has("SharesData", usesChannel || shares && !bytes.HasPrefix(m.textOf(statement), []byte("time.Sleep(")))
 		has("Locks", isLocking(statement))
 		fields = append(fields, fmt.Sprint("Line: ", m.line(at)))
 	}
@@ -62,21 +62,21 @@ func (m *marker) markSite(statement ast.Stmt) {
 
 // uses tells whether a statement, without its blocks, has more than plain local variables, and
 // whether it uses a channel.
-func (m *marker) uses(statement ast.Stmt) (shares, talks bool) {
+func (m *marker) uses(statement ast.Stmt) (shares, usesChannel bool) {
 	ast.Inspect(statement, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.BlockStmt:
 			return false
 		case *ast.SendStmt, *ast.SelectStmt:
-			talks = true
+			usesChannel = true
 		case *ast.UnaryExpr:
-			talks = talks || n.Op == token.ARROW
+			usesChannel = usesChannel || n.Op == token.ARROW
 		case *ast.SelectorExpr, *ast.IndexExpr, *ast.StarExpr, *ast.CallExpr, *ast.IncDecStmt:
 			shares = true
 		}
 		return true
 	})
-	return shares, talks
+	return shares, usesChannel
 }
 
 // A range without a value may be one over a channel.

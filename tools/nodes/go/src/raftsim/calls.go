@@ -23,8 +23,8 @@ type calls struct {
 }
 
 type call struct {
-	over  *alarm
-	reply *Message
+	timeout *alarm
+	reply   *Message
 }
 
 // ErrNoReply is the error of an Invoke whose request or reply did not arrive.
@@ -52,10 +52,10 @@ func (n *Node) call(p *packet, timeout time.Duration) *Message {
 	}
 	// A reply must not fit a call of another incarnation.
 	p.Call, p.CalledAt = uint64(n.Life)*1e9+c.count, int(n.clock.now/1000)
-	waiting := &call{over: n.clock.alarm(timeout)}
+	waiting := &call{timeout: n.clock.alarm(timeout)}
 	c.waiting[p.Call] = waiting
 	n.send(p)
-	<-waiting.over.rung
+	<-waiting.timeout.rung
 	delete(c.waiting, p.Call)
 	return waiting.reply
 }
@@ -69,7 +69,7 @@ func (n *Node) send(p *packet) {
 		n.receive(n.ID, p)
 	} else if p.To < 1 || p.To > n.Nodes {
 		// An adapter that counts from 0 sends to node 0, but maybe not in its first message.
-		blame(n.step.hasSent && (p.To != 0 || n.step.hasShownEntry),
+		failInvalid(n.step.hasSent && (p.To != 0 || n.step.hasReportedEntry),
 			"a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
 	} else {
 		n.step.hasSent = true
@@ -91,7 +91,7 @@ func (n *Node) receive(from int, p *packet) {
 		}
 		if waiting := c.waiting[p.Call]; waiting != nil {
 			waiting.reply = &p.Message
-			n.clock.ring(waiting.over)
+			n.clock.ring(waiting.timeout)
 		}
 	case !p.IsReply && !c.served[key]:
 		if c.served == nil {
@@ -168,13 +168,13 @@ func (n *Node) describe(method string, args, reply interface{}) *Message {
 func encode(value interface{}) []byte {
 	b, err := Encode(value)
 	if err != nil {
-		blame(false, "a %T cannot be sent: %v", value, err)
+		failInvalid(false, "a %T cannot be sent: %v", value, err)
 	}
 	return b
 }
 
 func decode(body []byte, value interface{}) {
 	if err := Decode(body, value); err != nil {
-		blame(false, "a %T cannot be received: %v", value, err)
+		failInvalid(false, "a %T cannot be received: %v", value, err)
 	}
 }

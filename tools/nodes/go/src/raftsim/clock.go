@@ -26,8 +26,8 @@ type clock struct {
 
 	longest, reportedLongest int64 // the longest wait so far, and what raftsim knows of it
 
-	idle   int   // steps in a row in which only timers ran, without any effect
-	putOff int64 // the runtime's timers wait until then
+	idle          int   // steps in a row in which only timers ran, without any effect
+	deferredUntil int64 // the runtime's timers wait until then
 }
 
 // An alarm is a timer of this package. The runtime's timers stay in its heap when
@@ -117,7 +117,7 @@ func (c *clock) next() int64 {
 // the timers of an idle node are put off, by up to a sixteenth of the election timeout, and
 // then run in one step. To other nodes, that is a late message.
 func (c *clock) deadline(isIdle bool) int64 {
-	wait := grain()
+	wait := shortestSleep()
 	if !isIdle {
 		c.idle = 0
 	} else if c.idle < 2 {
@@ -125,28 +125,28 @@ func (c *clock) deadline(isIdle bool) int64 {
 	}
 	if c.idle > 0 { // a random time, or different timeouts would end together
 		wait <<= 2*c.idle - 1
-		wait += the.scheduler.draws.idle.Int63n(wait + 1)
+		wait += theNode.scheduler.draws.idle.Int63n(wait + 1)
 	}
-	if c.putOff = c.now + wait; c.timer >= c.putOff {
+	if c.deferredUntil = c.now + wait; c.timer >= c.deferredUntil {
 		return c.next()
 	}
 	late := *c
-	late.timer = c.putOff
+	late.timer = c.deferredUntil
 	return late.next()
 }
 
-// grain returns the shortest sleep. A real one takes about a millisecond, too.
-func grain() int64 { return int64(the.ElectionMin/256) + 1 }
+// shortestSleep returns the shortest sleep. A real one takes about a millisecond, too.
+func shortestSleep() int64 { return int64(theNode.ElectionMin/256) + 1 }
 
 // advance moves the clock, and runs the timers that were put off at their times,
 // because a Raft may count them. Later ones are overdue, as after a pause.
 func (c *clock) advance(now int64) {
 	for {
 		next := c.timer
-		if next < c.now+grain() {
-			next = c.now + grain()
+		if next < c.now+shortestSleep() {
+			next = c.now + shortestSleep()
 		}
-		if next >= now || next >= c.putOff {
+		if next >= now || next >= c.deferredUntil {
 			break
 		}
 		c.set(next)

@@ -61,9 +61,9 @@ func (k *kernel) pipe(ends *[2]int32, flags uintptr) (uintptr, errno) {
 	return 0, err
 }
 
-type handler = func(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno)
+type syscallHandler = func(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno)
 
-func (k *kernel) withDescriptor(handle handler, trap uintptr, a [6]uintptr) (uintptr, errno) {
+func (k *kernel) withDescriptor(handle syscallHandler, trap uintptr, a [6]uintptr) (uintptr, errno) {
 	if a[0] <= 2 {
 		return callStandardStream(trap, a)
 	} else if fd := a[0] - firstDescriptor; fd < uintptr(len(k.descriptors)) && k.descriptors[fd] != nil {
@@ -78,10 +78,10 @@ func callStandardStream(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case syscall.SYS_READ:
 		select {}
 	case syscall.SYS_WRITE:
-		realCall(trap, 2, uintptr(unsafe.Pointer(at[byte](a[1]))), a[2], 0, 0, 0)
+		realCall(trap, 2, uintptr(unsafe.Pointer(pointerAt[byte](a[1]))), a[2], 0, 0, 0)
 		return a[2], 0
 	case syscall.SYS_FSTAT:
-		*at[syscall.Stat_t](a[1]) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600, Nlink: 1}
+		*pointerAt[syscall.Stat_t](a[1]) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600, Nlink: 1}
 	case syscall.SYS_IOCTL:
 		return 0, syscall.ENOTTY
 	case syscall.SYS_LSEEK:
@@ -104,7 +104,7 @@ func (k *kernel) callDescriptor(trap uintptr, fd int, d *descriptor, a [6]uintpt
 		return k.write(fd, d, memory(a[1], a[2]), 0, endpoint{})
 	case syscall.SYS_WRITEV:
 		var data []byte
-		for _, part := range unsafe.Slice(at[syscall.Iovec](a[1]), a[2]) {
+		for _, part := range unsafe.Slice(pointerAt[syscall.Iovec](a[1]), a[2]) {
 			data = append(data, unsafe.Slice(part.Base, part.Len)...)
 		}
 		return k.write(fd, d, data, 0, endpoint{})
@@ -124,7 +124,7 @@ func (k *kernel) callDescriptor(trap uintptr, fd int, d *descriptor, a [6]uintpt
 		return 0, syscall.ENOTTY
 	} else if a[1] == syscall.TIOCINQ {
 		size, err := k.ask("unread", fd)
-		*at[int32](a[2]) = int32(size)
+		*pointerAt[int32](a[2]) = int32(size)
 		return 0, err
 	}
 	return refuseCall("request", a[1])
@@ -170,10 +170,10 @@ func (k *kernel) control(fd int, d *descriptor, command, value uintptr) (uintptr
 		other, err := k.ask("dup", fd, -1)
 		return k.open(other, err, d)
 	case syscall.F_GETLK:
-		at[syscall.Flock_t](value).Type = syscall.F_UNLCK
+		pointerAt[syscall.Flock_t](value).Type = syscall.F_UNLCK
 	case lockOpenFile, awaitOpenFile:
 		operations := [...]uintptr{syscall.LOCK_SH, syscall.LOCK_EX, syscall.LOCK_UN}
-		if lock := at[syscall.Flock_t](value); lock.Start == 0 && lock.Len == 0 && uint16(lock.Type) <= syscall.F_UNLCK {
+		if lock := pointerAt[syscall.Flock_t](value); lock.Start == 0 && lock.Len == 0 && uint16(lock.Type) <= syscall.F_UNLCK {
 			return k.lock(fd, operations[lock.Type], command == awaitOpenFile)
 		}
 		return refuseCall("command", command)
@@ -191,8 +191,8 @@ func (d *descriptor) blocks(flags uintptr) bool {
 	return d.flags&syscall.O_NONBLOCK == 0 && flags&syscall.MSG_DONTWAIT == 0
 }
 
-// take makes a call that needs something to have arrived, unless it would give EAGAIN.
-func (k *kernel) take(fd int, d *descriptor, flags uintptr, name string, arguments ...interface{}) (uintptr, errno) {
+// askWhenReady makes a call that needs something to have arrived, unless it would give EAGAIN.
+func (k *kernel) askWhenReady(fd int, d *descriptor, flags uintptr, name string, arguments ...interface{}) (uintptr, errno) {
 	isMistake := d.listens != (name == "accept") || d.flags&syscall.O_ACCMODE == syscall.O_WRONLY
 	for ; ; k.await() {
 		result, err := uintptr(0), syscall.EAGAIN
@@ -208,10 +208,10 @@ func (k *kernel) take(fd int, d *descriptor, flags uintptr, name string, argumen
 // read leaves a socket's sender in the reply.
 func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []byte, err errno) {
 	if d.kind == stream || d.kind == datagrams {
-		_, err = k.take(fd, d, flags, "recv", fd, size, flags&syscall.MSG_PEEK)
+		_, err = k.askWhenReady(fd, d, flags, "recv", fd, size, flags&syscall.MSG_PEEK)
 	} else {
 		tracing.Accesses("read", d.name)
-		_, err = k.take(fd, d, flags, "read", fd, size)
+		_, err = k.askWhenReady(fd, d, flags, "read", fd, size)
 	}
 	if err != 0 {
 		return nil, err
@@ -220,7 +220,7 @@ func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []by
 }
 
 func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to endpoint) (uintptr, errno) {
-	k.hasActed = k.hasActed || d.kind != file || !the.options.ScratchFiles
+	k.hasActed = k.hasActed || d.kind != file || !theNode.options.ScratchFiles
 	if d.kind == stream || d.kind == datagrams {
 		receiver := to.node
 		if receiver == 0 {
@@ -230,7 +230,7 @@ func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to end
 			receiver = d.caller
 		}
 		tracing.Sends(receiver, -1, true)
-		the.step.output.noteSentTo(receiver)
+		theNode.step.output.noteSentTo(receiver)
 	}
 	switch {
 	case d.kind == file:

@@ -4,7 +4,7 @@ import "syscall"
 
 func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 	if to.node == 0 {
-		blame(false, "the program connects to port %d, which belongs to no node. Give it the addresses "+
+		failInvalid(false, "the program connects to port %d, which belongs to no node. Give it the addresses "+
 			"of Node.Address, or set Options.NodeOfPort or NodeOfHost", to.port)
 	}
 	k.hasActed, d.dialed, d.wantsPort = true, to, false
@@ -34,7 +34,7 @@ func (p *promise) add(call func()) (uintptr, errno) {
 // promiseDials lets the dials to other nodes return, and tells whether there were any.
 func (k *kernel) promiseDials() (found bool) {
 	for fd, d := range k.descriptors {
-		if d != nil && d.kind == stream && d.dialed.node != 0 && d.dialed.node != the.ID && d.promise == nil {
+		if d != nil && d.kind == stream && d.dialed.node != 0 && d.dialed.node != theNode.ID && d.promise == nil {
 			d.promise, found = &promise{}, true
 			wakePoller(firstDescriptor+fd, false, true)
 			k.notify()
@@ -55,7 +55,7 @@ func (k *kernel) keepPromise(fd int, d *descriptor) {
 		if err == 0 || err == syscall.EISCONN {
 			break
 		} else if !isUnderWay(err) {
-			<-the.clock.alarm(the.ElectionMin / 2).rung
+			<-theNode.clock.alarm(theNode.ElectionMin / 2).rung
 		}
 	}
 	for i := 0; i < len(d.promise.calls); i++ {

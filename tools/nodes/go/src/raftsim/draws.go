@@ -26,8 +26,8 @@ type stepSource struct{ key, step, count uint64 }
 func (s *stepSource) Seed(int64) {}
 
 func (s *stepSource) Int63() int64 {
-	if s.step != the.step.number {
-		s.step, s.count = the.step.number, 0
+	if s.step != theNode.step.number {
+		s.step, s.count = theNode.step.number, 0
 	}
 	s.count++
 	return int64(mix(mix(s.key+s.step)+s.count) >> 1)

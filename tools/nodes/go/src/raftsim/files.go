@@ -20,7 +20,7 @@ const (
 // resolvePath translates the folder and the path of a call such as openat.
 func (k *kernel) resolvePath(folder, address uintptr) (int, []byte) {
 	size := uintptr(0)
-	for address != 0 && *at[byte](address + size) != 0 {
+	for address != 0 && *pointerAt[byte](address + size) != 0 {
 		size++
 	}
 	name := memory(address, size)
@@ -41,7 +41,7 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case trap == syscall.SYS_OPENAT:
 		return k.openFile(folder, name, a[2])
 	case trap == sysStat:
-		return k.stat(folder, name, at[syscall.Stat_t](a[2]))
+		return k.stat(folder, name, pointerAt[syscall.Stat_t](a[2]))
 	case trap == syscall.SYS_MKDIRAT:
 		return k.ask("mkdir", folder, name)
 	case trap == syscall.SYS_UNLINKAT && a[2]&removeFolder != 0:
@@ -72,7 +72,7 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case trap == syscall.SYS_READLINKAT:
 		return 0, syscall.EINVAL
 	case trap == syscall.SYS_STATFS:
-		return k.space(at[syscall.Statfs_t](a[2]))
+		return k.space(pointerAt[syscall.Statfs_t](a[2]))
 	case trap == syscall.SYS_CHDIR && stat.Mode&syscall.S_IFMT != syscall.S_IFDIR:
 		return 0, syscall.ENOTDIR
 	case trap == syscall.SYS_CHDIR && name[0] == '/':
@@ -149,9 +149,9 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 		d.entries = nil
 		return k.ask("seek", fd, a[1], a[2])
 	case syscall.SYS_FSTAT:
-		return k.stat(fd, nil, at[syscall.Stat_t](a[1]))
+		return k.stat(fd, nil, pointerAt[syscall.Stat_t](a[1]))
 	case syscall.SYS_FSTATFS:
-		return k.space(at[syscall.Statfs_t](a[1]))
+		return k.space(pointerAt[syscall.Statfs_t](a[1]))
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
 		tracing.Accesses("sync", d.name)
 		return k.ask("fsync", fd)
@@ -166,7 +166,7 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 			return refuseCall("mode", a[1])
 		}
 	case syscall.SYS_GETDENTS64:
-		return k.list(fd, d, unsafe.Slice(at[syscall.Dirent](a[1]), a[2]/unsafe.Sizeof(syscall.Dirent{})))
+		return k.list(fd, d, unsafe.Slice(pointerAt[syscall.Dirent](a[1]), a[2]/unsafe.Sizeof(syscall.Dirent{})))
 	case syscall.SYS_FLOCK:
 		return k.lock(fd, a[1]&^syscall.LOCK_NB, a[1]&syscall.LOCK_NB == 0)
 	}

@@ -18,7 +18,7 @@ type errno = syscall.Errno
 // refuses the rest.
 type kernel struct {
 	machine
-	chance      *rand.Rand
+	random      *rand.Rand
 	descriptors []*descriptor // nil: free
 	folder      string        // the working directory
 	hasActed    bool          // it has dialed, sent or stored in this step
@@ -35,24 +35,24 @@ var sysStat, sysRandom, sysCopyRange, sysSyncFS = func() (_, _, _, _ uintptr) {
 const sysPidfdOpen, sysAccess2, sysChmod2 = 434, 439, 452
 
 func (k *kernel) boot(n *Node) {
-	k.chance = rand.New(rand.NewSource(int64(n.Seed) + 2))
+	k.random = rand.New(rand.NewSource(int64(n.Seed) + 2))
 	k.tickets, k.folder = map[int]chan int{}, firstFolder
-	if isAlone() {
-		k.standIn = newStandIn()
+	if isStandalone() {
+		k.stub = newStubMachine()
 	}
 	setKernel(k.call, resolve)
 }
 
-// at converts an argument of a system call back to a pointer. The overlay keeps its target
+// pointerAt converts an argument of a system call back to a pointer. The overlay keeps its target
 // alive, and gives a place on the stack, which can move, as its distance from the top.
-func at[T any](address uintptr) *T {
+func pointerAt[T any](address uintptr) *T {
 	if int(address) < 0 {
 		address += stackTop()
 	}
 	return *(**T)(unsafe.Pointer(&address))
 }
 
-func memory(address, size uintptr) []byte { return unsafe.Slice(at[byte](address), size) }
+func memory(address, size uintptr) []byte { return unsafe.Slice(pointerAt[byte](address), size) }
 
 // libraryCall returns the function of a library by which the program makes its system call.
 func libraryCall() (name string) {
@@ -109,10 +109,10 @@ func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case syscall.SYS_SOCKET:
 		return k.socket(a[0], a[1], a[2])
 	case syscall.SYS_PIPE2:
-		return k.pipe(at[[2]int32](a[0]), a[1])
+		return k.pipe(pointerAt[[2]int32](a[0]), a[1])
 	case syscall.SYS_PPOLL:
-		if a[2] != 0 && at[syscall.Timespec](a[2]).Nano() == 0 {
-			return k.poll(unsafe.Slice(at[pollRequest](a[0]), a[1]))
+		if a[2] != 0 && pointerAt[syscall.Timespec](a[2]).Nano() == 0 {
+			return k.poll(unsafe.Slice(pointerAt[pollRequest](a[0]), a[1]))
 		}
 	case syscall.SYS_SENDFILE, syscall.SYS_SPLICE, sysCopyRange, sysPidfdOpen:
 		if name := libraryCall(); !strings.HasPrefix(name, "syscall.") && !strings.HasPrefix(name, "unix.") {
@@ -132,9 +132,9 @@ func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 // to root, and uses no processor time.
 func (k *kernel) callProcess(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	const openFiles = 1 << 20
-	switch pid := uintptr(2 + the.Seed%4000000); {
+	switch pid := uintptr(2 + theNode.Seed%4000000); {
 	case trap == sysRandom:
-		k.chance.Read(memory(a[0], a[1]))
+		k.random.Read(memory(a[0], a[1]))
 		return a[1], 0
 	case trap == syscall.SYS_GETPID, trap == syscall.SYS_GETTID:
 		return pid, 0
@@ -147,24 +147,24 @@ func (k *kernel) callProcess(trap uintptr, a [6]uintptr) (uintptr, errno) {
 			return 0, syscall.ESRCH
 		}
 	case trap == syscall.SYS_UNAME:
-		names := at[[6][65]byte](a[0])
+		names := pointerAt[[6][65]byte](a[0])
 		for i, name := range []string{"Linux", "n", "6.1.0"} {
 			copy(names[i][:], name+"\x00")
 		}
 	case trap == syscall.SYS_GETRLIMIT:
-		*at[syscall.Rlimit](a[1]) = syscall.Rlimit{Cur: openFiles, Max: openFiles}
+		*pointerAt[syscall.Rlimit](a[1]) = syscall.Rlimit{Cur: openFiles, Max: openFiles}
 	case trap == syscall.SYS_PRLIMIT64 && a[3] != 0:
-		*at[syscall.Rlimit](a[3]) = syscall.Rlimit{Cur: openFiles, Max: openFiles}
+		*pointerAt[syscall.Rlimit](a[3]) = syscall.Rlimit{Cur: openFiles, Max: openFiles}
 	case trap == syscall.SYS_GETRUSAGE:
-		*at[syscall.Rusage](a[1]) = syscall.Rusage{}
+		*pointerAt[syscall.Rusage](a[1]) = syscall.Rusage{}
 	case trap == syscall.SYS_GETTIMEOFDAY:
-		*at[syscall.Timeval](a[0]) = syscall.NsecToTimeval(time.Now().UnixNano())
+		*pointerAt[syscall.Timeval](a[0]) = syscall.NsecToTimeval(time.Now().UnixNano())
 	case trap == syscall.SYS_CLOCK_GETTIME:
 		now := time.Now().UnixNano()
 		if isTimeOfDay := a[0] == 0 || a[0] == 5; !isTimeOfDay {
-			now -= the.clock.wall
+			now -= theNode.clock.wall
 		}
-		*at[syscall.Timespec](a[1]) = syscall.NsecToTimespec(now)
+		*pointerAt[syscall.Timespec](a[1]) = syscall.NsecToTimespec(now)
 	case trap == syscall.SYS_PRLIMIT64, trap == syscall.SYS_SETRLIMIT, trap == syscall.SYS_GETGROUPS,
 		trap == syscall.SYS_GETUID, trap == syscall.SYS_GETEUID, trap == syscall.SYS_GETGID, trap == syscall.SYS_GETEGID:
 	default:

@@ -17,21 +17,21 @@ const (
 // Descriptors are raftsim's here, and so count from 0.
 type machine struct {
 	line  []byte
-	reply values // of the last call; valid until another goroutine runs
+	reply lineReader // of the last call; valid until another goroutine runs
 
 	events  []int // of each socket and pipe
 	changed []int // the descriptors whose goroutines have not been woken yet
 	waiting []chan struct{}
 	tickets map[int]chan int
 
-	standIn *standIn // answers if there is no raftsim
+	stub *stubMachine // answers if there is no raftsim
 }
 
-// values is the part of a line that has not been read.
-type values []byte
+// lineReader is the part of a line that has not been read.
+type lineReader []byte
 
 // number returns 0 if none is left.
-func (v *values) number() (value int) {
+func (v *lineReader) number() (value int) {
 	rest := bytes.TrimLeft(*v, ",[]\n")
 	digits := bytes.TrimPrefix(rest, []byte("-"))
 	isNegative := len(digits) < len(rest)
@@ -45,15 +45,15 @@ func (v *values) number() (value int) {
 }
 
 // between returns the contents of the next list or string.
-func (v *values) between(opening, closing byte) values {
+func (v *lineReader) between(opening, closing byte) lineReader {
 	rest := (*v)[bytes.IndexByte(*v, opening)+1:]
 	size := bytes.IndexByte(rest, closing)
 	*v = rest[size+1:]
-	return values(rest[:size])
+	return lineReader(rest[:size])
 }
 
 // data decodes the next string in its place.
-func (v *values) data() []byte {
+func (v *lineReader) data() []byte {
 	digits := v.between('"', '"')
 	size, _ := hex.Decode(digits, digits)
 	return digits[:size]
@@ -62,12 +62,12 @@ func (v *values) data() []byte {
 // ask makes a call, whose arguments have the types int, uintptr and []byte. If the call
 // waits for the disk, other goroutines go on.
 func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
-	if m.standIn != nil {
-		m.reply = m.standIn.respond(name, arguments)
+	if m.stub != nil {
+		m.reply = m.stub.respond(name, arguments)
 	} else {
 		m.format(name, arguments)
-		the.step.pipe.write(m.line)
-		m.reply = the.step.pipe.readLine()
+		theNode.step.pipe.write(m.line)
+		m.reply = theNode.step.pipe.readLine()
 	}
 	result := m.reply.number()
 	m.takeEvents(m.reply.between('[', ']'))
@@ -101,7 +101,7 @@ func (m *machine) format(name string, arguments []interface{}) {
 	m.line = append(line, "]\n"...)
 }
 
-func (m *machine) takeEvents(ready values) {
+func (m *machine) takeEvents(ready lineReader) {
 	for len(ready) > 0 {
 		fd := ready.number()
 		for len(m.events) <= fd {

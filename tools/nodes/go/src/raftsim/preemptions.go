@@ -51,27 +51,27 @@ const (
 
 func (h *preemptions) begin(t *scheduler) {
 	h.rarity, h.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]goroutineRole{}
-	sites.Offer = func(s *sites.Site) { t.reachSite(s) }
+	sites.BeforeStatement = func(s *sites.Site) { t.reachSite(s) }
 }
 
 func (t *scheduler) reachSite(s *sites.Site) {
 	h, isLocked := &t.preemptions, hasMutex()
-	tracing.GoesOn()
+	tracing.Resumes()
 	if isLocked || h.switches != tracing.Switches() {
 		h.isMidChange = false
 	}
-	if s.Shares && !isLocked && t.mayDelay && !h.isAfterMessage && h.hasThreads && t.delayed == nil {
+	if s.SharesData && !isLocked && t.mayDelay && !h.isAfterMessage && h.hasThreads && t.delayed == nil {
 		t.maybePreempt(s)
 	}
-	if (s.Talks || s.Loops) && h.roles[tracing.Goroutine()] == 0 {
+	if (s.UsesChannel || s.MayLoop) && h.roles[tracing.Goroutine()] == 0 {
 		h.roles[tracing.Goroutine()] = mayOwnState
 	}
-	h.switches, h.isMidChange = tracing.Switches(), h.isMidChange || s.Changes && !isLocked
-	h.hasThreads, h.isAfterMessage = h.hasThreads || s.Starts, h.isAfterMessage && s.Line == 0
+	h.switches, h.isMidChange = tracing.Switches(), h.isMidChange || s.ChangesState && !isLocked
+	h.hasThreads, h.isAfterMessage = h.hasThreads || s.StartsGoroutine, h.isAfterMessage && s.Line == 0
 }
 
 func (t *scheduler) maybePreempt(s *sites.Site) {
-	h, now, timeout := &t.preemptions, the.clock.now, the.ElectionMin
+	h, now, timeout := &t.preemptions, theNode.clock.now, theNode.ElectionMin
 	if now >= h.until || s.Locks && !t.isFirstLock && heldMutexes() == 0 { // that lock has its own delay
 		return
 	}
@@ -79,7 +79,7 @@ func (t *scheduler) maybePreempt(s *sites.Site) {
 		s.Visits++
 	}
 	odds := 2 + int(s.Visits)
-	if !s.Talks {
+	if !s.UsesChannel {
 		odds *= h.rarity
 	}
 	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < h.shareUsedUntil || t.draws.preemption.Intn(odds) >= 2 {
@@ -95,7 +95,7 @@ func (t *scheduler) maybePreempt(s *sites.Site) {
 		h.shareUsedUntil = now
 	}
 	h.isActive = true
-	h.shareUsedUntil += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.Talks)
+	h.shareUsedUntil += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.UsesChannel)
 	h.isActive = false
 	tracing.Before()
 }

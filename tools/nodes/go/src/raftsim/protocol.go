@@ -28,7 +28,7 @@ type input struct {
 	Day   int64 `json:"day_us"` // 0: as before
 	ID    uint64
 
-	ready    values // valid until the next call
+	ready    lineReader // valid until the next call
 	done     []int
 	from     int
 	packet   *packet
@@ -94,7 +94,7 @@ func (a *output) noteSentTo(node int) {
 			return
 		}
 	}
-	if isNode(node) && node != the.ID {
+	if isNode(node) && node != theNode.ID {
 		a.SentTo = append(a.SentTo, node)
 	}
 }
@@ -110,17 +110,17 @@ type refusal struct {
 	Leader int    `json:"leader,omitempty"`
 }
 
-// known returns a command as raftsim gave it, or "" for one of the Raft's own.
-func known(command string) string {
+// clientCommand returns a command as raftsim gave it, or "" for one of the Raft's own.
+func clientCommand(command string) string {
 	if len(command)%2 != 0 || strings.Trim(command, "0123456789abcdef") != "" {
 		return ""
 	}
 	return command
 }
 
-func has(words []string, word string) bool {
-	for _, each := range words {
-		if each == word {
+func contains(names []string, name string) bool {
+	for _, each := range names {
+		if each == name {
 			return true
 		}
 	}
@@ -132,9 +132,9 @@ var substituted []string
 
 func (o *Options) declaration() map[string]interface{} {
 	shows := []string{"log"}
-	for _, word := range []string{"role", "vote", "commit"} {
-		if !has(o.Hides, word) {
-			shows = append(shows, word)
+	for _, name := range []string{"role", "vote", "commit"} {
+		if !contains(o.Hides, name) {
+			shows = append(shows, name)
 		}
 	}
 	features, service := splitFeatures(o.Features)
@@ -283,7 +283,7 @@ func (p *pipe) send(value interface{}, packets ...*packet) {
 }
 
 func (p *pipe) writeOutput(line []byte) {
-	if the.Life > 0 && !isAlone() && !bytes.HasPrefix(line, []byte(`{"error":`)) {
+	if theNode.Life > 0 && !isStandalone() && !bytes.HasPrefix(line, []byte(`{"error":`)) {
 		line = sites.WithNewLines(line)
 	}
 	if p.shadow.isSelf {

@@ -188,7 +188,7 @@ type Node struct {
 // Called from main, Run does not return. Called from an init function, it
 // returns at once and takes the place of main.
 func Run(options Options, start func(n *Node) Raft) {
-	run := func() { the.run(options, start) }
+	run := func() { theNode.run(options, start) }
 	if !replaceMain(run) {
 		run()
 	}
@@ -198,7 +198,7 @@ func Run(options Options, start func(n *Node) Raft) {
 // without a command may be left out.
 func (n *Node) Applied(index uint64, command string) {
 	tracing.Applies(index)
-	n.step.output.Apply = append(n.step.output.Apply, applied{Index: index, Command: known(command)})
+	n.step.output.Apply = append(n.step.output.Apply, applied{Index: index, Command: clientCommand(command)})
 }
 
 // Restored reports that the state machine was replaced by its state after the
@@ -213,25 +213,25 @@ func (n *Node) Restored(index uint64) {
 func Try(f func()) bool {
 	returned := false
 	go func() {
-		if roles := the.scheduler.preemptions.roles; roles != nil {
+		if roles := theNode.scheduler.preemptions.roles; roles != nil {
 			roles[tracing.Goroutine()] = readsState
 			defer delete(roles, tracing.Goroutine())
 		}
 		f()
 		returned = true
 	}()
-	if the.clock.runUntilIdle(); !returned && the.scheduler.delayed != nil { // f may wait for that goroutine
-		the.scheduler.endDelay()
+	if theNode.clock.runUntilIdle(); !returned && theNode.scheduler.delayed != nil { // f may wait for that goroutine
+		theNode.scheduler.endDelay()
 	}
 	return returned
 }
 
 // Fail ends the run with an error that is not the Raft's fault.
 func Fail(format string, values ...interface{}) {
-	the.step.end("error", fmt.Sprintf(format, values...))
+	theNode.step.end("error", fmt.Sprintf(format, values...))
 }
 
 // Print writes to the real standard output, from a program that was started with
 // the argument -raftsim-alone. That runs without raftsim, on the simulated clock,
 // and with files that stay empty.
-func Print(text string) { the.step.pipe.write([]byte(text)) }
+func Print(text string) { theNode.step.pipe.write([]byte(text)) }

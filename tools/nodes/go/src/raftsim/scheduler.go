@@ -52,7 +52,7 @@ type callSite struct {
 }
 
 func (s *scheduler) seed(seed uint64) {
-	s.draws = newDraws(seed, the.step.start.OneStream)
+	s.draws = newDraws(seed, theNode.step.start.OneStream)
 	s.usesYields, s.usesDelays = s.draws.incarnation.Intn(2) == 0, s.draws.incarnation.Intn(4) != 0
 	s.callSites = map[[3]uintptr]*callSite{}
 }
@@ -77,7 +77,7 @@ func (s *scheduler) currentCallSite() *callSite {
 }
 
 func schedulingPoint(atLock bool, held int) {
-	s := &the.scheduler
+	s := &theNode.scheduler
 	if s.count++; s.hasPolling || s.count > maxSchedulingPoints {
 		p := s.currentCallSite()
 		s.throttlePolling(p, maxSchedulingPoints/10, pollsPerStep)
@@ -86,7 +86,7 @@ func schedulingPoint(atLock bool, held int) {
 	if !atLock || !s.mayDelay {
 		return
 	}
-	if s.usesDelays && held == 0 && s.delayed == nil && the.clock.now >= s.nextDelayAt {
+	if s.usesDelays && held == 0 && s.delayed == nil && theNode.clock.now >= s.nextDelayAt {
 		s.maybeDelay(s.currentCallSite())
 	}
 	odds := 8
@@ -106,7 +106,7 @@ type Loop struct{ callSite }
 // Turn begins the loop's body. A loop that seems to poll still gets many turns in a step,
 // because it may only be long.
 func (l *Loop) Turn() {
-	the.scheduler.throttlePolling(&l.callSite, maxLoopIterations, maxLoopIterations/100)
+	theNode.scheduler.throttlePolling(&l.callSite, maxLoopIterations, maxLoopIterations/100)
 }
 
 // throttlePolling lets a goroutine that polls wait for the next step, which it would
@@ -119,7 +119,7 @@ func (s *scheduler) throttlePolling(p *callSite, often, allowed int) {
 		p.polls = true
 	}
 	if p.polls && p.stepVisits > allowed {
-		wait := the.clock.alarm(the.ElectionMin / 16)
+		wait := theNode.clock.alarm(theNode.ElectionMin / 16)
 		s.polling = append(s.polling, wait)
 		<-wait.rung
 	}
@@ -138,29 +138,29 @@ func (s *scheduler) maybeDelay(p *callSite) {
 		p.visits++
 	}
 	if s.draws.delay.Intn(1+p.visits) == 0 {
-		took := s.delay(the.ElectionMin/8, 2, false)
-		s.nextDelayAt = the.clock.now + took*(delayShare-1)
+		took := s.delay(theNode.ElectionMin/8, 2, false)
+		s.nextDelayAt = theNode.clock.now + took*(delayShare-1)
 	}
 }
 
 // delay blocks the goroutine until a later step, and returns how long that took.
-func (s *scheduler) delay(longest time.Duration, odds int, talks bool) int64 {
-	since := the.clock.now
-	s.delayed, s.odds = the.clock.alarm(longest), odds
-	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
-		the.step.output.Preempted = tracing.Preempted(talks)
+func (s *scheduler) delay(longest time.Duration, odds int, usesChannel bool) int64 {
+	since := theNode.clock.now
+	s.delayed, s.odds = theNode.clock.alarm(longest), odds
+	if sites.BeforeStatement != nil { // without host.preempts, the hash of a run must not depend on this
+		theNode.step.output.Preempted = tracing.Preempted(usesChannel)
 	}
 	<-s.delayed.rung
-	tracing.GoesOn()
-	s.delayed, s.preemptions.reportUntil = nil, the.clock.now+int64(longest)
-	return the.clock.now - since
+	tracing.Resumes()
+	s.delayed, s.preemptions.reportUntil = nil, theNode.clock.now+int64(longest)
+	return theNode.clock.now - since
 }
 
 // endDelay ends a delay that keeps raftsim from reading the state.
 func (s *scheduler) endDelay() {
-	the.step.output.Preempted = ""
-	the.clock.ring(s.delayed)
-	the.clock.runUntilIdle()
+	theNode.step.output.Preempted = ""
+	theNode.clock.ring(s.delayed)
+	theNode.clock.runUntilIdle()
 }
 
 // resetPolling gives the call sites that poll their turns anew.

@@ -24,12 +24,12 @@ type result struct {
 }
 
 // splitFeatures returns the features of the protocol, and the calls of the service.
-func splitFeatures(words []string) (features, service []string) {
-	for _, word := range words {
-		if call := map[string]string{"put": "write", "get": "read", "append": "append", "delete": "delete"}[word]; call != "" {
+func splitFeatures(names []string) (features, service []string) {
+	for _, name := range names {
+		if call := map[string]string{"put": "write", "get": "read", "append": "append", "delete": "delete"}[name]; call != "" {
 			service = append(service, call)
 		} else {
-			features = append(features, word)
+			features = append(features, name)
 		}
 	}
 	return features, service
@@ -37,15 +37,15 @@ func splitFeatures(words []string) (features, service []string) {
 
 func (n *Node) checkService() {
 	r, features := &n.raft, n.options.Features
-	if (r.Put != nil) != has(features, "put") || (r.Get != nil) != has(features, "get") {
+	if (r.Put != nil) != contains(features, "put") || (r.Get != nil) != contains(features, "get") {
 		Fail(`the functions Put and Get of the raftsim.Raft go with "put" and "get" in Options.Features`)
 	}
-	if (r.Append != nil) != has(features, "append") || (r.Delete != nil) != has(features, "delete") {
+	if (r.Append != nil) != contains(features, "append") || (r.Delete != nil) != contains(features, "delete") {
 		Fail(`the functions Append and Delete of the raftsim.Raft go with "append" and "delete" in Options.Features`)
 	}
 	if r.Propose == nil && r.Put != nil {
 		r.Propose = func(command string) bool {
-			return n.step.shown.state.Leads && !errors.Is(r.Put(keyOfReads, command), ErrRefused)
+			return n.step.reported.state.Leads && !errors.Is(r.Put(keyOfReads, command), ErrRefused)
 		}
 	}
 }
@@ -70,7 +70,7 @@ func (n *Node) addResult(in *input, name, value string, err error) {
 	r := result{ID: in.ID, Outcome: "ok"}
 	if value != "" {
 		// Get returns the value alone, so anything around it is damage.
-		r.Values, r.Reason = []string{known(value)}, fmt.Sprintf("Get returned %.200q", value)
+		r.Values, r.Reason = []string{clientCommand(value)}, fmt.Sprintf("Get returned %.200q", value)
 		r.Mismatch = `Return the value that Put was given, or "" if the server says that the key has none. ` +
 			"Return an error if the server refuses, fails or does not answer."
 	}
@@ -80,7 +80,7 @@ func (n *Node) addResult(in *input, name, value string, err error) {
 		tracing.Responds()
 	}
 	if errors.Is(err, ErrRefused) {
-		r.Outcome, r.Leader = "refused", n.step.shown.state.Leader
+		r.Outcome, r.Leader = "refused", n.step.reported.state.Leader
 	}
 	n.step.output.Results = append(n.step.output.Results, r)
 }

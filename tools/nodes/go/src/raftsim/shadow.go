@@ -136,8 +136,8 @@ func (s *shadow) complete(output []byte, p *pipe) {
 // peek is State for a shadow.
 func (n *Node) peek() tracing.State {
 	state := n.raft.State()
-	unlessHidden := func(word string, value int) int64 {
-		if has(n.options.Hides, word) {
+	unlessHidden := func(name string, value int) int64 {
+		if contains(n.options.Hides, name) {
 			return tracing.Unknown
 		}
 		return int64(value)

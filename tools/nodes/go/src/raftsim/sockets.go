@@ -21,21 +21,21 @@ func (n *Node) Address(id int) string { return fmt.Sprint("127.0.0.1:", firstPor
 // Options.NodeOfHost knows the host.
 type endpoint struct{ node, port int }
 
-func isNode(node int) bool { return node >= 1 && node <= the.Nodes }
+func isNode(node int) bool { return node >= 1 && node <= theNode.Nodes }
 
 // ipOf returns an address that contains the node's number, if hosts tell nodes apart.
 func ipOf(node int) [4]byte {
-	if the.options.NodeOfHost == nil || !isNode(node) {
+	if theNode.options.NodeOfHost == nil || !isNode(node) {
 		return [4]byte{127, 0, 0, 1}
 	}
 	return [4]byte{127, 1, 0, byte(node)}
 }
 
 func nodeOfHost(host string) (node int) {
-	if the.options.NodeOfHost == nil {
+	if theNode.options.NodeOfHost == nil {
 		return 0
 	} else if _, err := fmt.Sscanf(host, "127.1.0.%d", &node); err != nil {
-		return the.options.NodeOfHost(host)
+		return theNode.options.NodeOfHost(host)
 	}
 	return node
 }
@@ -52,13 +52,13 @@ func (a *address) endpoint() (e endpoint) {
 	if a == nil {
 		return e
 	}
-	if e.port = a.port(); the.options.NodeOfHost != nil {
+	if e.port = a.port(); theNode.options.NodeOfHost != nil {
 		e.node = nodeOfHost(fmt.Sprintf("%d.%d.%d.%d", a[4], a[5], a[6], a[7]))
 	}
-	if e.node == 0 && the.options.NodeOfPort != nil {
-		e.node = the.options.NodeOfPort(e.port)
+	if e.node == 0 && theNode.options.NodeOfPort != nil {
+		e.node = theNode.options.NodeOfPort(e.port)
 	}
-	if e.node == 0 && the.options.NodeOfPort == nil || !isNode(e.node) && e.port >= firstFreePort {
+	if e.node == 0 && theNode.options.NodeOfPort == nil || !isNode(e.node) && e.port >= firstFreePort {
 		e.node = e.port % 100
 	}
 	if !isNode(e.node) {
@@ -73,7 +73,7 @@ func (a *address) set(e endpoint) {
 	}
 }
 
-func (v *values) endpoint() endpoint { return endpoint{v.number(), v.number()} }
+func (v *lineReader) endpoint() endpoint { return endpoint{v.number(), v.number()} }
 
 func refuseUnixSockets() (uintptr, errno) { return refuse("Unix sockets", "Use TCP or net.Pipe") }
 
@@ -103,7 +103,7 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 	case syscall.SYS_BIND:
 		if k.peer(fd, d); d.port != 0 || d.wantsPort {
 			return 0, syscall.EINVAL
-		} else if port := at[address](a[1]).port(); port != 0 {
+		} else if port := pointerAt[address](a[1]).port(); port != 0 {
 			return k.ask("bind", fd, port)
 		}
 		if d.wantsPort = true; d.kind == datagrams { // a stream that dials must not take the port of Node.Address
@@ -115,16 +115,16 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 		d.listens = d.listens || err == 0
 		return 0, err
 	case syscall.SYS_ACCEPT4:
-		other, err := k.take(fd, d, 0, "accept", fd)
+		other, err := k.askWhenReady(fd, d, 0, "accept", fd)
 		if err != 0 {
 			return 0, err
 		}
 		from := k.reply.endpoint()
-		at[address](a[1]).set(from)
+		pointerAt[address](a[1]).set(from)
 		flags := syscall.O_RDWR | a[3]&syscall.SOCK_NONBLOCK
 		return k.open(other, 0, &descriptor{kind: stream, flags: flags, port: d.port, caller: from.node})
 	case syscall.SYS_CONNECT:
-		return 0, k.connect(fd, d, at[address](a[1]).endpoint())
+		return 0, k.connect(fd, d, pointerAt[address](a[1]).endpoint())
 	case syscall.SYS_SHUTDOWN:
 		if how := a[1]; d.promise != nil {
 			return d.promise.add(func() { k.ask("shutdown", fd, how) })
@@ -134,31 +134,31 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 		if k.choosePort(fd, d); d.port == 0 {
 			k.peer(fd, d)
 		}
-		at[address](a[1]).set(endpoint{the.ID, d.port})
+		pointerAt[address](a[1]).set(endpoint{theNode.ID, d.port})
 	case syscall.SYS_GETPEERNAME:
 		peer := k.peer(fd, d)
 		if peer.port == 0 {
 			return 0, syscall.ENOTCONN
 		}
-		at[address](a[1]).set(peer)
+		pointerAt[address](a[1]).set(peer)
 	case syscall.SYS_SETSOCKOPT:
 		return k.setOption(fd, d, a[1], a[2], a[3], a[4])
 	case syscall.SYS_GETSOCKOPT:
-		return k.getOption(fd, d, a[1], a[2], a[3], uintptr(*at[uint32](a[4])))
+		return k.getOption(fd, d, a[1], a[2], a[3], uintptr(*pointerAt[uint32](a[4])))
 	case syscall.SYS_SENDTO:
-		return k.write(fd, d, memory(a[1], a[2]), checked(a[3]), at[address](a[4]).endpoint())
+		return k.write(fd, d, memory(a[1], a[2]), checkFlags(a[3]), pointerAt[address](a[4]).endpoint())
 	case syscall.SYS_RECVFROM:
-		data, err := k.read(fd, d, int(a[2]), checked(a[3]))
+		data, err := k.read(fd, d, int(a[2]), checkFlags(a[3]))
 		if err == 0 && d.kind == datagrams {
-			at[address](a[4]).set(k.reply.endpoint())
+			pointerAt[address](a[4]).set(k.reply.endpoint())
 		}
 		return uintptr(copy(memory(a[1], a[2]), data)), err
 	}
 	return 0, 0
 }
 
-// checked refuses the flags of a send or a receive that would have an effect.
-func checked(flags uintptr) uintptr {
+// checkFlags refuses the flags of a send or a receive that would have an effect.
+func checkFlags(flags uintptr) uintptr {
 	if flags&(syscall.MSG_OOB|syscall.MSG_WAITALL|syscall.MSG_TRUNC|syscall.MSG_ERRQUEUE) != 0 {
 		refuseCall("flags", flags)
 	}
@@ -166,7 +166,7 @@ func checked(flags uintptr) uintptr {
 }
 
 func (k *kernel) choosePort(fd int, d *descriptor) {
-	for port := firstPort + the.ID; d.wantsPort && port < firstFreePort; port += 100 {
+	for port := firstPort + theNode.ID; d.wantsPort && port < firstFreePort; port += 100 {
 		_, err := k.ask("bind", fd, port)
 		d.wantsPort = err == syscall.EADDRINUSE
 	}
@@ -183,14 +183,14 @@ func (k *kernel) peer(fd int, d *descriptor) endpoint {
 
 func (k *kernel) setOption(fd int, d *descriptor, level, name, value, size uintptr) (uintptr, errno) {
 	switch isOfSocket := level == syscall.SOL_SOCKET; {
-	case isOfSocket && name == syscall.SO_LINGER && at[syscall.Linger](value).Onoff == 0:
+	case isOfSocket && name == syscall.SO_LINGER && pointerAt[syscall.Linger](value).Onoff == 0:
 		return k.ask("setsockopt", fd, level, name, -1)
 	case isOfSocket && name == syscall.SO_LINGER:
-		return k.ask("setsockopt", fd, level, name, int(at[syscall.Linger](value).Linger))
+		return k.ask("setsockopt", fd, level, name, int(pointerAt[syscall.Linger](value).Linger))
 	case isOfSocket && (name == syscall.SO_RCVTIMEO || name == syscall.SO_SNDTIMEO) && !d.blocks(0):
 		return 0, 0 // they only limit calls that block
 	case size == 4:
-		return k.ask("setsockopt", fd, level, name, int(*at[int32](value)))
+		return k.ask("setsockopt", fd, level, name, int(*pointerAt[int32](value)))
 	}
 	return refuseCall("option", name)
 }
@@ -199,10 +199,10 @@ func (k *kernel) getOption(fd int, d *descriptor, level, name, value, size uintp
 	if size != 4 {
 		return refuseCall("option", name)
 	} else if level == syscall.SOL_SOCKET && name == syscall.SO_ERROR && (d.promise != nil || !k.has(fd, syscall.EPOLLERR)) {
-		*at[int32](value) = 0
+		*pointerAt[int32](value) = 0
 		return 0, 0
 	}
 	_, err := k.ask("getsockopt", fd, level, name)
-	*at[int32](value) = int32(k.reply.number())
+	*pointerAt[int32](value) = int32(k.reply.number())
 	return 0, err
 }

@@ -24,40 +24,40 @@ const (
 	tickSeconds = 2
 )
 
-// the is the node of this process. The runtime's hooks have no other way to it.
-var the Node
+// theNode is the node of this process. The runtime's hooks have no other way to it.
+var theNode Node
 
 // step is the exchange with raftsim.
 type step struct {
-	pipe   pipe
-	start  *input
-	offset int64 // the process's clock minus raftsim's
-	output output
-	shown  shown
-	number uint64
+	pipe     pipe
+	start    *input
+	offset   int64 // the process's clock minus raftsim's
+	output   output
+	reported reported
+	number   uint64
 
 	threads int // as raftsim knows it
 
 	starting, observing bool
 
-	// What the adapter has done correctly in this incarnation: see blame.
-	hasShownState, hasShownEntry, hasSent bool
-	readsEntries                          bool
+	// What the adapter has done correctly in this incarnation: see failInvalid.
+	hasReportedState, hasReportedEntry, hasSent bool
+	readsEntries                                bool
 }
 
 // This runs before the program's packages are initialized, because they may read
 // the clock or draw random numbers then.
 func init() {
-	n := &the
+	n := &theNode
 	n.step.pipe.open()
 	in, limit := &input{Node: 1, Nodes: 1, Life: 1, ElectionMin: 150000}, never
-	if !isAlone() {
+	if !isStandalone() {
 		forkIncarnations(&n.step.pipe)
 		in, limit = n.step.pipe.read(), boot+int64(startLimit)
 	} else {
 		startTicks()
 	}
-	n.take(in)
+	n.configure(in)
 
 	debug.SetGCPercent(-1)
 	debug.SetMemoryLimit(1 << 30)
@@ -72,7 +72,7 @@ func init() {
 	n.kernel.boot(n)
 	setHooks(schedulingPoint, panicked, exited, int(n.step.pipe.out))
 	started := make(chan struct{})
-	go func() { close(started); n.guard(limit) }()
+	go func() { close(started); n.detectBlocking(limit) }()
 	<-started
 }
 
@@ -83,7 +83,7 @@ func startTicks() {
 	realCall(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
 }
 
-func (n *Node) take(in *input) {
+func (n *Node) configure(in *input) {
 	n.step.start, n.step.starting = in, true
 	n.ID, n.Nodes, n.Life, n.Seed, n.Members = in.Node, in.Nodes, in.Life, in.Seed, in.Members
 	n.ElectionMin = time.Duration(in.ElectionMin) * time.Microsecond
@@ -98,9 +98,9 @@ func (n *Node) take(in *input) {
 	}
 }
 
-// guard wakes only if the main goroutine is blocked too. Before Run, that means
+// detectBlocking wakes only if the main goroutine is blocked too. Before Run, that means
 // that time has to pass.
-func (n *Node) guard(limit int64) {
+func (n *Node) detectBlocking(limit int64) {
 	complaint := "the program is blocked, and has not called raftsim.Run"
 	if limit == never {
 		complaint = "all its goroutines are blocked"
@@ -109,13 +109,13 @@ func (n *Node) guard(limit int64) {
 		if n.clock.runUntilIdle(); !n.step.starting {
 			Fail("State is blocked. It must read the Raft's fields without taking a lock")
 		}
-		n.skip(limit, complaint)
+		n.skipTime(limit, complaint)
 	}
 }
 
-// skip lets a start that is blocked go on: its dials return, or else the clock moves to the
+// skipTime lets a start that is blocked go on: its dials return, or else the clock moves to the
 // next timer, while raftsim's stands still.
-func (n *Node) skip(limit int64, complaint string) {
+func (n *Node) skipTime(limit int64, complaint string) {
 	if n.kernel.promiseDials() {
 		return
 	}
@@ -123,8 +123,8 @@ func (n *Node) skip(limit int64, complaint string) {
 	if next >= limit {
 		Fail("%s", complaint)
 	}
-	if next < n.clock.now+grain() {
-		next = n.clock.now + grain()
+	if next < n.clock.now+shortestSleep() {
+		next = n.clock.now + shortestSleep()
 	}
 	if n.step.start.Day != 0 {
 		n.kernel.ask("skip", int(next/1000-n.clock.now/1000))
@@ -142,7 +142,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 	}
 	go func() { n.raft = start(n); s.starting = false }()
 	for n.clock.runUntilIdle(); s.starting; n.clock.runUntilIdle() {
-		n.skip(boot+int64(startLimit), "the function that was given to raftsim.Run does not return. "+
+		n.skipTime(boot+int64(startLimit), "the function that was given to raftsim.Run does not return. "+
 			"It must not wait for other nodes: start what does with 'go'")
 	}
 	n.checkRaft()
@@ -168,9 +168,9 @@ func (n *Node) checkRaft() {
 	}{
 		{"State", r.State == nil},
 		{"Propose", r.Propose == nil},
-		{"Read", r.Read == nil && has(features, "reads")},
-		{"Change", r.Change == nil && has(features, "members")},
-		{"Transfer", r.Transfer == nil && has(features, "transfer")},
+		{"Read", r.Read == nil && contains(features, "reads")},
+		{"Change", r.Change == nil && contains(features, "members")},
+		{"Transfer", r.Transfer == nil && contains(features, "transfer")},
 	} {
 		if part.missing {
 			Fail("the raftsim.Raft needs the function %s", part.name)
@@ -210,7 +210,7 @@ func (n *Node) handle(in *input) {
 	if taken == nil {
 		return
 	}
-	if state := &s.shown.state; *taken {
+	if state := &s.reported.state; *taken {
 		s.output.Accepted = true
 	} else if state.Leads {
 		s.output.Rejected = "later"
@@ -264,7 +264,7 @@ func (n *Node) read(in *input) {
 	if a := &n.step.output; ready {
 		a.Ready = append(a.Ready, in.ID)
 	} else {
-		a.Refused = append(a.Refused, refusal{in.ID, n.step.shown.state.Leader})
+		a.Refused = append(a.Refused, refusal{in.ID, n.step.reported.state.Leader})
 	}
 }
 
@@ -284,38 +284,38 @@ func (n *Node) state() State {
 	return state
 }
 
-func (n *Node) look() {
+func (n *Node) readState() {
 	s, state := &n.step, n.state()
 	s.observing, s.readsEntries = true, true
-	s.shown.update(state, n.options.Hides, &s.output)
+	s.reported.update(state, n.options.Hides, &s.output)
 	s.observing, s.readsEntries = false, false
 }
 
 // readStateWhilePreempted ends the preemption if State fails, because the preemption may be the reason.
 func (n *Node) readStateWhilePreempted() {
-	s, before := &n.step, n.step.shown
+	s, before := &n.step, n.step.reported
 	before.log = append([]Entry(nil), before.log...)
-	if !tracing.Attempt(n.look) {
-		s.shown, s.observing, s.readsEntries = before, false, false
+	if !tracing.Attempt(n.readState) {
+		s.reported, s.observing, s.readsEntries = before, false, false
 		s.output.Snapshot, s.output.Truncate, s.output.Append = nil, 0, nil
 		if n.scheduler.delayed != nil {
 			n.scheduler.endDelay()
 		}
-		n.look()
+		n.readState()
 	}
 }
 
 // observe completes the output.
 func (n *Node) observe(isTimer bool) {
-	s, before := &n.step, n.step.shown.state
+	s, before := &n.step, n.step.reported.state
 	if n.scheduler.preemptions.isActive {
 		n.readStateWhilePreempted()
 	} else {
-		n.look()
+		n.readState()
 	}
-	state := s.shown.state
-	s.hasShownState = true
-	s.hasShownEntry = s.hasShownEntry || len(s.shown.log) > 0
+	state := s.reported.state
+	s.hasReportedState = true
+	s.hasReportedEntry = s.hasReportedEntry || len(s.reported.log) > 0
 
 	// raftsim decides which parts of an unfinished change count.
 	a := &s.output
@@ -343,17 +343,17 @@ func (n *Node) observe(isTimer bool) {
 
 // end gives the last output of this process.
 func (s *step) end(key, text string) {
-	the.scheduler.mayDelay = false
+	theNode.scheduler.mayDelay = false
 	s.pipe.send(map[string]string{key: text})
 	exit(2)
 }
 
-// blame ends the run for something that no output can show, which is a finding. Unless
+// failInvalid ends the run for something that no output can show, which is a finding. Unless
 // the same has worked before, raftsim first looks whether the adapter is wrong.
-func blame(hasWorked bool, format string, values ...interface{}) {
+func failInvalid(hasWorked bool, format string, values ...interface{}) {
 	text := fmt.Sprintf(format, values...)
 	if hasWorked {
-		the.step.end("invalid", text)
+		theNode.step.end("invalid", text)
 	}
 	doubt("commands", text, text)
 }
@@ -361,8 +361,8 @@ func blame(hasWorked bool, format string, values ...interface{}) {
 // doubt ends the run with the finding, unless that part of the adapter does not work in a
 // run without faults either. raftsim then prints the mistake.
 func doubt(about, mistake, finding string) {
-	the.scheduler.mayDelay = false
-	the.step.pipe.send(map[string]interface{}{"invalid": finding,
+	theNode.scheduler.mayDelay = false
+	theNode.step.pipe.send(map[string]interface{}{"invalid": finding,
 		"doubt": map[string]string{"about": about, "text": mistake}})
 	exit(2)
 }
@@ -381,7 +381,7 @@ func isOfKit() bool {
 }
 
 func panicked(value interface{}) {
-	the.scheduler.mayDelay = false
+	theNode.scheduler.mayDelay = false
 	fmt.Fprintf(os.Stderr, "panic: %v\n", value)
 	if !isOfKit() {
 		fmt.Fprintf(os.Stderr, "\n%s", debug.Stack())
@@ -391,7 +391,7 @@ func panicked(value interface{}) {
 
 // exited is called by os.Exit, and so by log.Fatal.
 func exited(code int) {
-	if the.scheduler.mayDelay = false; !the.step.starting || the.Life > 1 || isAlone() && code != 0 { // otherwise raftsim quotes its last line
+	if theNode.scheduler.mayDelay = false; !theNode.step.starting || theNode.Life > 1 || isStandalone() && code != 0 { // otherwise raftsim quotes its last line
 		crash(fmt.Sprint("exit: code ", code))
 	}
 }
@@ -417,10 +417,10 @@ func crash(text string) {
 			break
 		}
 	}
-	if s := &the.step; s.observing {
-		isBelowZero := int64(s.shown.state.Last) < 0
-		hasWorked := s.hasShownState && (s.hasShownEntry || !s.readsEntries || isBelowZero)
-		blame(hasWorked || the.Life > 1, "State failed: %s", text)
+	if s := &theNode.step; s.observing {
+		isBelowZero := int64(s.reported.state.Last) < 0
+		hasWorked := s.hasReportedState && (s.hasReportedEntry || !s.readsEntries || isBelowZero)
+		failInvalid(hasWorked || theNode.Life > 1, "State failed: %s", text)
 	}
-	the.step.end("crashed", text)
+	theNode.step.end("crashed", text)
 }

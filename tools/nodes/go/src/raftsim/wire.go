@@ -147,7 +147,7 @@ func (w *wire) appendPacket(line []byte, p *packet) []byte {
 }
 
 // after returns what follows the first such key.
-func after(line []byte, key string) values { return line[bytes.Index(line, []byte(key))+len(key):] }
+func after(line []byte, key string) lineReader { return line[bytes.Index(line, []byte(key))+len(key):] }
 
 func numberIn(line []byte, key string) int {
 	rest := after(line, key)
@@ -166,7 +166,7 @@ func (in *input) parse(line []byte) error {
 	case bytes.HasPrefix(line, []byte(`{"input":"timer"`)):
 		in.Input = "timer"
 	case bytes.HasPrefix(line, []byte(`{"input":"ready"`)):
-		lists := values(line)
+		lists := lineReader(line)
 		in.Input, in.ready = "ready", lists.between('[', ']')
 		for done := lists.between('[', ']'); len(done) > 0; {
 			in.done = append(in.done, done.number())

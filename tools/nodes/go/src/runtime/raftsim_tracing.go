@@ -62,18 +62,18 @@ func simCommunicates(mayAct bool) {
 	}
 }
 
-// simHands is called when a value goes directly from one goroutine to another.
-func simHands(c *hchan, sender *g) {
+// simHandOff is called when a value goes directly from one goroutine to another.
+func simHandOff(c *hchan, sender *g) {
 	if w := &simTracing; unsafe.Pointer(c) == w.channel {
 		w.sender = simCalls(sender, w.sender[:cap(w.sender)])
 	}
 }
 
-func simCalls(gp *g, room []uintptr) []uintptr {
+func simCalls(gp *g, buffer []uintptr) []uintptr {
 	if gp == getg() {
-		return room[:callers(0, room)]
+		return buffer[:callers(0, buffer)]
 	}
-	return room[:gcallers(gp, 0, room)]
+	return buffer[:gcallers(gp, 0, buffer)]
 }
 
 //go:linkname simGoroutine raftsim/tracing.goroutine
@@ -95,8 +95,8 @@ func simSetPeeking(peeks bool) {
 }
 
 //go:linkname simSetChannel raftsim/tracing.setChannel
-func simSetChannel(channel unsafe.Pointer, room []uintptr) {
-	simTracing.channel, simTracing.sender = channel, room[:0]
+func simSetChannel(channel unsafe.Pointer, buffer []uintptr) {
+	simTracing.channel, simTracing.sender = channel, buffer[:0]
 }
 
 //go:linkname simLastSender raftsim/tracing.lastSender
@@ -130,10 +130,10 @@ func simHasMutex() bool {
 }
 
 //go:linkname simVisit raftsim/tracing.visitGoroutines
-func simVisit(room []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr)) {
+func simVisit(buffer []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr)) {
 	for _, gp := range allgs {
 		if status := readgstatus(gp); status == _Gwaiting || status == _Grunnable || status == _Grunning {
-			visit(uint64(gp.goid), status == _Gwaiting, gp.racectx, simCalls(gp, room))
+			visit(uint64(gp.goid), status == _Gwaiting, gp.racectx, simCalls(gp, buffer))
 		}
 	}
 }

@@ -16,12 +16,12 @@ import (
 type Site struct {
 	Line int32 // 0 if it is not the Raft's own
 
-	Shares  bool // it may use something that another goroutine uses too
-	Changes bool // it may change the Raft's state
-	Starts  bool // it starts a goroutine
-	Talks   bool // it uses a channel
-	Locks   bool // it calls Lock
-	Loops   bool // it may be a loop over events
+	SharesData      bool // it may use something that another goroutine uses too
+	ChangesState    bool // it may change the Raft's state
+	StartsGoroutine bool // it starts a goroutine
+	UsesChannel     bool // it uses a channel
+	Locks           bool // it calls Lock
+	MayLoop         bool // it may be a loop over events
 
 	Visits uint8 // at which it could have been preempted
 	state  uint8
@@ -44,8 +44,8 @@ var (
 	files       *File
 	hasNewLines bool
 
-	// Offer is called before each statement, unless it is nil.
-	Offer func(*Site)
+	// BeforeStatement is called before each statement, unless it is nil.
+	BeforeStatement func(*Site)
 )
 
 // Add is called once by each file of the Raft.
@@ -56,7 +56,7 @@ func Add(f *File) bool {
 
 // Reach precedes the statement.
 func (s *Site) Reach() {
-	if s.state == unseen || Offer != nil {
+	if s.state == unseen || BeforeStatement != nil {
 		s.reach()
 	}
 }
@@ -68,8 +68,8 @@ func (s *Site) reach() {
 	if s.state == unseen {
 		s.state, hasNewLines = hasRun, hasNewLines || s.Line != 0
 	}
-	if Offer != nil {
-		Offer(s)
+	if BeforeStatement != nil {
+		BeforeStatement(s)
 	}
 }
 
@@ -100,7 +100,7 @@ func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
 // Code returns all lines of the Raft, or nil.
 func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { return true }) }
 
-var room [1 << 18]byte
+var buffer [1 << 18]byte
 
 // WithNewLines returns the output with the lines that have run for the first time. The result
 // is valid until the next call.
@@ -109,7 +109,7 @@ func WithNewLines(output []byte) []byte {
 		return output
 	}
 	hasNewLines = false
-	text := appendLines(append(append(room[:0], output[:len(output)-len("}\n")]...), `,"lines":`...), `,"ran":[`,
+	text := appendLines(append(append(buffer[:0], output[:len(output)-len("}\n")]...), `,"lines":`...), `,"ran":[`,
 		func(s *Site) bool {
 			isNew := s.state == hasRun
 			if isNew {

@@ -23,11 +23,11 @@ func (l *log) at(index uint64) slot {
 
 // readLog returns seen.log if the log is still the same, or cannot be read.
 func readLog(s *State) *log {
-	l := seen.log
+	l := lastLook.log
 	if s.Entry == nil || s.Last-s.Snapshot > maxReads {
 		return l
 	}
-	seen.reads += s.Last - s.Snapshot
+	lastLook.reads += s.Last - s.Snapshot
 	Attempt(func() {
 		isSame := l != nil && l.snapshot == s.Snapshot && l.last() == s.Last
 		for index := s.Last; isSame && index > s.Snapshot; index-- {
@@ -57,10 +57,10 @@ func withLogChanges(all []*Item) (result []*Item) {
 	}
 	found := map[*Item][]*Item{}
 	if len(changes) > 0 && changes[0].log.snapshot != changes[len(changes)-1].log.snapshot {
-		explain(changes, found)
+		attributeChange(changes, found)
 	} else {
 		for i := 1; i < len(changes); i++ {
-			explain(changes[i-1:i+1], found)
+			attributeChange(changes[i-1:i+1], found)
 		}
 	}
 	for _, item := range all {
@@ -69,9 +69,9 @@ func withLogChanges(all []*Item) (result []*Item) {
 	return result
 }
 
-// explain finds the first index at which the first and the last log differ, the change that
+// attributeChange finds the first index at which the first and the last log differ, the change that
 // has removed its old entry, and the one that has put in its new one.
-func explain(changes []*Item, found map[*Item][]*Item) {
+func attributeChange(changes []*Item, found map[*Item][]*Item) {
 	first, last := changes[0].log, changes[len(changes)-1].log
 	index := last.snapshot + 1
 	for first.at(index) == last.at(index) {

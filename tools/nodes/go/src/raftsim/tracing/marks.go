@@ -7,14 +7,14 @@ import "unsafe"
 
 // Before precedes a statement that may change the state.
 func Before() {
-	if on {
+	if isTracing {
 		mark(noStatement, nil)
 	}
 }
 
 // After follows such a statement, which begins in this line.
 func After(line int) int {
-	if on {
+	if isTracing {
 		mark(line, nil)
 	}
 	return 0
@@ -22,7 +22,7 @@ func After(line int) int {
 
 // Sets is After for an assignment through a parameter, which may point to a reply.
 func Sets(line int, pointer interface{}) int {
-	if on {
+	if isTracing {
 		mark(line, pointer)
 	}
 	return 0
@@ -30,29 +30,29 @@ func Sets(line int, pointer interface{}) int {
 
 // Serves begins a function that has the form of an RPC handler.
 func Serves(reply interface{}) {
-	if on {
+	if isTracing {
 		serves(reply)
 	}
 }
 
 // Returns precedes each end of such a function.
 func Returns(line int) {
-	if on {
+	if isTracing {
 		returns(line)
 	}
 }
 
-// Decides precedes each return of a function whose result is one bool.
-func Decides(line int) {
-	if on {
-		decides(line)
+// ReturnsBool precedes each return of a function whose result is one bool.
+func ReturnsBool(line int) {
+	if isTracing {
+		returnsBool(line)
 	}
 }
 
-// Gives precedes each return of any other function with a result.
-func Gives(line int) {
-	if on {
-		gives(line)
+// ReturnsValue precedes each return of any other function with a result.
+func ReturnsValue(line int) {
+	if isTracing {
+		returnsValue(line)
 	}
 }
 
@@ -75,10 +75,10 @@ func address(pointer interface{}) uintptr { return (*[2]uintptr)(unsafe.Pointer(
 //go:noinline
 func mark(line int, pointer interface{}) {
 	target := address(pointer)
-	aside(func() {
+	withoutEffects(func() {
 		look(line)
 		if h := handlers[goroutine()]; h != nil && target != 0 && h.reply == target {
-			h.stack = here(line)
+			h.stack = currentStack(line)
 		}
 	})
 }
@@ -86,8 +86,8 @@ func mark(line int, pointer interface{}) {
 //go:noinline
 func serves(reply interface{}) {
 	target := address(reply)
-	aside(func() {
-		if len(here(0)) == 1 {
+	withoutEffects(func() {
+		if len(currentStack(0)) == 1 {
 			handlers[goroutine()] = &handler{reply: target}
 		}
 	})
@@ -97,10 +97,10 @@ func serves(reply interface{}) {
 const maxDecisions = 1000
 
 //go:noinline
-func decides(line int) {
-	gives(line)
-	aside(func() {
-		if stack := here(line); len(stack) > 1 && len(items) < maxDecisions {
+func returnsBool(line int) {
+	returnsValue(line)
+	withoutEffects(func() {
+		if stack := currentStack(line); len(stack) > 1 && len(items) < maxDecisions {
 			add(Item{What: "decide", Stack: stack})
 		}
 	})
@@ -115,13 +115,13 @@ const maxReturns = 1 << 16
 var nReturns int
 
 //go:noinline
-func gives(line int) {
-	aside(func() {
+func returnsValue(line int) {
+	withoutEffects(func() {
 		if nReturns++; nReturns > maxReturns {
 			results = nil
 			return
 		}
-		last, stack := results[goroutine()], here(line)
+		last, stack := results[goroutine()], currentStack(line)
 		if depth := len(stack) - len(last); last == nil || depth <= 0 || stack[depth] != last[0] {
 			results[goroutine()] = stack
 		}
@@ -130,8 +130,8 @@ func gives(line int) {
 
 //go:noinline
 func returns(line int) {
-	aside(func() {
-		if h, stack := handlers[goroutine()], here(line); len(stack) == 1 && (h == nil || h.stack == nil) {
+	withoutEffects(func() {
+		if h, stack := handlers[goroutine()], currentStack(line); len(stack) == 1 && (h == nil || h.stack == nil) {
 			handlers[goroutine()] = &handler{stack: stack}
 		}
 	})

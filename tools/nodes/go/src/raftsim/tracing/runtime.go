@@ -27,7 +27,7 @@ func setPeeking(peeks bool)
 // setChannel names the channel of lastSender, which has no buffer.
 //
 //go:linkname setChannel
-func setChannel(channel unsafe.Pointer, room []uintptr)
+func setChannel(channel unsafe.Pointer, buffer []uintptr)
 
 // lastSender returns the calls of the goroutine that has last sent on it, at that moment.
 //
@@ -47,4 +47,4 @@ func holder(lock uintptr) (goroutine uint64, location string)
 // visitGoroutines gives the calls of each goroutine, and the last mutex that it has asked for.
 //
 //go:linkname visitGoroutines
-func visitGoroutines(room []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr))
+func visitGoroutines(buffer []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr))

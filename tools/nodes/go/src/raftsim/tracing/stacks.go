@@ -95,9 +95,9 @@ func stackOf(calls []uintptr) []frame {
 	return stack
 }
 
-// here returns the running goroutine's stack. A mark gives the line of its statement,
+// currentStack returns the running goroutine's stack. A mark gives the line of its statement,
 // because its own may be a later one.
-func here(line int) []frame {
+func currentStack(line int) []frame {
 	calls := make([]uintptr, maxCalls)
 	stack, callees := split(calls[:runtime.Callers(1, calls)])
 	if stack != nil && line != 0 && IsKit(callees[len(callees)-1]) {

@@ -29,8 +29,8 @@ const readsOfState = 32
 // noStatement is the line of a look at changes that no marked statement has made.
 const noStatement = 0
 
-// seen is the result of the last look.
-var seen struct {
+// lastLook is the result of the last look.
+var lastLook struct {
 	state    State
 	isKnown  bool
 	log      *log // the last one that could be read
@@ -48,17 +48,17 @@ func Attempt(f func()) (returned bool) {
 // look notes what has changed since the last look. That is the work of the statement in
 // this line, unless another goroutine has run in between, whose code may have no marks.
 func look(line int) {
-	if seen.reads += readsOfState; seen.reads > maxReads || Peek == nil {
+	if lastLook.reads += readsOfState; lastLook.reads > maxReads || Peek == nil {
 		return
 	}
-	before, isOwn := seen.state, line != noStatement && seen.isKnown && seen.switches == switches()
-	seen.switches = switches()
-	if seen.isKnown = Attempt(func() { seen.state = Peek() }); !seen.isKnown {
+	before, isOwn := lastLook.state, line != noStatement && lastLook.isKnown && lastLook.switches == switches()
+	lastLook.switches = switches()
+	if lastLook.isKnown = Attempt(func() { lastLook.state = Peek() }); !lastLook.isKnown {
 		return
 	}
 	note := func(item Item) {
 		if isOwn {
-			item.Stack = here(line)
+			item.Stack = currentStack(line)
 		}
 		add(item)
 	}
@@ -67,13 +67,13 @@ func look(line int) {
 			note(Item{What: what, Value: is})
 		}
 	}
-	now := &seen.state
+	now := &lastLook.state
 	compare("term", before.Term, now.Term)
 	compare("vote", before.Vote, now.Vote)
 	compare("role", before.Role, now.Role)
 	compare("snapshot", int64(before.Snapshot), int64(now.Snapshot))
-	if l := readLog(now); l != seen.log {
-		seen.log = l
+	if l := readLog(now); l != lastLook.log {
+		lastLook.log = l
 		note(Item{log: l})
 	}
 	compare("commit", before.Commit, now.Commit)

@@ -27,21 +27,21 @@ type Item struct {
 }
 
 var (
-	on         bool // the step is traced, and no peek is under way
+	isTracing  bool // the step is traced, and no peek is under way
 	peeking    bool
 	items      []*Item
 	nResponses int64
 	applyCh    unsafe.Pointer
 )
 
-// aside runs this package's own work so that the step goes on as it would have.
-func aside(work func()) {
-	if on {
-		on, peeking = false, true
+// withoutEffects runs this package's own work so that the step goes on as it would have.
+func withoutEffects(work func()) {
+	if isTracing {
+		isTracing, peeking = false, true
 		setPeeking(true)
 		work()
 		setPeeking(false)
-		on, peeking = true, false
+		isTracing, peeking = true, false
 	}
 }
 
@@ -55,12 +55,12 @@ func add(item Item) *Item {
 
 // Begin starts to trace.
 func Begin() {
-	on = true
-	aside(func() {
+	isTracing = true
+	withoutEffects(func() {
 		setChannel(applyCh, make([]uintptr, maxCalls))
 		handlers, results = map[uint64]*handler{}, map[uint64][]frame{}
 		look(noStatement)
-		if lastPreemption.talks {
+		if lastPreemption.usesChannel {
 			notePreemption()
 		}
 	})
@@ -68,7 +68,7 @@ func Begin() {
 
 // End returns the list as JSON, or nil if a peek has not ended.
 func End() (list []byte) {
-	aside(func() {
+	withoutEffects(func() {
 		known := []*Item{}
 		for _, item := range append(withLogChanges(items), waits()...) {
 			if item.What != "" && item.Stack != nil {
@@ -83,8 +83,8 @@ func End() (list []byte) {
 // Sends notes a message, with its position among those of the output, or -1. If it may be a
 // reply, it belongs to the handler from which the goroutine has just returned.
 func Sends(to, position int, mayReply bool) {
-	aside(func() {
-		item := add(Item{What: "send", Value: int64(to), Stack: here(0)})
+	withoutEffects(func() {
+		item := add(Item{What: "send", Value: int64(to), Stack: currentStack(0)})
 		if position >= 0 {
 			item.Message = new(int)
 			*item.Message = position
@@ -99,17 +99,17 @@ func Sends(to, position int, mayReply bool) {
 // The last preemption may have begun before the traced step, so all steps keep it. It counts when
 // its goroutine goes on, and also before that if it keeps a value from a channel.
 var lastPreemption struct {
-	calls     [maxCalls]uintptr
-	count     int
-	goroutine uint64
-	talks     bool
+	calls       [maxCalls]uintptr
+	count       int
+	goroutine   uint64
+	usesChannel bool
 }
 
 // Preempted notes that the goroutine is preempted, and returns its file and line, or "".
-func Preempted(talks bool) string {
-	lastPreemption.count, lastPreemption.goroutine, lastPreemption.talks = runtime.Callers(1, lastPreemption.calls[:]), goroutine(), talks
-	if talks {
-		aside(notePreemption)
+func Preempted(usesChannel bool) string {
+	lastPreemption.count, lastPreemption.goroutine, lastPreemption.usesChannel = runtime.Callers(1, lastPreemption.calls[:]), goroutine(), usesChannel
+	if usesChannel {
+		withoutEffects(notePreemption)
 	}
 	if stack := stackOf(lastPreemption.calls[:lastPreemption.count]); stack != nil {
 		return path.Base(stack[0].File) + ":" + strconv.Itoa(stack[0].Line)
@@ -117,11 +117,11 @@ func Preempted(talks bool) string {
 	return ""
 }
 
-// GoesOn is called by a goroutine that may have been preempted.
-func GoesOn() {
-	if on && lastPreemption.goroutine == goroutine() {
+// Resumes is called by a goroutine that may have been preempted.
+func Resumes() {
+	if isTracing && lastPreemption.goroutine == goroutine() {
 		lastPreemption.goroutine = 0
-		aside(notePreemption)
+		withoutEffects(notePreemption)
 	}
 }
 
@@ -134,7 +134,7 @@ func ForgetPreemption() { lastPreemption.count = 0 }
 
 // Responds notes that the goroutine's Put or Get has succeeded.
 func Responds() {
-	aside(func() {
+	withoutEffects(func() {
 		// Without a stack, End would leave the item out.
 		add(Item{What: "answer", Value: nResponses, Stack: append([]frame{}, results[goroutine()]...)})
 		nResponses++
@@ -144,32 +144,32 @@ func Responds() {
 // Accesses notes a "read", "write" or "sync" of the file with that name, unless it has none.
 func Accesses(what, name string) {
 	if name != "" {
-		aside(func() { add(Item{What: what, Text: name, Stack: here(0)}) })
+		withoutEffects(func() { add(Item{What: what, Text: name, Stack: currentStack(0)}) })
 	}
 }
 
 // Names notes a "rename" or "link" that has given a file or a folder a new name.
 func Names(what string, name, to []byte) {
-	aside(func() {
+	withoutEffects(func() {
 		// Without a stack, End would leave the item out.
-		add(Item{What: what, Text: string(name), To: string(to), Stack: append([]frame{}, here(0)...)})
+		add(Item{What: what, Text: string(name), To: string(to), Stack: append([]frame{}, currentStack(0)...)})
 	})
 }
 
 // Applies notes that the state machine gets an entry or a snapshot.
 func Applies(index uint64) {
-	aside(func() { add(Item{What: "apply", Value: int64(index), Stack: here(0)}) })
+	withoutEffects(func() { add(Item{What: "apply", Value: int64(index), Stack: currentStack(0)}) })
 }
 
 // SetApplyChannel names a channel without a buffer on which the Raft hands over what it applies.
 func SetApplyChannel(channel unsafe.Pointer) {
 	applyCh = channel
-	aside(func() { setChannel(applyCh, make([]uintptr, maxCalls)) })
+	withoutEffects(func() { setChannel(applyCh, make([]uintptr, maxCalls)) })
 }
 
 // Received returns the item of the last value on that channel, or nil. It counts only after Applies.
 func Received() (item *Item) {
-	aside(func() { item = add(Item{Stack: stackOf(lastSender())}) })
+	withoutEffects(func() { item = add(Item{Stack: stackOf(lastSender())}) })
 	return item
 }
 
@@ -182,8 +182,8 @@ func (item *Item) Applies(index uint64) {
 
 // Crashes notes a panic or an exit. It leaves out the innermost functions that only fail for their callers.
 func Crashes(text string, isAssertion func(function string) bool) {
-	aside(func() {
-		stack := here(0)
+	withoutEffects(func() {
+		stack := currentStack(0)
 		for len(stack) > 1 && isAssertion(stack[0].Function) {
 			stack = stack[1:]
 		}

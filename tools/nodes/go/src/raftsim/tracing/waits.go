@@ -9,7 +9,7 @@ import (
 const waitsForLock = "waits for a lock"
 
 // So many goroutines at one location are pointed out, because they may be a leak.
-const crowd = 500
+const leakThreshold = 500
 
 // A reason says what a goroutine does that is blocked in a function with such a name.
 type reason struct {
@@ -76,7 +76,7 @@ func waits() (all []*Item) {
 		}
 		isListed[key] = true
 		all = append(all, &Item{What: "wait", Value: t.value, Text: t.text, Stack: t.stack})
-		if counts[key] >= crowd {
+		if counts[key] >= leakThreshold {
 			all[len(all)-1].Text += ", like hundreds of others"
 		}
 		if t.text == waitsForLock {

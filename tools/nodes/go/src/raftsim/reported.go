@@ -7,11 +7,11 @@ import "reflect"
 // ones; for that, each step compares so many others.
 const comparedEntries = 12
 
-// shown is what raftsim knows of the Raft.
-type shown struct {
-	state State
-	log   []Entry // after state.Snapshot
-	turn  int     // in log: the end of the others that are compared next
+// reported is what raftsim knows of the Raft.
+type reported struct {
+	state  State
+	log    []Entry // after state.Snapshot
+	cursor int     // in log: the end of the others that are compared next
 }
 
 func (e *Entry) equals(other *Entry) bool {
@@ -20,24 +20,24 @@ func (e *Entry) equals(other *Entry) bool {
 }
 
 // update puts into the output what has changed.
-func (s *shown) update(now State, hides []string, a *output) {
+func (s *reported) update(now State, hides []string, a *output) {
 	before := s.state
 	s.state = now
 	a.Term, a.Applied = now.Term, now.Applied
-	if !has(hides, "role") {
+	if !contains(hides, "role") {
 		if a.Role = now.Role; now.Role == "" {
 			a.Leads = &s.state.Leads
 		}
 	}
-	if !has(hides, "vote") {
+	if !contains(hides, "vote") {
 		a.Vote = &s.state.Vote
 	}
-	if !has(hides, "commit") {
+	if !contains(hides, "commit") {
 		a.Commit = &s.state.Commit
 	}
 	if a.Vote != nil && now.Vote < 0 || a.Commit != nil && int64(now.Commit) < 0 ||
 		int64(now.Term|now.Applied|now.Snapshot.Index|now.Snapshot.Term) < 0 {
-		blame(the.step.hasShownState || the.Life > 1, "State has a vote, term or index below 0")
+		failInvalid(theNode.step.hasReportedState || theNode.Life > 1, "State has a vote, term or index below 0")
 	}
 	if now.Snapshot != before.Snapshot {
 		a.Snapshot = &s.state.Snapshot
@@ -60,13 +60,13 @@ func (s *shown) update(now State, hides []string, a *output) {
 	for index := first + uint64(same); index <= now.Last; index++ {
 		entry := now.Entry(index)
 		s.log = append(s.log, entry)
-		entry.Command = known(entry.Command)
+		entry.Command = clientCommand(entry.Command)
 		a.Append = append(a.Append, entry)
 	}
 }
 
 // unchanged counts the entries at the start of s.log that the Raft still has.
-func (s *shown) unchanged() int {
+func (s *reported) unchanged() int {
 	same := len(s.log)
 	if length := int(s.state.Last - s.state.Snapshot.Index); length < same {
 		same = length
@@ -79,9 +79,9 @@ func (s *shown) unchanged() int {
 		}
 	}
 	compare(same)
-	if s.turn -= comparedEntries; s.turn <= 0 || s.turn > same {
-		s.turn = same - comparedEntries
+	if s.cursor -= comparedEntries; s.cursor <= 0 || s.cursor > same {
+		s.cursor = same - comparedEntries
 	}
-	compare(s.turn)
+	compare(s.cursor)
 	return same
 }

@@ -7,22 +7,22 @@ import (
 	"syscall"
 )
 
-// isAlone tells whether the process runs without raftsim: see Print.
-func isAlone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
+// isStandalone tells whether the process runs without raftsim: see Print.
+func isStandalone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
 
-// standIn takes the machine's place in such a process, so that a Raft can open its debug
+// stub takes the machine's place in such a process, so that a Raft can open its debug
 // log. It knows which paths were created. All files stay empty, and all sockets silent.
-type standIn struct {
+type stubMachine struct {
 	modes       map[string]int
 	descriptors int
 }
 
-func newStandIn() *standIn {
+func newStubMachine() *stubMachine {
 	const folder = syscall.S_IFDIR
-	return &standIn{modes: map[string]int{"/": folder, "/tmp": folder, firstFolder: folder, os.DevNull: syscall.S_IFCHR}}
+	return &stubMachine{modes: map[string]int{"/": folder, "/tmp": folder, firstFolder: folder, os.DevNull: syscall.S_IFCHR}}
 }
 
-func (s *standIn) respond(call string, arguments []interface{}) values {
+func (s *stubMachine) respond(call string, arguments []interface{}) lineReader {
 	result, mode := 0, syscall.S_IFREG
 	switch call {
 	case "open", "mkdir", "stat":
@@ -44,11 +44,11 @@ func (s *standIn) respond(call string, arguments []interface{}) values {
 		result = len(arguments[1].([]byte))
 	case "pipe":
 		s.descriptors += 2
-		return values(fmt.Sprintf("[0,[],%d,%d]", s.descriptors-1, s.descriptors))
+		return lineReader(fmt.Sprintf("[0,[],%d,%d]", s.descriptors-1, s.descriptors))
 	}
 	if call == "open" && result == 0 || call == "socket" || call == "dup" {
 		s.descriptors++
 		result = s.descriptors
 	}
-	return values(fmt.Sprintf(`[%d,[],%d,""]`, result, mode))
+	return lineReader(fmt.Sprintf(`[%d,[],%d,""]`, result, mode))
 }
