@@ -177,14 +177,14 @@ func TestUnreadableMethods(t *testing.T) {
 	})
 	t.Run("the option makes it readable", func(t *testing.T) {
 		f := newFindings()
-		f.give([]string{"granted=VoteGranted"})
+		f.parseFieldOptions([]string{"granted=VoteGranted"})
 		f.study("Ask", "vote", askForVote, always)
 		expect(t, "the notes", f.notes, []string{noEntries})
 		expect(t, "a refusal", f.Methods["Ask"].grants(reflect.ValueOf(&voteReply{})), false)
 	})
 	t.Run("a name that two methods lack is refused with each field once", func(t *testing.T) {
 		f := newFindings()
-		f.give([]string{"term=Epoch"})
+		f.parseFieldOptions([]string{"term=Epoch"})
 		f.study("PreVote", "vote", askForVote, replyToVote)
 		f.study("Vote", "vote", askForVote, replyToVote)
 		expect(t, "the error", fmt.Sprint(f.checkGiven()),
@@ -207,7 +207,7 @@ func TestKindsOfRequests(t *testing.T) {
 		Term int
 		Data []byte
 	}
-	snapshot := mark{index: 7, term: 2, number: 7}.bytes()
+	snapshot := snapshotMark{index: 7, term: 2, number: 7}.bytes()
 
 	f := newFindings()
 	f.study("Append", "append", sendEntries, replyToEntries)

@@ -56,7 +56,7 @@ func convert[T any](entries []entry, to func(entry) T) (all []T) {
 // infer shows the history to the inference as a survey does.
 func infer(t *testing.T, build func(serverState) interface{}, fields ...string) *findings {
 	f := newFindings()
-	if err := f.give(fields); err != nil {
+	if err := f.parseFieldOptions(fields); err != nil {
 		t.Fatal(err)
 	}
 	f.noteLengths(reflect.ValueOf(build(atStart)))
@@ -516,9 +516,9 @@ func TestSnapshotTerm(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFindings()
 			f.Log, f.EntryTerm, f.Placeholders[1], f.given[snapshotTerm] = &field{Name: "log"}, &field{}, row.placeholders, row.given
-			f.sampleSnapshot(build(1, 9, 9), mark{})
-			f.sampleSnapshot(build(1, 1, 1), mark{index: 2, term: 1})
-			f.sampleSnapshot(build(4, 3, 3), mark{index: 6, term: 3})
+			f.sampleSnapshot(build(1, 9, 9), snapshotMark{})
+			f.sampleSnapshot(build(1, 1, 1), snapshotMark{index: 2, term: 1})
+			f.sampleSnapshot(build(4, 3, 3), snapshotMark{index: 6, term: 3})
 			f.findSnapshotTerm()
 			var names []string
 			for _, p := range f.SnapshotTerm {
@@ -555,7 +555,7 @@ func TestOptions(t *testing.T) {
 	for _, option := range []string{"vote", "vote=", "choice=votedFor"} {
 		t.Run(option, func(t *testing.T) {
 			f := newFindings()
-			expect(t, "the error", fmt.Sprint(f.give([]string{option})), "--field "+option+usage)
+			expect(t, "the error", fmt.Sprint(f.parseFieldOptions([]string{option})), "--field "+option+usage)
 		})
 	}
 	for option, want := range map[string]string{

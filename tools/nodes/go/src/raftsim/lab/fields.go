@@ -15,8 +15,8 @@ type field struct {
 	isBool bool // known in the survey only
 }
 
-// inside follows pointers and interfaces.
-func inside(v reflect.Value) reflect.Value {
+// dereference follows pointers and interfaces.
+func dereference(v reflect.Value) reflect.Value {
 	for v.Kind() == reflect.Ptr || v.Kind() == reflect.Interface {
 		v = v.Elem()
 	}
@@ -30,7 +30,7 @@ func (p *field) in(v reflect.Value) reflect.Value {
 		return reflect.Value{}
 	}
 	for _, i := range p.Path {
-		switch v = inside(v); {
+		switch v = dereference(v); {
 		case v.Kind() == reflect.Struct && i < v.NumField():
 			v = v.Field(i)
 		case v.Kind() == reflect.Slice && i < v.Len():
@@ -39,7 +39,7 @@ func (p *field) in(v reflect.Value) reflect.Value {
 			return reflect.Value{}
 		}
 	}
-	return inside(v)
+	return dereference(v)
 }
 
 // scalar returns a number for an integer, a bool or a string, and false for other values.
@@ -92,7 +92,7 @@ func (p *field) length(v reflect.Value) int {
 // walk visits the fields of root and of the structs of its module within it.
 func walk(root reflect.Value, visit func(field, reflect.Value)) {
 	const deepest = 5
-	if root = inside(root); !root.IsValid() {
+	if root = dereference(root); !root.IsValid() {
 		return
 	}
 	module := func(v reflect.Value) string { return strings.Split(v.Type().PkgPath(), "/")[0] }
@@ -102,12 +102,12 @@ func walk(root reflect.Value, visit func(field, reflect.Value)) {
 	enter = func(at field, v reflect.Value) {
 		step := func(i int, name string, v reflect.Value) {
 			next := field{Name: strings.TrimPrefix(at.Name+name, "."), Path: append(at.Path[:len(at.Path):len(at.Path)], i)}
-			if v = inside(v); v.IsValid() && v.Type() != root.Type() && len(next.Path) <= deepest {
+			if v = dereference(v); v.IsValid() && v.Type() != root.Type() && len(next.Path) <= deepest {
 				visit(next, v)
 				enter(next, v)
 			}
 		}
-		if v.Kind() == reflect.Slice && v.Len() > 0 && inside(v.Index(0)).Kind() == reflect.Struct {
+		if v.Kind() == reflect.Slice && v.Len() > 0 && dereference(v.Index(0)).Kind() == reflect.Struct {
 			step(0, "[0]", v.Index(0))
 		}
 		if v.Kind() == reflect.Struct && (isOwn(v) || v.Type().PkgPath() == "sync/atomic") {
@@ -146,8 +146,8 @@ func commandSlices(root reflect.Value) (all []commandSlice) {
 	return all
 }
 
-// likeness returns 2 for the field's whole name, 1 for its last parts, and otherwise 0.
-func (p *field) likeness(name string) int {
+// nameScore returns 2 for the field's whole name, 1 for its last parts, and otherwise 0.
+func (p *field) nameScore(name string) int {
 	if p.Name == name {
 		return 2
 	} else if strings.HasSuffix(strings.ToLower("."+p.Name), strings.ToLower("."+name)) {
@@ -238,10 +238,10 @@ func (s *samples) steadyFlags() (steady []field) {
 // user has given outweighs any agreement. The usual name, and then the shorter path, only
 // decide between equals.
 func (s *samples) best(m *meaning, given string) (best *field) {
-	most := m.enough
+	most := m.minAgreement
 	for _, p := range s.fields {
 		for _, p.Add = range s.additions(p, m.isFlag) {
-			score := 2*float64(p.likeness(given)) + s.agreement(p, m.isFlag) + 1e-5*float64(10-len(p.Path))
+			score := 2*float64(p.nameScore(given)) + s.agreement(p, m.isFlag) + 1e-5*float64(10-len(p.Path))
 			if m.isUsualName(p.Name) {
 				score += 1e-4
 			}

@@ -10,11 +10,11 @@ import (
 
 // meaning is something that a field can hold.
 type meaning struct {
-	option string  // its name in --field
-	what   string  // its name in a note
-	usual  string  // a pattern of the usual names of such a field
-	enough float64 // the least agreement; it is below 1 because the Raft may be wrong
-	isFlag bool
+	option       string  // its name in --field
+	what         string  // its name in a note
+	usual        string  // a pattern of the usual names of such a field
+	minAgreement float64 // the least agreement; it is below 1 because the Raft may be wrong
+	isFlag       bool
 }
 
 func (m *meaning) isUsualName(name string) bool {
@@ -24,21 +24,21 @@ func (m *meaning) isUsualName(name string) bool {
 
 var (
 	theLog        = &meaning{option: "log", what: "the log", usual: "log|entr"}
-	logEnd        = &meaning{option: "log-end", what: "the log's last index", usual: "last|next|len", enough: 0.999}
-	entryTerm     = &meaning{option: "entry-term", what: "an entry's term", usual: "term", enough: 0.8}
-	theVote       = &meaning{option: "vote", what: "the vote", usual: "vote", enough: 0.8}
-	commitIndex   = &meaning{option: "commit", what: "the commit index", usual: "commit", enough: 0.999}
-	snapshotIndex = &meaning{option: "snapshot-index", what: "the snapshot's last index", usual: "snap|inclu", enough: 0.9}
+	logEnd        = &meaning{option: "log-end", what: "the log's last index", usual: "last|next|len", minAgreement: 0.999}
+	entryTerm     = &meaning{option: "entry-term", what: "an entry's term", usual: "term", minAgreement: 0.8}
+	theVote       = &meaning{option: "vote", what: "the vote", usual: "vote", minAgreement: 0.8}
+	commitIndex   = &meaning{option: "commit", what: "the commit index", usual: "commit", minAgreement: 0.999}
+	snapshotIndex = &meaning{option: "snapshot-index", what: "the snapshot's last index", usual: "snap|inclu", minAgreement: 0.9}
 	snapshotTerm  = &meaning{option: "snapshot-term", what: "the snapshot's last term"}
-	requestTerm   = &meaning{option: "term", what: "the sender's term", usual: "term", enough: 0.8}
-	lastIndex     = &meaning{option: "last-index", what: "the index of the candidate's last entry", usual: "last", enough: 0.8}
-	lastTerm      = &meaning{option: "last-term", what: "the term of the candidate's last entry", usual: "last", enough: 0.8}
-	prevIndex     = &meaning{option: "prev-index", what: "the index before the entries", usual: "pre", enough: 0.8}
-	prevTerm      = &meaning{option: "prev-term", what: "the term before the entries", usual: "pre", enough: 0.8}
-	leaderCommit  = &meaning{option: "leader-commit", what: "the leader's commit index", usual: "commit", enough: 0.8}
-	granted       = &meaning{option: "granted", what: "whether a vote is granted", usual: "grant", enough: 0.75, isFlag: true}
-	success       = &meaning{option: "success", what: "whether entries are taken", usual: "succe", enough: 0.75, isFlag: true}
-	matchIndex    = &meaning{option: "match", what: "the last index that is taken", usual: "match|next", enough: 0.98}
+	requestTerm   = &meaning{option: "term", what: "the sender's term", usual: "term", minAgreement: 0.8}
+	lastIndex     = &meaning{option: "last-index", what: "the index of the candidate's last entry", usual: "last", minAgreement: 0.8}
+	lastTerm      = &meaning{option: "last-term", what: "the term of the candidate's last entry", usual: "last", minAgreement: 0.8}
+	prevIndex     = &meaning{option: "prev-index", what: "the index before the entries", usual: "pre", minAgreement: 0.8}
+	prevTerm      = &meaning{option: "prev-term", what: "the term before the entries", usual: "pre", minAgreement: 0.8}
+	leaderCommit  = &meaning{option: "leader-commit", what: "the leader's commit index", usual: "commit", minAgreement: 0.8}
+	granted       = &meaning{option: "granted", what: "whether a vote is granted", usual: "grant", minAgreement: 0.75, isFlag: true}
+	success       = &meaning{option: "success", what: "whether entries are taken", usual: "succe", minAgreement: 0.75, isFlag: true}
+	matchIndex    = &meaning{option: "match", what: "the last index that is taken", usual: "match|next", minAgreement: 0.98}
 
 	meanings = []*meaning{theLog, logEnd, entryTerm, theVote, commitIndex, snapshotIndex, snapshotTerm, requestTerm,
 		lastIndex, lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
@@ -76,8 +76,8 @@ func newFindings() findings {
 		kinds: map[string]string{}, entries: map[string]*commandSlice{}, lengths: map[string]int{}}
 }
 
-// give takes the values of --field, and returns an error for one that is malformed.
-func (f *findings) give(options []string) error {
+// parseFieldOptions takes the values of --field, and returns an error for one that is malformed.
+func (f *findings) parseFieldOptions(options []string) error {
 	var known []string
 	byOption := map[string]*meaning{}
 	for _, m := range meanings {
@@ -101,7 +101,7 @@ func (f *findings) checkGiven() error {
 		for about, evidence := range f.evidence {
 			for _, p := range evidence.fields {
 				if about.meaning == m && !seen[p.Name] {
-					names, seen[p.Name], found = append(names, p.Name), true, found || p.likeness(name) > 0
+					names, seen[p.Name], found = append(names, p.Name), true, found || p.nameScore(name) > 0
 				}
 			}
 		}
@@ -158,7 +158,7 @@ func (f *findings) findLog(raft reflect.Value) {
 		}
 		// A slice that is full from the start does not show where the log ends.
 		grows := each.slice.length(raft) > f.lengths[each.slice.Name]
-		if name := f.given[theLog]; score > most && grows && (name == "" || each.slice.likeness(name) > 0) {
+		if name := f.given[theLog]; score > most && grows && (name == "" || each.slice.nameScore(name) > 0) {
 			most, f.Log, f.Command = score, &each.slice, &each.command
 			f.Placeholders[0] = f.lengths[each.slice.Name]
 		}
@@ -166,7 +166,7 @@ func (f *findings) findLog(raft reflect.Value) {
 }
 
 // sampleSnapshot takes a Raft, and the snapshot that it has saved.
-func (f *findings) sampleSnapshot(raft reflect.Value, saved mark) {
+func (f *findings) sampleSnapshot(raft reflect.Value, saved snapshotMark) {
 	f.sample(snapshotIndex, "", raft, saved.index)
 	if saved.index > 0 { // before that, the term may be anything
 		f.sample(snapshotTerm, "", raft, saved.term)
@@ -180,7 +180,7 @@ func (f *findings) findSnapshotTerm() {
 	for _, p := range evidence.fields {
 		p.Add = f.EntryTerm.Add
 		isEntry := f.Placeholders[1] != 1 && strings.HasPrefix(p.Name, f.Log.Name+"[")
-		if name == "" && !isEntry && evidence.agreement(p, false) == 1 || name != "" && p.likeness(name) > 0 {
+		if name == "" && !isEntry && evidence.agreement(p, false) == 1 || name != "" && p.nameScore(name) > 0 {
 			f.SnapshotTerm = append(f.SnapshotTerm, p)
 		}
 	}

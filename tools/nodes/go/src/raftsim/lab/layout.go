@@ -54,7 +54,7 @@ func (m *method) grants(reply reflect.Value) bool {
 // shapeOf returns the name of a call with its flags. That tells a pre-vote from a vote,
 // also where one method serves both.
 func shapeOf(name string, args reflect.Value) string {
-	if args = inside(args); args.Kind() == reflect.Struct {
+	if args = dereference(args); args.Kind() == reflect.Struct {
 		for i := 0; i < args.NumField(); i++ {
 			v := args.Field(i)
 			if value, is := scalar(v); is && (v.Kind() == reflect.Bool || namesKind(args.Type().Field(i).Name)) {

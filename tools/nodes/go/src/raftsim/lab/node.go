@@ -75,26 +75,26 @@ type node struct {
 	service service
 	random  *rand.Rand
 
-	current       uint64 // the term
-	asks          uint64 // the last term in which it has asked for votes
-	led           uint64 // the last term in which it has sent entries or heartbeats
-	leaderKnown   uint64 // the last term whose leader it has heard, or GetState has shown it to be
-	leads         bool
-	asked         time.Time // the start of a call of GetState that has not returned
-	steps         int       // the steps since that start
-	voteFieldTerm uint64    // the last term in which its field had a vote
-	unlocked      chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
-	votes         bool      // it has voted in this step
-	commit        uint64
-	terms         map[uint64]uint64 // the term at the last index of each snapshot that it was given
-	delivered     map[uint64]string // the command at each index that the service has got
+	currentTerm     uint64 // the term
+	campaignTerm    uint64 // the last term in which it has asked for votes
+	ledTerm         uint64 // the last term in which it has sent entries or heartbeats
+	leaderKnownTerm uint64 // the last term whose leader it has heard, or GetState has shown it to be
+	leads           bool
+	getStateSince   time.Time // the start of a call of GetState that has not returned
+	getStateSteps   int       // the steps since that start
+	voteFieldTerm   uint64    // the last term in which its field had a vote
+	unlocked        chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
+	hasJustVoted    bool      // it has voted in this step
+	commit          uint64
+	terms           map[uint64]uint64 // the term at the last index of each snapshot that it was given
+	delivered       map[uint64]string // the command at each index that the service has got
 
-	notes, storedNotes notes
-	stored             [][]byte // what the disk has of the persister
+	kit, storedKit kitState
+	stored         [][]byte // what the disk has of the persister
 }
 
-// notes are what the kit itself keeps across incarnations.
-type notes struct {
+// kitState are what the kit itself keeps across incarnations.
+type kitState struct {
 	// The vote that it has acted on, by a grant or by leading. Its own field may
 	// hold something else without harm, such as the leader of the term.
 	VoteTerm uint64
@@ -107,7 +107,7 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	n.sim, n.random = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
 	n.load()
 	n.terms, n.delivered = map[uint64]uint64{0: 0}, map[uint64]string{}
-	n.service = service{node: n, wanted: make(chan bool, 1), resume: make(chan bool), hidden: map[uint64]bool{}}
+	n.service = service{node: n, snapshotRequests: make(chan bool, 1), resume: make(chan bool), hidden: map[uint64]bool{}}
 	if saved, found := n.savedMark(); found {
 		n.terms[saved.index] = saved.term
 		n.service.restore(saved)
@@ -117,8 +117,8 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	n.start(sim.ID, sim.Nodes, n.call)
 	tracing.Peek = n.peek
 	n.checkSnapshot()
-	if term, _ := n.GetState(); n.term(term) != n.notes.VoteTerm || !n.hasVote() {
-		n.notes.VoteTerm, n.notes.Vote = 0, 0
+	if term, _ := n.GetState(); n.term(term) != n.kit.VoteTerm || !n.hasVote() {
+		n.kit.VoteTerm, n.kit.Vote = 0, 0
 	}
 	return raftsim.Raft{
 		State: n.state,
@@ -127,7 +127,7 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 			_, _, leads := n.propose(text)
 			return leads
 		},
-		Snapshot: func(_, _ uint64) { signal(n.service.wanted) },
+		Snapshot: func(_, _ uint64) { signal(n.service.snapshotRequests) },
 	}
 }
 
@@ -164,29 +164,29 @@ func (n *node) hasVote() bool {
 // not known, it relies on the votes that the node has granted.
 func (n *node) votesForItself(term uint64) bool {
 	if n.Vote == nil {
-		return n.notes.VoteTerm != term || n.notes.Vote == n.sim.ID
+		return n.kit.VoteTerm != term || n.kit.Vote == n.sim.ID
 	}
 	return n.Vote.number(n.raft) == uint64(n.sim.ID)
 }
 
 func (n *node) vote(term uint64, candidate int) {
-	if term >= n.notes.VoteTerm {
-		n.notes.VoteTerm, n.notes.Vote, n.votes = term, candidate, true
+	if term >= n.kit.VoteTerm {
+		n.kit.VoteTerm, n.kit.Vote, n.hasJustVoted = term, candidate, true
 	}
 }
 
 // shownVote returns the vote that the node has acted on, until the node clears its field.
 func (n *node) shownVote() int {
-	isNew, atRest := n.votes, n.asked.IsZero()
-	n.votes = false
+	isNew, atRest := n.hasJustVoted, n.getStateSince.IsZero()
+	n.hasJustVoted = false
 	if atRest && n.hasVote() {
-		n.voteFieldTerm = n.current
+		n.voteFieldTerm = n.currentTerm
 	}
-	isCleared := atRest && !isNew && n.voteFieldTerm == n.current && !n.hasVote()
+	isCleared := atRest && !isNew && n.voteFieldTerm == n.currentTerm && !n.hasVote()
 	switch {
-	case n.notes.VoteTerm == n.current && !isCleared:
-		return n.notes.Vote
-	case n.notes.VoteTerm != n.current && n.asks == n.current && n.asks > 0:
+	case n.kit.VoteTerm == n.currentTerm && !isCleared:
+		return n.kit.Vote
+	case n.kit.VoteTerm != n.currentTerm && n.campaignTerm == n.currentTerm && n.campaignTerm > 0:
 		return n.sim.ID
 	}
 	return 0
@@ -216,7 +216,7 @@ func (n *node) load() {
 		n.stored = append(n.stored, append([]byte(nil), *field...))
 	}
 	if text := n.sim.Load("notes"); text != nil {
-		json.Unmarshal(text, &n.notes)
+		json.Unmarshal(text, &n.kit)
 	}
 }
 
@@ -236,9 +236,9 @@ func (n *node) store() {
 		}
 		n.stored[i] = append(before[:0], now...)
 	}
-	if n.notes != n.storedNotes {
-		text, _ := json.Marshal(n.notes)
-		changes, n.storedNotes = append(changes, raftsim.Set("notes", text)), n.notes
+	if n.kit != n.storedKit {
+		text, _ := json.Marshal(n.kit)
+		changes, n.storedKit = append(changes, raftsim.Set("notes", text)), n.kit
 	}
 	n.sim.Store(changes...)
 }
@@ -256,21 +256,21 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 	case m.Kind == "vote_request" && !n.votesForItself(m.Term):
 		m.Kind, m.Text = "other", withoutOwnVote
 	case m.Kind == "vote_request":
-		raise(&n.asks, m.Term) // a request may be sent again in a later term
+		raise(&n.campaignTerm, m.Term) // a request may be sent again in a later term
 	case m.Kind == "append_request":
-		raise(&n.led, m.Term)
+		raise(&n.ledTerm, m.Term)
 		n.correctAppend(m, reflect.ValueOf(args))
 	}
 	asks := m.Kind == "vote_request" || m.Text == withoutOwnVote
 	if n.AsksLocked && n.unlocked == nil && (asks || n.PreVotes[shapeOf(method, reflect.ValueOf(args))]) {
 		n.unlocked = make(chan bool)
 	}
-	n.reach(m.Term)
+	n.raiseTerm(m.Term)
 	got := n.sim.Call(to, m, time.Duration(n.random.Intn(2))*2*n.Timeout[1])
 	if got == nil {
 		return false
 	}
-	if m.Term > 0 && m.Term < n.current {
+	if m.Term > 0 && m.Term < n.currentTerm {
 		n.awaitUnlock()
 	}
 	decode(got.Body, reply)
@@ -291,7 +291,7 @@ func (n *node) awaitUnlock() {
 
 // noteUnlock lets those messages through in a later step, if GetState has returned.
 func (n *node) noteUnlock() {
-	if over := n.unlocked; over != nil && n.asked.IsZero() {
+	if over := n.unlocked; over != nil && n.getStateSince.IsZero() {
 		n.unlocked = nil
 		raftsim.Try(func() { time.AfterFunc(1, func() { close(over) }) })
 	}
@@ -329,10 +329,10 @@ func (n *node) correctAppend(m *raftsim.Message, args reflect.Value) {
 	}
 }
 
-// reach raises the node's term while GetState cannot tell it.
-func (n *node) reach(term uint64) {
-	if term > n.current {
-		n.current, n.leads = term, false
+// raiseTerm raises the node's term while GetState cannot tell it.
+func (n *node) raiseTerm(term uint64) {
+	if term > n.currentTerm {
+		n.currentTerm, n.leads = term, false
 	}
 }
 
@@ -341,12 +341,12 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		n.service.noteHidden()
 		n.terms[given.index] = given.term
 	}
-	if m.Term > n.current {
+	if m.Term > n.currentTerm {
 		n.awaitUnlock()
 	}
-	before := n.current
+	before := n.currentTerm
 	if m.Kind == "append_request" || m.Kind == "install_request" {
-		raise(&n.leaderKnown, m.Term)
+		raise(&n.leaderKnownTerm, m.Term)
 	}
 	reply := n.handle(m.Label, m.Body)
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
@@ -361,7 +361,7 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		}
 	case m.Kind == "append_request":
 		if r.Kind, r.Granted = "append_response", known.grants(reply); r.Granted {
-			r.Match = n.promised(m, known.Match, reply)
+			r.Match = n.acknowledgedIndex(m, known.Match, reply)
 		}
 	case m.Kind == "install_request" && m.Term <= before:
 		// The reply has only a term, and the receiver need not install a snapshot of a new term.
@@ -369,17 +369,17 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	}
 	// The term in the reply itself may be the one from before the call.
 	if r.Granted {
-		n.reach(m.Term)
-	} else if n.current > r.Term {
-		r.Term = n.current
+		n.raiseTerm(m.Term)
+	} else if n.currentTerm > r.Term {
+		r.Term = n.currentTerm
 	}
 	return r
 }
 
-// promised returns the last index that a successful reply acknowledges. That need not be
+// acknowledgedIndex returns the last index that a successful reply acknowledges. That need not be
 // the request's last: a leader can ignore the replies to heartbeats, or use an index in the
 // reply.
-func (n *node) promised(m *raftsim.Message, own *field, reply reflect.Value) uint64 {
+func (n *node) acknowledgedIndex(m *raftsim.Message, own *field, reply reflect.Value) uint64 {
 	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
 	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {
 		return 0
@@ -394,67 +394,67 @@ func (n *node) promised(m *raftsim.Message, own *field, reply reflect.Value) uin
 	return end
 }
 
-// ask calls GetState, which waits as long as a goroutine is blocked with the lock.
-func (n *node) ask() {
+// callGetState calls GetState, which waits as long as a goroutine is blocked with the lock.
+func (n *node) callGetState() {
 	get := func() {
 		term, leads := n.GetState()
-		n.current, n.leads, n.asked = n.term(term), leads, time.Time{}
+		n.currentTerm, n.leads, n.getStateSince = n.term(term), leads, time.Time{}
 	}
-	if n.asked.IsZero() {
-		n.asked, n.steps = time.Now(), 0
+	if n.getStateSince.IsZero() {
+		n.getStateSince, n.getStateSteps = time.Now(), 0
 		if raftsim.Try(get) {
 			return
 		}
 	}
 	raftsim.Try(func() { signal(n.service.resume) })
-	if n.asked.IsZero() {
+	if n.getStateSince.IsZero() {
 		return
 	}
-	n.leads = n.leads || n.led == n.current && n.led > 0
+	n.leads = n.leads || n.ledTerm == n.currentTerm && n.ledTerm > 0
 	// A pause lets the time pass without any steps.
-	if n.steps++; n.steps > 20 && time.Since(n.asked) > 20*n.Timeout[1] {
-		text := "deadlock: GetState() has not returned for 20 election timeouts" + n.service.stuck
+	if n.getStateSteps++; n.getStateSteps > 20 && time.Since(n.getStateSince) > 20*n.Timeout[1] {
+		text := "deadlock: GetState() has not returned for 20 election timeouts" + n.service.deadlockHint
 		raftsim.Try(func() { time.Sleep(1); panic(text) })
 	}
 }
 
 func (n *node) state() raftsim.State {
-	n.ask()
+	n.callGetState()
 	n.noteUnlock()
 	log := n.logOf(n.raft)
-	if !n.asked.IsZero() {
-		n.reach(n.terms[log.snapshot])
-		n.reach(log.entry(log.last).Term)
+	if !n.getStateSince.IsZero() {
+		n.raiseTerm(n.terms[log.snapshot])
+		n.raiseTerm(log.entry(log.last).Term)
 	}
 	// Some solutions say that they lead only when their first entry is committed.
 	if n.leads {
-		n.leaderKnown = n.current
+		n.leaderKnownTerm = n.currentTerm
 	}
-	leads := n.leads || n.led == n.current && n.leaderKnown < n.current && log.entry(log.last).Term == n.current
+	leads := n.leads || n.ledTerm == n.currentTerm && n.leaderKnownTerm < n.currentTerm && log.entry(log.last).Term == n.currentTerm
 	// A leader has its own vote, unless it has voted for another node without campaigning in
 	// this term.
-	if leads && (n.notes.VoteTerm != n.current || n.notes.Vote != n.sim.ID && n.asks == n.current) {
-		n.vote(n.current, n.sim.ID)
+	if leads && (n.kit.VoteTerm != n.currentTerm || n.kit.Vote != n.sim.ID && n.campaignTerm == n.currentTerm) {
+		n.vote(n.currentTerm, n.sim.ID)
 	}
 	upcoming := n.service.upcoming
 	n.service.report(&log)
 	term, known := n.terms[log.snapshot]
-	if !known && log.snapshot == n.notes.Snapshot.Index {
-		term = n.notes.Snapshot.Term
+	if !known && log.snapshot == n.kit.Snapshot.Index {
+		term = n.kit.Snapshot.Term
 	} else if !known && log.snapshot == upcoming.index { // it has dropped more than it was told to
 		term = upcoming.term
 	} else if !known {
 		term = log.placeholderTerm()
 	}
 	// With the lock held, the index may be set and the term not yet.
-	if log.snapshot > n.notes.Snapshot.Index && (n.asked.IsZero() || term == 0) {
+	if log.snapshot > n.kit.Snapshot.Index && (n.getStateSince.IsZero() || term == 0) {
 		term = n.snapshotTerm(n.raft, term)
 	}
 	if log.snapshot > 0 && term == 0 && n.SnapshotTerm == nil {
 		raftsim.Fail("a snapshot ends at index %d, which the service has not asked for, and raftsim cannot tell which "+
 			"field holds its term; name it with 'raftsim build-go --field snapshot-term=NAME'", log.snapshot)
 	}
-	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
+	n.kit.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
 	n.store()
 
 	// A follower's field may be ahead of its log without harm, or fall with a late
@@ -463,6 +463,6 @@ func (n *node) state() raftsim.State {
 		n.commit = commit
 	}
 	raise(&n.commit, n.service.applied.index)
-	return raftsim.State{Leads: leads, Term: n.current, Vote: n.shownVote(), Commit: n.commit,
-		Snapshot: n.notes.Snapshot, Last: log.last, Entry: log.entry}
+	return raftsim.State{Leads: leads, Term: n.currentTerm, Vote: n.shownVote(), Commit: n.commit,
+		Snapshot: n.kit.Snapshot, Last: log.last, Entry: log.entry}
 }

@@ -221,26 +221,26 @@ func init() { gob.RegisterName("c", command("")) }
 var commandType = reflect.TypeOf(command(""))
 
 func commandOf(v reflect.Value) string {
-	if v = inside(v); v.IsValid() && v.Type() == commandType {
+	if v = dereference(v); v.IsValid() && v.Type() == commandType {
 		return v.String()
 	}
 	return ""
 }
 
-// mark is all that a snapshot holds, because raftsim keeps the state itself. It
+// snapshotMark is all that a snapshot holds, because raftsim keeps the state itself. It
 // is recognised in any message and in the persister, whatever surrounds it.
-type mark struct {
+type snapshotMark struct {
 	index, term uint64 // the position of the last entry
 	number      int    // its index as the service was told it
 }
 
 const markPrefix = "raftsim's snapshot "
 
-func (m mark) bytes() []byte {
+func (m snapshotMark) bytes() []byte {
 	return []byte(fmt.Sprintf("%s%d %d %d.", markPrefix, m.index, m.term, m.number))
 }
 
-func markIn(data []byte) (m mark, found bool) {
+func markIn(data []byte) (m snapshotMark, found bool) {
 	at := bytes.Index(data, []byte(markPrefix))
 	if at < 0 {
 		return m, false
@@ -250,9 +250,9 @@ func markIn(data []byte) (m mark, found bool) {
 }
 
 // savedMark returns the snapshot in the persister, and whether there is one.
-func (s *server) savedMark() (mark, bool) {
+func (s *server) savedMark() (snapshotMark, bool) {
 	if disk, has := s.disk.Interface().(interface{ ReadSnapshot() []byte }); has {
 		return markIn(disk.ReadSnapshot())
 	}
-	return mark{}, false
+	return snapshotMark{}, false
 }

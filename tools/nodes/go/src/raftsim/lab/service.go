@@ -13,32 +13,32 @@ import (
 // own entries from the service.
 type service struct {
 	*node
-	wanted chan bool // asks for a snapshot
-	resume chan bool // ends a pause
-	stuck  string    // for the report of a deadlock
+	snapshotRequests chan bool // asks for a snapshot
+	resume           chan bool // ends a pause
+	deadlockHint     string    // for the report of a deadlock
 
 	received *tracing.Item // of the last delivery, in a traced step
 
-	number   int // the delivered index of the last entry
-	cut      int // the delivered index of the last snapshot
-	restored int
-	pending  []event // the deliveries of this step
-	applied  mark    // the last entry that was reported to raftsim
-	upcoming mark    // the entry after that, if it was seen to hold a command
+	number         int // the delivered index of the last entry
+	snapshotNumber int // the delivered index of the last snapshot
+	restored       int
+	pending        []event      // the deliveries of this step
+	applied        snapshotMark // the last entry that was reported to raftsim
+	upcoming       snapshotMark // the entry after that, if it was seen to hold a command
 
 	hidden map[uint64]bool // the results of isHidden, for entries that a snapshot has replaced
 }
 
 type event struct {
 	delivery
-	restores  mark
+	restores  snapshotMark
 	traceItem *tracing.Item
 }
 
 func (s *service) run() {
 	cases := []reflect.SelectCase{
 		{Dir: reflect.SelectRecv, Chan: s.applyCh},
-		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.wanted)},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.snapshotRequests)},
 	}
 	for {
 		chosen, message, open := reflect.Select(cases)
@@ -49,7 +49,7 @@ func (s *service) run() {
 			s.received = tracing.Received()
 			s.take(deliveryOf(message))
 		}
-		if every := int(s.sim.SnapshotEvery); chosen == 1 || every > 0 && s.number >= s.cut+every {
+		if every := int(s.sim.SnapshotEvery); chosen == 1 || every > 0 && s.number >= s.snapshotNumber+every {
 			s.snapshot()
 		} else if !s.leads && s.random.Intn(32) == 0 {
 			s.pause(time.Duration(s.random.Int63n(int64(s.Timeout[0]/4) + 1)))
@@ -66,14 +66,14 @@ func (s *service) pause(wait time.Duration) {
 	}
 }
 
-// enter calls a method of the Raft, sometimes so late that its arguments are out of date.
-func (s *service) enter(method string, call func()) {
+// callLate calls a method of the Raft, sometimes so late that its arguments are out of date.
+func (s *service) callLate(method string, call func()) {
 	if wait := s.sim.Late(method); wait > 0 {
 		s.pause(wait)
 	}
-	s.stuck = "; the service is in " + method + "(), and does not read applyCh meanwhile"
+	s.deadlockHint = "; the service is in " + method + "(), and does not read applyCh meanwhile"
 	call()
-	s.stuck = ""
+	s.deadlockHint = ""
 }
 
 func (s *service) take(d delivery) {
@@ -102,7 +102,7 @@ func (s *service) isHarmlessRepeat(d delivery) bool {
 func (s *service) install(d delivery) {
 	agrees := true
 	if s.CondInstalls {
-		s.enter(condInstall, func() { agrees = s.callCondInstall(d) })
+		s.callLate(condInstall, func() { agrees = s.callCondInstall(d) })
 	}
 	if !agrees {
 		return
@@ -117,22 +117,22 @@ func (s *service) install(d delivery) {
 	}
 }
 
-func (s *service) restore(given mark) {
-	s.number, s.cut, s.restored = given.number, given.number, given.number
+func (s *service) restore(given snapshotMark) {
+	s.number, s.snapshotNumber, s.restored = given.number, given.number, given.number
 	s.pending = append(s.pending, event{delivery{isSnapshot: true}, given, s.received})
 }
 
 func (s *service) snapshot() {
-	if s.layout.Snapshot == nil || s.number <= s.cut {
+	if s.layout.Snapshot == nil || s.number <= s.snapshotNumber {
 		return
 	}
 	for len(s.pending) > 0 { // raftsim has to see the entries before they go
 		time.Sleep(time.Microsecond)
 	}
-	if s.cut = s.number; s.applied.term != 0 {
+	if s.snapshotNumber = s.number; s.applied.term != 0 {
 		s.terms[s.applied.index] = s.applied.term
 	}
-	s.enter("Snapshot", func() { s.takeSnapshot(s.number, s.applied.bytes()) })
+	s.callLate("Snapshot", func() { s.takeSnapshot(s.number, s.applied.bytes()) })
 }
 
 // isHidden reports whether an entry before the last is one of the Raft's own. The Raft may
@@ -173,7 +173,7 @@ func (s *service) report(log *log) {
 		for e.command != "" && s.isHidden(log, index) {
 			index++
 		}
-		s.applied = mark{index, log.entry(index).Term, e.index}
+		s.applied = snapshotMark{index, log.entry(index).Term, e.index}
 		s.sim.Applied(index, e.command)
 		e.traceItem.Applies(index)
 		s.delivered[index] = e.command
@@ -181,6 +181,6 @@ func (s *service) report(log *log) {
 	}
 	s.pending = s.pending[:0]
 	if next := s.applied.index + 1; log.entry(next).Command != "" {
-		s.upcoming = mark{index: next, term: log.entry(next).Term}
+		s.upcoming = snapshotMark{index: next, term: log.entry(next).Term}
 	}
 }

@@ -39,24 +39,24 @@ type survey struct {
 	knowsLog           bool            // logOf can be trusted
 	campaigns          map[string]bool // shapes of calls before the first leader
 	sent               map[string]bool
-	past               map[string]*exchange
+	oldExchanges       map[string]*exchange
 	voteRequest        *exchange // any request for a vote
 	installed, refused bool      // what CondInstallSnapshot has answered
 }
 
 type member struct {
 	*server
-	id           int
-	cut, slow    bool
-	term         uint64
-	leads        bool
-	applied      int
-	heard, asked time.Time // when it last got a request, and when it first made a call after that
+	id                    int
+	isCutOff, slow        bool
+	term                  uint64
+	leads                 bool
+	applied               int
+	heardAt, campaignedAt time.Time // when it last got a request, and when it first made a call after that
 }
 
-// soon runs f, and reports whether it has returned after a moment. A Raft may hold its lock
+// returnsSoon runs f, and reports whether it has returned after a moment. A Raft may hold its lock
 // for long.
-func soon(f func()) bool {
+func returnsSoon(f func()) bool {
 	done := make(chan bool, 1)
 	go func() { f(); done <- true }()
 	select {
@@ -68,7 +68,7 @@ func soon(f func()) bool {
 }
 
 func (s *survey) refresh(m *member) bool {
-	returned := m.api != nil && soon(func() {
+	returned := m.api != nil && returnsSoon(func() {
 		term, leads := m.GetState()
 		m.term, m.leads = s.term(term), leads
 	})
@@ -128,13 +128,13 @@ func (s *survey) serve(m *member) {
 // are pre-votes.
 func (s *survey) begin(create interface{}) {
 	for id := 1; id <= surveySize; id++ {
-		s.members = append(s.members, &member{server: newServer(create), id: id, cut: true})
+		s.members = append(s.members, &member{server: newServer(create), id: id, isCutOff: true})
 	}
 	first := 0
 	for _, m := range s.members {
 		m := m
 		time.Sleep(1234567 * time.Nanosecond) // many solutions seed their timeouts by the clock
-		m.heard = time.Now()
+		m.heardAt = time.Now()
 		go s.serve(m)
 		m.start(m.id, surveySize, func(to int, name string, args, reply interface{}) bool {
 			return s.call(m, s.members[to-1], name, args, reply)
@@ -158,8 +158,8 @@ func (s *survey) begin(create interface{}) {
 // timeouts waits until servers that are cut off campaign, and returns how long each took.
 func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 	for _, m := range followers {
-		s.await(surveyWait/4, func() bool { return !m.asked.IsZero() })
-		if waited := m.asked.Sub(m.heard); waited > time.Millisecond {
+		s.await(surveyWait/4, func() bool { return !m.campaignedAt.IsZero() })
+		if waited := m.campaignedAt.Sub(m.heardAt); waited > time.Millisecond {
 			all = append(all, waited)
 		}
 	}
@@ -170,13 +170,13 @@ func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 // followers, or nil if none is elected.
 func (s *survey) elect() (followers []*member) {
 	for _, m := range s.members {
-		m.cut = m == s.leader
+		m.isCutOff = m == s.leader
 	}
 	var leader *member
 	if !s.await(surveyWait, func() bool {
 		for _, leader = range s.members {
-			if leader.leads && !leader.cut {
-				return s.all(func(m *member) bool { return m.cut || m.term == leader.term })()
+			if leader.leads && !leader.isCutOff {
+				return s.all(func(m *member) bool { return m.isCutOff || m.term == leader.term })()
 			}
 		}
 		return false
@@ -188,7 +188,7 @@ func (s *survey) elect() (followers []*member) {
 	}
 	s.leader = leader
 	for _, m := range s.members {
-		if !m.cut && m != leader {
+		if !m.isCutOff && m != leader {
 			followers = append(followers, m)
 		}
 	}
@@ -208,13 +208,13 @@ func (s *survey) position(command string) int {
 
 // propose gives the leader a command and waits until the others apply it. It returns the
 // command's position, whose index is 0 unless all went well.
-func (s *survey) propose() (at mark) {
+func (s *survey) propose() (at snapshotMark) {
 	s.commands++
 	text, leader := fmt.Sprint("command ", s.commands), s.leader
 	var number, term int
 	var taken bool
 	go func() { number, term, taken = leader.propose(text) }()
-	isApplied := s.all(func(m *member) bool { return taken && (m.cut || m.slow || m.applied >= number) })
+	isApplied := s.all(func(m *member) bool { return taken && (m.isCutOff || m.slow || m.applied >= number) })
 	applied := s.await(2*time.Second, isApplied)
 	if !applied && leader.slow { // its commit index may wait for its service
 		leader.slow = false
@@ -228,12 +228,12 @@ func (s *survey) propose() (at mark) {
 		anchor = s.position(s.anchor)
 	}
 	if !taken || position < 0 || s.anchor != "" && anchor < 0 {
-		return mark{}
+		return snapshotMark{}
 	}
-	at = mark{s.anchorIndex + uint64(position-anchor), s.term(term), number}
+	at = snapshotMark{s.anchorIndex + uint64(position-anchor), s.term(term), number}
 	s.sample(entryTerm, "", s.Log.in(leader.raft).Index(position), at.term)
 	if !applied {
-		return mark{}
+		return snapshotMark{}
 	}
 	s.anchor, s.anchorIndex = text, at.index
 	if s.endsWith(text) {
@@ -257,7 +257,7 @@ func (s *survey) round(compacts bool) bool {
 	}
 	s.replay()
 	s.leader.slow = !compacts // so that its commit index gets ahead of what it applies
-	marks := [...]mark{s.propose(), s.propose(), s.propose(), s.propose()}
+	marks := [...]snapshotMark{s.propose(), s.propose(), s.propose(), s.propose()}
 	s.leader.slow = false
 	if at := marks[1]; compacts && at.index > 0 && marks[3].index > 0 {
 		s.compact(at)
@@ -266,14 +266,14 @@ func (s *survey) round(compacts bool) bool {
 		s.leaveUncommitted(marks[3])
 	}
 	for _, m := range s.members {
-		m.cut = true
+		m.isCutOff = true
 	}
 	s.timeout = append(s.timeout, s.timeouts(followers)...)
 	return true
 }
 
-// play runs so many rounds, or fewer if no leader is elected.
-func (s *survey) play(rounds int, compacts bool) {
+// runRounds runs so many rounds, or fewer if no leader is elected.
+func (s *survey) runRounds(rounds int, compacts bool) {
 	for rounds > 0 && s.round(compacts) {
 		rounds--
 	}
@@ -281,11 +281,11 @@ func (s *survey) play(rounds int, compacts bool) {
 
 // leaveUncommitted gives all servers an entry that is not committed. Otherwise a last index
 // could not be told from a commit index.
-func (s *survey) leaveUncommitted(committed mark) {
+func (s *survey) leaveUncommitted(committed snapshotMark) {
 	s.commands++
 	s.lastCommand = fmt.Sprint("command ", s.commands)
 	go s.leader.propose(s.lastCommand)
-	s.await(time.Second, s.all(func(m *member) bool { return m.cut || m == s.leader }))
+	s.await(time.Second, s.all(func(m *member) bool { return m.isCutOff || m == s.leader }))
 	if committed.index > 0 && s.endsWith(s.anchor) {
 		s.sample(commitIndex, "", s.leader.raft, committed.index)
 	}
@@ -294,7 +294,7 @@ func (s *survey) leaveUncommitted(committed mark) {
 
 // compact asks each server that has applied the entry, which is before the anchor, for a
 // snapshot.
-func (s *survey) compact(at mark) {
+func (s *survey) compact(at snapshotMark) {
 	s.await(time.Second, func() bool { return s.leader.applied > at.number })
 	before := s.position(s.anchor)
 	for _, m := range s.members {
@@ -335,7 +335,7 @@ func (s *survey) run(create interface{}) error {
 	}
 	s.report("calls are not checked, and snapshots are not tested")
 	s.knowsLog = true
-	s.play(6, false)
+	s.runRounds(6, false)
 	s.findMethods()
 	s.VotesOnce = s.refusesWithinTerm()
 	s.Vote = s.find(theVote, "")
@@ -373,7 +373,7 @@ func (s *survey) run(create interface{}) error {
 
 func (s *survey) findSnapshots() {
 	s.knowsLog, s.Placeholders[1] = false, -1
-	s.play(4, true)
+	s.runRounds(4, true)
 	s.findMethods()
 	if s.Placeholders[1] < 0 {
 		s.notes = append(s.notes, "no snapshot shortened the log in a trial run, so snapshots are not tested")
@@ -400,11 +400,11 @@ func (s *survey) confirmSnapshot() {
 		return
 	}
 	s.sampleSnapshot(s.leader.raft, at)
-	again := &member{server: s.leader.withSameDisk()}
-	go s.serve(again)
-	go again.start(s.leader.id, surveySize, func(int, string, interface{}, interface{}) bool { select {} })
-	if time.Sleep(time.Millisecond); again.api != nil {
-		s.sampleSnapshot(again.raft, at)
+	restarted := &member{server: s.leader.withSameDisk()}
+	go s.serve(restarted)
+	go restarted.start(s.leader.id, surveySize, func(int, string, interface{}, interface{}) bool { select {} })
+	if time.Sleep(time.Millisecond); restarted.api != nil {
+		s.sampleSnapshot(restarted.raft, at)
 	}
 	s.findSnapshotTerm()
 	if found := s.find(snapshotIndex, ""); found != nil {
@@ -420,11 +420,11 @@ func (s *survey) leavesLeftovers() bool {
 		return false
 	}
 	old, at := s.leader, s.propose()
-	if old.cut = true; at.index == 0 {
+	if old.isCutOff = true; at.index == 0 {
 		return false
 	}
 	for i := 0; i < lostEntries; i++ {
-		soon(func() { old.propose("lost") })
+		returnsSoon(func() { old.propose("lost") })
 	}
 	if !s.refresh(old) || s.logOf(old.raft).last < at.index+lostEntries {
 		return false
@@ -433,7 +433,7 @@ func (s *survey) leavesLeftovers() bool {
 	if s.elect() == nil || s.propose().index == 0 {
 		return false
 	}
-	old.cut = false
+	old.isCutOff = false
 	if at = s.propose(); at.index == 0 || !s.endsWith(s.anchor) || s.logOf(old.raft).last <= at.index {
 		return false
 	}
@@ -493,8 +493,8 @@ func (s *survey) report(loss string) {
 
 // runSurvey prints lines that begin with "layout", "loss", "found", "guess", "note" or "error".
 func runSurvey(create interface{}, fields []string) {
-	s := &survey{findings: newFindings(), campaigns: map[string]bool{}, sent: map[string]bool{}, past: map[string]*exchange{}}
-	err := s.give(fields)
+	s := &survey{findings: newFindings(), campaigns: map[string]bool{}, sent: map[string]bool{}, oldExchanges: map[string]*exchange{}}
+	err := s.parseFieldOptions(fields)
 	if err == nil {
 		err = s.run(create)
 	}

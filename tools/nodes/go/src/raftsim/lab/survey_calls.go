@@ -26,14 +26,14 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	sent := reflect.New(reflect.TypeOf(args)) // the sender may use args again
 	decode(x.body, sent.Interface())
 	shape := shapeOf(name, sent)
-	isAlone := s.all(func(m *member) bool { return m.cut }) // so no server can have won
+	isAlone := s.all(func(m *member) bool { return m.isCutOff }) // so no server can have won
 	if s.leader == nil && !hasSlice(sent) && (s.refresh(from) || isAlone()) && s.all(func(m *member) bool { return !m.leads })() {
 		s.campaigns[shape] = true
 	}
 	// A request that is sent again tells nothing of its sender's present state.
 	key := fmt.Sprint(from.id, to.id, string(x.body))
-	if !s.sent[key] && from.asked.IsZero() && (s.leader == nil || s.campaigns[shape]) {
-		from.asked = time.Now()
+	if !s.sent[key] && from.campaignedAt.IsZero() && (s.leader == nil || s.campaigns[shape]) {
+		from.campaignedAt = time.Now()
 	}
 	if !s.sent[key] {
 		if !s.refresh(from) && !from.leads && !hasSlice(sent) {
@@ -42,16 +42,16 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 		s.sent[key] = true
 		s.studyRequest(x, shape, sent)
 	}
-	if time.Sleep(time.Millisecond); from.cut || to.cut {
+	if time.Sleep(time.Millisecond); from.isCutOff || to.isCutOff {
 		time.Sleep(50 * time.Millisecond)
 		return false
 	}
 	if _, hasSnapshot := markIn(x.body); !hasSnapshot { // a snapshot may not restart the timer
-		to.heard, to.asked = time.Now(), time.Time{}
+		to.heardAt, to.campaignedAt = time.Now(), time.Time{}
 	}
 	response := encode(s.deliver(x).Interface())
 	if s.lastCommand != "" && carries(sent, s.lastCommand) {
-		to.cut = true
+		to.isCutOff = true
 		return false
 	}
 	time.Sleep(time.Millisecond)
@@ -179,8 +179,8 @@ func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64,
 		s.sample(flag, x.method, reply, 1)
 		s.sample(theVote, "", to.raft, uint64(x.from.id))
 	}
-	if s.past[x.kind] == nil {
-		s.past[x.kind] = x
+	if s.oldExchanges[x.kind] == nil {
+		s.oldExchanges[x.kind] = x
 	}
 }
 
@@ -200,16 +200,16 @@ func (s *survey) refusesWithinTerm() (refuses bool) {
 		m.LogTerm.set(args, logTerm)
 		return m.Granted.yes(x.to.handle(x.method, encode(args.Interface())))
 	}
-	soon(func() { refuses = !ask(0, 0) && !ask(1<<20, term-1) })
+	returnsSoon(func() { refuses = !ask(0, 0) && !ask(1<<20, term-1) })
 	return refuses && s.refresh(x.to) && x.to.term == term
 }
 
 // replay delivers requests of earlier terms again, to see refusals.
 func (s *survey) replay() {
 	for _, kind := range []string{"vote", "append"} {
-		if x := s.past[kind]; x != nil && x.term < x.to.term {
-			soon(func() { s.deliver(x) })
-			delete(s.past, kind)
+		if x := s.oldExchanges[kind]; x != nil && x.term < x.to.term {
+			returnsSoon(func() { s.deliver(x) })
+			delete(s.oldExchanges, kind)
 		}
 	}
 }
