@@ -82,12 +82,12 @@ func compareProbes(program string) error {
 	return err
 }
 
-func (t *toolchain) mark() string {
-	return filepath.Join(t.cache, "confirmed-"+describe([]string{filepath.Join(t.sources, "probe")}, nil, time.Now()))
+func (t *toolchain) confirmationPath() string {
+	return filepath.Join(t.cache, "confirmed-"+digestOfFiles([]string{filepath.Join(t.sources, "probe")}, nil, time.Now()))
 }
 
 func (t *toolchain) isConfirmed() bool {
-	_, err := os.Stat(t.mark())
+	_, err := os.Stat(t.confirmationPath())
 	return err == nil
 }
 
@@ -107,5 +107,5 @@ func (t *toolchain) confirm() error {
 	if err != nil {
 		return t.refuse(err)
 	}
-	return replace(t.mark(), nil, 0o666)
+	return replaceFile(t.confirmationPath(), nil, 0o666)
 }

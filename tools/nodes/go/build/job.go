@@ -17,10 +17,10 @@ const debianLibraries = "/usr/share/gocode"
 
 // A job builds one folder. It writes nothing there.
 type job struct {
-	tool   *toolchain
-	given  string // the folder that the user gave; dir may become another
-	dir    string
-	fields []string
+	tool     *toolchain
+	givenDir string // the folder that the user gave; dir may become another
+	dir      string
+	fields   []string
 
 	files      map[string][]byte // laid over the real ones, by absolute path; nil hides one
 	marked     map[string][]byte // laid over those: see marks.go
@@ -34,7 +34,7 @@ type job struct {
 	hasNoModules bool   // see withoutModule
 
 	// In a GOPATH: see modules.go.
-	wanted      map[string]wanted
+	required    map[string]requiredModule
 	roots       []string // the roots with links to the modules that are on this machine
 	substituted []string
 
@@ -43,8 +43,8 @@ type job struct {
 	isNew  bool // this process has built it
 }
 
-// A listed package is what "go list" says of it.
-type listed struct {
+// A listedPackage package is what "go list" says of it.
+type listedPackage struct {
 	ImportPath, Name, Dir string
 	Standard              bool
 	Deps, GoFiles         []string
@@ -55,7 +55,7 @@ type listed struct {
 
 func (t *toolchain) newJob(dir string, fields []string) *job {
 	home := filepath.Join(t.cache, digest(dir, fields, t.gopath, t.downloads, os.Getenv("GOWORK")))
-	return &job{tool: t, given: dir, dir: dir, fields: fields, files: map[string][]byte{}, marked: map[string][]byte{},
+	return &job{tool: t, givenDir: dir, dir: dir, fields: fields, files: map[string][]byte{}, marked: map[string][]byte{},
 		target: ".", home: home, output: filepath.Join(home, "node")}
 }
 
@@ -83,14 +83,14 @@ func (j *job) writeOverlay() (string, error) {
 		}
 		paths[path] = filepath.Join(j.tool.cache, fmt.Sprint(digest(content), "-", filepath.Base(path)))
 		if _, err := os.Stat(paths[path]); err != nil {
-			if err := replace(paths[path], content, 0o666); err != nil {
+			if err := replaceFile(paths[path], content, 0o666); err != nil {
 				return "", err
 			}
 		}
 	}
 	list, _ := json.Marshal(map[string]interface{}{"Replace": paths})
 	path := filepath.Join(j.home, "overlay.json")
-	return path, replace(path, list, 0o666)
+	return path, replaceFile(path, list, 0o666)
 }
 
 func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
@@ -106,11 +106,11 @@ func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
 }
 
 // list returns the target and all that it imports, the target last.
-func (j *job) list() ([]listed, error) {
+func (j *job) list() ([]listedPackage, error) {
 	output, err := j.goCommand("list", "-e", "-deps", "-json=ImportPath,Name,Dir,Standard,Deps,GoFiles,IgnoredGoFiles,Error,Module")
-	var all []listed
+	var all []listedPackage
 	for decoder := json.NewDecoder(bytes.NewReader(output)); err == nil && decoder.More(); {
-		all = append(all, listed{})
+		all = append(all, listedPackage{})
 		err = decoder.Decode(&all[len(all)-1])
 	}
 	if err == nil && len(all) == 0 {
@@ -155,7 +155,7 @@ func (j *job) moveToGopath() error {
 	j.dir, j.inGopath = filepath.Join(link, below), true
 	j.files, j.env, j.flags, j.symbols, j.target, j.tags = map[string][]byte{}, nil, nil, nil, ".", ""
 	j.marked = map[string][]byte{}
-	return j.linkWanted()
+	return j.linkRequired()
 }
 
 // checkVersion refuses a module for a newer Go. Before 1.21, Go would build it
@@ -222,7 +222,7 @@ func (j *job) prepare() error {
 	if module == "" {
 		module = filepath.Join(j.dir, "go.mod")
 	}
-	j.layOwn(all, filepath.Dir(module))
+	j.overlayOwnPackages(all, filepath.Dir(module))
 	if own.Name != "main" {
 		path := own.ImportPath
 		if strings.HasPrefix(path, "_") {
@@ -252,7 +252,7 @@ func (j *job) compile() error {
 			return err
 		}
 	}
-	if j.hasNoModules && filepath.Dir(j.given) != j.tool.sources {
+	if j.hasNoModules && filepath.Dir(j.givenDir) != j.tool.sources {
 		if err := j.keepVersions(); err != nil {
 			return err
 		}
@@ -269,10 +269,10 @@ func (j *job) compile() error {
 	return err
 }
 
-// describe returns a digest of the state of all files directly in some folders, and of more
+// digestOfFiles returns a digest of the state of all files directly in some folders, and of more
 // files. A file that has changed after `until` is left out, so that it counts as changed
 // later.
-func describe(folders, files []string, until time.Time) string {
+func digestOfFiles(folders, files []string, until time.Time) string {
 	var text strings.Builder
 	add := func(name, path string) {
 		info, err := os.Stat(path)
@@ -308,14 +308,14 @@ func (j *job) stamp(began time.Time) error {
 	s := stamp{Folders: []string{j.dir, filepath.Join(j.tool.sources, "build")}, Substituted: j.substituted}
 	// These decide which modules are taken, also if they appear only later.
 	s.Files = []string{os.Getenv("GOWORK")}
-	for _, dir := range []string{j.given, j.root} {
+	for _, dir := range []string{j.givenDir, j.root} {
 		for ; dir != "" && dir != "/"; dir = filepath.Dir(dir) {
 			for _, name := range []string{"go.mod", "go.sum", "go.work", "vendor/modules.txt"} {
 				s.Files = append(s.Files, filepath.Join(dir, name))
 			}
 		}
 	}
-	for _, w := range j.wanted {
+	for _, w := range j.required {
 		s.Folders = append(s.Folders, w.folder)
 	}
 	for _, p := range all {
@@ -326,9 +326,9 @@ func (j *job) stamp(began time.Time) error {
 			s.Folders = append(s.Folders, filepath.Dir(p.Module.GoMod))
 		}
 	}
-	s.State = describe(s.Folders, s.Files, began)
+	s.State = digestOfFiles(s.Folders, s.Files, began)
 	text, _ := json.Marshal(s)
-	return replace(filepath.Join(j.home, "stamp.json"), text, 0o666)
+	return replaceFile(filepath.Join(j.home, "stamp.json"), text, 0o666)
 }
 
 // isFresh reports whether the program is up to date, and then takes over its stamp.
@@ -336,7 +336,7 @@ func (j *job) isFresh() bool {
 	var s stamp
 	text, _ := os.ReadFile(filepath.Join(j.home, "stamp.json"))
 	_, err := os.Stat(j.output)
-	if err != nil || json.Unmarshal(text, &s) != nil || describe(s.Folders, s.Files, time.Now()) != s.State {
+	if err != nil || json.Unmarshal(text, &s) != nil || digestOfFiles(s.Folders, s.Files, time.Now()) != s.State {
 		return false
 	}
 	j.substituted = s.Substituted

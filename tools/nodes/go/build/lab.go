@@ -196,7 +196,7 @@ func (l *lab) add(sources []*source) error {
 			}
 		}
 	}
-	l.lay(sources)
+	l.overlaySources(sources)
 	return nil
 }
 
@@ -206,7 +206,7 @@ const labrpcText = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd =
 func (l *lab) replaceLabrpc(sources []*source) []*source {
 	var wanted []string
 	for _, s := range l.raft {
-		for _, name := range s.takesOf("labrpc") {
+		for _, name := range s.namesUsedFromFolder("labrpc") {
 			if name != "ClientEnd" {
 				wanted = append(wanted, name)
 			}
@@ -273,7 +273,7 @@ func main() { lab.Main(solution.Make) }
 
 // The program has so many bytes for the result of its survey, which is then written
 // into its file. To link it again would take as long as the first time.
-const layoutRoom = 1 << 14
+const layoutBytes = 1 << 14
 
 func (l *lab) build() error {
 	if _, err := parseFolder(l.folder); err != nil {
@@ -289,8 +289,8 @@ func (l *lab) build() error {
 	}
 	l.dir, l.target = l.folder, filepath.Join(l.folder, "raftsim-main", "main.go")
 	l.files[l.target] = []byte(fmt.Sprintf(labMain, l.pathOf(l.folder)))
-	room := strings.Repeat("_", layoutRoom)
-	l.symbols = append(l.symbols, "raftsim/lab.surveyed="+room)
+	padding := strings.Repeat("_", layoutBytes)
+	l.symbols = append(l.symbols, "raftsim/lab.surveyed="+padding)
 	if err := l.compile(); err != nil && l.minor > l.tool.minor {
 		return fmt.Errorf("%w\nIts go.mod asks for Go 1.%d, but the Go on the PATH is %s; try a newer one.",
 			err, l.minor, l.tool.version)
@@ -304,10 +304,10 @@ func (l *lab) build() error {
 	program, err := os.ReadFile(l.output)
 	if err != nil {
 		return err
-	} else if len(layout) >= layoutRoom {
+	} else if len(layout) >= layoutBytes {
 		return errors.New("the Raft has too many kinds of calls")
 	}
-	return replace(l.output, bytes.ReplaceAll(program, []byte(room), []byte(layout+room[len(layout):])), 0o777)
+	return replaceFile(l.output, bytes.ReplaceAll(program, []byte(padding), []byte(layout+padding[len(layout):])), 0o777)
 }
 
 // survey runs the program by itself, keeps a report of what it has found, and returns the layout.
@@ -360,7 +360,7 @@ func (l *lab) survey() (layout string, err error) {
 	more, _ := json.Marshal(struct{ Guesses []string }{guesses})
 	layout += "." + base64.StdEncoding.EncodeToString(more)
 	title := fmt.Sprintf("raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n", folder)
-	return layout, replace(l.surveyPath(), []byte(title+report.String()), 0o666)
+	return layout, replaceFile(l.surveyPath(), []byte(title+report.String()), 0o666)
 }
 
 // surveyPath is where the cache keeps what the survey of a lab has found.

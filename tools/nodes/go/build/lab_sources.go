@@ -21,11 +21,11 @@ const testerFolder = "tester1"
 // are those that stay.
 type source struct {
 	*ast.File
-	path  string
-	text  []byte
-	files *token.FileSet
-	edits map[ast.Node]string
-	cut   bool // declarations were removed, so imports may be unused
+	path        string
+	text        []byte
+	files       *token.FileSet
+	edits       map[ast.Node]string
+	hasRemovals bool // declarations were removed, so imports may be unused
 }
 
 // parseFolder returns the files of a package, also if there is an error.
@@ -81,14 +81,14 @@ func (s *source) edited(inserts map[token.Pos]string) []byte {
 
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
 
-// lay puts the edited files, with their loops counted and their statements marked, over the real ones.
-func (j *job) lay(sources []*source) {
+// overlaySources puts the edited files, with their loops counted and their statements marked, over the real ones.
+func (j *job) overlaySources(sources []*source) {
 	for _, s := range sources {
 		inserts := s.loopInserts()
 		if len(s.edits)+len(inserts) > 0 {
 			j.files[s.path] = s.edited(inserts)
 		}
-		j.marked[s.path] = s.edited(s.withMarks(inserts, s.isOwn() && filepath.Dir(j.given) != j.tool.sources))
+		j.marked[s.path] = s.edited(s.withMarks(inserts, s.isOwn() && filepath.Dir(j.givenDir) != j.tool.sources))
 	}
 }
 
@@ -113,8 +113,8 @@ func (s *source) inspect(root ast.Node, visit func(ast.Node)) {
 	})
 }
 
-// takes returns the names that the file uses of an imported package.
-func (s *source) takes(spec *ast.ImportSpec) (names []string) {
+// namesUsedFrom returns the names that the file uses of an imported package.
+func (s *source) namesUsedFrom(spec *ast.ImportSpec) (names []string) {
 	name := path.Base(importPath(spec))
 	if spec.Name != nil {
 		name = spec.Name.Name
@@ -131,11 +131,11 @@ func (s *source) takes(spec *ast.ImportSpec) (names []string) {
 	return names
 }
 
-// takesOf returns what takes does, for the package in a folder of this name.
-func (s *source) takesOf(base string) (names []string) {
+// namesUsedFromFolder returns what takes does, for the package in a folder of this name.
+func (s *source) namesUsedFromFolder(base string) (names []string) {
 	for _, spec := range s.Imports {
 		if path.Base(importPath(spec)) == base {
-			names = append(names, s.takes(spec)...)
+			names = append(names, s.namesUsedFrom(spec)...)
 		}
 	}
 	return names
@@ -144,7 +144,7 @@ func (s *source) takesOf(base string) (names []string) {
 // usedImports returns the imports that are still used, and removes the others.
 func (s *source) usedImports() (used []*ast.ImportSpec) {
 	for _, spec := range s.Imports {
-		if s.cut && s.takes(spec) == nil {
+		if s.hasRemovals && s.namesUsedFrom(spec) == nil {
 			s.replace(spec, `_ "unsafe"`)
 		} else {
 			used = append(used, spec)
@@ -199,7 +199,7 @@ func keepOnly(sources []*source, wanted []string) {
 		}
 	}
 	for _, s := range sources {
-		s.cut = true
+		s.hasRemovals = true
 		for _, decl := range s.Decls {
 			if !kept[decl] && namesOf(decl) != nil {
 				s.replace(decl, "")
@@ -230,7 +230,7 @@ func isAnnotation(name string) bool {
 // uses more of labrpc or of the tester's package than a Raft has a need for, or a
 // type of such a file.
 func (s *source) isTester(testers []*source) bool {
-	for _, name := range append(s.takesOf("labrpc"), s.takesOf(testerFolder)...) {
+	for _, name := range append(s.namesUsedFromFolder("labrpc"), s.namesUsedFromFolder(testerFolder)...) {
 		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isAnnotation(name) {
 			return true
 		}
@@ -251,13 +251,13 @@ func dropTester(sources []*source) {
 	var wanted []string
 	for range sources {
 		for _, s := range sources {
-			if !s.cut && !s.declaresMake() && s.isTester(testers) {
-				s.cut, testers = true, append(testers, s)
+			if !s.hasRemovals && !s.declaresMake() && s.isTester(testers) {
+				s.hasRemovals, testers = true, append(testers, s)
 			}
 		}
 	}
 	for _, s := range sources {
-		if !s.cut {
+		if !s.hasRemovals {
 			wanted = append(wanted, s.mentions(s.File)...)
 		}
 	}
@@ -269,7 +269,7 @@ func dropTester(sources []*source) {
 func keepOfTester(tester, solution []*source) {
 	var wanted []string
 	for _, s := range solution {
-		wanted = append(wanted, s.takesOf(testerFolder)...)
+		wanted = append(wanted, s.namesUsedFromFolder(testerFolder)...)
 	}
 	for _, s := range tester {
 		for _, name := range wanted {

@@ -42,8 +42,8 @@ func (s *source) loopInserts() map[token.Pos]string {
 	return inserts
 }
 
-// layOwn lays the packages in the module or folder of the job.
-func (j *job) layOwn(all []listed, top string) {
+// overlayOwnPackages lays the packages in the module or folder of the job.
+func (j *job) overlayOwnPackages(all []listedPackage, top string) {
 	for _, p := range all {
 		below, _ := filepath.Rel(top, p.Dir)
 		isLibrary := p.Standard || strings.HasPrefix(below, "vendor/") || p.Module != nil && p.Module.Version != ""
@@ -51,7 +51,7 @@ func (j *job) layOwn(all []listed, top string) {
 			continue
 		}
 		if sources, err := parseFolder(p.Dir); err == nil { // or else the compiler tells what is wrong
-			j.lay(sources)
+			j.overlaySources(sources)
 		}
 	}
 }

@@ -24,24 +24,24 @@ const lockTimeout = 15 * time.Minute
 // build falls back on the libraries that are installed as source, if those that a
 // module needs are not downloaded: see modules.go.
 func (j *job) build() error {
-	first := j.attempt()
+	first := j.buildOnce()
 	if j.root == "" || !errors.As(first, new(goError)) || !j.lacksModules() {
 		return first
 	}
 	var err error
-	if j.wanted, err = j.tool.readWanted(findModule(j.dir)); err != nil {
+	if j.required, err = j.tool.readRequired(findModule(j.dir)); err != nil {
 		return first
 	}
 	if err := j.moveToGopath(); err != nil {
 		return err
 	}
-	if err := j.attempt(); err != nil {
+	if err := j.buildOnce(); err != nil {
 		return j.bothErrors(first, err)
 	}
 	return nil
 }
 
-func (j *job) attempt() error {
+func (j *job) buildOnce() error {
 	if l, err := j.findLab(); err != nil {
 		return err
 	} else if l != nil {
@@ -76,8 +76,8 @@ func lock(folder string) error {
 		folder, lockTimeout)
 }
 
-// replace writes a file so that a reader sees the old one or the new one.
-func replace(path string, content []byte, mode os.FileMode) error {
+// replaceFile writes a file so that a reader sees the old one or the new one.
+func replaceFile(path string, content []byte, mode os.FileMode) error {
 	temporary := fmt.Sprint(path, ".", os.Getpid())
 	if err := os.WriteFile(temporary, content, mode); err != nil {
 		return fmt.Errorf("cannot write %s: %w", path, err.(*os.PathError).Err)
@@ -105,7 +105,7 @@ func checkOutput(path string) error {
 // writeOutput replaces only a regular file, and writes into a device, a FIFO or a link's target.
 func writeOutput(path string, program []byte) error {
 	if info, err := os.Lstat(path); err != nil || info.Mode().IsRegular() {
-		return replace(path, program, 0o777)
+		return replaceFile(path, program, 0o777)
 	}
 	if err := os.WriteFile(path, program, 0o777); err != nil {
 		return fmt.Errorf("cannot write %s: %w", path, err.(*os.PathError).Err)

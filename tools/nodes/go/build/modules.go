@@ -18,8 +18,8 @@ import (
 // source, unless it is replaced, and the program declares the substitution. A Raft
 // library is what the user wants to test, so no other version from Debian stands in for it.
 
-// A wanted module is one that the sources ask for.
-type wanted struct {
+// A requiredModule is a module that the sources ask for.
+type requiredModule struct {
 	version string // "" if no go.mod names one
 	folder  string // where it is, or will be when it is downloaded
 	pinned  string // why it cannot be substituted; "" if it can
@@ -100,9 +100,9 @@ func (t *toolchain) downloadFolder(m moduleVersion) string {
 		func(letter string) string { return "!" + strings.ToLower(letter) }))
 }
 
-// readWanted returns the modules that a go.mod and its workspace ask for, by their paths.
-func (t *toolchain) readWanted(goMod string) (map[string]wanted, error) {
-	all := map[string]wanted{}
+// readRequired returns the modules that a go.mod and its workspace ask for, by their paths.
+func (t *toolchain) readRequired(goMod string) (map[string]requiredModule, error) {
+	all := map[string]requiredModule{}
 	if goMod == "" {
 		return all, nil
 	}
@@ -117,7 +117,7 @@ func (t *toolchain) readWanted(goMod string) (map[string]wanted, error) {
 	require := func(file *moduleFile) {
 		for _, m := range file.Require {
 			if _, has := all[m.Path]; !has {
-				all[m.Path] = wanted{version: m.Version, folder: t.downloadFolder(m)}
+				all[m.Path] = requiredModule{version: m.Version, folder: t.downloadFolder(m)}
 			}
 		}
 	}
@@ -139,13 +139,13 @@ func (t *toolchain) readWanted(goMod string) (map[string]wanted, error) {
 	}
 	for _, file := range own {
 		folder := filepath.Dir(file.path)
-		all[file.Module.Path] = wanted{folder: folder, pinned: fmt.Sprintf("%s is the module in %s", file.Module.Path, folder)}
+		all[file.Module.Path] = requiredModule{folder: folder, pinned: fmt.Sprintf("%s is the module in %s", file.Module.Path, folder)}
 	}
 	return all, nil
 }
 
 // applyReplacements pins the modules that a file, or nil, replaces. It returns their folders.
-func (t *toolchain) applyReplacements(file *moduleFile, all map[string]wanted) (folders []string) {
+func (t *toolchain) applyReplacements(file *moduleFile, all map[string]requiredModule) (folders []string) {
 	if file == nil {
 		return nil
 	}
@@ -160,32 +160,32 @@ func (t *toolchain) applyReplacements(file *moduleFile, all map[string]wanted) (
 		if r.New.Version != "" {
 			folder = t.downloadFolder(r.New)
 		}
-		all[r.Old.Path] = wanted{version, folder,
+		all[r.Old.Path] = requiredModule{version, folder,
 			strings.TrimSpace(fmt.Sprintf("%s replaces %s by %s %s", file.path, r.Old.Path, r.New.Path, r.New.Version))}
 		folders = append(folders, folder)
 	}
 	return folders
 }
 
-// wantedPaths returns the paths of the wanted modules, each before those that it lies within.
-func (j *job) wantedPaths() (paths []string) {
-	for path := range j.wanted {
+// requiredPaths returns the paths of the required modules, each before those that it lies within.
+func (j *job) requiredPaths() (paths []string) {
+	for path := range j.required {
 		paths = append(paths, path)
 	}
 	sort.Sort(sort.Reverse(sort.StringSlice(paths)))
 	return paths
 }
 
-// linkWanted gives each module that is on this machine its own root of GOPATH, because the
+// linkRequired gives each module that is on this machine its own root of GOPATH, because the
 // link to one module cannot contain the link to another.
-func (j *job) linkWanted() error {
+func (j *job) linkRequired() error {
 	os.RemoveAll(filepath.Join(j.home, "modules"))
-	for i, path := range j.wantedPaths() {
-		if !isFolder(j.wanted[path].folder) || path == j.module {
+	for i, path := range j.requiredPaths() {
+		if !isFolder(j.required[path].folder) || path == j.module {
 			continue
 		}
 		root := filepath.Join(j.home, "modules", fmt.Sprint(i))
-		if err := symlink(j.wanted[path].folder, filepath.Join(root, "src", filepath.Clean("/"+path))); err != nil {
+		if err := symlink(j.required[path].folder, filepath.Join(root, "src", filepath.Clean("/"+path))); err != nil {
 			return err
 		}
 		j.roots = append(j.roots, root)
@@ -195,16 +195,16 @@ func (j *job) linkWanted() error {
 
 // withRealFolders puts the user's folders into a message of Go, in place of the links to them.
 func (j *job) withRealFolders(text string) string {
-	for i, path := range j.wantedPaths() {
+	for i, path := range j.requiredPaths() {
 		link := regexp.MustCompile(`(?m)^[^\n:]*` + regexp.QuoteMeta(fmt.Sprintf("/modules/%d/src/%s/", i, path)))
-		text = link.ReplaceAllLiteralString(text, j.wanted[path].folder+"/")
+		text = link.ReplaceAllLiteralString(text, j.required[path].folder+"/")
 	}
 	return text
 }
 
-// moduleOf returns the path of the wanted module that has a package, or "".
+// moduleOf returns the path of the required module that has a package, or "".
 func (j *job) moduleOf(importPath string) string {
-	for _, path := range j.wantedPaths() {
+	for _, path := range j.requiredPaths() {
 		if strings.HasPrefix(importPath+"/", path+"/") {
 			return path
 		}
@@ -235,7 +235,7 @@ func (j *job) findSubstituted() (texts []string, err error) {
 		parts := strings.Split("/"+p.ImportPath, "/vendor/")
 		importPath, isVendored := strings.TrimPrefix(parts[len(parts)-1], "/"), len(parts) > 1
 		name := j.moduleOf(importPath)
-		w := j.wanted[name]
+		w := j.required[name]
 		isOwn := strings.HasPrefix(p.Dir, filepath.Join(j.home, "src")+"/") && !isVendored
 		switch {
 		case p.Standard, name != "" && isWithin(p.Dir, w.folder) && !isVendored:
@@ -282,7 +282,7 @@ func libraryOf(importPath, dir string) string {
 const insteadOf = " instead of "
 
 // describeSubstitute returns a text such as "a.org/b 1.1.2-1 from Debian instead of v1.7.0".
-func describeSubstitute(name, version string, p listed, isVendored bool) string {
+func describeSubstitute(name, version string, p listedPackage, isVendored bool) string {
 	text := name + " from GOPATH"
 	if isWithin(p.Dir, debianLibraries) {
 		text = strings.TrimSpace(name+" "+debianVersion(p)) + " from Debian"
@@ -296,7 +296,7 @@ func describeSubstitute(name, version string, p listed, isVendored bool) string 
 }
 
 // debianVersion returns the version of Debian's package with this one in it, or "".
-func debianVersion(p listed) string {
+func debianVersion(p listedPackage) string {
 	folder, err := filepath.EvalSymlinks(p.Dir)
 	if err != nil || len(p.GoFiles) == 0 {
 		return ""

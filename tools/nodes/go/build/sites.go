@@ -20,7 +20,7 @@ func (s *source) isOwn() bool {
 		return false
 	}
 	isPersister := filepath.Base(s.path) == "persister.go" && s.Scope.Lookup("Persister") != nil
-	return !s.isGlue() && !s.cut && !isPersister && !isGeneratedOrTagged.Match(s.text)
+	return !s.isGlue() && !s.hasRemovals && !isPersister && !isGeneratedOrTagged.Match(s.text)
 }
 
 // table returns the name of the file's array of sites.

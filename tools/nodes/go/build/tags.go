@@ -13,7 +13,7 @@ import (
 var declarationTag = regexp.MustCompile(`(?m)^//go:build (?:raftsim && )?((\w+)\.([A-Z]\w*))$`)
 
 // setDeclarationTags gets the result of list, and reports whether it has set a tag.
-func (j *job) setDeclarationTags(all []listed) bool {
+func (j *job) setDeclarationTags(all []listedPackage) bool {
 	for _, file := range all[len(all)-1].IgnoredGoFiles {
 		text, _ := os.ReadFile(filepath.Join(j.dir, file))
 		tag := declarationTag.FindStringSubmatch(string(text))
@@ -26,7 +26,7 @@ func (j *job) setDeclarationTags(all []listed) bool {
 	return j.tags != ""
 }
 
-func (p *listed) declares(name string) bool {
+func (p *listedPackage) declares(name string) bool {
 	for _, file := range p.GoFiles {
 		parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, file), nil, 0)
 		if err == nil && parsed.Scope.Lookup(name) != nil {

@@ -103,14 +103,14 @@ func (t *toolchain) refuse(reason interface{}) error {
 		"Put another Go first on the PATH. Go 1.19, 1.22, 1.24 and 1.26 are known to work.", t.version, t.root, reason)
 }
 
-func (t *toolchain) needs(since, until int) bool {
+func (t *toolchain) isInRange(since, until int) bool {
 	return t.minor >= since && (until == 0 || t.minor <= until)
 }
 
 func (t *toolchain) makeOverlay() error {
 	t.overlay = map[string][]byte{}
 	for _, e := range edits {
-		if !t.needs(e.since, e.until) {
+		if !t.isInRange(e.since, e.until) {
 			continue
 		}
 		text, ok := t.overlay[e.file]
@@ -142,7 +142,7 @@ func (t *toolchain) runtimeAdditions() []byte {
 	}
 	text := fmt.Sprintf("package runtime\n\nimport \"unsafe\"\n\nvar simStandardFolders = %#v\n", folders)
 	for _, a := range additions {
-		if t.needs(a.since, a.until) {
+		if t.isInRange(a.since, a.until) {
 			text += "\n" + a.text + "\n"
 		}
 	}

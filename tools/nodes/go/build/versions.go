@@ -66,7 +66,7 @@ func (j *job) keepVersions() error {
 // readMainModule returns the go.work or else the go.mod that rules the build. Without
 // either, it returns what "go run" assumes.
 func (j *job) readMainModule() ([]byte, error) {
-	goMod := findModule(j.given)
+	goMod := findModule(j.givenDir)
 	if j.root != "" {
 		goMod = findModule(j.root)
 	}
@@ -83,7 +83,7 @@ func (j *job) readMainModule() ([]byte, error) {
 }
 
 // godebugDefaults asks Go about an empty program that has the settings of the real one.
-func (j *job) godebugDefaults(program listed) (string, error) {
+func (j *job) godebugDefaults(program listedPackage) (string, error) {
 	text, err := j.readMainModule()
 	if err != nil {
 		return "", err
@@ -100,7 +100,7 @@ func (j *job) godebugDefaults(program listed) (string, error) {
 		return "", err
 	}
 	for name, lines := range map[string][]string{"go.mod": module, "main.go": append(source, "package main")} {
-		if err := replace(filepath.Join(folder, name), []byte(strings.Join(lines, "\n")+"\n"), 0o666); err != nil {
+		if err := replaceFile(filepath.Join(folder, name), []byte(strings.Join(lines, "\n")+"\n"), 0o666); err != nil {
 			return "", err
 		}
 	}
