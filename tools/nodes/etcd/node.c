@@ -109,7 +109,7 @@ static void destroy(struct sim_node *node)
     free(self);
 }
 
-static struct etcd_input flat(const struct sim_input *input)
+static struct etcd_input flatten(const struct sim_input *input)
 {
     struct etcd_input out = {.kind = input->kind, .now_us = input->now_us};
     switch (input->kind) {
@@ -160,7 +160,7 @@ static enum sim_node_status step(struct sim_node *node,
                                  struct sim_outputs *outputs)
 {
     struct etcd_adapter *self = (struct etcd_adapter *)node;
-    struct etcd_input call = flat(input);
+    struct etcd_input call = flatten(input);
     sim_answers_begin(&self->answers);
     library.step(self, &call);
     sim_answers_end(&self->answers, outputs);

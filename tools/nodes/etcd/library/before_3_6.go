@@ -24,8 +24,8 @@ type lockedRand struct {
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer
 
-func drawFrom(chance *rand.Rand) {
-	(*lockedRand)(globalRand).rand = chance
+func drawFrom(source *rand.Rand) {
+	(*lockedRand)(globalRand).rand = source
 }
 
 func (n *node) lastIndex() (last uint64) {

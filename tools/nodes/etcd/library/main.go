@@ -67,24 +67,24 @@ func EtcdDestroy(out *C.struct_etcd_adapter) {
 
 func main() {}
 
-// quiet is the library's logger. It drops everything but fatal errors.
-type quiet struct{}
+// silentLogger is the library's logger. It drops everything but fatal errors.
+type silentLogger struct{}
 
-func (quiet) Debug(...interface{})            {}
-func (quiet) Debugf(string, ...interface{})   {}
-func (quiet) Info(...interface{})             {}
-func (quiet) Infof(string, ...interface{})    {}
-func (quiet) Warning(...interface{})          {}
-func (quiet) Warningf(string, ...interface{}) {}
-func (quiet) Error(...interface{})            {}
-func (quiet) Errorf(string, ...interface{})   {}
+func (silentLogger) Debug(...interface{})            {}
+func (silentLogger) Debugf(string, ...interface{})   {}
+func (silentLogger) Info(...interface{})             {}
+func (silentLogger) Infof(string, ...interface{})    {}
+func (silentLogger) Warning(...interface{})          {}
+func (silentLogger) Warningf(string, ...interface{}) {}
+func (silentLogger) Error(...interface{})            {}
+func (silentLogger) Errorf(string, ...interface{})   {}
 
-func (quiet) Fatal(v ...interface{})                 { panic(fmt.Sprint(v...)) }
-func (quiet) Fatalf(format string, v ...interface{}) { panic(fmt.Sprintf(format, v...)) }
-func (quiet) Panic(v ...interface{})                 { panic(fmt.Sprint(v...)) }
-func (quiet) Panicf(format string, v ...interface{}) { panic(fmt.Sprintf(format, v...)) }
+func (silentLogger) Fatal(v ...interface{})                 { panic(fmt.Sprint(v...)) }
+func (silentLogger) Fatalf(format string, v ...interface{}) { panic(fmt.Sprintf(format, v...)) }
+func (silentLogger) Panic(v ...interface{})                 { panic(fmt.Sprint(v...)) }
+func (silentLogger) Panicf(format string, v ...interface{}) { panic(fmt.Sprintf(format, v...)) }
 
 func init() {
-	raft.SetLogger(quiet{})
+	raft.SetLogger(silentLogger{})
 	debug.SetTraceback("crash") // fatal errors of Go then abort too
 }

@@ -33,15 +33,15 @@ func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
 func (n *node) showMembers(state raftpb.ConfState) {
 	members := &n.out.members
 	*members = C.struct_sim_configuration{}
-	fill(&members.voters, state.Voters)
-	fill(&members.old_voters, state.VotersOutgoing)
-	fill(&members.learners, state.Learners)
-	fill(&members.learners, state.LearnersNext)
+	addToSet(&members.voters, state.Voters)
+	addToSet(&members.old_voters, state.VotersOutgoing)
+	addToSet(&members.learners, state.Learners)
+	addToSet(&members.learners, state.LearnersNext)
 }
 
-// known returns the members as the library has them. After a snapshot, they can differ from
+// libraryMembers returns the members as the library has them. After a snapshot, they can differ from
 // the snapshot's.
-func (n *node) known() raftpb.ConfState {
+func (n *node) libraryMembers() raftpb.ConfState {
 	config := n.raft.Status().Config
 	return raftpb.ConfState{
 		Voters:         config.Voters[0].Slice(),
@@ -98,8 +98,8 @@ func (n *node) addFirstMembers(members raftpb.ConfState) {
 // to ask again for the others.
 func (n *node) change(input *C.struct_etcd_input) {
 	wanted := raftpb.ConfState{
-		Voters:   list(&input.members.voters),
-		Learners: list(&input.members.learners),
+		Voters:   idsOf(&input.members.voters),
+		Learners: idsOf(&input.members.learners),
 	}
 	now := n.storage.members
 	changes := n.difference(&now, &wanted)
@@ -109,14 +109,14 @@ func (n *node) change(input *C.struct_etcd_input) {
 		wanted = enterJoint(&now, &wanted)
 	} else if len(changes) > 0 {
 		changes = changes[:1]
-		wanted = after(&now, changes[0])
+		wanted = membersAfter(&now, changes[0])
 	}
 	switch {
 	case !n.leads():
 		n.reject(input, C.SIM_NOT_LEADER)
 	case len(now.VotersOutgoing) > 0 || n.isChanging():
 		n.reject(input, C.SIM_LATER)
-	case len(list(&input.members.witnesses)) > 0, len(changes) == 0:
+	case len(idsOf(&input.members.witnesses)) > 0, len(changes) == 0:
 		n.reject(input, C.SIM_NEVER_SO)
 	case n.catchUp && !n.areReady(changes), !n.proposeChange(transition, changes, wanted):
 		n.reject(input, C.SIM_LATER)
@@ -125,8 +125,8 @@ func (n *node) change(input *C.struct_etcd_input) {
 	}
 }
 
-// after returns the members after one change.
-func after(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.ConfState {
+// membersAfter returns the members after one change.
+func membersAfter(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.ConfState {
 	next := raftpb.ConfState{
 		Voters:   without(now.Voters, change.NodeID),
 		Learners: without(now.Learners, change.NodeID),
@@ -244,13 +244,13 @@ func without(ids []uint64, id uint64) (left []uint64) {
 	return left
 }
 
-func fill(set *C.struct_sim_set, ids []uint64) {
+func addToSet(set *C.struct_sim_set, ids []uint64) {
 	for _, id := range ids {
 		set.words[(id-1)/64] |= 1 << ((id - 1) % 64)
 	}
 }
 
-func list(set *C.struct_sim_set) (ids []uint64) {
+func idsOf(set *C.struct_sim_set) (ids []uint64) {
 	for id := uint64(1); id <= C.SIM_MAX_NODES; id++ {
 		if set.words[(id-1)/64]>>((id-1)%64)&1 != 0 {
 			ids = append(ids, id)

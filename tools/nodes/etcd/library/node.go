@@ -20,16 +20,16 @@ type node struct {
 	config  raft.Config
 	storage *disk
 	raft    *raft.RawNode
-	chance  *rand.Rand
+	random  *rand.Rand
 
 	tickUs, nextTickUs uint64
 	ticks              uint64
-	heard              uint64 // the tick when it last heard its leader
-	leavesAt           uint64 // the tick when it steps down, after it was removed
+	leaderHeardTick    uint64 // the tick when it last heard its leader
+	stepDownTick       uint64 // the tick when it steps down, after it was removed
 	nNodes             uint32
 
-	ready  *pending // in progress, or nil
-	commit uint64   // the commit index that is written, or being written
+	ready  *pendingReady // in progress, or nil
+	commit uint64        // the commit index that is written, or being written
 
 	// The configuration of each change, from the latest snapshot on.
 	members []membership
@@ -48,7 +48,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	n := &node{
 		out:             out,
 		answers:         &out.answers,
-		chance:          rand.New(rand.NewSource(int64(options.random_seed))),
+		random:          rand.New(rand.NewSource(int64(options.random_seed))),
 		nNodes:          uint32(options.n_nodes),
 		catchUp:         bool(options.catch_up),
 		maxReads:        int(options.max_pending_reads),
@@ -74,7 +74,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 		MaxInflightMsgs:           int(options.max_inflight_messages),
 		CheckQuorum:               bool(options.check_quorum),
 		PreVote:                   bool(options.pre_vote),
-		Logger:                    quiet{},
+		Logger:                    silentLogger{},
 		DisableProposalForwarding: true, // a node has to know the index of what it accepts
 	}
 	if options.max_entries_per_message == 1 {
@@ -152,7 +152,7 @@ func (n *node) start(commit uint64) {
 // entry twice.
 func (n *node) boot() {
 	var err error
-	drawFrom(n.chance)
+	drawFrom(n.random)
 	n.config.Storage = n.storage
 	n.config.Applied = uint64(n.out.view.last_applied)
 	n.raft, err = raft.NewRawNode(&n.config)
@@ -164,7 +164,7 @@ func (n *node) boot() {
 
 func (n *node) step(input *C.struct_etcd_input) {
 	now := uint64(input.now_us)
-	drawFrom(n.chance)
+	drawFrom(n.random)
 	switch input.kind {
 	case C.SIM_INPUT_START:
 		n.nextTickUs += now + 1
@@ -179,7 +179,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 		must(message.Unmarshal(bytesOf(input)))
 		n.raft.Step(message) // an error means an unknown sender, which is ignored
 		if message.From == n.raft.BasicStatus().Lead {
-			n.heard = n.ticks
+			n.leaderHeardTick = n.ticks
 		}
 	case C.SIM_INPUT_WRITTEN:
 		n.written(uint64(input.write_id))
@@ -200,18 +200,18 @@ func (n *node) step(input *C.struct_etcd_input) {
 	}
 }
 
-// leadsOthers reports whether this is a leader that was removed.
-func (n *node) leadsOthers() bool {
+// isRemovedLeader reports whether this is a leader that was removed.
+func (n *node) isRemovedLeader() bool {
 	return !n.isVoter() && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
 
 func (n *node) tick() {
 	n.ticks++
-	if n.leavesAt != 0 && n.ticks >= n.leavesAt && n.ready == nil {
+	if n.stepDownTick != 0 && n.ticks >= n.stepDownTick && n.ready == nil {
 		// The library leaves it to its application to stop such a leader. etcd
 		// waits for a while, so that the others hear of the change.
-		n.leavesAt = 0
-		if n.leadsOthers() {
+		n.stepDownTick = 0
+		if n.isRemovedLeader() {
 			n.boot()
 		}
 	}

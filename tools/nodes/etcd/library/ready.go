@@ -22,13 +22,13 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 	return state, d.members, err
 }
 
-// pending is a Ready, with the state that the library was in.
-type pending struct {
+// pendingReady is a Ready, with the state that the library was in.
+type pendingReady struct {
 	raft.Ready
-	state raftpb.HardState
-	after uint64 // it waits for this write; 0: for none
-	mute  bool   // its messages have to wait for one more
-	alone bool   // it leads by its own vote alone, which is written only now
+	state          raftpb.HardState
+	awaitedWrite   uint64 // it waits for this write; 0: for none
+	delaysMessages bool   // its messages have to wait for one more
+	isSoleVoter    bool   // it leads by its own vote alone, which is written only now
 }
 
 // handleReadies handles one Ready after the other, until one of them waits for the disk. The
@@ -36,25 +36,25 @@ type pending struct {
 func (n *node) handleReadies() {
 	n.leaveJoint()
 	for n.ready == nil && n.raft.HasReady() {
-		n.ready = &pending{state: n.raft.BasicStatus().HardState, Ready: n.raft.Ready()}
-		n.take()
-		if n.ready.after == 0 {
-			n.finish()
+		n.ready = &pendingReady{state: n.raft.BasicStatus().HardState, Ready: n.raft.Ready()}
+		n.beginReady()
+		if n.ready.awaitedWrite == 0 {
+			n.finishReady()
 		}
 		n.leaveJoint()
 	}
 }
 
-// take issues the Ready's write, and the messages that leave after it.
-func (n *node) take() {
+// beginReady issues the Ready's write, and the messages that leave after it.
+func (n *node) beginReady() {
 	ready := n.ready
 	n.show()
 	if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
 		n.write()
-		ready.after = uint64(n.answers.last_write)
-		ready.mute = ready.changesMembers()
+		ready.awaitedWrite = uint64(n.answers.last_write)
+		ready.delaysMessages = ready.changesMembers()
 	}
-	if !ready.mute {
+	if !ready.delaysMessages {
 		n.sendAll()
 	}
 	for _, state := range ready.ReadStates {
@@ -96,7 +96,7 @@ func (n *node) writeHardState(commit uint64) {
 // changesMembers reports whether the Ready has a change that is committed already. A server
 // that acknowledges later entries has to know that even after a crash, or it would campaign
 // in an outdated configuration.
-func (p *pending) changesMembers() bool {
+func (p *pendingReady) changesMembers() bool {
 	for i := range p.Entries {
 		if p.Entries[i].Type != raftpb.EntryNormal && p.Entries[i].Index <= p.state.Commit {
 			return true
@@ -121,37 +121,37 @@ func (n *node) send(message *raftpb.Message) {
 		n.snapshotsSentAt[message.To] = n.ticks
 	}
 	data, size := cBytes(bytes)
-	C.etcd_send(n.answers, C.uint32_t(message.To), C.uint64_t(n.ready.after), data, size)
+	C.etcd_send(n.answers, C.uint32_t(message.To), C.uint64_t(n.ready.awaitedWrite), data, size)
 }
 
 // written is called when this write and all before it are durable.
 func (n *node) written(id uint64) {
 	C.sim_answers_written(n.answers, C.uint64_t(id))
-	if n.snapshot != nil && id >= n.snapshot.after {
+	if n.snapshot != nil && id >= n.snapshot.awaitedWrite {
 		n.compact()
 	}
-	if n.ready == nil || id < n.ready.after {
+	if n.ready == nil || id < n.ready.awaitedWrite {
 		return
 	}
-	if n.ready.mute {
+	if n.ready.delaysMessages {
 		n.writeHardState(n.ready.state.Commit)
-		n.ready.after = uint64(n.answers.last_write)
-		n.ready.mute = false
+		n.ready.awaitedWrite = uint64(n.answers.last_write)
+		n.ready.delaysMessages = false
 		n.sendAll()
 		return
 	}
-	n.finish()
+	n.finishReady()
 }
 
-// finish applies what is committed, once the Ready is durable, and advances the library.
-func (n *node) finish() {
+// finishReady applies what is committed, once the Ready is durable, and advances the library.
+func (n *node) finishReady() {
 	ready := n.ready
 	if n.waitsForCommit() {
 		return
 	}
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		n.keepSnapshot(ready.Snapshot)
-		n.showMembers(n.known())
+		n.showMembers(n.libraryMembers())
 		n.restore()
 	}
 	n.storage.Append(ready.Entries)
@@ -162,8 +162,8 @@ func (n *node) finish() {
 	}
 	n.raft.Advance(ready.Ready)
 	n.ready = nil
-	if n.leavesAt == 0 && n.leadsOthers() {
-		n.leavesAt = n.ticks + uint64(n.config.ElectionTick)
+	if n.stepDownTick == 0 && n.isRemovedLeader() {
+		n.stepDownTick = n.ticks + uint64(n.config.ElectionTick)
 	}
 }
 
@@ -175,7 +175,7 @@ func (n *node) waitsForCommit() bool {
 		if entries[i].Type != raftpb.EntryNormal {
 			n.writeHardState(entries[i].Index)
 			if n.ready.MustSync {
-				n.ready.after = uint64(n.answers.last_write)
+				n.ready.awaitedWrite = uint64(n.answers.last_write)
 			}
 			return n.ready.MustSync
 		}
@@ -199,13 +199,13 @@ func (n *node) apply(entry *raftpb.Entry) {
 func (n *node) show() {
 	view, ready := &n.out.view, n.ready
 	status := n.raft.BasicStatus()
-	n.ready.alone = status.RaftState == raft.StateLeader && uint64(view.hard_state.term) != status.Term
+	n.ready.isSoleVoter = status.RaftState == raft.StateLeader && uint64(view.hard_state.term) != status.Term
 	n.loseReads(status)
 	view.hard_state.term = C.uint64_t(status.Term)
 	view.hard_state.vote = C.uint32_t(status.Vote)
 	view.leader = C.uint32_t(status.Lead)
 	view.role = roles[status.RaftState]
-	if ready.alone {
+	if ready.isSoleVoter {
 		view.role, view.leader = C.SIM_CANDIDATE, C.SIM_NONE
 	}
 	if metadata := &ready.Snapshot.Metadata; metadata.Index > 0 {
@@ -223,7 +223,7 @@ func (n *node) show() {
 func (n *node) showDurable() {
 	view := &n.out.view
 	view.commit_index = C.uint64_t(max(uint64(view.commit_index), n.ready.state.Commit))
-	if n.ready.alone {
+	if n.ready.isSoleVoter {
 		view.role, view.leader = C.SIM_LEADER, C.uint32_t(n.config.ID)
 	}
 }

@@ -23,7 +23,7 @@ func (n *node) accept(input *C.struct_etcd_input) {
 // never times out.
 func (n *node) reject(input *C.struct_etcd_input, reason uint32) {
 	leader := n.raft.BasicStatus().Lead
-	if leader == n.config.ID || n.ticks-n.heard > 2*uint64(n.config.ElectionTick) {
+	if leader == n.config.ID || n.ticks-n.leaderHeardTick > 2*uint64(n.config.ElectionTick) {
 		leader = raft.None
 	}
 	C.sim_answers_reject(n.answers, input.tag, reason, C.uint32_t(leader))
@@ -65,7 +65,7 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 type read struct {
 	context string
 	tag     C.uint64_t
-	asked   raft.BasicStatus // when it was asked
+	status  raft.BasicStatus // when it was asked
 	tick    uint64
 }
 
@@ -119,7 +119,7 @@ func (n *node) rejectReads(isLost func(each *read) bool) {
 
 // loseReads rejects the reads that were sent to another leader.
 func (n *node) loseReads(now raft.BasicStatus) {
-	n.rejectReads(func(each *read) bool { return each.asked.Term != now.Term || each.asked.Lead != now.Lead })
+	n.rejectReads(func(each *read) bool { return each.status.Term != now.Term || each.status.Lead != now.Lead })
 }
 
 // giveUpReads rejects the reads that have timed out, because the library does not retry.

@@ -99,8 +99,8 @@ func (n *node) currentSnapshot() raftpb.Snapshot {
 // ownSnapshot is on its way to the disk.
 type ownSnapshot struct {
 	raftpb.Snapshot
-	keepFrom uint64
-	after    uint64 // durable with this write
+	keepFrom     uint64
+	awaitedWrite uint64 // durable with this write
 }
 
 func (n *node) takeSnapshot(input *C.struct_etcd_input) {
@@ -112,7 +112,7 @@ func (n *node) takeSnapshot(input *C.struct_etcd_input) {
 	own := ownSnapshot{keepFrom: max(1, uint64(input.keep_from))}
 	own.Snapshot = snapshotOf(term, index, n.membersAt(index), bytesOf(input))
 	n.writeSnapshot(&own.Snapshot, own.keepFrom)
-	own.after = uint64(n.answers.last_write)
+	own.awaitedWrite = uint64(n.answers.last_write)
 	n.snapshot = &own
 }
 
