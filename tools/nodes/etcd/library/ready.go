@@ -114,12 +114,10 @@ func (n *node) sendAll() {
 func (n *node) send(message *raftpb.Message) {
 	if message.Type == raftpb.MsgSnap {
 		setSnapshot(message, n.currentSnapshot())
+		n.snapshotsSentAt[message.To] = n.ticks
 	}
 	bytes, err := message.Marshal()
 	must(err)
-	if message.Type == raftpb.MsgSnap {
-		n.snapshotsSentAt[message.To] = n.ticks
-	}
 	data, size := cBytes(bytes)
 	C.etcd_send(n.answers, C.uint32_t(message.To), C.uint64_t(n.ready.awaitedWrite), data, size)
 }

@@ -66,11 +66,10 @@ func (j *job) writeOverlay() (string, error) {
 	for path, content := range j.tool.overlay {
 		all[filepath.Join(j.tool.links, "src", path)] = content
 	}
-	for path, content := range j.files {
-		all[path] = content
-	}
-	for path, content := range j.marked {
-		all[path] = content
+	for _, layer := range []map[string][]byte{j.files, j.marked} {
+		for path, content := range layer {
+			all[path] = content
+		}
 	}
 	if err := os.MkdirAll(j.home, 0o777); err != nil {
 		return "", err
@@ -161,12 +160,9 @@ func (j *job) moveToGopath() error {
 // checkVersion refuses a module for a newer Go. Before 1.21, Go would build it
 // with one variable for all turns of a loop, and so plant defects in it.
 func (j *job) checkVersion(module string, text []byte) error {
-	for _, line := range strings.Split(string(text), "\n") {
-		minor := 0
-		if fmt.Sscanf(line, "go 1.%d", &minor); minor > j.tool.minor && minor >= 22 {
-			return fmt.Errorf("%s needs Go 1.%d, but the Go on the PATH is %s; install a newer one",
-				module, minor, j.tool.version)
-		}
+	if minor := requestedMinor(text); minor > j.tool.minor && minor >= 22 {
+		return fmt.Errorf("%s needs Go 1.%d, but the Go on the PATH is %s; install a newer one",
+			module, minor, j.tool.version)
 	}
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 )
@@ -222,23 +221,14 @@ func (l *lab) replaceLabrpc(sources []*source) []*source {
 func (l *lab) writeModule() error {
 	file := filepath.Join(l.top, "go.mod")
 	text, _ := os.ReadFile(findModule(l.folder))
-	version := regexp.MustCompile(`(?m)^go 1\.(\d+)`).FindSubmatch(text)
-	if version != nil {
-		fmt.Sscan(string(version[1]), &l.minor)
-	}
-	minor := l.minor
-	if minor >= 22 && l.tool.minor < 22 {
+	l.minor = requestedMinor(text)
+	if l.minor >= 22 && l.tool.minor < 22 {
 		for _, s := range l.raft {
 			if where := s.sharedLoopVariable(); where != "" {
 				return fmt.Errorf("%s relies on the loop variables of Go 1.22, as its go.mod allows, "+
 					"but the Go on the PATH is %s; install a newer one", where, l.tool.version)
 			}
 		}
-	}
-	if minor < oldest {
-		minor = oldest
-	} else if minor > l.tool.minor {
-		minor = l.tool.minor
 	}
 	if l.inGopath {
 		l.withoutModule()
@@ -252,7 +242,7 @@ func (l *lab) writeModule() error {
 		}
 	}
 	if !l.external || findModule(l.folder) != file {
-		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.name, minor))
+		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.name, l.tool.minorOf(text, oldest)))
 		l.flags = append(l.flags, "-mod=mod") // not what is in vendor/
 	} else if work, err := findWorkspace(file); work != nil || err != nil {
 		return err // it may replace a library

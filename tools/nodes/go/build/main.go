@@ -148,7 +148,7 @@ func run(sources, cache, folder, output string, fields []string) error {
 	if err == nil {
 		dir, err = filepath.EvalSymlinks(dir)
 	}
-	if info, _ := os.Stat(dir); err != nil || !info.IsDir() {
+	if err != nil || !isFolder(dir) {
 		return fmt.Errorf("%s is not a folder; give the folder of a package in Go", folder)
 	}
 	if err := checkOutput(output); err != nil {

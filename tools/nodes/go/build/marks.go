@@ -209,6 +209,16 @@ func isLocking(statement ast.Stmt) bool {
 	return false
 }
 
+func (m *marker) markReturns(body *ast.BlockStmt, mark string) {
+	ast.Inspect(body, func(n ast.Node) bool {
+		if _, is := n.(*ast.ReturnStmt); is {
+			m.before[n.Pos()] += fmt.Sprintf("raftsimTracing.%s(%d); ", mark, m.line(n.Pos()))
+		}
+		_, isFunction := n.(*ast.FuncLit)
+		return !isFunction
+	})
+}
+
 // markResults marks each return of a function that has a result. One bool is a decision.
 func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	mark := "ReturnsValue"
@@ -217,13 +227,7 @@ func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	} else if count == 1 && fmt.Sprint(function.Results.List[0].Type) == "bool" {
 		mark = "ReturnsBool"
 	}
-	ast.Inspect(body, func(n ast.Node) bool {
-		if _, is := n.(*ast.ReturnStmt); is {
-			m.before[n.Pos()] += fmt.Sprintf("raftsimTracing.%s(%d); ", mark, m.line(n.Pos()))
-		}
-		_, isFunction := n.(*ast.FuncLit)
-		return !isFunction
-	})
+	m.markReturns(body, mark)
 }
 
 // markHandler marks a function that has the form of an RPC handler: two parameters,
@@ -237,13 +241,7 @@ func (m *marker) markHandler(function *ast.FuncType, body *ast.BlockStmt) {
 		return
 	}
 	m.before[body.Lbrace+1] += fmt.Sprintf("raftsimTracing.Serves(%s); ", last.Names[len(last.Names)-1])
-	ast.Inspect(body, func(n ast.Node) bool {
-		if _, is := n.(*ast.ReturnStmt); is {
-			m.before[n.Pos()] += fmt.Sprintf("raftsimTracing.Returns(%d); ", m.line(n.Pos()))
-		}
-		_, isFunction := n.(*ast.FuncLit)
-		return !isFunction
-	})
+	m.markReturns(body, "Returns")
 	if function.Results.NumFields() == 0 {
 		m.after[body.Rbrace] += fmt.Sprintf("; raftsimTracing.Returns(%d)", m.line(body.Rbrace))
 	}

@@ -24,16 +24,23 @@ var (
 	debugComments = regexp.MustCompile(`(?m)^//go:debug[ \t].*`)
 )
 
-// minorOf returns the version of Go in a go.mod or a go.work, but at most this Go's.
-func (t *toolchain) minorOf(text []byte) int {
+// requestedMinor returns the version of Go in a go.mod or a go.work.
+func requestedMinor(text []byte) int {
 	minor := assumedMinor
 	if line := goLine.FindSubmatch(text); line != nil {
 		fmt.Sscan(string(line[1]), &minor)
 	}
-	if minor > t.minor {
-		return t.minor
-	}
 	return minor
+}
+
+// minorOf returns that version, but at least `least`, and at most this Go's.
+func (t *toolchain) minorOf(text []byte, least int) int {
+	if minor := requestedMinor(text); minor > t.minor {
+		return t.minor
+	} else if minor > least {
+		return minor
+	}
+	return least
 }
 
 // keepVersions makes a build without modules behave like one with them.
@@ -51,10 +58,7 @@ func (j *job) keepVersions() error {
 		}
 		if text, err := os.ReadFile(findModule(p.Dir)); err == nil {
 			// Older languages only forbid more, and Debian's patches do not heed that.
-			minor := j.tool.minorOf(text)
-			if minor < sharedLoopMinor {
-				minor = sharedLoopMinor
-			}
+			minor := j.tool.minorOf(text, sharedLoopMinor)
 			j.flags = append(j.flags, fmt.Sprintf("-gcflags=%s=-lang=go1.%d", p.ImportPath, minor))
 		}
 	}
@@ -88,7 +92,7 @@ func (j *job) godebugDefaults(program listedPackage) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	module := append([]string{"module empty", fmt.Sprint("go 1.", j.tool.minorOf(text))},
+	module := append([]string{"module empty", fmt.Sprint("go 1.", j.tool.minorOf(text, 0))},
 		godebugLines.FindAllString(string(text), -1)...)
 	var source []string
 	for _, name := range program.GoFiles {

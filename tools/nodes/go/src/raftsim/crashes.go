@@ -27,43 +27,35 @@ func failInvalid(hasWorked bool, format string, values ...interface{}) {
 	if hasWorked {
 		theNode.step.end("invalid", text)
 	}
-	doubt("commands", text, text)
-}
-
-// doubt ends the run with the finding, unless that part of the adapter does not work in a
-// run without faults either. raftsim then prints the mistake.
-func doubt(about, mistake, finding string) {
 	theNode.scheduler.mayDelay = false
-	theNode.step.pipe.send(map[string]interface{}{"invalid": finding,
-		"doubt": map[string]string{"about": about, "text": mistake}})
+	theNode.step.pipe.send(map[string]interface{}{"invalid": text,
+		"doubt": map[string]string{"about": "commands", "text": text}})
 	exit(2)
 }
 
-// isOfKit tells whether the goroutine runs only raftsim's code. Its stack would then say
-// nothing about the Raft.
-func isOfKit() bool {
+// findCaller returns the innermost call of the running goroutine whose function is wanted.
+func findCaller(isWanted func(function string) bool) (frame runtime.Frame, found bool) {
 	calls := make([]uintptr, 64)
-	for frames, more := runtime.CallersFrames(calls[:runtime.Callers(0, calls)]), true; more; {
-		var frame runtime.Frame
-		if frame, more = frames.Next(); !tracing.IsKit(frame.Function) && !strings.HasPrefix(frame.Function, "runtime.") {
-			return false
-		}
+	for frames, more := runtime.CallersFrames(calls[:runtime.Callers(0, calls)]), true; more && !found; {
+		frame, more = frames.Next()
+		found = isWanted(frame.Function)
 	}
-	return true
+	return frame, found
 }
 
+// panicked leaves out a stack that has only raftsim's code, which says nothing about the Raft.
 func panicked(value interface{}) {
 	theNode.scheduler.mayDelay = false
 	fmt.Fprintf(os.Stderr, "panic: %v\n", value)
-	if !isOfKit() {
+	if _, found := findCaller(func(f string) bool { return !tracing.IsKit(f) && !strings.HasPrefix(f, "runtime.") }); found {
 		fmt.Fprintf(os.Stderr, "\n%s", debug.Stack())
 	}
 	crash(fmt.Sprintf("panic: %.160s", fmt.Sprint(value)))
 }
 
-// exited is called by os.Exit, and so by log.Fatal.
+// exited is called by os.Exit, and so by log.Fatal. In a first start, raftsim quotes the last line instead.
 func exited(code int) {
-	if theNode.scheduler.mayDelay = false; !theNode.step.starting || theNode.Life > 1 || isStandalone() && code != 0 { // otherwise raftsim quotes its last line
+	if theNode.scheduler.mayDelay = false; !theNode.step.starting || theNode.Life > 1 || isStandalone() && code != 0 {
 		crash(fmt.Sprint("exit: code ", code))
 	}
 }
@@ -79,15 +71,9 @@ func isAssertion(function string) bool {
 // crashes apart.
 func crash(text string) {
 	tracing.Crashes(text, isAssertion)
-	calls := make([]uintptr, 64)
-	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
-	for more := true; more; {
-		var frame runtime.Frame
-		if frame, more = frames.Next(); !isStandard(frame.Function) && !isAssertion(frame.Function) {
-			text += fmt.Sprintf(" in %s:%d in %s", path.Base(frame.File), frame.Line,
-				frame.Function[strings.LastIndex(frame.Function, "/")+1:])
-			break
-		}
+	if frame, found := findCaller(func(f string) bool { return !isStandard(f) && !isAssertion(f) }); found {
+		text += fmt.Sprintf(" in %s:%d in %s", path.Base(frame.File), frame.Line,
+			frame.Function[strings.LastIndex(frame.Function, "/")+1:])
 	}
 	if s := &theNode.step; s.observing {
 		isBelowZero := int64(s.reported.state.Last) < 0

@@ -89,12 +89,7 @@ type output struct {
 }
 
 func (a *output) noteSentTo(node int) {
-	for _, each := range a.SentTo {
-		if each == node {
-			return
-		}
-	}
-	if isNode(node) && node != theNode.ID {
+	if isNode(node) && node != theNode.ID && !contains(a.SentTo, node) {
 		a.SentTo = append(a.SentTo, node)
 	}
 }
@@ -118,9 +113,9 @@ func clientCommand(command string) string {
 	return command
 }
 
-func contains(names []string, name string) bool {
-	for _, each := range names {
-		if each == name {
+func contains[T comparable](list []T, item T) bool {
+	for _, each := range list {
+		if each == item {
 			return true
 		}
 	}
@@ -154,39 +149,28 @@ func (o *Options) declaration() map[string]interface{} {
 		"usual_commands":    usualCommands,
 		"usual_value_bytes": usualValueBytes,
 	}
-	if o.MaxCommands != 0 {
-		declared["max_commands"] = o.MaxCommands
-	}
-	if o.MaxCommandLength >= commandDigits+4 {
-		declared["max_value_bytes"] = (o.MaxCommandLength - commandDigits) / 4
-	}
-	if o.MaxCommandLength >= minCommandDigits {
-		declared["max_command_bytes"] = o.MaxCommandLength / 2
-	} else if o.MaxCommandLength != 0 {
+	if o.MaxCommandLength != 0 && o.MaxCommandLength < minCommandDigits {
 		Fail("Options.MaxCommandLength is %d, but a command needs %d digits. "+
 			"With hex.DecodeString it takes half as many bytes", o.MaxCommandLength, minCommandDigits)
 	}
-	if o.Name != "" {
-		declared["name"] = o.Name
+	declareIf := func(isSet bool, key string, value interface{}) {
+		if isSet {
+			declared[key] = value
+		}
 	}
-	if o.Storage != "" {
-		declared["storage"] = o.Storage
-	}
-	if o.MinNodes != 0 {
-		declared["min_nodes"] = o.MinNodes
-	}
-	if timeout := o.ElectionTimeout; timeout[0] != 0 {
-		declared["election_timeout_us"] = []int64{timeout[0].Microseconds(), timeout[1].Microseconds()}
-	}
+	timeout, code := o.ElectionTimeout, sites.Code()
+	declareIf(o.MaxCommands != 0, "max_commands", o.MaxCommands)
+	declareIf(o.MaxCommandLength >= commandDigits+4, "max_value_bytes", (o.MaxCommandLength-commandDigits)/4)
+	declareIf(o.MaxCommandLength != 0, "max_command_bytes", o.MaxCommandLength/2)
+	declareIf(o.Name != "", "name", o.Name)
+	declareIf(o.Storage != "", "storage", o.Storage)
+	declareIf(o.MinNodes != 0, "min_nodes", o.MinNodes)
+	declareIf(timeout[0] != 0, "election_timeout_us", []int64{timeout[0].Microseconds(), timeout[1].Microseconds()})
 	for key, value := range o.More {
 		declared[key] = value
 	}
-	if substituted != nil {
-		declared["substituted"] = substituted
-	}
-	if code := sites.Code(); code != nil {
-		declared["lines"] = json.RawMessage(code)
-	}
+	declareIf(substituted != nil, "substituted", substituted)
+	declareIf(code != nil, "lines", json.RawMessage(code))
 	return map[string]interface{}{"declare": declared}
 }
 

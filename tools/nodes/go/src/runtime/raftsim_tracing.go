@@ -76,10 +76,10 @@ func simCalls(gp *g, buffer []uintptr) []uintptr {
 	return buffer[:gcallers(gp, 0, buffer)]
 }
 
-//go:linkname simGoroutine raftsim/tracing.goroutine
+//go:linkname simGoroutine raftsim/tracing.Goroutine
 func simGoroutine() uint64 { return uint64(getg().goid) }
 
-//go:linkname simSwitches raftsim/tracing.switches
+//go:linkname simSwitches raftsim/tracing.Switches
 func simSwitches() uint64 { return simTracing.switches }
 
 //go:linkname simSetPeeking raftsim/tracing.setPeeking

@@ -77,7 +77,7 @@ func mark(line int, pointer interface{}) {
 	target := address(pointer)
 	withoutEffects(func() {
 		look(line)
-		if h := handlers[goroutine()]; h != nil && target != 0 && h.reply == target {
+		if h := handlers[Goroutine()]; h != nil && target != 0 && h.reply == target {
 			h.stack = currentStack(line)
 		}
 	})
@@ -88,7 +88,7 @@ func serves(reply interface{}) {
 	target := address(reply)
 	withoutEffects(func() {
 		if len(currentStack(0)) == 1 {
-			handlers[goroutine()] = &handler{reply: target}
+			handlers[Goroutine()] = &handler{reply: target}
 		}
 	})
 }
@@ -121,9 +121,9 @@ func returnsValue(line int) {
 			results = nil
 			return
 		}
-		last, stack := results[goroutine()], currentStack(line)
+		last, stack := results[Goroutine()], currentStack(line)
 		if depth := len(stack) - len(last); last == nil || depth <= 0 || stack[depth] != last[0] {
-			results[goroutine()] = stack
+			results[Goroutine()] = stack
 		}
 	})
 }
@@ -131,8 +131,8 @@ func returnsValue(line int) {
 //go:noinline
 func returns(line int) {
 	withoutEffects(func() {
-		if h, stack := handlers[goroutine()], currentStack(line); len(stack) == 1 && (h == nil || h.stack == nil) {
-			handlers[goroutine()] = &handler{stack: stack}
+		if h, stack := handlers[Goroutine()], currentStack(line); len(stack) == 1 && (h == nil || h.stack == nil) {
+			handlers[Goroutine()] = &handler{stack: stack}
 		}
 	})
 }

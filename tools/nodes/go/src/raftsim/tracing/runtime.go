@@ -4,19 +4,15 @@ import "unsafe"
 
 // The overlay defines these in package runtime.
 
-// goroutine returns the number of the running goroutine. It is not 0, and never reused.
+// Goroutine returns the number of the running goroutine. It is not 0, and never reused.
 //
-//go:linkname goroutine
-func goroutine() uint64
+//go:linkname Goroutine
+func Goroutine() uint64
 
-// switches counts how often the scheduler has let a goroutine run.
+// Switches counts how often the scheduler has let a goroutine run.
 //
-//go:linkname switches
-func switches() uint64
-
-// Goroutine and Switches are those two for package raftsim.
-func Goroutine() uint64 { return goroutine() }
-func Switches() uint64  { return switches() }
+//go:linkname Switches
+func Switches() uint64
 
 // setPeeking begins or ends a peek. In it, mutexes do nothing, and a use of a channel that
 // could block or wake a goroutine panics. Its end resets the clock and the runtime's random numbers.

@@ -51,8 +51,8 @@ func look(line int) {
 	if lastLook.reads += readsOfState; lastLook.reads > maxReads || Peek == nil {
 		return
 	}
-	before, isOwn := lastLook.state, line != noStatement && lastLook.isKnown && lastLook.switches == switches()
-	lastLook.switches = switches()
+	before, isOwn := lastLook.state, line != noStatement && lastLook.isKnown && lastLook.switches == Switches()
+	lastLook.switches = Switches()
 	if lastLook.isKnown = Attempt(func() { lastLook.state = Peek() }); !lastLook.isKnown {
 		return
 	}

@@ -89,9 +89,9 @@ func Sends(to, position int, mayReply bool) {
 			item.Message = new(int)
 			*item.Message = position
 		}
-		if h := handlers[goroutine()]; h != nil && item.Stack == nil && mayReply {
+		if h := handlers[Goroutine()]; h != nil && item.Stack == nil && mayReply {
 			item.Stack = h.stack
-			delete(handlers, goroutine())
+			delete(handlers, Goroutine())
 		}
 	})
 }
@@ -107,7 +107,7 @@ var lastPreemption struct {
 
 // Preempted notes that the goroutine is preempted, and returns its file and line, or "".
 func Preempted(usesChannel bool) string {
-	lastPreemption.count, lastPreemption.goroutine, lastPreemption.usesChannel = runtime.Callers(1, lastPreemption.calls[:]), goroutine(), usesChannel
+	lastPreemption.count, lastPreemption.goroutine, lastPreemption.usesChannel = runtime.Callers(1, lastPreemption.calls[:]), Goroutine(), usesChannel
 	if usesChannel {
 		withoutEffects(notePreemption)
 	}
@@ -119,7 +119,7 @@ func Preempted(usesChannel bool) string {
 
 // Resumes is called by a goroutine that may have been preempted.
 func Resumes() {
-	if isTracing && lastPreemption.goroutine == goroutine() {
+	if isTracing && lastPreemption.goroutine == Goroutine() {
 		lastPreemption.goroutine = 0
 		withoutEffects(notePreemption)
 	}
@@ -136,7 +136,7 @@ func ForgetPreemption() { lastPreemption.count = 0 }
 func Responds() {
 	withoutEffects(func() {
 		// Without a stack, End would leave the item out.
-		add(Item{What: "answer", Value: nResponses, Stack: append([]frame{}, results[goroutine()]...)})
+		add(Item{What: "answer", Value: nResponses, Stack: append([]frame{}, results[Goroutine()]...)})
 		nResponses++
 	})
 }
