@@ -41,7 +41,7 @@ func connected() (near, far *net.TCPConn) {
 	far = must(listener.Accept()).(*net.TCPConn)
 	for _, end := range []*net.TCPConn{near, far} {
 		end.SetKeepAlive(false)
-		end.SetDeadline(time.Now().Add(patience))
+		end.SetDeadline(time.Now().Add(waitTimeout))
 	}
 	return near, far
 }
@@ -125,7 +125,7 @@ var language = map[string]func() []any{
 		cancelled, cancel := context.WithCancel(context.Background())
 		cancel()
 		_, err := (&net.Dialer{}).DialContext(cancelled, "tcp", address)
-		return []any{second(net.DialTimeout("tcp", address, patience)), err != nil}
+		return []any{second(net.DialTimeout("tcp", address, waitTimeout)), err != nil}
 	},
 	"connect_blocks": func() []any {
 		listener := listen(0)
@@ -226,7 +226,7 @@ var language = map[string]func() []any{
 		lock.RLock()
 		defer lock.RUnlock()
 		go lock.Lock()
-		for before := time.Now(); time.Since(before) < patience; time.Sleep(short) {
+		for before := time.Now(); time.Since(before) < waitTimeout; time.Sleep(short) {
 			if !lock.TryRLock() {
 				return []any{true}
 			}

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	patience     = time.Minute
+	waitTimeout  = time.Minute
 	mostBuffered = 1 << 26
 
 	pollIn, pollOut, pollRdHup = 0x1, 0x4, 0x2000
@@ -80,7 +80,7 @@ func poll(fd, events int) int {
 // wait sleeps between its looks, because Go never blocks in poll.
 func wait(fd, events int) error {
 	for pause := time.Millisecond; poll(fd, events) == 0; pause *= 2 {
-		if pause > patience {
+		if pause > waitTimeout {
 			return errors.New("timeout")
 		}
 		time.Sleep(pause)
