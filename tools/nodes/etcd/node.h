@@ -64,13 +64,6 @@ static inline void etcd_apply(struct etcd_adapter *node, uint64_t term,
     node->functions->apply(node->machine, index, &entry);
 }
 
-static inline void etcd_hard_state(struct sim_answers *answers, uint64_t term,
-                                   uint32_t vote, uint32_t commit_index)
-{
-    sim_answers_hard_state(answers, term, vote);
-    answers->write.commit_index = commit_index;
-}
-
 /* With `drop_before` 0, the snapshot replaces the whole log. */
 static inline void etcd_snapshot(struct sim_answers *answers, uint64_t term,
                                  uint64_t index, const uint8_t *meta,
@@ -110,13 +103,6 @@ static inline void etcd_send(struct sim_answers *answers, uint32_t to,
 {
     sim_answers_send(answers, to, bytes, size);
     answers->items[answers->n_items - 1].send.after_write = after_write;
-}
-
-static inline void etcd_accept(struct sim_answers *answers, uint64_t tag,
-                               uint64_t term, uint64_t index)
-{
-    struct sim_position position = {term, index};
-    sim_answers_accept(answers, tag, position);
 }
 
 /* --- wire.c: functions of struct sim_node_type ---------------------------- */

@@ -252,10 +252,8 @@ void etcd_classify(const uint8_t *bytes, size_t size,
     bool granted = numbers[REJECT] == 0;
     switch (message->kind) {
     case SIM_MESSAGE_VOTE_REQUEST:
-        message->granted = read.has_context; /* CampaignTransfer */
-        message->place = position;
-        break;
     case SIM_MESSAGE_PRE_VOTE_REQUEST:
+        message->granted = read.has_context; /* CampaignTransfer */
         message->place = position;
         break;
     case SIM_MESSAGE_APPEND_REQUEST:

@@ -18,6 +18,8 @@ import "C"
 
 import (
 	"fmt"
+	"io"
+	"log"
 	"os"
 	"runtime/debug"
 
@@ -67,24 +69,10 @@ func EtcdDestroy(out *C.struct_etcd_adapter) {
 
 func main() {}
 
-// silentLogger is the library's logger. It drops everything but fatal errors.
-type silentLogger struct{}
-
-func (silentLogger) Debug(...interface{})            {}
-func (silentLogger) Debugf(string, ...interface{})   {}
-func (silentLogger) Info(...interface{})             {}
-func (silentLogger) Infof(string, ...interface{})    {}
-func (silentLogger) Warning(...interface{})          {}
-func (silentLogger) Warningf(string, ...interface{}) {}
-func (silentLogger) Error(...interface{})            {}
-func (silentLogger) Errorf(string, ...interface{})   {}
-
-func (silentLogger) Fatal(v ...interface{})                 { panic(fmt.Sprint(v...)) }
-func (silentLogger) Fatalf(format string, v ...interface{}) { panic(fmt.Sprintf(format, v...)) }
-func (silentLogger) Panic(v ...interface{})                 { panic(fmt.Sprint(v...)) }
-func (silentLogger) Panicf(format string, v ...interface{}) { panic(fmt.Sprintf(format, v...)) }
+// The library logs nothing. Its fatal errors are panics.
+var silentLogger = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
 
 func init() {
-	raft.SetLogger(silentLogger{})
+	raft.SetLogger(silentLogger)
 	debug.SetTraceback("crash") // fatal errors of Go then abort too
 }

@@ -74,7 +74,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 		MaxInflightMsgs:           int(options.max_inflight_messages),
 		CheckQuorum:               bool(options.check_quorum),
 		PreVote:                   bool(options.pre_vote),
-		Logger:                    silentLogger{},
+		Logger:                    silentLogger,
 		DisableProposalForwarding: true, // a node has to know the index of what it accepts
 	}
 	if options.max_entries_per_message == 1 {

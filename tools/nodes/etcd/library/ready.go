@@ -90,7 +90,8 @@ func (n *node) write() {
 func (n *node) writeHardState(commit uint64) {
 	n.commit = max(n.commit, commit)
 	state := &n.ready.state
-	C.etcd_hard_state(n.answers, C.uint64_t(state.Term), C.uint32_t(state.Vote), C.uint32_t(n.commit))
+	C.sim_answers_hard_state(n.answers, C.uint64_t(state.Term), C.uint32_t(state.Vote))
+	n.answers.write.commit_index = C.uint32_t(n.commit)
 }
 
 // changesMembers reports whether the Ready has a change that is committed already. A server
@@ -107,19 +108,16 @@ func (p *pendingReady) changesMembers() bool {
 
 func (n *node) sendAll() {
 	for i := range n.ready.Messages {
-		n.send(&n.ready.Messages[i])
+		message := &n.ready.Messages[i]
+		if message.Type == raftpb.MsgSnap {
+			setSnapshot(message, n.currentSnapshot())
+			n.snapshotsSentAt[message.To] = n.ticks
+		}
+		bytes, err := message.Marshal()
+		must(err)
+		data, size := cBytes(bytes)
+		C.etcd_send(n.answers, C.uint32_t(message.To), C.uint64_t(n.ready.awaitedWrite), data, size)
 	}
-}
-
-func (n *node) send(message *raftpb.Message) {
-	if message.Type == raftpb.MsgSnap {
-		setSnapshot(message, n.currentSnapshot())
-		n.snapshotsSentAt[message.To] = n.ticks
-	}
-	bytes, err := message.Marshal()
-	must(err)
-	data, size := cBytes(bytes)
-	C.etcd_send(n.answers, C.uint32_t(message.To), C.uint64_t(n.ready.awaitedWrite), data, size)
 }
 
 // written is called when this write and all before it are durable.

@@ -16,7 +16,7 @@ func (n *node) leads() bool {
 }
 
 func (n *node) accept(input *C.struct_etcd_input) {
-	C.etcd_accept(n.answers, input.tag, C.uint64_t(n.raft.BasicStatus().Term), C.uint64_t(n.lastIndex()))
+	C.sim_answers_accept(n.answers, input.tag, position(n.raft.BasicStatus().Term, n.lastIndex()))
 }
 
 // reject names the leader only if it was heard lately, because a learner that was removed
@@ -88,33 +88,25 @@ func (n *node) read(input *C.struct_etcd_input) {
 }
 
 func (n *node) completeRead(state raft.ReadState) {
-	n.endReads(func(each *read) bool {
-		if each.context != string(state.RequestCtx) {
-			return false
-		}
-		C.sim_answers_ready(n.answers, each.tag, C.uint64_t(state.Index))
-		return true
-	})
-}
-
-func (n *node) endReads(ends func(each *read) bool) {
-	left := n.reads[:0]
-	for i := range n.reads {
-		if !ends(&n.reads[i]) {
-			left = append(left, n.reads[i])
+	for i, each := range n.reads {
+		if each.context == string(state.RequestCtx) {
+			C.sim_answers_ready(n.answers, each.tag, C.uint64_t(state.Index))
+			n.reads = append(n.reads[:i], n.reads[i+1:]...)
+			return
 		}
 	}
-	n.reads = left
 }
 
 func (n *node) rejectReads(isLost func(each *read) bool) {
-	n.endReads(func(each *read) bool {
-		lost := isLost(each)
-		if lost {
+	left := n.reads[:0]
+	for i := range n.reads {
+		if each := &n.reads[i]; isLost(each) {
 			C.sim_answers_reject(n.answers, each.tag, C.SIM_READ_LOST, C.SIM_NONE)
+		} else {
+			left = append(left, *each)
 		}
-		return lost
-	})
+	}
+	n.reads = left
 }
 
 // loseReads rejects the reads that were sent to another leader.
