@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// A serverState is a state of a server, in the numbers of the paper. Servers count from 0.
+// A serverState has the numbers of the paper. Servers count from 0.
 type serverState struct {
 	term, vote, commit, applied, snapshot int
 	terms                                 []int // the terms of the entries from index 1 on

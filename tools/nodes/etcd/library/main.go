@@ -2,7 +2,7 @@
 // call is one input of one node; nothing goes on between two calls.
 //
 //	main.go      the calls, and what a panic becomes
-//	node.go      a node's life and its inputs
+//	node.go      a node's start and its inputs
 //	ready.go     what the library asks for: the disk, messages, entries to apply
 //	members.go   changes of the members
 //	requests.go  commands, reads and transfers

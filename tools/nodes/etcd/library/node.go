@@ -11,9 +11,10 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// An election timeout has at least so many ticks, as the library advises.
+// The fewest ticks in an election timeout, as the library advises.
 const electionTicks = 10
 
+// node is one incarnation of a server.
 type node struct {
 	out     *C.struct_etcd_adapter // in C's memory
 	answers *C.struct_sim_answers

@@ -26,9 +26,9 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 type pendingReady struct {
 	raft.Ready
 	state          raftpb.HardState
-	awaitedWrite   uint64 // it waits for this write; 0: for none
-	delaysMessages bool   // its messages have to wait for one more
-	isSoleVoter    bool   // it leads by its own vote alone, which is written only now
+	awaitedWrite   uint64 // the write that must be durable first, or 0
+	delaysMessages bool   // whether the messages wait for one more write
+	isSoleVoter    bool   // whether the node leads by its own vote, which is written only now
 }
 
 // handleReadies handles one Ready after the other, until one of them waits for the disk. The

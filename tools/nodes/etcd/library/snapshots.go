@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// A snapshot without an answer for so many election timeouts counts as lost. etcd's own
+// The election timeouts after which a snapshot without a reply counts as lost. etcd's own
 // transport gives up after five seconds, with timeouts of one.
 const snapshotTimeouts = 5
 

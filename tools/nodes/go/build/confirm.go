@@ -1,3 +1,5 @@
+// The check that runs depend only on their seed with this Go. It runs the node in ../probe.
+
 package main
 
 import (
@@ -12,7 +14,7 @@ import (
 	"time"
 )
 
-// The probe's incarnation has so many steps, in which it collects garbage about 60 times.
+// The steps of the probe, in which it collects garbage about 60 times.
 const probeSteps = 4000
 
 // The probe takes half a second on an idle machine.

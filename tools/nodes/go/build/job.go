@@ -40,10 +40,10 @@ type job struct {
 
 	home   string // its folder in the cache
 	output string
-	isNew  bool // this process has built it
+	isNew  bool // whether this process has built the program
 }
 
-// A listedPackage package is what "go list" says of it.
+// A listedPackage is what "go list" says of a package.
 type listedPackage struct {
 	ImportPath, Name, Dir string
 	Standard              bool
@@ -291,7 +291,7 @@ func digestOfFiles(folders, files []string, until time.Time) string {
 // A stamp tells what a program was built from. Asking Go takes half a second, and
 // every worker of a sweep asks.
 type stamp struct {
-	Folders, Files []string // they need not exist
+	Folders, Files []string // the inputs, which need not exist
 	State          string
 	Substituted    []string
 }

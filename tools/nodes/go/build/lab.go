@@ -261,7 +261,7 @@ import (
 func main() { lab.Main(solution.Make) }
 `
 
-// The program has so many bytes for the result of its survey, which is then written
+// The space in the program for the result of its survey, which is then written
 // into its file. To link it again would take as long as the first time.
 const layoutBytes = 1 << 14
 

@@ -131,7 +131,7 @@ func (s *source) namesUsedFrom(spec *ast.ImportSpec) (names []string) {
 	return names
 }
 
-// namesUsedFromFolder returns what takes does, for the package in a folder of this name.
+// namesUsedFromFolder returns what namesUsedFrom does, for the package in a folder of this name.
 func (s *source) namesUsedFromFolder(base string) (names []string) {
 	for _, spec := range s.Imports {
 		if path.Base(importPath(spec)) == base {

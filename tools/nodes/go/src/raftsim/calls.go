@@ -9,7 +9,7 @@ import (
 	"raftsim/tracing"
 )
 
-// A round trip counts as at most so many election timeouts. A trip that a pause has made
+// The most election timeouts that a round trip counts as. A trip that a pause has made
 // longer would keep a lost call waiting long after the pause.
 const longestTrip = 4
 

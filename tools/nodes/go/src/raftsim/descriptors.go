@@ -34,7 +34,7 @@ type descriptor struct {
 
 	port      int // its own, if that is known
 	listens   bool
-	wantsPort bool // it was bound to port 0, and has none yet
+	wantsPort bool // whether it was bound to port 0, and has no port yet
 	dialed    endpoint
 	caller    int // the node from which it was accepted
 	promise   *promise

@@ -1,3 +1,5 @@
+// Outgoing connections, also those that the program makes before its start has ended.
+
 package raftsim
 
 import "syscall"

@@ -1,3 +1,5 @@
+// System calls on paths and files, translated to calls of raftsim's machine.
+
 package raftsim
 
 import (

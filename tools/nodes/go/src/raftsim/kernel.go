@@ -21,7 +21,7 @@ type kernel struct {
 	random      *rand.Rand
 	descriptors []*descriptor // nil: free
 	folder      string        // the working directory
-	hasActed    bool          // it has dialed, sent or stored in this step
+	hasActed    bool          // whether the program has dialed, sent or stored in this step
 }
 
 // Package syscall does not have these numbers under one name on both processors.

@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	preemptionShare  = 8  // preemptions take one part in so many of a long incarnation
-	preemptionCredit = 16 // a new site may be so many election timeouts ahead of that share
-	lateShare        = 4  // the service is late for one call in so many, and for at most that part of its time
+	preemptionShare  = 8  // preemptions take at most 1/8 of a long incarnation
+	preemptionCredit = 16 // the election timeouts by which a new site may exceed that share
+	lateShare        = 4  // the service is late for 1/4 of its calls, and for at most 1/4 of its time
 )
 
 // preemptions stop a goroutine before a statement of the Raft while it has no mutex, as a busy
@@ -46,33 +46,33 @@ type goroutineRole uint8
 
 const (
 	mayOwnState goroutineRole = 1 + iota
-	readsState                // it reads the state for raftsim, which must not get an old one
+	readsState                // a call of Try, which reads the state for raftsim and must not get an old one
 )
 
-func (h *preemptions) begin(t *scheduler) {
-	h.rarity, h.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]goroutineRole{}
+func (p *preemptions) begin(t *scheduler) {
+	p.rarity, p.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]goroutineRole{}
 	sites.BeforeStatement = func(s *sites.Site) { t.reachSite(s) }
 }
 
 func (t *scheduler) reachSite(s *sites.Site) {
-	h, isLocked := &t.preemptions, hasMutex()
+	p, isLocked := &t.preemptions, hasMutex()
 	tracing.Resumes()
-	if isLocked || h.switches != tracing.Switches() {
-		h.isMidChange = false
+	if isLocked || p.switches != tracing.Switches() {
+		p.isMidChange = false
 	}
-	if s.SharesData && !isLocked && t.mayDelay && !h.isAfterMessage && h.hasThreads && t.delayed == nil {
+	if s.SharesData && !isLocked && t.mayDelay && !p.isAfterMessage && p.hasThreads && t.delayed == nil {
 		t.maybePreempt(s)
 	}
-	if (s.UsesChannel || s.MayLoop) && h.roles[tracing.Goroutine()] == 0 {
-		h.roles[tracing.Goroutine()] = mayOwnState
+	if (s.UsesChannel || s.MayLoop) && p.roles[tracing.Goroutine()] == 0 {
+		p.roles[tracing.Goroutine()] = mayOwnState
 	}
-	h.switches, h.isMidChange = tracing.Switches(), h.isMidChange || s.ChangesState && !isLocked
-	h.hasThreads, h.isAfterMessage = h.hasThreads || s.StartsGoroutine, h.isAfterMessage && s.Line == 0
+	p.switches, p.isMidChange = tracing.Switches(), p.isMidChange || s.ChangesState && !isLocked
+	p.hasThreads, p.isAfterMessage = p.hasThreads || s.StartsGoroutine, p.isAfterMessage && s.Line == 0
 }
 
 func (t *scheduler) maybePreempt(s *sites.Site) {
-	h, now, timeout := &t.preemptions, theNode.clock.now, theNode.ElectionMin
-	if now >= h.until || s.Locks && !t.isFirstLock && heldMutexes() == 0 { // that lock has its own delay
+	p, now, timeout := &t.preemptions, theNode.clock.now, theNode.ElectionMin
+	if now >= p.until || s.Locks && !t.isFirstLock && heldMutexes() == 0 { // that lock has its own delay
 		return
 	}
 	if s.Visits < math.MaxUint8 {
@@ -80,23 +80,23 @@ func (t *scheduler) maybePreempt(s *sites.Site) {
 	}
 	odds := 2 + int(s.Visits)
 	if !s.UsesChannel {
-		odds *= h.rarity
+		odds *= p.rarity
 	}
-	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < h.shareUsedUntil || t.draws.preemption.Intn(odds) >= 2 {
+	if now+preemptionCredit*int64(timeout)/int64(s.Visits) < p.shareUsedUntil || t.draws.preemption.Intn(odds) >= 2 {
 		return
 	}
-	role, longest := h.roles[tracing.Goroutine()], timeout/2 // long enough for the next heartbeat
-	if role == readsState || role == mayOwnState && h.isMidChange {
+	role, longest := p.roles[tracing.Goroutine()], timeout/2 // long enough for the next heartbeat
+	if role == readsState || role == mayOwnState && p.isMidChange {
 		return
 	} else if role == mayOwnState { // all else may wait for it
 		longest /= 2
 	}
-	if h.shareUsedUntil < now {
-		h.shareUsedUntil = now
+	if p.shareUsedUntil < now {
+		p.shareUsedUntil = now
 	}
-	h.isActive = true
-	h.shareUsedUntil += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.UsesChannel)
-	h.isActive = false
+	p.isActive = true
+	p.shareUsedUntil += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.UsesChannel)
+	p.isActive = false
 	tracing.Before()
 }
 
@@ -104,17 +104,17 @@ func (t *scheduler) maybePreempt(s *sites.Site) {
 // call. It returns how long the goroutine has to wait first, which is 0 without host.preempts.
 // No election waits for a service, so that may be long enough for a follower to fall behind.
 func (n *Node) Late(call string) time.Duration {
-	h, chance, now := &n.scheduler.preemptions, n.scheduler.draws.service, n.clock.now
-	if now >= h.until || now < h.serviceShareUsedUntil || chance.Intn(lateShare) != 0 {
+	p, chance, now := &n.scheduler.preemptions, n.scheduler.draws.service, n.clock.now
+	if now >= p.until || now < p.serviceShareUsedUntil || chance.Intn(lateShare) != 0 {
 		return 0
 	}
 	wait := 1 + chance.Int63n(int64(n.ElectionMin))
-	if wait > h.until-now { // the wait for progress begins then
-		wait = h.until - now
+	if wait > p.until-now { // the wait for progress begins then
+		wait = p.until - now
 	}
-	h.serviceShareUsedUntil, n.step.output.Preempted = now+lateShare*wait, "the service's call of "+call
+	p.serviceShareUsedUntil, n.step.output.Preempted = now+lateShare*wait, "the service's call of "+call
 	return time.Duration(wait)
 }
 
 // noteYield notes that the goroutine has given way at a point that it has not chosen.
-func (h *preemptions) noteYield() { h.switches, h.isMidChange = tracing.Switches(), true }
+func (p *preemptions) noteYield() { p.switches, p.isMidChange = tracing.Switches(), true }

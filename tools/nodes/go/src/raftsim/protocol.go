@@ -22,6 +22,7 @@ const (
 	minCommandDigits = 10
 )
 
+// input is a line from raftsim, in the protocol of programs: see tools/manual/protocol.md.
 type input struct {
 	Input string
 	Now   int64 `json:"now_us"`
@@ -59,6 +60,7 @@ type input struct {
 	OneStream               bool   `json:"one_stream"`
 }
 
+// output is the node's line at the end of a step, which the protocol calls an answer.
 type output struct {
 	Role     string      `json:"role,omitempty"`
 	Leads    *bool       `json:"leads,omitempty"`

@@ -31,7 +31,7 @@ type Options struct {
 	MinNodes     int      // the smallest cluster that it supports
 
 	// Limits for the runs of 'raftsim test'.
-	MaxCommands      int // about so many in a run (default: 200, but 1,500 in a few)
+	MaxCommands      int // the rough number in a run (default: 200, but 1,500 in a few)
 	MaxCommandLength int // digits of one, from 10 (default: 336, but 82,000 in a few)
 
 	// ScratchFiles keeps files off the simulated disk, so that each incarnation begins
@@ -153,7 +153,7 @@ type Message struct {
 type Node struct {
 	ID    int    // 1 to Nodes
 	Nodes int    // how many exist
-	Life  int    // 1 at its first start
+	Life  int    // the incarnation: 1 at the first start, 2 after a restart
 	Seed  uint64 // new in each incarnation; math/rand and crypto/rand follow it already
 
 	Members Members // the first ones of the cluster, in every incarnation

@@ -2,9 +2,9 @@ package raftsim
 
 import "reflect"
 
-// A step's cost must not grow with the log. So it compares so many entries at the end, and
+// A step's cost must not grow with the log. So it compares this number of entries at the end, and
 // goes back as far as they differ. Only a wrong Raft changes an entry and keeps the later
-// ones; for that, each step compares so many others.
+// ones; for that, each step compares as many others.
 const comparedEntries = 12
 
 // reported is what raftsim knows of the Raft.

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	maxSchedulingPoints = 100000  // so many in one step mean that a goroutine polls
-	maxLoopIterations   = 1000000 // the same for the turns of a loop that takes no lock
-	pollsPerStep        = 20      // the turns that a call site which polls gets in a step
-	delayShare          = 16      // delays take at most one part in so many of an incarnation
-	hotVisits           = 64      // a call site does not become less likely after so many
+	maxSchedulingPoints = 100000  // more in one step mean that a goroutine polls
+	maxLoopIterations   = 1000000 // the same for the iterations of a loop that takes no lock
+	pollsPerStep        = 20      // the visits that a call site which polls gets in a step
+	delayShare          = 16      // delays take at most 1/16 of an incarnation
+	hotVisits           = 64      // the visits after which a call site does not become less likely
 )
 
 // scheduler decides where goroutines give way to others.
@@ -32,11 +32,11 @@ type scheduler struct {
 	isFirstLock bool
 
 	delayed     *alarm // wakes the one goroutine that is delayed
-	odds        int    // an input ends that delay with a chance of one in so many
+	odds        int    // an input ends that delay with a chance of 1/odds
 	nextDelayAt int64  // no delay at a lock begins before this
 	preemptions preemptions
 
-	count      int // in this step
+	count      int // the scheduling points in this step
 	step       int
 	hasPolling bool // some call site polls
 	polling    []*alarm
@@ -57,7 +57,7 @@ func (s *scheduler) seed(seed uint64) {
 	s.callSites = map[[3]uintptr]*callSite{}
 }
 
-// currentCallSite returns the call site from which turn was called.
+// currentCallSite returns the call site from which schedulingPoint was called.
 func (s *scheduler) currentCallSite() *callSite {
 	var calls [3]uintptr
 	runtime.Callers(6, calls[:]) // up to simLock, or to the caller of select

@@ -10,7 +10,7 @@ import (
 // isStandalone tells whether the process runs without raftsim: see Print.
 func isStandalone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
 
-// stub takes the machine's place in such a process, so that a Raft can open its debug
+// stubMachine takes the machine's place in such a process, so that a Raft can open its debug
 // log. It knows which paths were created. All files stay empty, and all sockets silent.
 type stubMachine struct {
 	modes       map[string]int

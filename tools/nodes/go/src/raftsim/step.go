@@ -32,16 +32,16 @@ type step struct {
 	reported reported
 	number   uint64
 
-	threads int // as raftsim knows it
+	threads int // the last number of goroutines that was reported
 
-	starting, observing bool
+	starting, observing bool // whether the start function runs, and whether State does
 
 	// What the adapter has done correctly in this incarnation: see failInvalid.
 	hasReportedState, hasReportedEntry, hasSent bool
 	readsEntries                                bool
 }
 
-// This runs before the program's packages are initialized, because they may read
+// init runs before the program's packages are initialized, because they may read
 // the clock or draw random numbers then.
 func init() {
 	n := &theNode

@@ -21,7 +21,7 @@ type packet struct {
 	Call     uint64 // its number, also in the reply
 	CalledAt int    // in microseconds of the caller's clock
 	IsReply  bool
-	Invokes  bool // it calls the method in Label
+	Invokes  bool // whether it calls the method in Label
 
 	requestTerm uint64 // in a reply; it is not sent
 }

@@ -75,7 +75,7 @@ type node struct {
 	service service
 	random  *rand.Rand
 
-	currentTerm     uint64 // the term
+	currentTerm     uint64 // as of the last GetState or message
 	campaignTerm    uint64 // the last term in which it has asked for votes
 	ledTerm         uint64 // the last term in which it has sent entries or heartbeats
 	leaderKnownTerm uint64 // the last term whose leader it has heard, or GetState has shown it to be
@@ -84,7 +84,7 @@ type node struct {
 	getStateSteps   int       // the steps since that start
 	voteFieldTerm   uint64    // the last term in which its field had a vote
 	unlocked        chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
-	hasJustVoted    bool      // it has voted in this step
+	hasJustVoted    bool      // whether it has voted in this step
 	commit          uint64
 	terms           map[uint64]uint64 // the term at the last index of each snapshot that it was given
 	delivered       map[uint64]string // the command at each index that the service has got
@@ -93,7 +93,7 @@ type node struct {
 	stored         [][]byte // what the disk has of the persister
 }
 
-// kitState are what the kit itself keeps across incarnations.
+// kitState is what the kit itself keeps across incarnations.
 type kitState struct {
 	// The vote that it has acted on, by a grant or by leading. Its own field may
 	// hold something else without harm, such as the leader of the term.

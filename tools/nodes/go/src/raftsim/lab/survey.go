@@ -272,7 +272,7 @@ func (s *survey) round(compacts bool) bool {
 	return true
 }
 
-// runRounds runs so many rounds, or fewer if no leader is elected.
+// runRounds runs the rounds, and stops if no leader is elected.
 func (s *survey) runRounds(rounds int, compacts bool) {
 	for rounds > 0 && s.round(compacts) {
 		rounds--

@@ -16,14 +16,14 @@ import (
 type Site struct {
 	Line int32 // 0 if it is not the Raft's own
 
-	SharesData      bool // it may use something that another goroutine uses too
-	ChangesState    bool // it may change the Raft's state
-	StartsGoroutine bool // it starts a goroutine
-	UsesChannel     bool // it uses a channel
-	Locks           bool // it calls Lock
-	MayLoop         bool // it may be a loop over events
+	SharesData      bool // more than local variables
+	ChangesState    bool // possibly
+	StartsGoroutine bool
+	UsesChannel     bool
+	Locks           bool // a call of Lock
+	MayLoop         bool // possibly a loop over events
 
-	Visits uint8 // at which it could have been preempted
+	Visits uint8 // the times that it could have been preempted
 	state  uint8
 }
 

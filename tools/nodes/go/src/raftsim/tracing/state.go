@@ -20,10 +20,10 @@ type Entry struct {
 // Peek reads the state, once the Raft has started. It may take the Raft's locks, and may panic in the middle of a change.
 var Peek func() State
 
-// A step may read so many entries and states. Later changes in it have no statement.
+// The most entries and states that a step may read. Later changes in it have no statement.
 const maxReads = 1 << 21
 
-// Reading a state costs about as much as reading so many entries.
+// The cost of reading a state, in entries.
 const readsOfState = 32
 
 // noStatement is the line of a look at changes that no marked statement has made.

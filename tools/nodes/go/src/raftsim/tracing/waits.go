@@ -8,7 +8,7 @@ import (
 
 const waitsForLock = "waits for a lock"
 
-// So many goroutines at one location are pointed out, because they may be a leak.
+// The number of goroutines at one location that is pointed out as a possible leak.
 const leakThreshold = 500
 
 // A reason says what a goroutine does that is blocked in a function with such a name.
