@@ -5,7 +5,6 @@
 
 import { durationOf } from "view/axis";
 
-/** @typedef {import("view/scene").Scene} Scene */
 /** @typedef {{left: number, right: number, messages: number[]}} Burst */
 
 /** A stripe stands for the messages that leave in a column of this width, in pixels. */

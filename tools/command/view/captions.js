@@ -2,13 +2,6 @@
 
 import { range, termChip } from "view/chips";
 
-/** @typedef {import("view/chips").Part} Part */
-/** @typedef {import("view/evidence").Message} Message */
-/** @typedef {import("view/evidence").Operation} Operation */
-/** @typedef {import("view/evidence").State} State */
-/** @typedef {import("view/evidence").Step} Step */
-/** @typedef {import("view/recording").Recording} Recording */
-
 /**
  * A message has the first name if it says no, and the last if it says yes.
  * @type {Record<string, string[]>}

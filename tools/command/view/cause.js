@@ -6,23 +6,19 @@
 import { durationOf, secondsOf } from "view/axis";
 import { contentOf } from "view/captions";
 import { tag, termChip } from "view/chips";
+import { describeInput } from "view/descriptions";
 import { get, make } from "view/dom";
 import { countedBy, indexesOf, inputOf, operationsOf } from "view/evidence";
 import { barsOf, factList } from "view/facts";
 import { logGrid } from "view/grid";
-import { headlineOf, unmetOf } from "view/summary";
 import { showSequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
 import { faultNotes } from "view/spans";
+import { headlineOf, unmetOf } from "view/summary";
 import { trafficOf } from "view/traffic";
-import { describeInput } from "view/descriptions";
 
-/** @typedef {import("view/evidence").Evidence} Evidence */
 /** @typedef {import("view/evidence").Finding} Finding */
-/** @typedef {import("view/evidence").State} State */
-/** @typedef {import("view/evidence").Step} Step */
 /** @typedef {import("view/grid").LogRow} LogRow */
-/** @typedef {import("view/scene").Scene} Scene */
 /** @typedef {import("view/sequence").Row} Row */
 
 /** The most that a reader can take in at a glance. */
@@ -281,7 +277,7 @@ function failureCard(scene, evidence, { step }, width) {
   }
   /* A fact that the cause shows is not shown again. */
   const shown = cause?.facts ?? [];
-  /** @param {import("view/evidence").Fact} fact */
+  /** @param {Fact} fact */
   const keyOf = (fact) => JSON.stringify({ ...fact, label: "" });
   const isShown = failure.facts.every((one) => shown.some((other) => keyOf(one) === keyOf(other)));
   /** @param {Finding} finding */

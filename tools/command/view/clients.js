@@ -3,11 +3,9 @@
 import { durationOf } from "view/axis";
 import { describeOperation } from "view/captions";
 import { operationsOf } from "view/evidence";
-import { lastUpTo } from "view/recording";
 import { FONT } from "view/lanes";
+import { lastUpTo } from "view/recording";
 import { stripes } from "view/theme";
-
-/** @typedef {import("view/scene").Scene} Scene */
 
 const ROWS = 6;
 
@@ -15,7 +13,7 @@ const ROWS = 6;
 const UNUSUAL = 8;
 
 export class Requests {
-  /** @param {import("view/records").Run} run */
+  /** @param {Run} run */
   constructor(run) {
     const { operations, end_us } = run;
     this.operations = operations;

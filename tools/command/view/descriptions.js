@@ -1,7 +1,5 @@
 /** Describes the steps and messages of the timeline in short texts. */
 
-/** @typedef {import("view/recording").Recording} Recording */
-
 /** The weights that decide which changes are shown if there is no room for all. */
 export const MAJOR = 3;
 export const USEFUL = 2;
@@ -20,7 +18,7 @@ function indexes(first, last) {
 /**
  * Returns "members 1, 3"
  *
- * @param {import("view/records").Members} members
+ * @param {Members} members
  */
 function describeMembers({ voters, old_voters: old, learners }) {
   const parts = [`members ${voters.join(", ")}`];

@@ -1,9 +1,9 @@
 /** Draws the space-time diagram: time runs from left to right, and each node has a lane. */
 
 import { secondsOf, ticksOf } from "view/axis";
+import { nameBurst } from "view/bursts";
 import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
-import { nameBurst } from "view/bursts";
 import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
 import { FONT, nameFaults, paintRoles, paintFaults, paintChanges, paintWrites } from "view/lanes";
@@ -12,8 +12,6 @@ import { lineOf, MessageIndex, messagesOf, paintChosen, paintMessages } from "vi
 import { paintOverview } from "view/overview";
 import { BAR } from "view/scene";
 import { readTheme } from "view/theme";
-
-/** @typedef {import("view/scene").Scene} Scene */
 
 /** Pixels: the width of the names at the left, then the heights of the parts. */
 export const GUTTER = 62;
@@ -38,7 +36,7 @@ export class Diagram {
     this.requests = new Requests(scene.recording.run);
     /**
      * The numbered steps of the explanation that are in sight.
-     * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
+     * @type {{mark: Mark, x: number, y: number}[]}
      */
     this.badges = [];
     this.isScheduled = false;

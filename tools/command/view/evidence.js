@@ -51,8 +51,6 @@
  * @property {string} [way]
  */
 
-/** @typedef {Omit<import("view/records").Members, "entry">} Members */
-
 /**
  * @typedef {{label: string} & (
  *   {kind: "entry" | "no_entry", index: number, term: number} |
@@ -60,7 +58,7 @@
  *   {kind: "words", words: string} |
  *   {kind: "hard_state", term: number, vote: number} |
  *   ({kind: "nodes" | "members" | "tally", nodes: number[],
- *     shares: import("view/records").Share[]} & Members) |
+ *     shares: Share[]} & Members) |
  *   {kind: "operation", operation: Operation})} Fact
  */
 

@@ -5,11 +5,6 @@ import { describeOperation } from "view/captions";
 import { nodeChip, termChip, tint } from "view/chips";
 import { make } from "view/dom";
 
-/** @typedef {import("view/chips").Part} Part */
-/** @typedef {import("view/evidence").Fact} Fact */
-/** @typedef {import("view/evidence").Members} Members */
-/** @typedef {import("view/evidence").Operation} Operation */
-
 /** @type {Record<string, string>} */
 const WAYS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
 
@@ -27,7 +22,7 @@ function nodeRow(all, lookOf) {
 }
 
 /**
- * @param {Members & {nodes: number[], shares: import("view/records").Share[]}} tally
+ * @param {Members & {nodes: number[], shares: Share[]}} tally
  * @param {number[]} all
  */
 function tallyOf(tally, all) {

@@ -5,7 +5,7 @@ import { changesOf, describeInput } from "view/descriptions";
 /**
  * Returns the next record after `from` whose description contains the text, or -1.
  *
- * @param {import("view/recording").Recording} recording
+ * @param {Recording} recording
  * @param {string} text
  * @param {number} from
  * @param {number} by 1: onwards; -1: back
@@ -28,7 +28,7 @@ export function findText(recording, text, from, by) {
 /**
  * Returns all text about a record, with the commands that it appended.
  *
- * @param {import("view/recording").Recording} recording
+ * @param {Recording} recording
  * @param {number} record
  */
 function searchTextOf(recording, record) {

@@ -6,10 +6,6 @@
 import { nodeChip, tint } from "view/chips";
 import { make } from "view/dom";
 
-/** @typedef {import("view/evidence").Members} Members */
-/** @typedef {import("view/evidence").State} State */
-/** @typedef {import("view/recording").Recording} Recording */
-
 /**
  * @typedef {Object} LogRow
  * @property {State} state

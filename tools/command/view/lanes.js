@@ -1,12 +1,9 @@
 /** The lanes: roles and terms, faults, writes, and what nodes did, as text. */
 
-import { BAR, HIGH_LANE } from "view/scene";
-import { lastUpTo } from "view/recording";
-import { colourOf, stripes } from "view/theme";
 import { changesOf, MAJOR, USEFUL } from "view/descriptions";
-
-/** @typedef {import("view/scene").Scene} Scene */
-/** @typedef {import("view/scene").Lane} Lane */
+import { lastUpTo } from "view/recording";
+import { BAR, HIGH_LANE } from "view/scene";
+import { colourOf, stripes } from "view/theme";
 
 export const FONT = "11px system-ui, sans-serif";
 
@@ -22,11 +19,7 @@ const MANY = [
   { weight: USEFUL, steps: 150 },
 ];
 
-/**
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {Lane} lane
- */
+/** @type {LanePainter} */
 export function paintFaults(ctx, scene, lane) {
   const { window, theme } = scene;
   for (const fault of scene.faults[lane.node]) {
@@ -46,11 +39,7 @@ export function paintFaults(ctx, scene, lane) {
   }
 }
 
-/**
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {Lane} lane
- */
+/** @type {LanePainter} */
 export function nameFaults(ctx, { window, theme, faults, labels }, lane) {
   ctx.font = FONT;
   for (const { from_us, to_us, kind, text } of faults[lane.node]) {
@@ -62,11 +51,7 @@ export function nameFaults(ctx, { window, theme, faults, labels }, lane) {
   }
 }
 
-/**
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {Lane} lane
- */
+/** @type {LanePainter} */
 export function paintRoles(ctx, scene, lane) {
   const { window, theme } = scene;
   ctx.font = `600 ${FONT}`;
@@ -103,10 +88,7 @@ export function paintRoles(ctx, scene, lane) {
 
 /**
  * Draws a thin line under the bar where the disk has not caught up.
- *
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {Lane} lane
+ * @type {LanePainter}
  */
 export function paintWrites(ctx, scene, lane) {
   const writes = scene.writes[lane.node];
@@ -150,10 +132,7 @@ function inSight(scene, node) {
 
 /**
  * Draws what the node did, above its bar: the explained steps first, then what matters.
- *
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {Lane} lane
+ * @type {LanePainter}
  */
 export function paintChanges(ctx, scene, lane) {
   const { recording, window, theme } = scene;

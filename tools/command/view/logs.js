@@ -8,9 +8,6 @@ import { lastUpTo } from "view/recording";
 import { BAR } from "view/scene";
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/scene").Scene} Scene */
-/** @typedef {import("view/scene").Lane} Lane */
-
 const BOX = 16;
 const SHOWN = 6;
 const GAP = 5;
@@ -82,10 +79,7 @@ function paintLog(ctx, scene, record, x, y) {
 /**
  * Draws the log each time that it changed, as far as there is room: at the failure first,
  * then at the explained steps, then from the right.
- *
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {Lane} lane
+ * @type {LanePainter}
  */
 export function paintLogs(ctx, scene, lane) {
   const { recording, window, marks, failed } = scene;

@@ -6,12 +6,12 @@ import { Diagram } from "view/diagram";
 import { get, make } from "view/dom";
 import { findText } from "view/find";
 import { buildHelp, listen } from "view/keys";
-import { axisOf, marksOf, omissionOf, recordOf, headlineOf, showHeadline, frameNarrative } from "view/summary";
 import { buildNarrative, markRepeated, markNarrative, showLogs, showStep } from "view/panels";
-import { Recording } from "view/recording";
 import { follow } from "view/pointer";
+import { Recording } from "view/recording";
 import { readRunData } from "view/records";
 import { Scene } from "view/scene";
+import { axisOf, marksOf, omissionOf, recordOf, headlineOf, showHeadline, frameNarrative } from "view/summary";
 import { chooseColours } from "view/theme";
 
 const ROUTINE = ["append_response", "pre_vote_response", "read_response", "install_response"];
@@ -20,7 +20,7 @@ const ROUTINE = ["append_response", "pre_vote_response", "read_response", "insta
 const ANYWHERE = ["view", "cause", "side", "help"];
 
 export class Page {
-  /** @param {import("view/records").RunData} data */
+  /** @param {RunData} data */
   constructor(data) {
     this.data = data;
     chooseColours(data.run);

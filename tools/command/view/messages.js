@@ -8,8 +8,6 @@ import { burstsOf, paintBurst } from "view/bursts";
 import { lastUpTo } from "view/recording";
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/scene").Scene} Scene */
-
 /** Blocks of messages, so that those out of sight cost nothing. */
 const BLOCK = 256;
 
@@ -33,7 +31,7 @@ const STYLES = [
 const [HEARTBEAT, RESPONSE, ENTRIES, VOTE] = [0, 1, 2, 3];
 
 export class MessageIndex {
-  /** @param {import("view/recording").Recording} recording */
+  /** @param {Recording} recording */
   constructor(recording) {
     const { messages, names, end_us } = recording.run;
     this.messages = messages;

@@ -2,8 +2,6 @@
 
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/scene").Scene} Scene */
-
 /**
  * Draws how often the run fails if chance goes another way from an instant on.
  *

@@ -1,16 +1,14 @@
 /** Fills the panels beside the diagram: the chosen step, the logs and the explanation. */
 
 import { secondsOf } from "view/axis";
+import { changesOf, describeDelivery, describeInput } from "view/descriptions";
 import { get, make } from "view/dom";
 import { countedBy, indexesOf } from "view/evidence";
 import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
-import { unmetOf } from "view/summary";
 import { WHY_HIDDEN } from "view/records";
 import { faultNotes } from "view/spans";
-import { changesOf, describeDelivery, describeInput } from "view/descriptions";
-
-/** @typedef {import("view/scene").Scene} Scene */
+import { unmetOf } from "view/summary";
 
 /** @param {Scene} scene */
 export function showStep(scene) {

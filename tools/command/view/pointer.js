@@ -1,9 +1,9 @@
 /** Handles the pointer on the diagram: hints, clicks, dragging and zooming. */
 
+import { changesOf, describeDelivery, describeInput } from "view/descriptions";
 import { get } from "view/dom";
 import { lineOf } from "view/messages";
 import { lastUpTo } from "view/recording";
-import { changesOf, describeDelivery, describeInput } from "view/descriptions";
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 

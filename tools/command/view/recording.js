@@ -3,8 +3,6 @@
  * time. A log is given by the number of its last entry.
  */
 
-/** @typedef {import("view/records").Run} Run */
-
 /**
  * Returns the last position in a sorted list whose value is at most `value`, or -1.
  *
@@ -82,7 +80,7 @@ export class Recording {
     const commands = run.commands[Symbol.iterator]();
     /** The last change of the members in the log that ends with each entry. */
     this.memberships = new Int32Array(run.entries.count);
-    /** @type {Map<number, import("view/records").Members>} */
+    /** @type {Map<number, Members>} */
     this.members = new Map(run.members.map((known) => [known.entry, known]));
     for (let i = 1; i < run.entries.count; i++) {
       this.memberships[i] =
@@ -238,7 +236,7 @@ export class Recording {
    * Returns a node after one of its records.
    *
    * @param {number} record
-   * @returns {import("view/evidence").State}
+   * @returns {State}
    */
   state(record) {
     const { node, role, term, vote, commit, applied, snapshot, log, disk } = this.run.records;

@@ -16,7 +16,6 @@
  * @property {Int32Array} role      An index into names.role.
  * @property {Float64Array} term
  * @property {Int32Array} vote
- * @property {Int32Array} leader
  * @property {Float64Array} commit
  * @property {Float64Array} applied
  * @property {Float64Array} snapshot
@@ -66,7 +65,6 @@
 
 /**
  * @typedef {Object} Members
- * @property {number} entry
  * @property {number[]} voters
  * @property {number[]} old_voters
  * @property {number[]} learners
@@ -105,10 +103,9 @@
  * @property {{step: number, shares: Share[]}[]} elections
  * @property {Entries} entries
  * @property {string[]} commands
- * @property {Members[]} members
+ * @property {(Members & {entry: number})[]} members Each with the entry that holds it.
  * @property {Conditions[]} conditions
  * @property {Operations} operations
- * @property {string[]} requests
  */
 
 /**
@@ -137,7 +134,6 @@
  * @property {string} [headline]
  * @property {string} [in_the_way]
  * @property {NarrativeLine[]} [steps]
- * @property {number} [steps_left_out]
  * @property {string | null} [rule]
  * @property {{always_us: number, tries: number,
  *   moments: {time_us: number, failed: number}[]}} [decided]
@@ -146,12 +142,11 @@
 
 /**
  * @typedef {Object} RunData
- * @property {string} version
  * @property {string} description
  * @property {string} [implementation] The name of the Raft, except in the playground.
  * @property {string} [note] Lines of remarks on the implementation.
  * @property {Explanation} explanation
- * @property {import("view/evidence").Evidence} [evidence] The evidence of a failure.
+ * @property {Evidence} [evidence] The evidence of a failure.
  * @property {import("view/source").Diagnosis} [diagnosis]
  * @property {Run} run
  */

@@ -4,9 +4,6 @@ import { Labels } from "view/labels";
 import { roleSpansOf, faultsOf, writesOf } from "view/spans";
 import { readTheme } from "view/theme";
 
-/** @typedef {import("view/recording").Recording} Recording */
-/** @typedef {import("view/axis").Window} Window */
-
 /**
  * @typedef {Object} Lane
  * @property {number} node
@@ -39,9 +36,9 @@ export const HIGH_LANE = 104;
 export class Scene {
   /**
    * @param {Recording} recording
-   * @param {Window} window
+   * @param {import("view/axis").Window} window
    * @param {Mark[]} marks
-   * @param {import("view/records").RunData} data
+   * @param {RunData} data
    */
   constructor(recording, window, marks, { explanation, evidence, diagnosis }) {
     this.recording = recording;

@@ -10,10 +10,6 @@ import { inputOf, lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/evidence").Message} Message */
-/** @typedef {import("view/evidence").Step} Step */
-/** @typedef {import("view/scene").Scene} Scene */
-
 /**
  * @typedef {Object} Row
  * @property {Step} step

@@ -1,7 +1,5 @@
 /** The time spans of a node's roles, writes and faults. */
 
-/** @typedef {import("view/recording").Recording} Recording */
-
 /**
  * @typedef {Object} RoleSpan
  * @property {number} from_us

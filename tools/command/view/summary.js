@@ -3,9 +3,7 @@
 import { Axis, secondsOf } from "view/axis";
 import { get } from "view/dom";
 
-/** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {import("view/records").Explanation} Explanation */
-/** @typedef {import("view/scene").Mark} Mark */
 
 const CONTRACT = "A node broke its contract with the simulator";
 
@@ -62,7 +60,7 @@ export function unmetOf({ unmet = [] }) {
  * Returns how the run ended, in one line.
  *
  * @param {Explanation} explanation
- * @param {import("view/evidence").Evidence} [evidence]
+ * @param {Evidence} [evidence]
  * @returns {{good: boolean, text: string}}
  */
 export function headlineOf(explanation, evidence) {
@@ -143,7 +141,7 @@ export function frameNarrative(window, marks) {
 /**
  * Returns what the page leaves out, or "" if it shows the whole run.
  *
- * @param {import("view/records").Run} run
+ * @param {Run} run
  */
 export function omissionOf({ from_us, end_us, whole_us }) {
   return from_us > 0 || end_us < whole_us

@@ -28,7 +28,7 @@ const positionOf = (term) => chosen.get(term) ?? (term - 1) % TERMS.length;
  * Chooses the colours of a run's terms. Logs skip the terms without a leader, so the
  * number of a term does not say which terms it is seen beside.
  *
- * @param {import("view/records").Run} run
+ * @param {Run} run
  */
 export function chooseColours({ records, entries }) {
   /** @type {Map<number, Set<number>>} for each term in a log, those just before it there */

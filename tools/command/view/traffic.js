@@ -3,7 +3,6 @@
 import { nameOf } from "view/captions";
 import { make } from "view/dom";
 
-/** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link */
 
 /** The most that a reader can take in at a glance. */
@@ -43,7 +42,7 @@ function linksOf({ run: { messages, names, records }, received, stepRecords }, f
  * Returns a row for each link: the busiest, after those between the facts' nodes.
  *
  * @param {Recording} recording
- * @param {import("view/evidence").Fact[]} facts
+ * @param {Fact[]} facts
  * @param {number} from_us
  * @param {number} until_us
  */

@@ -7,8 +7,6 @@ import { draw } from "view/dom";
 import { membershipOf } from "view/grid";
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/recording").Recording} Recording */
-
 /** The radius of a server: the largest, and the smallest that has room for text. */
 const [LARGEST, WITH_TEXT] = [54, 35];
 

@@ -4,17 +4,17 @@
  * instant, and the run is made again from its beginning. Its past stays as it was.
  */
 
-import { Simulator } from "play/simulator";
-import { add, toggle } from "play/script";
-import { PRESETS, OWN_CLUSTER } from "play/presets";
 import { Cluster, timeoutOf } from "play/cluster";
+import { PRESETS, OWN_CLUSTER } from "play/presets";
+import { add, toggle } from "play/script";
+import { Simulator } from "play/simulator";
 import { Axis } from "view/axis";
 import { GUTTER } from "view/diagram";
 import { get, make } from "view/dom";
 import { Page } from "view/main";
-import { showHeadline } from "view/summary";
 import { showLogs, showStep } from "view/panels";
 import { unpack } from "view/records";
+import { showHeadline } from "view/summary";
 
 /** @typedef {import("play/script").Scenario} Scenario */
 

@@ -22,7 +22,7 @@ import { readRun, decodeDeltas } from "view/records";
  * @property {string} message
  */
 
-/** @typedef {import("view/records").RunData & {hash: string, deadlines: Float64Array}} HashedRunData */
+/** @typedef {RunData & {hash: string, deadlines: Float64Array}} HashedRunData */
 
 /** An error number of WASI: there is nothing to move to. */
 const ESPIPE = 70;
