@@ -1,9 +1,6 @@
 #!/usr/bin/env python3
 """Prints the page of 'raftsim view', with everything in it but a run.
 
-assemble.py               prints it
-assemble.py --into PAGE   puts it around the run of a PAGE that is there
-
 The style sheets go in place of @STYLE@, and the modules in place of @MODULES@, as
 an import map from "view/NAME" to the text of NAME.js: a page that was opened from a
 file cannot load modules by their paths.
@@ -12,12 +9,10 @@ file cannot load modules by their paths.
 import base64
 import json
 import pathlib
-import re
 import sys
 
 FOLDER = pathlib.Path(__file__).parent
 STYLES = ["page.css", "cause.css"]
-RUN = re.compile(r'(?<=id="run">)[^<]*')
 
 
 def module_url(path: pathlib.Path) -> str:
@@ -39,18 +34,5 @@ def assemble(more: dict[str, pathlib.Path]) -> str:
     return text.replace("@MODULES@", json.dumps({"imports": modules}))
 
 
-def main() -> None:
-    if len(sys.argv) == 3 and sys.argv[1] == "--into":
-        page = pathlib.Path(sys.argv[2])
-        run = RUN.search(page.read_text(encoding="ascii"))
-        if run is None:
-            sys.exit(f"{page} is not a page of 'raftsim view'")
-        page.write_text(assemble({}).replace("@RUN@", run[0]), encoding="ascii")
-    elif len(sys.argv) == 1:
-        sys.stdout.write(assemble({}))
-    else:
-        sys.exit(__doc__)
-
-
 if __name__ == "__main__":
-    main()
+    sys.stdout.write(assemble({}))

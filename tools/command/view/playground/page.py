@@ -41,7 +41,7 @@ def main() -> None:
     data = packed("module", module) + "\n" + packed("shipped", scenarios)
     picture = '<div id="picture">'
     page = assemble.assemble({"play": HERE})
-    for place, text in (
+    for anchor, text in (
         ("'unsafe-inline' data:", "'unsafe-inline' 'wasm-unsafe-eval' data:"),
         ("<title>raftsim</title>", "<title>raftsim playground</title>"),
         ("</style>", read("playground.css") + "</style>"),
@@ -50,9 +50,9 @@ def main() -> None:
         ('<script type="text/plain" id="run">@RUN@</script>', data),
         ('import "view/main"', 'import "play/main"'),
     ):
-        if page.count(place) != 1:
-            sys.exit(f"the page has {page.count(place)} times {place}")
-        page = page.replace(place, text)
+        if page.count(anchor) != 1:
+            sys.exit(f"the page has {page.count(anchor)} times {anchor}")
+        page = page.replace(anchor, text)
     sys.stdout.write(page)
 
 

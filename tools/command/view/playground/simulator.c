@@ -1,5 +1,8 @@
-#include "tools/command/view/playground/simulator.h"
-
+/* The simulator inside a page, as WebAssembly: a run that the page advances,
+ * and whose records it draws.
+ *
+ * The page puts text into play_input(), calls a function, and reads what it has
+ * to say from play_output(). There is one run at a time. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +36,7 @@ static struct {
     struct sim_json_writer output;
 } play;
 
+/* Returns the buffer for a text of the page: a scenario, or any JSON. */
 char *EXPORT(play_input)(size_t size)
 {
     free(play.text);
@@ -40,6 +44,8 @@ char *EXPORT(play_input)(size_t size)
     return play.text;
 }
 
+/* Returns the last function's output, which has as many bytes as it
+ * returned. */
 const char *EXPORT(play_output)(void)
 {
     return play.output.text;
@@ -69,6 +75,8 @@ static void put_problems(const struct sim_scenario_problems *problems)
     sim_json_close_list(&play.output);
 }
 
+/* Begins the run of the scenario in the input, with its own seed, and returns
+ * 0. Otherwise the run before goes on, and the output lists what is wrong. */
 size_t EXPORT(play_open)(size_t size)
 {
     struct sim_scenario_problems problems;
@@ -90,6 +98,7 @@ size_t EXPORT(play_open)(size_t size)
     return 0;
 }
 
+/* Lets the run go on up to this virtual time, or to its end. */
 void EXPORT(play_run)(double until_us)
 {
     while ((double)sim_simulation_whereabouts(play.simulation).time_us <
@@ -124,6 +133,7 @@ static void put_explanation(const struct sim_result *result)
     free(outcome);
 }
 
+/* Outputs what 'raftsim view' puts into its page, and the hash so far. */
 size_t EXPORT(play_data)(void)
 {
     const struct sim_result *result = sim_simulation_result(play.simulation);
@@ -144,6 +154,8 @@ size_t EXPORT(play_data)(void)
     return json->size;
 }
 
+/* Outputs the JSON in the input, which has no spaces, laid out for
+ * people. */
 size_t EXPORT(play_pretty)(size_t size)
 {
     char *pretty = sim_json_pretty(play.text, size);
