@@ -1,7 +1,6 @@
 """Hands changes of the members and transfers to change() and transfer()."""
 
 import reprlib
-import sys
 from typing import Any
 
 from . import methods, problems
@@ -24,18 +23,15 @@ class AdminRequests:
         """Takes the input "change" or "transfer". A call that outlasts its step counts as
         accepted, and is not made again while it lasts."""
         name, node = event["input"], self.observer.node
-        request = name, members_in(event) if name == "change" else event["to"]
+        argument = members_in(event) if name == "change" else event["to"]
+        request = name, argument
 
         def ended(returned: Any, error: BaseException | None) -> None:
             self.pending.remove(request)
-            if isinstance(error, AttributeError) and problems.is_in_glue(error):
-                problems.suspect(methods.PARTS[name],
-                                 problems.text_of(f"{name}()", error))
+            methods.log_refusal(name, error)
             if returned is not None and not isinstance(returned, bool):
                 problems.mistake(f"{name}() returned {reprlib.repr(returned)}. Return "
                                  "False if the Raft refuses, and otherwise True or None.")
-            if error is not None:
-                print(f"{name}() raised", repr(error), file=sys.stderr)
             if error is not None or returned is False:
                 del output["accepted"]  # no effect if that output has been sent
                 output["rejected"] = "later"
@@ -47,5 +43,4 @@ class AdminRequests:
         else:
             output["accepted"] = True
             self.pending.append(request)
-            argument = members_in(event) if name == "change" else event["to"]
             methods.call(node, name, (argument,), ended)

@@ -87,11 +87,10 @@ class Counters(ast.NodeTransformer):
         limit = WORKING_TURNS if is_working(loop) else BUSY_TURNS
         self.generic_visit(loop)
         counter, name = f"{ENTER}_{loop.lineno}", f"{self.path}:{loop.lineno}"
-        added = ast.parse(f"{counter} = {ENTER}({name!r}, {limit}); {counter}()")
-        for node in ast.walk(added):
-            ast.copy_location(node, loop.test)
-        loop.body.insert(0, added.body[1])
-        return [added.body[0], loop]
+        setup, count = marks.parse_at(
+            f"{counter} = {ENTER}({name!r}, {limit}); {counter}()", loop.test)
+        loop.body.insert(0, count)
+        return [setup, loop]
 
 
 @functools.cache

@@ -131,8 +131,7 @@ def dup2(number: int, fd2: int, inheritable: bool = True) -> int:
     if fd2 in (0, 1, 2) or wanted == number:
         return fd2
     if wanted < 0 or wanted in table.in_use:
-        problems.mistake(f"os.dup2() to descriptor {fd2} is not simulated"
-                         f"{problems.here()}. Use os.dup().")
+        problems.not_simulated(f"os.dup2() to descriptor {fd2} is", "Use os.dup().")
     if wanted in table.open:
         table.close(wanted)
     return table.add(machine.call("dup", number, wanted)[0], table.open[number])
@@ -158,8 +157,7 @@ def control(number: int, command: int, argument: Any = 0) -> Any:
     elif command in (fcntl.F_SETLK, fcntl.F_SETLKW):  # no other process has a lock
         return argument
     elif command != fcntl.F_SETFD:
-        problems.mistake(f"fcntl() with the command {command} is not simulated"
-                         f"{problems.here()}. In start(), replace that call.")
+        problems.not_simulated(f"fcntl() with the command {command} is")
     return 0
 
 
@@ -167,8 +165,7 @@ def ioctl(number: int, request: int, argument: Any = 0, mutate_flag: bool = True
     if request == getattr(fcntl, "FICLONE", None):  # as on ext4
         raise error(errno.EOPNOTSUPP)
     if request != termios.FIONREAD:
-        problems.mistake(f"ioctl() with the request {request:#x} is not simulated"
-                         f"{problems.here()}. In start(), replace that call.")
+        problems.not_simulated(f"ioctl() with the request {request:#x} is")
     value = machine.call("unread", number)[0].to_bytes(4, sys.byteorder)
     if isinstance(argument, (bytes, str)) or not mutate_flag:
         return value + bytes(max(0, len(argument) - 4))

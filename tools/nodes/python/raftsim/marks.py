@@ -89,12 +89,12 @@ def switches_after_body(node: ast.AST) -> bool:
                                          and isinstance(node.test, ast.Constant))
 
 
-def turn_after(statement: ast.stmt) -> ast.stmt:
-    """Returns a call into C, at which a pause that is waiting begins."""
-    call = ast.parse(f"{TURN}()").body[0]
-    for node in ast.walk(call):
-        ast.copy_location(node, statement)
-    return call
+def parse_at(source: str, origin: ast.AST) -> list[ast.stmt]:
+    """Returns statements to insert, with the location of `origin`."""
+    tree = ast.parse(source)
+    for node in ast.walk(tree):
+        ast.copy_location(node, origin)
+    return tree.body
 
 
 class Marker:
@@ -136,7 +136,8 @@ class Marker:
                 self.visit(inner, prefix, is_marked)
                 marked.append(inner)
             if is_marked and field == "body" and switches_after_body(node):
-                marked.append(turn_after(marked[-1]))
+                # A pause that is waiting begins at this call into C.
+                marked += parse_at(f"{TURN}()", marked[-1])
             if marked:
                 setattr(node, field, marked)
 
@@ -153,10 +154,7 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
         marks.add(marker.name, lines, path)
     at = next(at for at, first in enumerate(tree.body)
               if not has_no_code(first) and getattr(first, "module", "") != "__future__")
-    added = ast.parse(f"{ADD}({marker.name!r}, {lines})").body[0]
-    for node in ast.walk(added):
-        ast.copy_location(node, tree.body[at])
-    tree.body.insert(at, added)
+    tree.body[at:at] = parse_at(f"{ADD}({marker.name!r}, {lines})", tree.body[at])
 
 
 # --- running ------------------------------------------------------------------------

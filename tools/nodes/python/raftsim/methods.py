@@ -1,6 +1,7 @@
 """Runs a method of the user's class that may block, in a thread or the Raft's loop."""
 
 import inspect
+import sys
 import threading
 from collections.abc import Callable
 from typing import Any
@@ -36,6 +37,14 @@ def may_be_mistake(error: BaseException) -> bool:
     """A TypeError about None usually means that the server has given no answer."""
     is_misuse = isinstance(error, TypeError) and "NoneType" not in str(error)
     return (is_misuse or isinstance(error, NameError)) and problems.is_in_glue(error)
+
+
+def log_refusal(name: str, error: BaseException | None) -> None:
+    """An exception refuses a request, unless the glue file uses a wrong name."""
+    if isinstance(error, AttributeError) and problems.is_in_glue(error):
+        problems.suspect(PARTS[name], problems.text_of(f"{name}()", error))
+    if error is not None:
+        print(f"{name}() raised", repr(error), file=sys.stderr)
 
 
 def call(node: Any, name: str, arguments: tuple[Any, ...], on_end: OnEnd) -> None:

@@ -68,6 +68,10 @@ def refuse_import(what: str, is_now: bool = True) -> NoReturn:
             "into start().")
 
 
+def not_simulated(what: str, advice: str = "In start(), replace that call.") -> NoReturn:
+    mistake(f"{what} not simulated{here()}. {advice}")
+
+
 def identify(error: BaseException) -> str:
     return type(error).__name__ + location_text(traceback.extract_tb(error.__traceback__))
 

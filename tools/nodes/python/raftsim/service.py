@@ -5,7 +5,6 @@ decides what the values in the result of a read mean.
 """
 
 import reprlib
-import sys
 from collections.abc import Callable
 from typing import Any
 
@@ -98,10 +97,7 @@ class Service:
     def compact(self) -> None:
         def ended(_: Any, error: BaseException | None) -> None:
             self.is_compacting = False
-            if isinstance(error, AttributeError) and problems.is_in_glue(error):
-                problems.suspect("snapshots", problems.text_of("compact()", error))
-            if error is not None:
-                print("compact() raised", repr(error), file=sys.stderr)
+            methods.log_refusal("compact", error)
 
         if (defines(type(self.node), "compact") and not self.is_compacting
                 and methods.can_call(self.node.compact)):

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from select import POLLERR, POLLIN, POLLOUT
 from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
-from typing import Any, NoReturn
+from typing import Any
 
 from . import problems
 from .addresses import Address, addresses
@@ -16,11 +16,13 @@ from .channels import FAILURE_POLLS, Channel, await_event, traffic
 from .descriptors import FIRST, scatter, set_blocking, table
 from .machine import error, machine
 from .patching import replace
+from .problems import not_simulated
 from .randomness import serial_hash
 from .scheduler import scheduler
 
 ANY_IP = "0.0.0.0"
 DATAGRAM_SIZE = 65536
+TCP_OR_UDP = "Configure your Raft for TCP or UDP."
 
 # An import that binds to any port gets one from here on, which raftsim would not choose.
 EARLY_PORT = 32768
@@ -37,14 +39,10 @@ LINGER = SOL_SOCKET, socket.SO_LINGER
 ERROR = SOL_SOCKET, socket.SO_ERROR
 
 
-def refuse(what: str, advice: str = "Configure your Raft for TCP or UDP.") -> NoReturn:
-    problems.mistake(f"{what} not simulated{problems.here()}. {advice}")
-
-
 def check_flags(flags: int) -> int:
     if flags and flags & REFUSED_FLAGS:
-        refuse(f"the flag {socket.MsgFlag(flags & REFUSED_FLAGS).name} is",
-               "In start(), replace that call by one without it.")
+        not_simulated(f"the flag {socket.MsgFlag(flags & REFUSED_FLAGS).name} is",
+                      "In start(), replace that call by one without it.")
     return int(flags)
 
 
@@ -60,7 +58,7 @@ class Endpoint(Channel):
         self.type = socket.SocketKind(type & 0xf)
         self.structures: dict[tuple[int, int], bytes] = {}  # options other than numbers
         if self.type not in (SOCK_STREAM, SOCK_DGRAM):
-            refuse(f"sockets of {self.type.name} are")
+            not_simulated(f"sockets of {self.type.name} are", TCP_OR_UDP)
 
 
 class Socket:
@@ -85,7 +83,8 @@ class Socket:
                            SOCK_STREAM if type == -1 else type)
             fileno = table.add(machine.call("socket", new.type.value)[0], new)
         elif 0 <= fileno < FIRST:
-            refuse("a socket that the process has inherited is", "Bind one in start().")
+            not_simulated("a socket that the process has inherited is",
+                          "Bind one in start().")
         end = table.get(fileno - FIRST)
         if not isinstance(end, Endpoint):
             raise error(errno.ENOTSOCK)
@@ -187,7 +186,7 @@ class Socket:
 
     def resolve(self, address: Any) -> Address:
         if self.family not in (AF_INET, socket.AF_INET6):
-            refuse(f"sockets of {self.family.name} are")
+            not_simulated(f"sockets of {self.family.name} are", TCP_OR_UDP)
         if not (isinstance(address, tuple) and len(address) > 1
                 and isinstance(address[1], int)):
             raise TypeError(f"AF_INET address must be (host, port), not {address!r}")
@@ -293,7 +292,7 @@ class Socket:
     def sendmsg(self, buffers: Iterable[Any], ancdata: Iterable[Any] = (), flags: int = 0,
                 address: Any = None) -> int:
         if list(ancdata):
-            refuse("ancillary data in sendmsg() is", "In start(), replace that call.")
+            not_simulated("ancillary data in sendmsg() is")
         if address is None:
             return self.send(b"".join(buffers), flags)
         return self.sendto(b"".join(buffers), flags, address)
