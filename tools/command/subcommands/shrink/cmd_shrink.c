@@ -34,9 +34,8 @@ struct command {
     struct shrink shrink; /* First, so that callbacks can find the command. */
     struct run_request request;
     const struct command_line *line;
-    const char *output;       /* Path of the result, or "-". */
-    const char *control_name; /* Value of --control, or NULL. */
-    struct control control;
+    const char *output;  /* Path of the result, or "-". */
+    const char *control; /* Value of --control or its default; may be NULL. */
     uint64_t limit_us, started_us; /* Wall-clock times. */
     const char *file;              /* Scenario file of the failure. */
     uint64_t seed;                 /* Seed of the failure. */
@@ -53,7 +52,7 @@ static const struct option_row options[] = {
     {.name = "control",
      .value = "NODE|COMMAND",
      .type = &option_text,
-     .offset = offsetof(struct command, control_name),
+     .offset = offsetof(struct command, control),
      .hint = HINT_NODE,
      .help = "A correct implementation, which has to pass the result: a node, "
              "as for --node, or another raftsim command (default: 'builtin', "
@@ -101,7 +100,7 @@ static bool can_shrink(struct command *command, const char *path,
 {
     struct shrink *shrink = &command->shrink;
     const char *reason =
-        failure_unshrinkable(failure, command->control.command != NULL);
+        failure_unshrinkable(failure, command->control != NULL);
     shrink->needs_control = failure_unshrinkable(failure, false) != NULL;
     if (reason != NULL) {
         fprintf(stderr, "raftsim: %s: %s", input_name(path), reason);
@@ -114,19 +113,9 @@ static enum control_result run_control(const struct shrink *self,
                                        const cJSON *scenario, uint64_t first,
                                        uint64_t last)
 {
-    const struct control *control = &((const struct command *)self)->control;
-    return control_run(control, scenario, first, last, &self->oracle);
-}
-
-static void report_progress(uint64_t done, uint64_t all, const char *text)
-{
-    struct sim_json_writer json = {.text = NULL};
-    sim_json_open_object(&json, NULL);
-    sim_json_put_number(&json, "done", done);
-    sim_json_put_number(&json, "all", all);
-    sim_json_put_text(&json, "text", text);
-    json_print_line(&json, stdout);
-    fflush(stdout);
+    const struct command *command = (const struct command *)self;
+    return control_run(command->control, command->line->program, scenario,
+                       first, last, &self->oracle);
 }
 
 static void show_progress(struct shrink *shrink)
@@ -149,7 +138,13 @@ static void show_progress(struct shrink *shrink)
     uint64_t done =
         by_runs ? sim_min(oracle->n_runs, all) : now_us - command->started_us;
     if (command->reports_progress) {
-        report_progress(done, all, text);
+        struct sim_json_writer json = {.text = NULL};
+        sim_json_open_object(&json, NULL);
+        sim_json_put_number(&json, "done", done);
+        sim_json_put_number(&json, "all", all);
+        sim_json_put_text(&json, "text", text);
+        json_print_line(&json, stdout);
+        fflush(stdout);
         command->bar.next_us = now_us + REPORT_INTERVAL_US;
     } else {
         progress_bar_draw(&command->bar, done, all, text);
@@ -165,14 +160,10 @@ static enum exit_code choose_node(struct command *command, const char *node,
     enum exit_code code =
         run_request_load(&command->request, node, path, command->line,
                          &command->shrink.oracle.node_type);
-    const char *control = command->control_name;
-    if (control == NULL && !node_is_builtin(command->request.node)) {
-        control = NODE_BUILTIN;
+    if (command->control == NULL && !node_is_builtin(command->request.node)) {
+        command->control = NODE_BUILTIN;
     }
-    if (control != NULL) {
-        command->control = control_of(control, command->line->program);
-        command->shrink.run_control = run_control;
-    }
+    command->shrink.run_control = command->control != NULL ? run_control : NULL;
     return code;
 }
 
@@ -191,7 +182,7 @@ static enum exit_code print_not_seen(const struct command *command,
     const struct shrink *shrink = &command->shrink;
     if (shrink->control_result == CONTROL_UNUSABLE) {
         fprintf(stderr, "raftsim: --control %s: it cannot run this scenario\n",
-                control_name(&command->control));
+                command->control);
         return EXIT_BAD_INPUT;
     }
     if (shrink->control_result == CONTROL_FAILS && shrink->needs_control) {
@@ -199,7 +190,7 @@ static enum exit_code print_not_seen(const struct command *command,
                 "raftsim: %s: cannot shrink this failure, because %s does not "
                 "meet the expectation either; name an implementation that "
                 "does with --control\n",
-                file, control_name(&command->control));
+                file, command->control);
         return EXIT_BAD_INPUT;
     }
     if (oracle->error != 0) {
@@ -339,17 +330,17 @@ static bool write_output(const struct command *command)
 
 static void print_control(const struct command *command)
 {
-    if (command->control.command == NULL) {
+    if (command->control == NULL) {
         fputs("  not run without the defect: to make sure that it passes "
               "there, name a correct implementation with --control\n",
               stderr);
     } else if (command->shrink.control_result == CONTROL_PASSES) {
-        fprintf(stderr, "  passes with %s\n", control_name(&command->control));
+        fprintf(stderr, "  passes with %s\n", command->control);
     } else {
         fprintf(stderr,
                 "  not a regression test: %s fails in this scenario as well, "
                 "so the scenario asks for too much, or both have the defect\n",
-                control_name(&command->control));
+                command->control);
     }
 }
 
@@ -416,14 +407,14 @@ static enum exit_code shrink_input(struct command *command, const char *path)
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
-    if (!shrink_run(shrink, command->artifact.recording,
-                    command->artifact.steps)) {
-        progress_bar_clear(&command->bar);
+    bool is_seen = shrink_run(shrink, command->artifact.recording,
+                              command->artifact.steps);
+    progress_bar_clear(&command->bar);
+    if (!is_seen) {
         return print_not_seen(command, path);
     }
     command->hit_limit = oracle_is_out_of_runs(&shrink->oracle) ||
                          wall_clock_us() >= shrink->oracle.deadline_us;
-    progress_bar_clear(&command->bar);
     shrink_describe(shrink, command->file, command->seed,
                     command->request.node);
     if (!write_output(command)) {
@@ -447,7 +438,6 @@ static enum exit_code cmd_shrink(const struct command_line *line)
     shrink_free(&command->shrink);
     origin_print(command->origin, stderr);
     free(path);
-    free(command->control.command);
     artifact_clear(&command->artifact);
     return code;
 }

@@ -9,7 +9,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
@@ -24,33 +23,18 @@
 
 static bool is_node(const char *word)
 {
-    static const char end[] = ".so";
-    size_t size = strlen(word);
     enum launch_kind kind = launch_kind_of(word);
     if (node_is_builtin(word) || (kind != LAUNCH_NONE && kind != LAUNCH_FILE)) {
         return true;
     }
     if (strchr(word, '/') != NULL) {
-        return size >= sizeof end &&
-               strcmp(word + size - (sizeof end - 1), end) == 0;
+        const char *ending = strrchr(word, '.');
+        return ending != NULL && strcmp(ending, ".so") == 0;
     }
     char *adapter = adapters_find(word);
     free(adapter);
     return adapter != NULL;
 }
-
-struct control control_of(const char *word, const char *program)
-{
-    return is_node(word) ? (struct control){self_path(program), word}
-                         : (struct control){sim_strdup(word), NULL};
-}
-
-const char *control_name(const struct control *control)
-{
-    return control->node != NULL ? control->node : control->command;
-}
-
-/* --- a run ---------------------------------------------------------------- */
 
 static enum control_result result_of(const struct child_end *end)
 {
@@ -90,16 +74,15 @@ static enum control_result run_once(const struct oracle *oracle,
     return result_of(&child.end);
 }
 
-enum control_result control_run(const struct control *control,
+enum control_result control_run(const char *control, const char *program,
                                 const cJSON *scenario, uint64_t first,
                                 uint64_t last, const struct oracle *oracle)
 {
     struct sim_phrase seeds = sim_phrase("%" PRIu64 "..%" PRIu64, first, last);
-    const char *argv[8] = {control->command, "run", "--seeds", seeds.text, "-"};
-    if (control->node != NULL) {
-        argv[5] = "--node";
-        argv[6] = control->node;
-    }
+    char *self = is_node(control) ? self_path(program) : NULL;
+    const char *argv[] = {
+        self != NULL ? self : control,  "run",   "--seeds", seeds.text, "-",
+        self != NULL ? "--node" : NULL, control, NULL};
     enum control_result result = CONTROL_UNUSABLE;
     char *text = json_print(scenario);
     FILE *input = tmpfile(); /* It has no name, so nothing is left behind. */
@@ -116,5 +99,6 @@ enum control_result control_run(const struct control *control,
         fclose(input);
     }
     free(text);
+    free(self);
     return result;
 }
