@@ -165,11 +165,12 @@ bool oracle_find_failure(struct oracle *oracle,
 /* --- in a worker ---------------------------------------------------------- */
 
 /* A part has some seeds of a candidate. Its worker cannot follow the pointers
- * to the pool and to the scenario. */
+ * to the pool, the scenario and the source. */
 struct part {
     struct worker_task base;
     struct oracle oracle;
     struct candidate candidate;
+    const struct candidate *source; /* The original of `candidate`. */
     uint64_t first_seed;  /* Replacement for the candidate's `seed`. */
     uint32_t from, until; /* Indexes into the candidate's seeds. */
     uint64_t budget;      /* Share of the candidate's budget. */
@@ -443,7 +444,8 @@ static uint32_t count_parts(const struct oracle *oracle,
     return (uint32_t)sim_max(1, sim_min(n, MAX_PARTS));
 }
 
-/* Returns a part with all seeds of the candidate, whose scenario is `text`. */
+/* Returns a part with the first seed of the candidate, whose scenario is
+ * `text`. */
 static struct part part_of(const struct oracle *oracle,
                            const struct candidate *candidate, const char *text)
 {
@@ -452,8 +454,8 @@ static struct part part_of(const struct oracle *oracle,
         .oracle = *oracle,
         .candidate = *candidate,
         .first_seed = candidate->seed,
-        .budget = candidate->budget,
-        .until = candidate->n_seeds};
+        .budget = SIM_UNLIMITED,
+        .until = 1};
 }
 
 /* Returns the part that reached the goal, or NULL. Those after the one that
@@ -500,65 +502,43 @@ static const struct part *run_and_confirm(struct oracle *oracle,
         return found;
     }
     struct part alone = part_of(oracle, &found->candidate, found->base.text);
-    alone.budget = SIM_UNLIMITED;
     alone.first_seed = found->result.seed;
-    alone.until = 1;
     bool fails = run_parts(oracle, &alone, 1) != NULL &&
                  alone.result.steps == found->result.steps;
     return fails ? found : NULL;
 }
 
-bool oracle_test(struct oracle *oracle, const struct candidate *candidate,
-                 struct failing_run *result)
-{
-    char *text = oracle_is_done(oracle) ? NULL : text_of(oracle, candidate);
-    if (text == NULL) {
-        return false;
-    }
-    uint32_t n = count_parts(oracle, candidate);
-    struct part *parts = sim_calloc(n, sizeof *parts);
-    for (uint32_t i = 0; i < n; i++) {
-        parts[i] = part_of(oracle, candidate, text);
-        parts[i].budget = candidate->budget / n;
-        parts[i].from = candidate->n_seeds * i / n;
-        parts[i].until = candidate->n_seeds * (i + 1) / n;
-    }
-    const struct part *found = run_and_confirm(oracle, parts, n);
-    if (found != NULL) {
-        *result = found->result;
-    }
-    free(parts);
-    free(text);
-    return found != NULL;
-}
-
-const struct candidate *oracle_test_any(struct oracle *oracle,
-                                        const struct candidate *each,
-                                        uint32_t n, struct failing_run *result)
+const struct candidate *oracle_test(struct oracle *oracle,
+                                    const struct candidate *candidates,
+                                    uint32_t n, struct failing_run *result)
 {
     if (oracle_is_done(oracle)) {
         return NULL;
     }
-    struct part *parts = sim_calloc(n, sizeof *parts);
-    const struct candidate *first = NULL;
-    uint32_t n_valid = 0;
-    for (uint32_t i = 0; i < n; i++) {
-        char *text = text_of(oracle, &each[i]);
-        parts[n_valid] = part_of(oracle, &each[i], text);
-        n_valid += text != NULL ? 1 : 0;
-    }
-    const struct part *found = run_and_confirm(oracle, parts, n_valid);
-    if (found != NULL) {
-        *result = found->result;
-        for (first = each; first->scenario != found->candidate.scenario;
-             first++) {
+    uint32_t n_each = n == 1 ? count_parts(oracle, candidates) : 1;
+    struct part *parts = sim_calloc((size_t)n * n_each, sizeof *parts);
+    uint32_t n_parts = 0;
+    for (const struct candidate *each = candidates; each < candidates + n;
+         each++) {
+        char *text = text_of(oracle, each);
+        for (uint32_t i = 0; text != NULL && i < n_each; i++, n_parts++) {
+            parts[n_parts] = part_of(oracle, each, text);
+            parts[n_parts].source = each;
+            parts[n_parts].budget = each->budget / n_each;
+            parts[n_parts].from = each->n_seeds * i / n_each;
+            parts[n_parts].until = each->n_seeds * (i + 1) / n_each;
         }
     }
-    for (uint32_t i = 0; i < n_valid; i++) {
+    const struct part *found = run_and_confirm(oracle, parts, n_parts);
+    const struct candidate *source = found != NULL ? found->source : NULL;
+    if (found != NULL) {
+        *result = found->result;
+    }
+    for (uint32_t i = 0; i < n_parts; i += n_each) {
         free((char *)parts[i].base.text);
     }
     free(parts);
-    return first;
+    return source;
 }
 
 /* Returns the log with the last acts. A node that dies at once has no log. */

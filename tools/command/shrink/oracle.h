@@ -76,16 +76,12 @@ bool oracle_find_failure(struct oracle *oracle,
                          const struct sim_scenario *scenario, uint64_t seed,
                          struct failure *failure);
 
-/* Runs a candidate. Returns false if its goal is not reached, time is up, or an
- * interrupt came. */
-bool oracle_test(struct oracle *oracle, const struct candidate *candidate,
-                 struct failing_run *result);
-
-/* Runs `n` candidates for GOAL_FIRST side by side, and returns the first of
- * them that finds a failure, or NULL. */
-const struct candidate *oracle_test_any(struct oracle *oracle,
-                                        const struct candidate *each,
-                                        uint32_t n, struct failing_run *result);
+/* Runs one candidate, or `n` with GOAL_FIRST side by side. Returns the first
+ * that reaches its goal; NULL if none does, time is up, or an interrupt came.
+ */
+const struct candidate *oracle_test(struct oracle *oracle,
+                                    const struct candidate *candidates,
+                                    uint32_t n, struct failing_run *result);
 
 /* Makes the run of the candidate's first seed again, which ended as `run`, and
  * returns its script_log(), to be freed; NULL if there is none. `recording`, or

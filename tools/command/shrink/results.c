@@ -51,7 +51,7 @@ static bool run_again(struct shrink *shrink, struct repro *repro,
         .max_failing_step = shrink->original.steps,
         .max_steps = shrink->max_total_steps + 1,
         .wait_us = wait_us};
-    return oracle_test(&shrink->oracle, &candidate, &repro->run);
+    return oracle_test(&shrink->oracle, &candidate, 1, &repro->run) != NULL;
 }
 
 /* --- results -------------------------------------------------------------- */

@@ -133,11 +133,11 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                                   .max_failing_step = SIM_UNLIMITED,
                                   .max_steps = SIM_UNLIMITED};
     uint64_t began_us = wall_clock_us();
-    bool found = oracle_test(&shrink->oracle, &candidate, &best->run);
-    while (!found && dies &&
-           ++candidate.seed - best->run.seed < SEEDS_OF_A_DEATH) {
-        found = oracle_test(&shrink->oracle, &candidate, &best->run);
-    }
+    bool found = false;
+    do {
+        found = oracle_test(&shrink->oracle, &candidate, 1, &best->run) != NULL;
+    } while (!found && dies &&
+             ++candidate.seed - best->run.seed < SEEDS_OF_A_DEATH);
     if (found) {
         shrink->oracle.knows_stall = true;
         shrink->oracle.stall = best->run.stall;

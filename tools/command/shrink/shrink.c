@@ -220,7 +220,7 @@ static bool try_candidate(struct shrink *shrink,
                           enum shrink_form form, enum shrink_gain gain)
 {
     struct failing_run run;
-    bool good = oracle_test(&shrink->oracle, candidate, &run) &&
+    bool good = oracle_test(&shrink->oracle, candidate, 1, &run) != NULL &&
                 take(shrink, candidate, &run, form, gain);
     count_tried(shrink, 1);
     return good;
@@ -264,7 +264,7 @@ bool shrink_try_variants(struct shrink *shrink,
         take_fresh_seeds(shrink, &each[i], SEEDS_OF_A_VARIANT, budget);
     }
     const struct candidate *found =
-        oracle_test_any(&shrink->oracle, each, SHRINK_VARIANTS, &run);
+        oracle_test(&shrink->oracle, each, SHRINK_VARIANTS, &run);
     bool good =
         found != NULL && take(shrink, found, &run, form, SHRINK_LIGHTER);
     for (size_t i = 0; i < SHRINK_VARIANTS; i++) {

@@ -218,7 +218,7 @@ void shrink_offer(struct shrink *shrink, bool is_confirmed);
  * is small and has fewer values in its scenario. */
 void shrink_finish_results(struct shrink *shrink);
 
-/* --- passes.c ------------------------------------------------------------- */
+/* --- passes.c, variants.c, resolve.c, expectations.c ---------------------- */
 
 /* Runs all passes, until none changes the best. */
 void shrink_reduce(struct shrink *shrink);
@@ -226,18 +226,12 @@ void shrink_reduce(struct shrink *shrink);
 /* Rounds its times, and leaves out the settings that make no difference. */
 void shrink_polish(struct shrink *shrink);
 
-/* --- variants.c ----------------------------------------------------------- */
-
 /* Unless the best is small or fails with any seed, tries random variants of it
  * until one is lighter. Returns true if one was. */
 bool variants_try(struct shrink *shrink);
 
-/* --- resolve.c ------------------------------------------------------------ */
-
 /* Replaces each "one_of" with the alternative that was drawn. */
 void shrink_resolve(struct cJSON *scenario);
-
-/* --- expectations.c ------------------------------------------------------- */
 
 /* Leaves out what the scenario expects, except for progress, promises and what
  * `failure` is about, because a run that does less may miss the rest. It

@@ -7,9 +7,6 @@
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"
 
-/* This is long enough for what one step sets off in a plain world. */
-#define BEAT_US UINT64_C(10000)
-
 /* Each pair of steps costs a candidate. */
 #define MAX_STEPS_TO_MOVE 12
 
@@ -81,13 +78,6 @@ bool times_cut(struct shrink *shrink)
         }
     }
     return false;
-}
-
-uint64_t times_draw_end_us(struct shrink *shrink)
-{
-    uint64_t failed_us = shrink->best.run.time_us;
-    uint64_t us = sim_prng_between(&shrink->prng, failed_us / 4, failed_us);
-    return (us / BEAT_US + 1) * BEAT_US;
 }
 
 /* --- gaps ----------------------------------------------------------------- */

@@ -5,14 +5,14 @@
 
 #include "tools/command/shrink/shrink.h"
 
+/* A time that is long enough for what one step sets off on a quick network. */
+#define BEAT_US UINT64_C(10000)
+
 /* Sets the duration, and leaves out what would come after it. */
 void shrink_end_at(struct cJSON *scenario, uint64_t duration_us);
 
 /* Cuts the run to the shortest round duration that still fails. */
 bool times_cut(struct shrink *shrink);
-
-/* Returns a round time before the best's failure, but not long before. */
-uint64_t times_draw_end_us(struct shrink *shrink);
 
 /* Shortens each gap between two instants of a script to `max_us`, or with 0 to
  * half. The instants are where a step begins or ends, and the script's end. */

@@ -47,7 +47,9 @@ static cJSON *draw_variant(struct shrink *shrink)
     }
     /* The steps of a script would be cut off. */
     if (shrink->best.form == SHRINK_RANDOM) {
-        shrink_end_at(variant, times_draw_end_us(shrink));
+        uint64_t failed_us = shrink->best.run.time_us;
+        uint64_t end_us = sim_prng_between(prng, failed_us / 4, failed_us);
+        shrink_end_at(variant, (end_us / BEAT_US + 1) * BEAT_US);
     } else {
         variant = times_draw_gaps(shrink, variant, 60 * scale);
     }
