@@ -1,5 +1,13 @@
-#include "tools/command/subcommands/measure/baseline.h"
-
+/* Reads the baseline that --beside shows with a measurement: an earlier report
+ * in JSON, or a file of the same form with published estimates. Only its "rows"
+ * are needed, and of each only what is known:
+ *
+ *   {"name": "paper", "source": "Figure 16 of ...", "rows": [
+ *     {"settings": {"raft.election_timeout": ["150ms", "155ms"]},
+ *      "to_leader_ms": {"median": 287}}]}
+ *
+ * One of its rows belongs to a row of the measurement if both agree in all keys
+ * that both vary, and no other does; the node decides between several. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +20,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
+#include "tools/command/subcommands/measure/measure.h"
 
 /* The name heads several columns. */
 #define MAX_NAME 16u
@@ -26,24 +35,6 @@ static bool refuse(const char *operand, const char *problem)
     options_refuse("beside", operand, "%s", plain);
     free(plain);
     return false;
-}
-
-cJSON *baseline_read(const char *operand)
-{
-    char *path = shipped_find(operand);
-    size_t size = 0;
-    char *text = input_read_any(path, &size);
-    cJSON *file = text != NULL ? input_tree(path, text, size) : NULL;
-    const cJSON *rows = json_member(file, "rows");
-    if (file != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {
-        refuse(operand, "expected what 'raftsim measure --json' writes: an "
-                        "object of JSON with a list of \"rows\"");
-        cJSON_Delete(file);
-        file = NULL;
-    }
-    free(text);
-    free(path);
-    return file;
 }
 
 /* --- its rows as an axis -------------------------------------------------- */
@@ -82,8 +73,7 @@ static void take_settings(const cJSON *settings, struct axes *axes,
     }
 }
 
-bool baseline_take_axis(const cJSON *file, const char *operand,
-                        struct axes *axes)
+static bool take_axis(const cJSON *file, const char *operand, struct axes *axes)
 {
     const cJSON *rows = json_member(file, "rows");
     const cJSON *first = json_member(rows->child, "settings");
@@ -164,8 +154,9 @@ static char *name_of(const cJSON *file, const char *operand)
     return copy;
 }
 
-bool baseline_fill(const cJSON *file, const char *operand,
-                   struct measurement *measurement)
+/* Gives the rows their baselines. Refuses the file if none gets any. */
+static bool fill_rows(const cJSON *file, const char *operand,
+                      struct measurement *measurement)
 {
     const char *source = json_text(file, "source");
     bool any = false;
@@ -187,4 +178,29 @@ bool baseline_fill(const cJSON *file, const char *operand,
            refuse(operand, "it has figures for none of these rows; vary the "
                            "same keys with the same values, or leave --vary "
                            "out to measure its rows");
+}
+
+enum exit_code baseline_prepare(struct measurement *measurement,
+                                const char *operand)
+{
+    char *path = shipped_find(operand);
+    size_t size = 0;
+    char *text = input_read_any(path, &size);
+    cJSON *file = text != NULL ? input_tree(path, text, size) : NULL;
+    const cJSON *rows = json_member(file, "rows");
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (file != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {
+        refuse(operand, "expected what 'raftsim measure --json' writes: an "
+                        "object of JSON with a list of \"rows\"");
+    } else if (file != NULL && (measurement->axes.count > 0 ||
+                                take_axis(file, operand, &measurement->axes))) {
+        code = measure_prepare(measurement);
+    }
+    if (code == EXIT_AS_EXPECTED && !fill_rows(file, operand, measurement)) {
+        code = EXIT_BAD_INPUT;
+    }
+    cJSON_Delete(file);
+    free(text);
+    free(path);
+    return code;
 }

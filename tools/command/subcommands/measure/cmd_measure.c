@@ -11,7 +11,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/process/jobs_option.h"
-#include "tools/command/subcommands/measure/baseline.h"
+#include "tools/command/subcommands/measure/measure.h"
 
 /* Each wait after a fault is kept until its row is done. */
 #define MAX_SEEDS 1000000u
@@ -172,32 +172,6 @@ static char *command_of(const struct command *command)
     return line.bytes;
 }
 
-static enum exit_code prepare(struct command *command)
-{
-    struct measurement *measurement = &command->measurement;
-    const char *operand = command->baseline;
-    measurement->command = command_of(command);
-    if (!check(command)) {
-        return EXIT_BAD_INPUT;
-    }
-    if (operand == NULL) {
-        return measure_prepare(measurement);
-    }
-    cJSON *baseline = baseline_read(operand);
-    enum exit_code code =
-        baseline != NULL &&
-                (measurement->axes.count > 0 ||
-                 baseline_take_axis(baseline, operand, &measurement->axes))
-            ? measure_prepare(measurement)
-            : EXIT_BAD_INPUT;
-    if (code == EXIT_AS_EXPECTED &&
-        !baseline_fill(baseline, operand, measurement)) {
-        code = EXIT_BAD_INPUT;
-    }
-    cJSON_Delete(baseline);
-    return code;
-}
-
 /* --- the measurement ------------------------------------------------------ */
 
 static enum exit_code go(struct command *command)
@@ -231,7 +205,11 @@ static enum exit_code cmd_measure(const struct command_line *line)
     measurement->operand = line->operands[0];
     measurement->path = shipped_find(measurement->operand);
     measurement->plan.executable = self;
-    enum exit_code code = prepare(command);
+    measurement->command = command_of(command);
+    enum exit_code code = !check(command) ? EXIT_BAD_INPUT
+                          : command->baseline != NULL
+                              ? baseline_prepare(measurement, command->baseline)
+                              : measure_prepare(measurement);
     if (code == EXIT_AS_EXPECTED) {
         code = go(command);
     }

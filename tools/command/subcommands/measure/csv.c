@@ -110,8 +110,8 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
         add_quantity(csv, measurement, row, q);
     }
     if (main_quantity < QUANTITY_COUNT) {
-        char *command = measure_view_command(
-            measurement, row, row->summaries[main_quantity].worst_seed);
+        char *command = measure_command(
+            measurement, row, row->summaries[main_quantity].worst_seed, true);
         add_text(csv, command);
         free(command);
     } else {

@@ -47,7 +47,7 @@ static void put_quantity(struct sim_json_writer *json,
     if (summary->n_samples > 0) {
         sim_json_put_seed(json, "worst_seed", summary->worst_seed);
         put_taken(json, "worst_command",
-                  measure_view_command(measurement, row, summary->worst_seed));
+                  measure_command(measurement, row, summary->worst_seed, true));
     }
     if (measurement->baseline_name != NULL) {
         sim_json_open_object(json, "beside");
@@ -70,7 +70,7 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_put_seed(json, "seed", failure->first.seed);
     sim_json_put_text(json, "problem", failure->first.problem);
     put_taken(json, "repeat",
-              measure_run_command(measurement, row, failure->first.seed));
+              measure_command(measurement, row, failure->first.seed, false));
     json_put_if_any(json, "saved", failure->first.saved);
     sim_json_close_object(json);
 }

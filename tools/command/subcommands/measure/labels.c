@@ -53,26 +53,13 @@ const char *const statistic_names[STATISTIC_COUNT] = {
 
 /* --- rows ----------------------------------------------------------------- */
 
-static char *command_for(const struct measurement *measurement,
-                         const struct row *row, uint64_t seed,
-                         const char *command)
+char *measure_command(const struct measurement *measurement,
+                      const struct row *row, uint64_t seed, bool views)
 {
     struct run_request single = run_request_single(&row->request, seed, false);
-    return run_request_command(&single, measurement->program, command,
+    return run_request_command(&single, measurement->program,
+                               views && cmd_view_lacks == NULL ? "view" : "run",
                                measurement->operand);
-}
-
-char *measure_view_command(const struct measurement *measurement,
-                           const struct row *row, uint64_t seed)
-{
-    return command_for(measurement, row, seed,
-                       cmd_view_lacks == NULL ? "view" : "run");
-}
-
-char *measure_run_command(const struct measurement *measurement,
-                          const struct row *row, uint64_t seed)
-{
-    return command_for(measurement, row, seed, "run");
 }
 
 struct strvec measure_keys(const struct measurement *measurement,

@@ -66,7 +66,7 @@ struct measurement {
     char *command;        /* Command line that repeats the measurement. */
 
     char *path, *description; /* Path and description of the scenario. */
-    char *baseline_name;      /* Name of the baseline (baseline.h), or NULL. */
+    char *baseline_name;      /* Name of the baseline (baseline.c), or NULL. */
     char *baseline_source;    /* Its citation, or NULL. */
     struct row *rows;         /* Rows by grid index, then by node. */
     size_t n_rows;
@@ -78,6 +78,11 @@ struct measurement {
  * measurement in any case. */
 enum exit_code measure_prepare(struct measurement *measurement);
 
+/* Does the same, and reads the baseline of --beside. If nothing is varied, the
+ * baseline's rows are measured. */
+enum exit_code baseline_prepare(struct measurement *measurement,
+                                const char *operand);
+
 void measure_run(struct measurement *measurement);
 
 /* Returns the worst exit code of all runs. */
@@ -87,13 +92,10 @@ void measure_clear(struct measurement *measurement);
 
 /* --- texts that the outputs share (labels.c) ------------------------------ */
 
-/* Returns the command that shows a run of the row, to be freed. */
-char *measure_view_command(const struct measurement *measurement,
-                           const struct row *row, uint64_t seed);
-
-/* Returns the command that reproduces a failure, to be freed. */
-char *measure_run_command(const struct measurement *measurement,
-                          const struct row *row, uint64_t seed);
+/* Returns the command that repeats a run of the row, to be freed: `run`, or
+ * with `views` the viewer, if that is built in. */
+char *measure_command(const struct measurement *measurement,
+                      const struct row *row, uint64_t seed, bool views);
 
 /* Returns the values that tell the row from the others, to be freed. With
  * `all`, it has every axis. If `row` is NULL, it returns their keys. */

@@ -262,9 +262,10 @@ static void put_row(struct page *page, const struct plot_axis *axis,
     }
     put_count(page, ", ", summary->n_censored, " of them censored; mean ");
     put_estimate(page, summary->estimates[STATISTIC_MEAN]);
-    put_taken(page, ". The worst is in this run:</p><code>",
-              measure_view_command(page->measurement, row, summary->worst_seed),
-              "</code></details>\n");
+    put_taken(
+        page, ". The worst is in this run:</p><code>",
+        measure_command(page->measurement, row, summary->worst_seed, true),
+        "</code></details>\n");
 }
 
 static void put_legend(struct page *page, size_t quantity)
@@ -351,7 +352,7 @@ static void put_worst_runs(struct page *page)
         put_estimate(page, summary->estimates[STATISTIC_WORST]);
         put(page, main_quantity < SIM_SAMPLED_COUNT ? " ms</span>" : "</span>");
         put_taken(page, "</p><code>",
-                  measure_view_command(measurement, row, summary->worst_seed),
+                  measure_command(measurement, row, summary->worst_seed, true),
                   "</code></div>\n");
     }
     put(page, "</section>\n");
@@ -373,7 +374,7 @@ static void put_failures(struct page *page)
             put_text(page, "", failure->first.problem, "</span></p>");
             put_taken(
                 page, "<code>",
-                measure_run_command(measurement, row, failure->first.seed),
+                measure_command(measurement, row, failure->first.seed, false),
                 "</code></div>\n");
         }
     }

@@ -182,10 +182,10 @@ static void print_worst(const struct measurement *measurement, FILE *out)
     }
     if (main_quantity < SIM_SAMPLED_COUNT) {
         fputs("To see the worst run: ", out);
-        print_plain(
-            measure_view_command(measurement, worst,
-                                 worst->summaries[main_quantity].worst_seed),
-            out);
+        print_plain(measure_command(measurement, worst,
+                                    worst->summaries[main_quantity].worst_seed,
+                                    true),
+                    out);
     }
 }
 
@@ -199,7 +199,7 @@ static void print_failure(const struct measurement *measurement,
                            failure->first.seed, failure->first.problem),
                 out);
     fputs("  To reproduce it: ", out);
-    print_plain(measure_run_command(measurement, row, failure->first.seed),
+    print_plain(measure_command(measurement, row, failure->first.seed, false),
                 out);
     if (failure->first.saved != NULL) {
         print_plain(sim_format("  Saved in: %s", failure->first.saved), out);
