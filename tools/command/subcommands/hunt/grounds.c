@@ -26,28 +26,24 @@ static bool find_or_add_scenario(struct hunt *hunt, const char *path,
 static bool find_or_add_ground(struct hunt *hunt, const char *const *paths,
                                size_t count, uint32_t *index)
 {
-    struct hunt_ground *added = &hunt->grounds[hunt->n_grounds];
-    free(added->scenarios); /* A duplicate may be left in this slot. */
-    free(added->paths);
-    added->paths = sim_calloc(count, sizeof *added->paths);
-    added->scenarios = sim_calloc(count, sizeof *added->scenarios);
-    added->n_scenarios = (uint32_t)count;
-    for (size_t i = 0; i < count; i++) {
-        if (!find_or_add_scenario(hunt, paths[i], &added->scenarios[i])) {
-            return false;
-        }
-        added->paths[i] = paths[i];
-    }
     for (*index = 0; *index < hunt->n_grounds; ++*index) {
         const struct hunt_ground *known = &hunt->grounds[*index];
-        if (known->n_scenarios == count &&
-            memcmp(known->scenarios, added->scenarios,
-                   count * sizeof *added->scenarios) == 0) {
+        bool is_same = known->n_scenarios == count;
+        for (size_t i = 0; is_same && i < count; i++) {
+            is_same = strcmp(known->paths[i], paths[i]) == 0;
+        }
+        if (is_same) {
             return true;
         }
     }
-    hunt->n_grounds++;
-    return true;
+    struct hunt_ground *added = &hunt->grounds[hunt->n_grounds++];
+    *added = (struct hunt_ground){sim_calloc(count, sizeof *added->scenarios),
+                                  (const char **)paths, (uint32_t)count};
+    bool good = true;
+    for (size_t i = 0; good && i < count; i++) {
+        good = find_or_add_scenario(hunt, paths[i], &added->scenarios[i]);
+    }
+    return good;
 }
 
 bool hunt__assign_grounds(struct hunt *hunt)
@@ -59,7 +55,7 @@ bool hunt__assign_grounds(struct hunt *hunt)
         most += corpus->mutants[m].scenarios.count;
     }
     hunt->scenarios = sim_calloc(most, sizeof *hunt->scenarios);
-    hunt->grounds = sim_calloc(corpus->count + 1, sizeof *hunt->grounds);
+    hunt->grounds = sim_calloc(corpus->count, sizeof *hunt->grounds);
     hunt->ground_of = sim_calloc(corpus->count, sizeof *hunt->ground_of);
     for (size_t m = 0; m < corpus->count; m++) {
         const struct corpus_mutant *mutant = &corpus->mutants[m];
@@ -83,9 +79,8 @@ void hunt__free_grounds(struct hunt *hunt)
     for (uint32_t i = 0; i < hunt->n_scenarios; i++) {
         hunt__free_scenario(&hunt->scenarios[i]);
     }
-    for (size_t i = 0; hunt->grounds != NULL && i <= hunt->corpus->count; i++) {
+    for (uint32_t i = 0; i < hunt->n_grounds; i++) {
         free(hunt->grounds[i].scenarios);
-        free(hunt->grounds[i].paths);
     }
     free(hunt->scenarios);
     free(hunt->grounds);

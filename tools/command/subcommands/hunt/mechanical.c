@@ -98,25 +98,18 @@ static void init_mutant(struct mechanical_mutant *mutant,
     }
 }
 
-/* Checks the scenarios before the minutes that building takes. */
-static bool can_read_scenarios(const struct hunt_options *options)
-{
-    bool good = true;
-    for (uint32_t i = 0; good && i < options->n_scenarios; i++) {
-        struct hunt_scenario scenario = {0};
-        good = hunt__read_scenario(&scenario, &options->request,
-                                   options->scenarios[i]);
-        hunt__free_scenario(&scenario);
-    }
-    return good;
-}
-
 bool mechanical_init(struct mechanical *hunt,
                      const struct mechanical_options *options)
 {
     *hunt = (struct mechanical){.options = *options};
-    if (!driver_can_afford(options->common->workers) ||
-        !can_read_scenarios(options->common)) {
+    const struct hunt_options *common = options->common;
+    bool good = driver_can_afford(common->workers);
+    /* The scenarios are checked before the minutes that building takes. */
+    for (uint32_t i = 0; good && i < common->n_scenarios; i++) {
+        good = run_request_is_fixed("hunt", common->scenarios[i]) &&
+               run_request_check(&common->request, common->scenarios[i]);
+    }
+    if (!good) {
         return false;
     }
     struct strvec argv = builder_argv(options);
