@@ -156,13 +156,23 @@ static void print_option_table(FILE *out)
     help_print_option_table(help_pages, out);
 }
 
+/* The first command of each group in `help_pages`, and the group's title. */
+static const struct help_line groups[] = {
+    {"test", "Find failures"},
+    {"explain", "Understand a failure"},
+    {"check", "Other tools"},
+    {"hunt", "Measure raftsim itself"},
+    {NULL, NULL},
+};
+
 static void print_commands(FILE *out)
 {
+    const struct help_line *group = groups;
     fputs("raftsim is a deterministic simulator for Raft.\n\n", out);
     for (size_t i = 0; help_pages[i]->run != NULL; i++) {
         const struct help_page *command = help_pages[i];
-        if (help_group_from(command) != NULL) {
-            fprintf(out, "%s:\n", help_group_from(command));
+        if (group->term != NULL && strcmp(group->term, command->name) == 0) {
+            fprintf(out, "%s:\n", group++->text);
         }
         fprintf(out, "    %-15s%s\n", command->name, command->purpose);
     }

@@ -11,7 +11,6 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/runner/request.h"
-#include "tools/command/subcommands/help/markdown.h"
 #include "tools/command/subcommands/help/pages.h"
 
 #define ENDING ".md"

@@ -19,4 +19,9 @@ bool manual_is_alias(const char *name);
 /* Prints the page, whose name has no ending. Returns false if there is none. */
 bool manual_print(const char *name, FILE *out);
 
+/* Prints Markdown, or only its first section with `word` in the heading, unless
+ * that is NULL. A link becomes "text [target]", in which another page of the
+ * same folder has no ending. Returns false if there is no such section. */
+bool markdown_print(const char *page, const char *word, FILE *out);
+
 #endif

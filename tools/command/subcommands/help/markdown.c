@@ -1,6 +1,7 @@
+/* Prints the Markdown of the manual as text for a terminal, in the layout of
+ * the other help pages. It knows only what the manual uses: headings,
+ * paragraphs, lists, tables, code, links and bold type. */
 #define _POSIX_C_SOURCE 200809L
-
-#include "tools/command/subcommands/help/markdown.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -8,8 +9,8 @@
 #include <strings.h>
 
 #include "sim/base/text.h"
-#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/subcommands/help/manual.h"
 
 #define WIDTH 80u
 #define INDENT 4u

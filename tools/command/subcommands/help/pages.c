@@ -25,25 +25,6 @@ const struct help_page *const help_pages[] = {
 _Static_assert(sizeof help_pages / sizeof(void *) <= HELP_MAX_PAGES,
                "too many pages");
 
-const char *help_group_from(const struct help_page *command)
-{
-    static const struct {
-        const struct help_page *first;
-        const char *title;
-    } groups[] = {
-        {&help_test, "Find failures"},
-        {&help_explain, "Understand a failure"},
-        {&help_check, "Other tools"},
-        {&help_hunt, "Measure raftsim itself"},
-    };
-    for (size_t i = 0; i < sizeof groups / sizeof *groups; i++) {
-        if (groups[i].first == command) {
-            return groups[i].title;
-        }
-    }
-    return NULL;
-}
-
 void help_refuse(const char *name, bool commands_only)
 {
     struct strvec known = {0};

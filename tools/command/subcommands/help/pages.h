@@ -12,9 +12,6 @@ extern const struct help_page help_overview;
 /* All other pages, in the order of the overview. NULL ends them. */
 extern const struct help_page *const help_pages[];
 
-/* Returns the title of the group that begins with this command, or NULL. */
-const char *help_group_from(const struct help_page *command);
-
 /* Prints to stderr that there is no such command, or no such page, and which is
  * the nearest. */
 void help_refuse(const char *name, bool commands_only);

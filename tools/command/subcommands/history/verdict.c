@@ -1,7 +1,6 @@
 #include "tools/command/subcommands/history/verdict.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/history_formats/fields.h"

@@ -1,6 +1,5 @@
 /* Writes the verdict on a recorded history as one line of JSON. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/json_write.h"
 #include "sim/history_formats/value.h"
