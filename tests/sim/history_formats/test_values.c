@@ -156,7 +156,8 @@ Test(values, nested_values_are_equal_in_any_spelling_and_differ_in_any_number)
             sim_prng_stream(seed, SIM_STREAM_SCENARIO, 0, 1);
         struct sim_text texts[3] = {0};
         for (int i = 0; i < 3; i++) {
-            add_value(&texts[i], seed, (unsigned)(seed % 5), i < 2 ? 100 : 101, &style);
+            add_value(&texts[i], seed, (unsigned)(seed % 5), i < 2 ? 100 : 101,
+                      &style);
         }
         cr_assert(are_equal(FORMAT_EDN, texts[0].bytes, texts[1].bytes), "%s",
                   texts[0].bytes);
