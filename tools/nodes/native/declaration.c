@@ -59,7 +59,7 @@ const char *declaration_fingerprint(void)
 {
     static char *text;
     if (text == NULL) {
-        const struct machine own = machine;
+        const struct linux_machine own = machine;
         struct sim_hash hash = {0};
         machine.node = machine.nodes = 1;
         const char *name = hash_command(&hash, settings.command);

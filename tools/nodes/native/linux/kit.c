@@ -5,7 +5,7 @@
 #include "sim/base/text.h"
 #include "tools/nodes/native/linux/pipe.h"
 
-struct machine machine;
+struct linux_machine machine;
 struct hooks hooks;
 
 void kit_fail(const char *format, ...)

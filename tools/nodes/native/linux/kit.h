@@ -25,7 +25,7 @@
 
 #define PROCESSORS 2
 
-struct machine {
+struct linux_machine {
     uint32_t node, nodes; /* Its number, from 1, and the count of all. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
@@ -40,7 +40,7 @@ struct machine {
     const char *program_path, *inside_path; /* Real paths; see inside.h. */
 };
 
-extern struct machine machine;
+extern struct linux_machine machine;
 
 struct description;
 
