@@ -49,7 +49,7 @@ static struct context *context_of(uintptr_t id)
 
 /* libaio looks for a ring of events at the id, and asks Linux if there is none.
  */
-HANDLER(call_io_setup, unsigned n_events, aio_context_t *id)
+SYSCALL(io_setup, unsigned n_events, aio_context_t *id)
 {
     if (n_events == 0 || *id != 0) {
         return -EINVAL;
@@ -67,7 +67,7 @@ HANDLER(call_io_setup, unsigned n_events, aio_context_t *id)
     return 0;
 }
 
-HANDLER(call_io_destroy, size_t id)
+SYSCALL(io_destroy, size_t id)
 {
     struct context *context = context_of(id);
     if (context == NULL) {
@@ -184,7 +184,7 @@ static long submit(struct context *context, const struct iocb *request)
     return 0;
 }
 
-HANDLER(call_io_submit, size_t id, long n_requests,
+SYSCALL(io_submit, size_t id, long n_requests,
         const struct iocb *const *requests)
 {
     struct context *context = context_of(id);
@@ -197,8 +197,8 @@ HANDLER(call_io_submit, size_t id, long n_requests,
     return count > 0 ? count : error;
 }
 
-HANDLER(call_io_getevents, size_t id, long least, long most,
-        struct io_event *events, const struct timespec *timeout)
+SYSCALL(io_getevents, size_t id, long least, long most, struct io_event *events,
+        const struct timespec *timeout)
 {
     const size_t each = sizeof(struct io_event);
     struct context *context = context_of(id);
@@ -218,11 +218,3 @@ HANDLER(call_io_getevents, size_t id, long least, long most,
     bytes_drop(&context->events, count * each);
     return (long)count;
 }
-
-const struct call aio_calls[] = {
-    CALL(SYS_io_setup, call_io_setup),
-    CALL(SYS_io_destroy, call_io_destroy),
-    CALL(SYS_io_submit, call_io_submit),
-    CALL(SYS_io_getevents, call_io_getevents),
-    {0},
-};

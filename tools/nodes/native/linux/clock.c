@@ -82,7 +82,7 @@ static struct timespec read_clock(int clock)
     return clock_read_no_switch(clock);
 }
 
-HANDLER(call_clock_gettime, int clock, struct timespec *time)
+SYSCALL(clock_gettime, int clock, struct timespec *time)
 {
     if (time == NULL) {
         return -EFAULT;
@@ -91,7 +91,7 @@ HANDLER(call_clock_gettime, int clock, struct timespec *time)
     return 0;
 }
 
-HANDLER(call_clock_getres, int clock, struct timespec *resolution)
+SYSCALL(clock_getres, int clock, struct timespec *resolution)
 {
     (void)clock;
     if (resolution != NULL) {
@@ -100,7 +100,7 @@ HANDLER(call_clock_getres, int clock, struct timespec *resolution)
     return 0;
 }
 
-HANDLER(call_gettimeofday, struct timeval *time, struct timezone *zone)
+SYSCALL(gettimeofday, struct timeval *time, struct timezone *zone)
 {
     struct timespec now = read_clock(CLOCK_REALTIME);
     if (time != NULL) {
@@ -112,7 +112,7 @@ HANDLER(call_gettimeofday, struct timeval *time, struct timezone *zone)
     return 0;
 }
 
-HANDLER(call_time, time_t *seconds)
+SYSCALL(time, time_t *seconds)
 {
     time_t now = read_clock(CLOCK_REALTIME).tv_sec;
     if (seconds != NULL) {
@@ -121,7 +121,7 @@ HANDLER(call_time, time_t *seconds)
     return now;
 }
 
-HANDLER(call_times, struct tms *times)
+SYSCALL(times, struct tms *times)
 {
     if (times != NULL) {
         *times = (struct tms){0};
@@ -129,7 +129,7 @@ HANDLER(call_times, struct tms *times)
     return (long)(clock_read_ns() / NS_PER_CLOCK_TICK);
 }
 
-HANDLER(call_getrusage, int whose, struct rusage *usage)
+SYSCALL(getrusage, int whose, struct rusage *usage)
 {
     (void)whose;
     if (usage == NULL) {
@@ -140,7 +140,7 @@ HANDLER(call_getrusage, int whose, struct rusage *usage)
 }
 
 /* No signal ends a sleep, so the time that is left is never written. */
-HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
+SYSCALL(clock_nanosleep, int clock, int flags, const struct timespec *time)
 {
     if (time == NULL) {
         return -EFAULT;
@@ -155,7 +155,7 @@ HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
 }
 
 /* Go sleeps so briefly only in its runtime, or in C code that it links. */
-HANDLER(call_nanosleep, const struct timespec *span)
+SYSCALL(nanosleep, const struct timespec *span)
 {
     if (machine.is_go && !clock_is_invalid(span) &&
         clock_ns_of(span) < NS_PER_MS) {
@@ -164,15 +164,3 @@ HANDLER(call_nanosleep, const struct timespec *span)
     }
     return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span);
 }
-
-const struct call clock_calls[] = {
-    CALL(SYS_clock_gettime, call_clock_gettime),
-    CALL(SYS_clock_getres, call_clock_getres),
-    CALL(SYS_gettimeofday, call_gettimeofday),
-    CALL(SYS_time, call_time),
-    CALL(SYS_times, call_times),
-    CALL(SYS_getrusage, call_getrusage),
-    CALL(SYS_clock_nanosleep, call_clock_nanosleep),
-    CALL(SYS_nanosleep, call_nanosleep),
-    {0},
-};

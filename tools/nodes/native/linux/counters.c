@@ -108,7 +108,7 @@ uint64_t counters_run(void)
 
 /* --- calls ---------------------------------------------------------------- */
 
-HANDLER(call_eventfd2, unsigned count, int flags)
+SYSCALL(eventfd2, unsigned count, int flags)
 {
     struct counter *counter = new_counter(&event_type, flags);
     counter->count = count;
@@ -116,12 +116,12 @@ HANDLER(call_eventfd2, unsigned count, int flags)
     return descriptors_add(&counter->base, flags);
 }
 
-HANDLER(call_eventfd, unsigned count)
+SYSCALL(eventfd, unsigned count)
 {
     return call_eventfd2(count, 0);
 }
 
-HANDLER(call_timerfd_create, int clock, int flags)
+SYSCALL(timerfd_create, int clock, int flags)
 {
     struct counter *timer = new_counter(&timer_type, flags);
     timer->is_of_day = clock_is_of_day(clock);
@@ -132,7 +132,7 @@ HANDLER(call_timerfd_create, int clock, int flags)
 }
 
 /* A timer that is never set stands in for the signals that never come. */
-HANDLER(call_signalfd4, int descriptor, const void *mask, size_t mask_size,
+SYSCALL(signalfd4, int descriptor, const void *mask, size_t mask_size,
         int flags)
 {
     (void)mask;
@@ -142,7 +142,7 @@ HANDLER(call_signalfd4, int descriptor, const void *mask, size_t mask_size,
 }
 
 /* `setting` may be NULL here, because timerfd_settime() allows that. */
-HANDLER(call_timerfd_gettime, int descriptor, struct itimerspec *setting)
+SYSCALL(timerfd_gettime, int descriptor, struct itimerspec *setting)
 {
     const struct description *base = descriptors_get(descriptor);
     if (base == NULL || base->type != &timer_type) {
@@ -160,7 +160,7 @@ HANDLER(call_timerfd_gettime, int descriptor, struct itimerspec *setting)
     return 0;
 }
 
-HANDLER(call_timerfd_settime, int descriptor, int flags,
+SYSCALL(timerfd_settime, int descriptor, int flags,
         const struct itimerspec *setting, struct itimerspec *old_setting)
 {
     if (setting == NULL) {
@@ -189,13 +189,3 @@ HANDLER(call_timerfd_settime, int descriptor, int flags,
     counters_run();
     return 0;
 }
-
-const struct call counters_calls[] = {
-    CALL(SYS_eventfd, call_eventfd),
-    CALL(SYS_eventfd2, call_eventfd2),
-    CALL(SYS_signalfd4, call_signalfd4),
-    CALL(SYS_timerfd_create, call_timerfd_create),
-    CALL(SYS_timerfd_gettime, call_timerfd_gettime),
-    CALL(SYS_timerfd_settime, call_timerfd_settime),
-    {0},
-};

@@ -245,7 +245,7 @@ long descriptors_close(int descriptor)
 
 /* --- calls ---------------------------------------------------------------- */
 
-HANDLER(call_close, int descriptor)
+SYSCALL(close, int descriptor)
 {
     return descriptors_close(descriptor);
 }
@@ -259,7 +259,7 @@ static struct description *share(int descriptor)
     return description;
 }
 
-HANDLER(call_dup, int descriptor)
+SYSCALL(dup, int descriptor)
 {
     struct description *description = share(descriptor);
     return description == NULL ? -EBADF : descriptors_add(description, 0);
@@ -274,20 +274,20 @@ static long duplicate(int descriptor, int wanted, int flags)
     return put(share(descriptor), wanted, flags);
 }
 
-HANDLER(call_dup3, int descriptor, int wanted, int flags)
+SYSCALL(dup3, int descriptor, int wanted, int flags)
 {
     return descriptor == wanted || (flags & ~O_CLOEXEC) != 0
                ? -EINVAL
                : duplicate(descriptor, wanted, flags);
 }
 
-HANDLER(call_dup2, int descriptor, int wanted)
+SYSCALL(dup2, int descriptor, int wanted)
 {
     return duplicate(descriptor, wanted, 0);
 }
 
 /* No other process could hold a lock on a range. */
-HANDLER(call_fcntl, int descriptor, int command, size_t argument)
+SYSCALL(fcntl, int descriptor, int command, size_t argument)
 {
     int value = (int)argument;
     struct flock *lock = pointer_to(argument);
@@ -332,7 +332,7 @@ HANDLER(call_fcntl, int descriptor, int command, size_t argument)
 }
 
 /* The argument is an int that need not be aligned, as in CPython. */
-HANDLER(call_ioctl, int descriptor, unsigned request, void *argument)
+SYSCALL(ioctl, int descriptor, unsigned request, void *argument)
 {
     struct description *description = descriptors_get(descriptor);
     int value = 0;
@@ -363,14 +363,3 @@ HANDLER(call_ioctl, int descriptor, unsigned request, void *argument)
         kit_refuse("the request %#x of ioctl()", request);
     }
 }
-
-const struct call descriptors_calls[] = {
-
-    CALL(SYS_close, call_close),
-    CALL(SYS_dup, call_dup),
-    CALL(SYS_dup2, call_dup2),
-    CALL(SYS_dup3, call_dup3),
-    CALL(SYS_fcntl, call_fcntl),
-    CALL(SYS_ioctl, call_ioctl),
-    {0},
-};

@@ -166,7 +166,7 @@ long files_fstat(int descriptor, struct stat *status)
     return 0;
 }
 
-HANDLER(call_fstat, int descriptor, struct stat *status)
+SYSCALL(fstat, int descriptor, struct stat *status)
 {
     return files_fstat(descriptor, status);
 }
@@ -186,7 +186,7 @@ long files_statfs(struct statfs *status)
     return 0;
 }
 
-HANDLER(call_fstatfs, int descriptor, struct statfs *status)
+SYSCALL(fstatfs, int descriptor, struct statfs *status)
 {
     return descriptors_get(descriptor) == NULL ? -EBADF : files_statfs(status);
 }
@@ -279,35 +279,35 @@ static long write_at(struct description *file, const void *data, size_t size,
     return result;
 }
 
-HANDLER(call_read, int descriptor, void *data, size_t size)
+SYSCALL(read, int descriptor, void *data, size_t size)
 {
     struct description *description = descriptors_get(descriptor);
     long error = check_buffer(description, data, size, FILES_POSITION, false);
     return error != 0 ? error : description_read(description, data, size);
 }
 
-HANDLER(call_write, int descriptor, void *data, size_t size)
+SYSCALL(write, int descriptor, void *data, size_t size)
 {
     struct description *description = descriptors_get(descriptor);
     long error = check_buffer(description, data, size, FILES_POSITION, true);
     return error != 0 ? error : description_write(description, data, size);
 }
 
-HANDLER(call_pread64, int descriptor, void *data, size_t size, long offset)
+SYSCALL(pread64, int descriptor, void *data, size_t size, long offset)
 {
     const struct description *file = descriptors_get(descriptor);
     long error = check_buffer(file, data, size, offset, false);
     return error != 0 ? error : read_at(file, data, size, offset);
 }
 
-HANDLER(call_pwrite64, int descriptor, void *data, size_t size, long offset)
+SYSCALL(pwrite64, int descriptor, void *data, size_t size, long offset)
 {
     struct description *file = descriptors_get(descriptor);
     long error = check_buffer(file, data, size, offset, true);
     return error != 0 ? error : write_at(file, data, size, offset);
 }
 
-HANDLER(call_lseek, int descriptor, long offset, int whence)
+SYSCALL(lseek, int descriptor, long offset, int whence)
 {
     struct description *base = descriptors_get(descriptor);
     struct file *file = (struct file *)base;
@@ -324,7 +324,7 @@ HANDLER(call_lseek, int descriptor, long offset, int whence)
     return kernel_call("seek", "ini", base->number, offset, whence);
 }
 
-HANDLER(call_sendfile, int to, int from, long *given_offset, size_t most)
+SYSCALL(sendfile, int to, int from, long *given_offset, size_t most)
 {
     struct description *target = descriptors_get(to);
     if (target == NULL) {
@@ -356,7 +356,7 @@ long files_truncate(struct description *file, long size)
     return error;
 }
 
-HANDLER(call_ftruncate, int descriptor, long size)
+SYSCALL(ftruncate, int descriptor, long size)
 {
     struct description *file = descriptors_get(descriptor);
     if (file == NULL) {
@@ -365,7 +365,7 @@ HANDLER(call_ftruncate, int descriptor, long size)
     return file->type != &file_type ? -EINVAL : files_truncate(file, size);
 }
 
-HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
+SYSCALL(fallocate, int descriptor, int mode, long offset, long size)
 {
     struct description *file = descriptors_get(descriptor);
     struct stat status;
@@ -392,7 +392,7 @@ HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
     return error;
 }
 
-HANDLER(call_fsync, int descriptor)
+SYSCALL(fsync, int descriptor)
 {
     const struct description *file = descriptors_get(descriptor);
     long error = check(file, -EINVAL);
@@ -402,8 +402,9 @@ HANDLER(call_fsync, int descriptor)
     memory_write_back();
     return kernel_call("fsync", "i", file->number);
 }
+SYSCALL_ALIAS(fdatasync, fsync);
 
-HANDLER(call_preadv2, int descriptor, const struct iovec *parts, unsigned count,
+SYSCALL(preadv2, int descriptor, const struct iovec *parts, unsigned count,
         long offset, long unused, int flags)
 {
     (void)unused;
@@ -423,8 +424,8 @@ HANDLER(call_preadv2, int descriptor, const struct iovec *parts, unsigned count,
     return size;
 }
 
-HANDLER(call_pwritev2, int descriptor, const struct iovec *parts,
-        unsigned count, long offset, long unused, int flags)
+SYSCALL(pwritev2, int descriptor, const struct iovec *parts, unsigned count,
+        long offset, long unused, int flags)
 {
     (void)unused;
     struct description *file = descriptors_get(descriptor);
@@ -445,42 +446,42 @@ HANDLER(call_pwritev2, int descriptor, const struct iovec *parts,
     return error == -EIO || error == -ENOSPC ? error : size;
 }
 
-HANDLER(call_preadv, int descriptor, const struct iovec *parts, unsigned count,
+SYSCALL(preadv, int descriptor, const struct iovec *parts, unsigned count,
         long offset)
 {
     return offset < 0 ? -EINVAL
                       : call_preadv2(descriptor, parts, count, offset, 0, 0);
 }
 
-HANDLER(call_pwritev, int descriptor, const struct iovec *parts, unsigned count,
+SYSCALL(pwritev, int descriptor, const struct iovec *parts, unsigned count,
         long offset)
 {
     return offset < 0 ? -EINVAL
                       : call_pwritev2(descriptor, parts, count, offset, 0, 0);
 }
 
-HANDLER(call_readv, int descriptor, const struct iovec *parts, unsigned count)
+SYSCALL(readv, int descriptor, const struct iovec *parts, unsigned count)
 {
     return call_preadv2(descriptor, parts, count, FILES_POSITION, 0, 0);
 }
 
-HANDLER(call_writev, int descriptor, const struct iovec *parts, unsigned count)
+SYSCALL(writev, int descriptor, const struct iovec *parts, unsigned count)
 {
     return call_pwritev2(descriptor, parts, count, FILES_POSITION, 0, 0);
 }
 
-HANDLER_0(call_sync)
+SYSCALL_0(sync)
 {
     memory_write_back();
     return kernel_call("sync", "");
 }
 
-HANDLER(call_syncfs, int descriptor)
+SYSCALL(syncfs, int descriptor)
 {
     return is_open(descriptors_get(descriptor)) ? call_sync() : -EBADF;
 }
 
-HANDLER(call_flock, int descriptor, int operation)
+SYSCALL(flock, int descriptor, int operation)
 {
     const struct description *file = descriptors_get(descriptor);
     if (file == NULL || file->type != &file_type) {
@@ -497,10 +498,14 @@ HANDLER(call_flock, int descriptor, int operation)
 
 /* Advice, owners and permissions are not kept, and sync_file_range() promises
  * nothing about a power failure. */
-HANDLER(has_no_effect, int descriptor)
+SYSCALL(fadvise64, int descriptor)
 {
     return descriptors_get(descriptor) == NULL ? -EBADF : 0;
 }
+SYSCALL_ALIAS(readahead, fadvise64);
+SYSCALL_ALIAS(sync_file_range, fadvise64);
+SYSCALL_ALIAS(fchmod, fadvise64);
+SYSCALL_ALIAS(fchown, fadvise64);
 
 /* --- folders -------------------------------------------------------------- */
 
@@ -573,7 +578,7 @@ static long list(struct file *folder)
     return 0;
 }
 
-HANDLER(call_getdents64, int descriptor, void *entries, unsigned room)
+SYSCALL(getdents64, int descriptor, void *entries, unsigned room)
 {
     struct description *base = descriptors_get(descriptor);
     struct file *folder = (struct file *)base;
@@ -598,43 +603,13 @@ HANDLER(call_getdents64, int descriptor, void *entries, unsigned room)
     return (long)(end - first);
 }
 
-const struct call files_calls[] = {
-    CALL(SYS_fstat, call_fstat),
-    CALL(SYS_fstatfs, call_fstatfs),
-    CALL(SYS_read, call_read),
-    CALL(SYS_write, call_write),
-    CALL(SYS_pread64, call_pread64),
-    CALL(SYS_pwrite64, call_pwrite64),
-    CALL(SYS_readv, call_readv),
-    CALL(SYS_writev, call_writev),
-    CALL(SYS_preadv, call_preadv),
-    CALL(SYS_pwritev, call_pwritev),
-    CALL(SYS_preadv2, call_preadv2),
-    CALL(SYS_pwritev2, call_pwritev2),
-    CALL(SYS_lseek, call_lseek),
-    CALL(SYS_sendfile, call_sendfile),
-    CALL(SYS_ftruncate, call_ftruncate),
-    CALL(SYS_fallocate, call_fallocate),
-    CALL(SYS_fsync, call_fsync),
-    CALL(SYS_fdatasync, call_fsync),
-    CALL(SYS_sync, call_sync),
-    CALL(SYS_syncfs, call_syncfs),
-    CALL(SYS_flock, call_flock),
-    CALL(SYS_getdents64, call_getdents64),
-    CALL(SYS_fadvise64, has_no_effect),
-    CALL(SYS_readahead, has_no_effect),
-    CALL(SYS_sync_file_range, has_no_effect),
-    CALL(SYS_fchmod, has_no_effect),
-    CALL(SYS_fchown, has_no_effect),
-    /* Not every file system has extended attributes. */
-    RETURNS(SYS_getxattr, -EOPNOTSUPP),
-    RETURNS(SYS_fgetxattr, -EOPNOTSUPP),
-    RETURNS(SYS_lgetxattr, -EOPNOTSUPP),
-    RETURNS(SYS_listxattr, -EOPNOTSUPP),
-    RETURNS(SYS_flistxattr, -EOPNOTSUPP),
-    RETURNS(SYS_llistxattr, -EOPNOTSUPP),
-    RETURNS(SYS_setxattr, -EOPNOTSUPP),
-    RETURNS(SYS_fsetxattr, -EOPNOTSUPP),
-    RETURNS(SYS_lsetxattr, -EOPNOTSUPP),
-    {0},
-};
+/* Not every file system has extended attributes. */
+SYSCALL_RETURNS(getxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(fgetxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(lgetxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(listxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(flistxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(llistxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(setxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(fsetxattr, -EOPNOTSUPP);
+SYSCALL_RETURNS(lsetxattr, -EOPNOTSUPP);

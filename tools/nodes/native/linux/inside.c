@@ -30,7 +30,7 @@ static void offer_switch(void)
 {
     chance = chance * 1664525u + 1013904223u;
     if ((chance >> 16) % LOCKS_PER_OFFER == 0) {
-        syscall(INSIDE_LOCK_CALL, &n_held);
+        syscall(SYS_inside_lock, &n_held);
     }
 }
 

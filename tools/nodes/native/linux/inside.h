@@ -5,7 +5,7 @@
 
 /* The number of a system call that Linux does not have. It says that a thread
  * is about to take a lock, and points to the count of those that it holds. */
-#define INSIDE_LOCK_CALL 511
+#define SYS_inside_lock 511
 
 /* The program's loader finds the library under this name. */
 #define INSIDE_PATH "/raftsim/inside.so"

@@ -227,7 +227,7 @@ void memory_note_change(const struct description *file, long offset,
 
 /* --- calls ---------------------------------------------------------------- */
 
-HANDLER(call_brk, uintptr_t wanted)
+SYSCALL(brk, uintptr_t wanted)
 {
     if (memory.heap == 0) {
         memory.heap = memory.heap_end = memory_reserve(HEAP_BYTES);
@@ -315,7 +315,7 @@ static long map_file(const struct map_request *request,
     return address;
 }
 
-HANDLER(call_mmap, uintptr_t address, size_t size, int protection, int flags,
+SYSCALL(mmap, uintptr_t address, size_t size, int protection, int flags,
         int descriptor, long offset)
 {
     /* The copy of a file has no end, so Linux would fill all of its map. */
@@ -350,7 +350,7 @@ static struct map *map_at(uintptr_t address)
     return NULL;
 }
 
-HANDLER(call_mprotect, uintptr_t address, size_t size, int protection)
+SYSCALL(mprotect, uintptr_t address, size_t size, int protection)
 {
     long error = result_of(mprotect(pointer_to(address), size, protection));
     for (size_t i = 0; i < memory.n_maps && error == 0; i++) {
@@ -362,7 +362,7 @@ HANDLER(call_mprotect, uintptr_t address, size_t size, int protection)
     return error;
 }
 
-HANDLER(call_munmap, uintptr_t address, size_t size)
+SYSCALL(munmap, uintptr_t address, size_t size)
 {
     struct map *map = map_at(address);
     if (address >= PROGRAM_END || size > PROGRAM_END - address) {
@@ -375,8 +375,7 @@ HANDLER(call_munmap, uintptr_t address, size_t size)
     return result_of(munmap(pointer_to(address), size));
 }
 
-HANDLER(call_mremap, void *from, size_t old_size, size_t size, int flags,
-        void *to)
+SYSCALL(mremap, void *from, size_t old_size, size_t size, int flags, void *to)
 {
     struct map *map = map_at((uintptr_t)from);
     bool grows = in_pages(size) > in_pages(old_size);
@@ -395,7 +394,7 @@ HANDLER(call_mremap, void *from, size_t old_size, size_t size, int flags,
     return address;
 }
 
-HANDLER(call_msync, void *address, size_t size, int flags)
+SYSCALL(msync, void *address, size_t size, int flags)
 {
     const struct map *map = map_at((uintptr_t)address);
     /* The real call checks the alignment, the range and the flags. */
@@ -409,7 +408,7 @@ HANDLER(call_msync, void *address, size_t size, int flags)
 }
 
 /* Which pages are in memory is up to the real machine. */
-HANDLER(call_mincore, void *address, size_t size, unsigned char *pages)
+SYSCALL(mincore, void *address, size_t size, unsigned char *pages)
 {
     long result = result_of(mincore(address, size, pages));
     if (result == 0 && size > 0) {
@@ -417,10 +416,3 @@ HANDLER(call_mincore, void *address, size_t size, unsigned char *pages)
     }
     return result;
 }
-
-const struct call memory_calls[] = {
-    CALL(SYS_brk, call_brk),           CALL(SYS_mmap, call_mmap),
-    CALL(SYS_mprotect, call_mprotect), CALL(SYS_munmap, call_munmap),
-    CALL(SYS_mremap, call_mremap),     CALL(SYS_msync, call_msync),
-    CALL(SYS_mincore, call_mincore),   {0},
-};

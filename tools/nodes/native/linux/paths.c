@@ -202,7 +202,7 @@ static long open_stream(const struct resolved *resolved)
     return descriptors_add(description, 0);
 }
 
-HANDLER(call_openat, int folder, const char *path, int flags)
+SYSCALL(openat, int folder, const char *path, int flags)
 {
     struct resolved resolved;
     /* pthread_setname_np() writes the name of another thread there. */
@@ -256,7 +256,7 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
 }
 
 /* A real link counts as what it leads to. */
-HANDLER(call_newfstatat, int folder, const char *path, struct stat *status,
+SYSCALL(newfstatat, int folder, const char *path, struct stat *status,
         int flags)
 {
     struct resolved resolved;
@@ -271,13 +271,16 @@ HANDLER(call_newfstatat, int folder, const char *path, struct stat *status,
 
 /* This also serves the calls that set owners, permissions and times, which are
  * not kept. */
-HANDLER(call_faccessat, int folder, const char *path)
+SYSCALL(faccessat, int folder, const char *path)
 {
     struct stat status;
     return path == NULL ? 0 : call_newfstatat(folder, path, &status, 0);
 }
+SYSCALL_ALIAS(fchmodat, faccessat);
+SYSCALL_ALIAS(fchownat, faccessat);
+SYSCALL_ALIAS(utimensat, faccessat);
 
-HANDLER(call_readlinkat, int folder, const char *path, char *target, int room)
+SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
 {
     struct resolved resolved;
     struct stat status;
@@ -291,7 +294,7 @@ HANDLER(call_readlinkat, int folder, const char *path, char *target, int room)
     return error != 0 ? error : -EINVAL;
 }
 
-HANDLER(call_getcwd, char *path, size_t room)
+SYSCALL(getcwd, char *path, size_t room)
 {
     const char *folder = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
     size_t size = strlen(folder) + 1;
@@ -321,7 +324,7 @@ static char *without_dots(const char *path)
     return plain.bytes;
 }
 
-HANDLER(call_chdir, const char *path)
+SYSCALL(chdir, const char *path)
 {
     struct resolved resolved;
     struct stat status;
@@ -336,7 +339,7 @@ HANDLER(call_chdir, const char *path)
     return 0;
 }
 
-HANDLER(call_fchdir, int descriptor)
+SYSCALL(fchdir, int descriptor)
 {
     const struct description *folder = descriptors_get(descriptor);
     if (folder == NULL) {
@@ -349,7 +352,7 @@ HANDLER(call_fchdir, int descriptor)
 
 /* --- changing ------------------------------------------------------------- */
 
-HANDLER(call_mkdirat, int folder, const char *path)
+SYSCALL(mkdirat, int folder, const char *path)
 {
     struct resolved resolved;
     memory_write_back();
@@ -362,7 +365,7 @@ HANDLER(call_mkdirat, int folder, const char *path)
                : kernel_call("mkdir", "is", resolved.folder, resolved.name);
 }
 
-HANDLER(call_unlinkat, int folder, const char *path, int flags)
+SYSCALL(unlinkat, int folder, const char *path, int flags)
 {
     struct resolved resolved;
     long error =
@@ -394,14 +397,14 @@ static long give_name(const char *call, int old_folder, const char *old_path,
                        to.name);
 }
 
-HANDLER(call_renameat, int old_folder, const char *old_path, int new_folder,
+SYSCALL(renameat, int old_folder, const char *old_path, int new_folder,
         const char *new_path)
 {
     return give_name("rename", old_folder, old_path, new_folder, new_path,
                      true);
 }
 
-HANDLER(call_renameat2, int old_folder, const char *old_path, int new_folder,
+SYSCALL(renameat2, int old_folder, const char *old_path, int new_folder,
         const char *new_path, unsigned flags)
 {
     if (flags > RENAME_NOREPLACE) {
@@ -411,31 +414,32 @@ HANDLER(call_renameat2, int old_folder, const char *old_path, int new_folder,
                      flags == 0);
 }
 
-HANDLER(call_linkat, int old_folder, const char *old_path, int new_folder,
+SYSCALL(linkat, int old_folder, const char *old_path, int new_folder,
         const char *new_path)
 {
     return give_name("link", old_folder, old_path, new_folder, new_path, true);
 }
 
 /* A file system without symbolic links gives this error. */
-HANDLER_0(call_symlink)
+SYSCALL_0(symlink)
 {
     return process_unsupported("symbolic links", EPERM);
 }
+SYSCALL_ALIAS(symlinkat, symlink);
 
 /* --- older calls, without a folder ---------------------------------------- */
 
-HANDLER(call_open, const char *path, int flags)
+SYSCALL(open, const char *path, int flags)
 {
     return call_openat(AT_FDCWD, path, flags);
 }
 
-HANDLER(call_creat, const char *path)
+SYSCALL(creat, const char *path)
 {
     return call_open(path, O_WRONLY | O_CREAT | O_TRUNC);
 }
 
-HANDLER(call_truncate, const char *path, long size)
+SYSCALL(truncate, const char *path, long size)
 {
     long descriptor = call_open(path, O_WRONLY);
     if (descriptor < 0) {
@@ -448,84 +452,51 @@ HANDLER(call_truncate, const char *path, long size)
     return error;
 }
 
-HANDLER(call_stat, const char *path, struct stat *status)
+SYSCALL(stat, const char *path, struct stat *status)
 {
     return call_newfstatat(AT_FDCWD, path, status, 0);
 }
+SYSCALL_ALIAS(lstat, stat);
 
-HANDLER(call_access, const char *path)
+SYSCALL(access, const char *path)
 {
     return call_faccessat(AT_FDCWD, path);
 }
+SYSCALL_ALIAS(chmod, access);
+SYSCALL_ALIAS(chown, access);
 
-HANDLER(call_statfs, const char *path, struct statfs *status)
+SYSCALL(statfs, const char *path, struct statfs *status)
 {
     long error = call_access(path);
     return error != 0 ? error : files_statfs(status);
 }
 
-HANDLER(call_readlink, const char *path, char *target, int room)
+SYSCALL(readlink, const char *path, char *target, int room)
 {
     return call_readlinkat(AT_FDCWD, path, target, room);
 }
 
-HANDLER(call_mkdir, const char *path)
+SYSCALL(mkdir, const char *path)
 {
     return call_mkdirat(AT_FDCWD, path);
 }
 
-HANDLER(call_unlink, const char *path)
+SYSCALL(unlink, const char *path)
 {
     return call_unlinkat(AT_FDCWD, path, 0);
 }
 
-HANDLER(call_rmdir, const char *path)
+SYSCALL(rmdir, const char *path)
 {
     return call_unlinkat(AT_FDCWD, path, AT_REMOVEDIR);
 }
 
-HANDLER(call_rename, const char *old_path, const char *new_path)
+SYSCALL(rename, const char *old_path, const char *new_path)
 {
     return call_renameat(AT_FDCWD, old_path, AT_FDCWD, new_path);
 }
 
-HANDLER(call_link, const char *old_path, const char *new_path)
+SYSCALL(link, const char *old_path, const char *new_path)
 {
     return call_linkat(AT_FDCWD, old_path, AT_FDCWD, new_path);
 }
-
-const struct call paths_calls[] = {
-    CALL(SYS_openat, call_openat),
-    CALL(SYS_open, call_open),
-    CALL(SYS_creat, call_creat),
-    CALL(SYS_newfstatat, call_newfstatat),
-    CALL(SYS_stat, call_stat),
-    CALL(SYS_lstat, call_stat),
-    CALL(SYS_faccessat, call_faccessat),
-    CALL(SYS_fchmodat, call_faccessat),
-    CALL(SYS_fchownat, call_faccessat),
-    CALL(SYS_utimensat, call_faccessat),
-    CALL(SYS_access, call_access),
-    CALL(SYS_chmod, call_access),
-    CALL(SYS_chown, call_access),
-    CALL(SYS_readlinkat, call_readlinkat),
-    CALL(SYS_readlink, call_readlink),
-    CALL(SYS_getcwd, call_getcwd),
-    CALL(SYS_chdir, call_chdir),
-    CALL(SYS_fchdir, call_fchdir),
-    CALL(SYS_mkdirat, call_mkdirat),
-    CALL(SYS_mkdir, call_mkdir),
-    CALL(SYS_unlinkat, call_unlinkat),
-    CALL(SYS_unlink, call_unlink),
-    CALL(SYS_rmdir, call_rmdir),
-    CALL(SYS_renameat, call_renameat),
-    CALL(SYS_renameat2, call_renameat2),
-    CALL(SYS_rename, call_rename),
-    CALL(SYS_linkat, call_linkat),
-    CALL(SYS_link, call_link),
-    CALL(SYS_symlinkat, call_symlink),
-    CALL(SYS_symlink, call_symlink),
-    CALL(SYS_truncate, call_truncate),
-    CALL(SYS_statfs, call_statfs),
-    {0},
-};

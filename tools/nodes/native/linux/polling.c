@@ -92,13 +92,13 @@ static long wait_for_list(const struct poll_query *query, uint64_t until_ns)
                : -EFAULT;
 }
 
-HANDLER(call_poll, struct pollfd *list, unsigned count, int timeout_ms)
+SYSCALL(poll, struct pollfd *list, unsigned count, int timeout_ms)
 {
     return wait_for_list(&(struct poll_query){list, count},
                          clock_after_ms(timeout_ms));
 }
 
-HANDLER(call_ppoll, struct pollfd *list, unsigned count,
+SYSCALL(ppoll, struct pollfd *list, unsigned count,
         const struct timespec *timeout)
 {
     return clock_is_invalid(timeout)
@@ -149,7 +149,7 @@ static long look_at_sets(const void *query)
     return go_through_sets(query, false);
 }
 
-HANDLER(call_pselect6, int n_bits, void *reads, void *writes, void *exceptions,
+SYSCALL(pselect6, int n_bits, void *reads, void *writes, void *exceptions,
         struct timespec *timeout)
 {
     if (n_bits < 0 || clock_is_invalid(timeout)) {
@@ -166,7 +166,7 @@ HANDLER(call_pselect6, int n_bits, void *reads, void *writes, void *exceptions,
     return count < 0 ? count : go_through_sets(&query, true);
 }
 
-HANDLER(call_select, int n_bits, void *reads, void *writes, void *exceptions,
+SYSCALL(select, int n_bits, void *reads, void *writes, void *exceptions,
         struct timeval *timeout)
 {
     struct timespec span = {0, 0};
@@ -255,7 +255,7 @@ void polling_pass_on_edge(const struct description *description)
     }
 }
 
-HANDLER(call_epoll_create1, int flags)
+SYSCALL(epoll_create1, int flags)
 {
     if ((flags & ~EPOLL_CLOEXEC) != 0) {
         return -EINVAL;
@@ -267,12 +267,12 @@ HANDLER(call_epoll_create1, int flags)
     return descriptors_add(&epoll->base, flags);
 }
 
-HANDLER(call_epoll_create, int size)
+SYSCALL(epoll_create, int size)
 {
     return size <= 0 ? -EINVAL : call_epoll_create1(0);
 }
 
-HANDLER(call_epoll_ctl, int descriptor, int operation, int watched,
+SYSCALL(epoll_ctl, int descriptor, int operation, int watched,
         const struct epoll_event *event)
 {
     struct description *base = descriptors_get(descriptor);
@@ -368,30 +368,17 @@ static long wait_for_epoll(int descriptor, struct epoll_event *events, int most,
     return count;
 }
 
-HANDLER(call_epoll_wait, int descriptor, struct epoll_event *events, int most,
+SYSCALL(epoll_wait, int descriptor, struct epoll_event *events, int most,
         int timeout_ms)
 {
     return wait_for_epoll(descriptor, events, most, clock_after_ms(timeout_ms));
 }
+SYSCALL_ALIAS(epoll_pwait, epoll_wait);
 
-HANDLER(call_epoll_pwait2, int descriptor, struct epoll_event *events, int most,
+SYSCALL(epoll_pwait2, int descriptor, struct epoll_event *events, int most,
         const struct timespec *timeout)
 {
     return clock_is_invalid(timeout) ? -EINVAL
                                      : wait_for_epoll(descriptor, events, most,
                                                       clock_after_ns(timeout));
 }
-
-const struct call polling_calls[] = {
-    CALL(SYS_poll, call_poll),
-    CALL(SYS_ppoll, call_ppoll),
-    CALL(SYS_select, call_select),
-    CALL(SYS_pselect6, call_pselect6),
-    CALL(SYS_epoll_create, call_epoll_create),
-    CALL(SYS_epoll_create1, call_epoll_create1),
-    CALL(SYS_epoll_ctl, call_epoll_ctl),
-    CALL(SYS_epoll_wait, call_epoll_wait),
-    CALL(SYS_epoll_pwait, call_epoll_wait),
-    CALL(SYS_epoll_pwait2, call_epoll_pwait2),
-    {0},
-};

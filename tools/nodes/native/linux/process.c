@@ -65,7 +65,7 @@ char *process_take_warning(void)
     return warning;
 }
 
-HANDLER(call_exit_group, int status)
+SYSCALL(exit_group, int status)
 {
     hooks.exit(status & 0xff);
     return 0;
@@ -81,7 +81,7 @@ void process_random_bytes(void *bytes, size_t size)
     }
 }
 
-HANDLER(call_getrandom, void *bytes, size_t size, unsigned flags)
+SYSCALL(getrandom, void *bytes, size_t size, unsigned flags)
 {
     if ((flags & ~(unsigned)(GRND_NONBLOCK | GRND_RANDOM | GRND_INSECURE)) !=
         0) {
@@ -91,25 +91,30 @@ HANDLER(call_getrandom, void *bytes, size_t size, unsigned flags)
     return (long)size;
 }
 
-HANDLER_0(call_getpid)
+SYSCALL_0(getpid)
 {
     return machine.process;
 }
+SYSCALL_ALIAS(getpgrp, getpid);
+SYSCALL_ALIAS(getpgid, getpid);
+SYSCALL_ALIAS(getsid, getpid);
+SYSCALL_ALIAS(setsid, getpid);
 
-HANDLER(call_getresuid, uid_t *real, uid_t *effective, uid_t *saved)
+SYSCALL(getresuid, uid_t *real, uid_t *effective, uid_t *saved)
 {
     *real = *effective = *saved = PROCESS_USER;
     return 0;
 }
+SYSCALL_ALIAS(getresgid, getresuid);
 
-HANDLER(call_umask, unsigned mask)
+SYSCALL(umask, unsigned mask)
 {
     unsigned before = process.mask;
     process.mask = mask & 0777;
     return before;
 }
 
-HANDLER(call_uname, struct utsname *names)
+SYSCALL(uname, struct utsname *names)
 {
     *names = (struct utsname){.sysname = "Linux",
                               .release = "4.9.0",
@@ -120,7 +125,7 @@ HANDLER(call_uname, struct utsname *names)
     return 0;
 }
 
-HANDLER(call_sysinfo, struct sysinfo *facts)
+SYSCALL(sysinfo, struct sysinfo *facts)
 {
     *facts = (struct sysinfo){.uptime = (long)(machine.now_ns / NS_PER_S),
                               .totalram = (uint64_t)SIM_KERNEL_MEMORY_MIB << 20,
@@ -130,7 +135,7 @@ HANDLER(call_sysinfo, struct sysinfo *facts)
 }
 
 /* A limit can be raised, as if the deployment had allowed it. */
-HANDLER(call_prlimit64, int id, unsigned resource, const struct rlimit *wanted,
+SYSCALL(prlimit64, int id, unsigned resource, const struct rlimit *wanted,
         struct rlimit *old)
 {
     (void)id;
@@ -152,17 +157,17 @@ HANDLER(call_prlimit64, int id, unsigned resource, const struct rlimit *wanted,
     return 0;
 }
 
-HANDLER(call_getrlimit, unsigned resource, struct rlimit *limit)
+SYSCALL(getrlimit, unsigned resource, struct rlimit *limit)
 {
     return call_prlimit64(0, resource, NULL, limit);
 }
 
-HANDLER(call_setrlimit, unsigned resource, const struct rlimit *limit)
+SYSCALL(setrlimit, unsigned resource, const struct rlimit *limit)
 {
     return call_prlimit64(0, resource, limit, NULL);
 }
 
-HANDLER(call_sched_getaffinity, int id, unsigned room, void *set)
+SYSCALL(sched_getaffinity, int id, unsigned room, void *set)
 {
     (void)id;
     /* With two, Go's sweeper spins without a call while the thread that ends a
@@ -175,7 +180,7 @@ HANDLER(call_sched_getaffinity, int id, unsigned room, void *set)
     return sizeof processors;
 }
 
-HANDLER(call_getcpu, unsigned *processor, unsigned *memory_node)
+SYSCALL(getcpu, unsigned *processor, unsigned *memory_node)
 {
     if (processor != NULL) {
         *processor = 0;
@@ -186,14 +191,14 @@ HANDLER(call_getcpu, unsigned *processor, unsigned *memory_node)
     return 0;
 }
 
-HANDLER(call_sched_getparam, int id, int *priority)
+SYSCALL(sched_getparam, int id, int *priority)
 {
     (void)id;
     *priority = 0;
     return 0;
 }
 
-HANDLER(call_prctl, int option, char *name)
+SYSCALL(prctl, int option, char *name)
 {
     if (option == PR_SET_NAME) {
         strncpy(current->name, name, sizeof current->name - 1);
@@ -206,7 +211,7 @@ HANDLER(call_prctl, int option, char *name)
     return 0;
 }
 
-HANDLER(call_capget, const void *header, void *sets)
+SYSCALL(capget, const void *header, void *sets)
 {
     (void)header;
     if (sets != NULL) {
@@ -215,7 +220,7 @@ HANDLER(call_capget, const void *header, void *sets)
     return 0;
 }
 
-HANDLER(call_alarm, unsigned seconds)
+SYSCALL(alarm, unsigned seconds)
 {
     if (seconds > 0) {
         kit_refuse("a timer that sends a signal, such as alarm()");
@@ -223,63 +228,39 @@ HANDLER(call_alarm, unsigned seconds)
     return 0;
 }
 
-const struct call process_calls[] = {
-    CALL(SYS_exit_group, call_exit_group),
-    CALL(SYS_getrandom, call_getrandom),
-    CALL(SYS_getpid, call_getpid),
-    CALL(SYS_getpgrp, call_getpid),
-    CALL(SYS_getpgid, call_getpid),
-    CALL(SYS_getsid, call_getpid),
-    CALL(SYS_setsid, call_getpid),
-    RETURNS(SYS_getppid, 1),
-    RETURNS(SYS_getuid, PROCESS_USER),
-    RETURNS(SYS_geteuid, PROCESS_USER),
-    RETURNS(SYS_getgid, PROCESS_USER),
-    RETURNS(SYS_getegid, PROCESS_USER),
-    CALL(SYS_getresuid, call_getresuid),
-    CALL(SYS_getresgid, call_getresuid),
-    CALL(SYS_umask, call_umask),
-    CALL(SYS_uname, call_uname),
-    CALL(SYS_sysinfo, call_sysinfo),
-    CALL(SYS_getrlimit, call_getrlimit),
-    CALL(SYS_setrlimit, call_setrlimit),
-    CALL(SYS_prlimit64, call_prlimit64),
-    CALL(SYS_sched_getaffinity, call_sched_getaffinity),
-    CALL(SYS_getcpu, call_getcpu),
-    CALL(SYS_sched_getparam, call_sched_getparam),
-    /* This is the kernel's form of a niceness of 0. */
-    RETURNS(SYS_getpriority, 20),
-    CALL(SYS_prctl, call_prctl),
-    CALL(SYS_capget, call_capget),
-    RETURNS(SYS_wait4, -ECHILD),
-    CALL(SYS_alarm, call_alarm),
-    RETURNS(SYS_getgroups, 0),
-    RETURNS(SYS_sched_getscheduler, 0),
-    RETURNS(SYS_sched_get_priority_min, 0),
-    RETURNS(SYS_sched_get_priority_max, 0),
-    RETURNS(SYS_sched_setaffinity, 0),
-    RETURNS(SYS_sched_setscheduler, 0),
-    RETURNS(SYS_set_robust_list, 0),
-    RETURNS(SYS_setpriority, 0),
-    RETURNS(SYS_setpgid, 0),
-    RETURNS(SYS_ioprio_set, 0),
-    RETURNS(SYS_mlock, 0),
-    RETURNS(SYS_mlockall, 0),
-    RETURNS(SYS_munlock, 0),
-    /* Older versions of Linux lack these too, so callers can do without. */
-    RETURNS(SYS_clone3, -ENOSYS),
-    RETURNS(SYS_close_range, -ENOSYS),
-    RETURNS(SYS_copy_file_range, -ENOSYS),
-    RETURNS(SYS_faccessat2, -ENOSYS),
-    RETURNS(SYS_get_mempolicy, -ENOSYS),
-    RETURNS(SYS_io_uring_setup, -ENOSYS),
-    RETURNS(SYS_landlock_create_ruleset, -ENOSYS),
-    RETURNS(SYS_membarrier, -ENOSYS),
-    RETURNS(SYS_openat2, -ENOSYS),
-    RETURNS(SYS_perf_event_open, -ENOSYS),
-    RETURNS(SYS_pidfd_open, -ENOSYS),
-    RETURNS(SYS_pkey_alloc, -ENOSYS),
-    RETURNS(SYS_rseq, -ENOSYS),
-    RETURNS(SYS_statx, -ENOSYS),
-    {0},
-};
+SYSCALL_RETURNS(getppid, 1);
+SYSCALL_RETURNS(getuid, PROCESS_USER);
+SYSCALL_RETURNS(geteuid, PROCESS_USER);
+SYSCALL_RETURNS(getgid, PROCESS_USER);
+SYSCALL_RETURNS(getegid, PROCESS_USER);
+SYSCALL_RETURNS(getpriority, 20); /* Linux's form of a niceness of 0 */
+SYSCALL_RETURNS(wait4, -ECHILD);
+SYSCALL_RETURNS(getgroups, 0);
+SYSCALL_RETURNS(sched_getscheduler, 0);
+SYSCALL_RETURNS(sched_get_priority_min, 0);
+SYSCALL_RETURNS(sched_get_priority_max, 0);
+SYSCALL_RETURNS(sched_setaffinity, 0);
+SYSCALL_RETURNS(sched_setscheduler, 0);
+SYSCALL_RETURNS(set_robust_list, 0);
+SYSCALL_RETURNS(setpriority, 0);
+SYSCALL_RETURNS(setpgid, 0);
+SYSCALL_RETURNS(ioprio_set, 0);
+SYSCALL_RETURNS(mlock, 0);
+SYSCALL_RETURNS(mlockall, 0);
+SYSCALL_RETURNS(munlock, 0);
+
+/* Older versions of Linux lack these too, so callers can do without. */
+SYSCALL_RETURNS(clone3, -ENOSYS);
+SYSCALL_RETURNS(close_range, -ENOSYS);
+SYSCALL_RETURNS(copy_file_range, -ENOSYS);
+SYSCALL_RETURNS(faccessat2, -ENOSYS);
+SYSCALL_RETURNS(get_mempolicy, -ENOSYS);
+SYSCALL_RETURNS(io_uring_setup, -ENOSYS);
+SYSCALL_RETURNS(landlock_create_ruleset, -ENOSYS);
+SYSCALL_RETURNS(membarrier, -ENOSYS);
+SYSCALL_RETURNS(openat2, -ENOSYS);
+SYSCALL_RETURNS(perf_event_open, -ENOSYS);
+SYSCALL_RETURNS(pidfd_open, -ENOSYS);
+SYSCALL_RETURNS(pkey_alloc, -ENOSYS);
+SYSCALL_RETURNS(rseq, -ENOSYS);
+SYSCALL_RETURNS(statx, -ENOSYS);

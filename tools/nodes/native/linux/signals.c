@@ -93,7 +93,7 @@ static long send_signal(bool is_to_self, int signal)
 }
 
 /* A signal that this thread blocks would go to another one. */
-HANDLER(call_kill, int process, int signal)
+SYSCALL(kill, int process, int signal)
 {
     bool is_blocked = signal > 0 && signal < N_SIGNALS &&
                       (current->blocked_signals & bit_of(signal)) != 0;
@@ -102,7 +102,7 @@ HANDLER(call_kill, int process, int signal)
                : -ESRCH;
 }
 
-HANDLER(call_tgkill, int process, int thread, int signal)
+SYSCALL(tgkill, int process, int thread, int signal)
 {
     const struct thread *other = threads_find(thread);
     (void)process;
@@ -114,7 +114,7 @@ HANDLER(call_tgkill, int process, int thread, int signal)
     return is_lost ? 0 : send_signal(other == current, signal);
 }
 
-HANDLER(call_rt_sigaction, int signal, const struct action *wanted,
+SYSCALL(rt_sigaction, int signal, const struct action *wanted,
         struct action *old)
 {
     if (signal < 1 || signal >= N_SIGNALS ||
@@ -131,7 +131,7 @@ HANDLER(call_rt_sigaction, int signal, const struct action *wanted,
     return 0;
 }
 
-HANDLER(call_rt_sigprocmask, int how, const uint64_t *set, uint64_t *old)
+SYSCALL(rt_sigprocmask, int how, const uint64_t *set, uint64_t *old)
 {
     uint64_t before = current->blocked_signals;
     if (set != NULL) {
@@ -159,14 +159,14 @@ HANDLER(call_rt_sigprocmask, int how, const uint64_t *set, uint64_t *old)
     return 0;
 }
 
-HANDLER(call_rt_sigpending, uint64_t *set)
+SYSCALL(rt_sigpending, uint64_t *set)
 {
     *set = current->pending_signals;
     return 0;
 }
 
 /* Every handler runs on the kit's stack, and Go checks where it runs. */
-HANDLER(call_sigaltstack, const stack_t *wanted, stack_t *old)
+SYSCALL(sigaltstack, const stack_t *wanted, stack_t *old)
 {
     const stack_t before = current->signal_stack;
     if (wanted != NULL && (wanted->ss_flags & SS_DISABLE) != 0) {
@@ -184,13 +184,14 @@ HANDLER(call_sigaltstack, const stack_t *wanted, stack_t *old)
     return 0;
 }
 
-HANDLER_0(call_pause)
+SYSCALL_0(pause)
 {
     threads_wait(SLEEPS, NEVER);
     return -EINTR;
 }
+SYSCALL_ALIAS(rt_sigsuspend, pause);
 
-HANDLER(call_rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
+SYSCALL(rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
         const struct timespec *timeout)
 {
     if (clock_is_invalid(timeout)) {
@@ -206,16 +207,3 @@ HANDLER(call_rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
     }
     return signal;
 }
-
-const struct call signals_calls[] = {
-    CALL(SYS_kill, call_kill),
-    CALL(SYS_tgkill, call_tgkill),
-    CALL(SYS_rt_sigaction, call_rt_sigaction),
-    CALL(SYS_rt_sigprocmask, call_rt_sigprocmask),
-    CALL(SYS_rt_sigpending, call_rt_sigpending),
-    CALL(SYS_sigaltstack, call_sigaltstack),
-    CALL(SYS_pause, call_pause),
-    CALL(SYS_rt_sigsuspend, call_pause),
-    CALL(SYS_rt_sigtimedwait, call_rt_sigtimedwait),
-    {0},
-};

@@ -215,7 +215,7 @@ static long receive(int descriptor, struct transfer *transfer, void *address,
            ((transfer->flags & MSG_TRUNC) != 0 ? (long)transfer->n_lost : 0);
 }
 
-HANDLER(call_recvfrom, int descriptor, void *data, size_t room, int flags,
+SYSCALL(recvfrom, int descriptor, void *data, size_t room, int flags,
         void *address, int *address_size)
 {
     struct transfer transfer = {
@@ -223,7 +223,7 @@ HANDLER(call_recvfrom, int descriptor, void *data, size_t room, int flags,
     return receive(descriptor, &transfer, address, address_size);
 }
 
-HANDLER(call_sendto, int descriptor, void *data, size_t size, int flags,
+SYSCALL(sendto, int descriptor, void *data, size_t size, int flags,
         const void *address, int address_size)
 {
     struct transfer transfer = {.data = data, .size = size, .flags = flags};
@@ -248,7 +248,7 @@ static long check_message(const struct msghdr *message)
                : vector_check(message->msg_iov, message->msg_iovlen);
 }
 
-HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
+SYSCALL(recvmsg, int descriptor, struct msghdr *message, int flags)
 {
     long error = check_message(message);
     if (error != 0) {
@@ -267,7 +267,7 @@ HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
     return size;
 }
 
-HANDLER(call_sendmsg, int descriptor, const struct msghdr *message, int flags)
+SYSCALL(sendmsg, int descriptor, const struct msghdr *message, int flags)
 {
     struct sim_text all = {0};
     long error = check_message(message);
@@ -295,7 +295,7 @@ static long count_first(struct mmsghdr *first, long size)
     return size < 0 ? size : 1;
 }
 
-HANDLER(call_recvmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
+SYSCALL(recvmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
         int flags)
 {
     return count == 0 ? 0
@@ -304,7 +304,7 @@ HANDLER(call_recvmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
                                                  flags & ~MSG_WAITFORONE));
 }
 
-HANDLER(call_sendmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
+SYSCALL(sendmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
         int flags)
 {
     return count == 0
@@ -312,13 +312,3 @@ HANDLER(call_sendmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
                : count_first(messages, call_sendmsg(descriptor,
                                                     &messages->msg_hdr, flags));
 }
-
-const struct call socket_messages_calls[] = {
-    CALL(SYS_recvfrom, call_recvfrom),
-    CALL(SYS_sendto, call_sendto),
-    CALL(SYS_recvmsg, call_recvmsg),
-    CALL(SYS_sendmsg, call_sendmsg),
-    CALL(SYS_recvmmsg, call_recvmmsg),
-    CALL(SYS_sendmmsg, call_sendmmsg),
-    {0},
-};

@@ -64,7 +64,7 @@ static long set_timeout(uint64_t *timeout_ns, struct timeval time)
     return 0;
 }
 
-HANDLER(call_setsockopt, int descriptor, int level, int name, const void *bytes,
+SYSCALL(setsockopt, int descriptor, int level, int name, const void *bytes,
         int size)
 {
     union value value;
@@ -165,8 +165,7 @@ static size_t get(struct socket *socket, int level, int name,
     }
 }
 
-HANDLER(call_getsockopt, int descriptor, int level, int name, void *bytes,
-        int *size)
+SYSCALL(getsockopt, int descriptor, int level, int name, void *bytes, int *size)
 {
     union value value;
     long error = 0;
@@ -183,9 +182,3 @@ HANDLER(call_getsockopt, int descriptor, int level, int name, void *bytes,
     memcpy(bytes, &value, (size_t)*size);
     return 0;
 }
-
-const struct call socket_options_calls[] = {
-    CALL(SYS_setsockopt, call_setsockopt),
-    CALL(SYS_getsockopt, call_getsockopt),
-    {0},
-};

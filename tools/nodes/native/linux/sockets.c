@@ -22,7 +22,7 @@ static struct socket *new_socket(long number, int family, int type, int flags)
 
 /* --- names ---------------------------------------------------------------- */
 
-HANDLER(call_getsockname, int descriptor, void *address, int *size)
+SYSCALL(getsockname, int descriptor, void *address, int *size)
 {
     long error = 0;
     const struct socket *socket = socket_at(descriptor, &error);
@@ -38,7 +38,7 @@ HANDLER(call_getsockname, int descriptor, void *address, int *size)
     return socket_write_address(socket, own, address, size);
 }
 
-HANDLER(call_getpeername, int descriptor, void *address, int *size)
+SYSCALL(getpeername, int descriptor, void *address, int *size)
 {
     long error = 0;
     const struct socket *socket = socket_at(descriptor, &error);
@@ -63,7 +63,7 @@ static int flags_of(int type)
 }
 
 /* Without netlink, the C library assumes that both kinds of IP are usable. */
-HANDLER(call_socket, int family, int type_and_flags, int protocol)
+SYSCALL(socket, int family, int type_and_flags, int protocol)
 {
     int type = type_and_flags & ~TYPE_FLAGS;
     if (family == AF_NETLINK && machine.is_go) {
@@ -102,7 +102,7 @@ static long add_pair(int *descriptors, int type, int flags)
     return descriptors[1] < 0 ? descriptors[1] : 0;
 }
 
-HANDLER(call_socketpair, int family, int type_and_flags, int protocol,
+SYSCALL(socketpair, int family, int type_and_flags, int protocol,
         int *descriptors)
 {
     int type = type_and_flags & ~TYPE_FLAGS;
@@ -116,7 +116,7 @@ HANDLER(call_socketpair, int family, int type_and_flags, int protocol,
     return add_pair(descriptors, type, type_and_flags);
 }
 
-HANDLER(call_pipe2, int *descriptors, int flags)
+SYSCALL(pipe2, int *descriptors, int flags)
 {
     if ((flags & ~(O_CLOEXEC | O_NONBLOCK | O_DIRECT)) != 0) {
         return -EINVAL;
@@ -125,7 +125,7 @@ HANDLER(call_pipe2, int *descriptors, int flags)
     return add_pair(descriptors, 0, flags);
 }
 
-HANDLER(call_pipe, int *descriptors)
+SYSCALL(pipe, int *descriptors)
 {
     return call_pipe2(descriptors, 0);
 }
@@ -170,7 +170,7 @@ static bool needs_spare_port(int type, struct address address, unsigned kinds)
     return is_taken;
 }
 
-HANDLER(call_bind, int descriptor, const struct sockaddr *bytes, int size)
+SYSCALL(bind, int descriptor, const struct sockaddr *bytes, int size)
 {
     struct address address;
     long error = 0;
@@ -209,7 +209,7 @@ HANDLER(call_bind, int descriptor, const struct sockaddr *bytes, int size)
     return 0;
 }
 
-HANDLER(call_listen, int descriptor, int backlog)
+SYSCALL(listen, int descriptor, int backlog)
 {
     long error = 0;
     struct socket *socket = socket_at(descriptor, &error);
@@ -254,7 +254,7 @@ static long try_accept(struct description *base, void *argument)
     return descriptors_add(&socket->base, request->flags);
 }
 
-HANDLER(call_accept4, int descriptor, void *address, int *size, int flags)
+SYSCALL(accept4, int descriptor, void *address, int *size, int flags)
 {
     long error = 0;
     struct socket *listener = socket_at(descriptor, &error);
@@ -268,7 +268,7 @@ HANDLER(call_accept4, int descriptor, void *address, int *size, int flags)
                      &(struct accept_request){address, size, flags});
 }
 
-HANDLER(call_accept, int descriptor, void *address, int *size)
+SYSCALL(accept, int descriptor, void *address, int *size)
 {
     return call_accept4(descriptor, address, size, 0);
 }
@@ -299,7 +299,7 @@ static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
     return error;
 }
 
-HANDLER(call_connect, int descriptor, const struct sockaddr *bytes, int size)
+SYSCALL(connect, int descriptor, const struct sockaddr *bytes, int size)
 {
     struct address address;
     long error = 0;
@@ -336,7 +336,7 @@ struct description *sockets_dial(uint32_t node, uint16_t port,
     return &socket->base;
 }
 
-HANDLER(call_shutdown, int descriptor, int how)
+SYSCALL(shutdown, int descriptor, int how)
 {
     long error = 0;
     const struct socket *socket = socket_at(descriptor, &error);
@@ -344,19 +344,3 @@ HANDLER(call_shutdown, int descriptor, int how)
                ? error
                : kernel_call("shutdown", "ii", socket->base.number, how);
 }
-
-const struct call sockets_calls[] = {
-    CALL(SYS_socket, call_socket),
-    CALL(SYS_socketpair, call_socketpair),
-    CALL(SYS_pipe, call_pipe),
-    CALL(SYS_pipe2, call_pipe2),
-    CALL(SYS_bind, call_bind),
-    CALL(SYS_listen, call_listen),
-    CALL(SYS_accept, call_accept),
-    CALL(SYS_accept4, call_accept4),
-    CALL(SYS_connect, call_connect),
-    CALL(SYS_shutdown, call_shutdown),
-    CALL(SYS_getsockname, call_getsockname),
-    CALL(SYS_getpeername, call_getpeername),
-    {0},
-};

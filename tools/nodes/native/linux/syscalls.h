@@ -1,4 +1,4 @@
-/* The form of a handler of a system call, and the table of all handlers. */
+/* Defines the handlers of system calls, and dispatches calls to them. */
 #ifndef NATIVE_SYSCALLS_H
 #define NATIVE_SYSCALLS_H
 
@@ -19,41 +19,49 @@ union argument {
 /* Returns the result of a system call, or minus the number of an error. */
 typedef long (*call_function)(const union argument *a);
 
-/* A row of a table of system calls. An empty one ends the table. */
-struct call {
-    int number;
-    call_function function;
-    long result; /* Result of a call without a function. */
-};
-
-/* HANDLER(call_read, int descriptor, void *data, size_t size) begins a static
- * function with these parameters, which returns what a call_function does. Each
- * parameter is an int, unsigned, long, size_t or pointer. HANDLER_0(name) has
- * none. CALL(SYS_read, call_read) is the handler's row in a table. */
-#define HANDLER(name, ...)                                                     \
-    static long name(__VA_ARGS__);                                             \
+/* SYSCALL(read, int descriptor, void *data, size_t size) begins the static
+ * function call_read(), which handles SYS_read and returns what a call_function
+ * does. Each parameter is an int, unsigned, long, size_t or pointer.
+ * SYSCALL_0(name) has none. */
+#define SYSCALL(name, ...)                                                     \
+    static long call_##name(__VA_ARGS__);                                      \
     static long name##_from_registers(const union argument *a)                 \
     {                                                                          \
-        return name(SEVENTH(__VA_ARGS__, TAKE_6, TAKE_5, TAKE_4, TAKE_3,       \
-                            TAKE_2, TAKE_1, 0)(a, __VA_ARGS__));               \
+        return call_##name(SEVENTH(__VA_ARGS__, TAKE_6, TAKE_5, TAKE_4,        \
+                                   TAKE_3, TAKE_2, TAKE_1,                     \
+                                   0)(a, __VA_ARGS__));                        \
     }                                                                          \
-    static long name(__VA_ARGS__)
+    REGISTER(SYS_##name, name##_from_registers, 0);                            \
+    static long call_##name(__VA_ARGS__)
 
-#define HANDLER_0(name)                                                        \
-    static long name(void);                                                    \
+#define SYSCALL_0(name)                                                        \
+    static long call_##name(void);                                             \
     static long name##_from_registers(const union argument *a)                 \
     {                                                                          \
         (void)a;                                                               \
-        return name();                                                         \
+        return call_##name();                                                  \
     }                                                                          \
-    static long name(void)
+    REGISTER(SYS_##name, name##_from_registers, 0);                            \
+    static long call_##name(void)
+
+/* Lets the handler of `other`, in the same file, handle this call too. */
+#define SYSCALL_ALIAS(name, other)                                             \
+    REGISTER(SYS_##name, other##_from_registers, 0)
+
+/* Defines a call that has no effect, and always returns the same. */
+#define SYSCALL_RETURNS(name, result) REGISTER(SYS_##name, NULL, result)
+
+/* This runs before main(). Its last line takes the semicolon. */
+#define REGISTER(number, function, result)                                     \
+    __attribute__((constructor)) static void register_##number(void)           \
+    {                                                                          \
+        syscalls_register(number, function, result);                           \
+    }                                                                          \
+    _Static_assert((number) < N_SYSCALLS, "the number is too high")
+
+#define N_SYSCALLS 512
 
 /* clang-format off */
-#define CALL(number, name) {number, name##_from_registers, 0}
-
-/* The row of a call that has no effect, and always returns the same. */
-#define RETURNS(number, result) {number, NULL, result}
-
 /* TAKE_1 picks the member of a register that has the parameter's type. */
 #define TAKE_1(a, parameter)                                                   \
     _Generic((void (*)(parameter))0,                                           \
@@ -70,13 +78,8 @@ struct call {
 #define TAKE_6(a, first, ...) TAKE_1(a, first), TAKE_5((a) + 1, __VA_ARGS__)
 #define SEVENTH(a, b, c, d, e, f, seventh, ...) seventh
 
-/* Each file that handles calls has such a table, and trap.c registers it. */
-extern const struct call aio_calls[], clock_calls[], counters_calls[],
-    descriptors_calls[], files_calls[], memory_calls[], paths_calls[],
-    polling_calls[], process_calls[], signals_calls[], socket_messages_calls[],
-    socket_options_calls[], sockets_calls[], thread_calls[];
-
-void syscalls_register(const struct call *table);
+/* Without a function, the call returns `result`. */
+void syscalls_register(int number, call_function function, long result);
 
 /* Carries out a system call, as if the current thread had made it. */
 long syscalls_call(int number, const union argument *a);

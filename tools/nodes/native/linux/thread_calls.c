@@ -28,7 +28,7 @@ static long wait_for_futex(const int *futex, int expected, unsigned bits,
 
 /* `value` is what a wait expects, or how many threads to wake. Only for a wait
  * is `timeout` a pointer. */
-HANDLER(call_futex, const int *futex, int flags, int value,
+SYSCALL(futex, const int *futex, int flags, int value,
         const struct timespec *timeout, const int *second_futex, unsigned bits)
 {
     int operation = flags & FUTEX_CMD_MASK;
@@ -74,16 +74,19 @@ static void enter_clone(void *argument)
     threads_enter(&registers);
 }
 
-HANDLER_0(call_fork)
+SYSCALL_0(fork)
 {
     if (machine.is_go) { /* Its libraries ask such programs as getconf. */
         return process_unsupported("child processes", EAGAIN);
     }
     kit_refuse("child processes. Start the server itself, in the foreground");
 }
+SYSCALL_ALIAS(vfork, fork);
+SYSCALL_ALIAS(execve, fork);
+SYSCALL_ALIAS(execveat, fork);
 
-HANDLER(call_clone, size_t flags, long stack, int *id_for_parent,
-        int *id_for_child, uintptr_t tls)
+SYSCALL(clone, size_t flags, long stack, int *id_for_parent, int *id_for_child,
+        uintptr_t tls)
 {
     if ((flags & CLONE_THREAD) == 0) {
         return call_fork();
@@ -106,7 +109,7 @@ HANDLER(call_clone, size_t flags, long stack, int *id_for_parent,
     return id;
 }
 
-HANDLER_0(call_exit)
+SYSCALL_0(exit)
 {
     if (current->clear_tid != NULL) {
         *current->clear_tid = 0;
@@ -117,18 +120,18 @@ HANDLER_0(call_exit)
     return 0;
 }
 
-HANDLER_0(call_gettid)
+SYSCALL_0(gettid)
 {
     return current->id;
 }
 
-HANDLER(call_set_tid_address, int *clear_tid)
+SYSCALL(set_tid_address, int *clear_tid)
 {
     current->clear_tid = clear_tid;
     return current->id;
 }
 
-HANDLER_0(call_sched_yield)
+SYSCALL_0(sched_yield)
 {
     threads_poll();
     threads_yield();
@@ -136,7 +139,7 @@ HANDLER_0(call_sched_yield)
 }
 
 /* A thread that holds another lock may be in the middle of a change. */
-HANDLER(call_lock, const int *n_held)
+SYSCALL(inside_lock, const int *n_held)
 {
     preempt_note_locks(n_held);
     if (*n_held == 0) {
@@ -147,7 +150,7 @@ HANDLER(call_lock, const int *n_held)
     return 0;
 }
 
-HANDLER(call_arch_prctl, int operation, uintptr_t *address)
+SYSCALL(arch_prctl, int operation, uintptr_t *address)
 {
     if (operation == ARCH_SET_FS) {
         current->tls = (uintptr_t)address;
@@ -158,19 +161,3 @@ HANDLER(call_arch_prctl, int operation, uintptr_t *address)
     }
     return 0;
 }
-
-const struct call thread_calls[] = {
-    CALL(SYS_futex, call_futex),
-    CALL(SYS_clone, call_clone),
-    CALL(SYS_fork, call_fork),
-    CALL(SYS_vfork, call_fork),
-    CALL(SYS_execve, call_fork),
-    CALL(SYS_execveat, call_fork),
-    CALL(SYS_exit, call_exit),
-    CALL(SYS_gettid, call_gettid),
-    CALL(SYS_set_tid_address, call_set_tid_address),
-    CALL(SYS_sched_yield, call_sched_yield),
-    CALL(INSIDE_LOCK_CALL, call_lock),
-    CALL(SYS_arch_prctl, call_arch_prctl),
-    {0},
-};

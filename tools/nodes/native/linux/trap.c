@@ -160,16 +160,6 @@ void trap_begin(void)
 {
     static const int signals[] = {SIGSYS, SIGSEGV, SIGBUS,  SIGILL,
                                   SIGFPE, SIGTRAP, SIGWINCH};
-    const struct call *const tables[] = {
-        signals_calls,         clock_calls,          counters_calls,
-        descriptors_calls,     files_calls,          memory_calls,
-        paths_calls,           polling_calls,        process_calls,
-        sockets_calls,         thread_calls,         aio_calls,
-        socket_messages_calls, socket_options_calls,
-    };
-    for (size_t i = 0; i < sizeof tables / sizeof(struct call *); i++) {
-        syscalls_register(tables[i]);
-    }
     __asm__("rdfsbase %0" : "=r"(kit_tls));
     trap.traces = getenv("RAFTSIM_CALLS") != NULL;
     const struct sigaction action = {.sa_sigaction = on_signal,
