@@ -364,23 +364,22 @@ int64_t files__rmdir(struct sim_kernel *kernel,
 }
 
 /* Follows the paths of something that exists, and of its new name. */
-static int64_t find_both(struct sim_kernel *kernel, struct path old_path,
-                         struct path new_path, struct lookup *from,
-                         struct lookup *to)
+static int64_t find_both(struct sim_kernel *kernel,
+                         const struct sim_call_value *arguments,
+                         struct lookup *from, struct lookup *to)
 {
-    int64_t error = find_existing(kernel, old_path, from);
-    error = error != 0 ? error : find(kernel, new_path, false, to);
+    int64_t error = find_existing(kernel, path_at(arguments), from);
+    error =
+        error != 0 ? error : find(kernel, path_at(&arguments[2]), false, to);
     return error == 0 && to->folder->n_links == 0 ? -LINUX_ENOENT : error;
 }
 
 int64_t files__link(struct sim_kernel *kernel,
                     const struct sim_call_value *arguments)
 {
-    const struct path old_path = path_at(&arguments[0]);
-    const struct path new_path = path_at(&arguments[2]);
     struct lookup from;
     struct lookup to;
-    int64_t error = find_both(kernel, old_path, new_path, &from, &to);
+    int64_t error = find_both(kernel, arguments, &from, &to);
     if (error != 0) {
         return error;
     }
@@ -433,17 +432,15 @@ static void complete(const struct sim_kernel *kernel, struct sim_inode *inode,
 int64_t files__rename(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
-    const struct path old_path = path_at(&arguments[0]);
-    const struct path new_path = path_at(&arguments[2]);
     struct lookup from;
     struct lookup to;
-    int64_t error = find_both(kernel, old_path, new_path, &from, &to);
+    int64_t error = find_both(kernel, arguments, &from, &to);
     error = error != 0 ? error : check_rename(&from, &to);
     if (error == 0 && from.inode != to.inode) {
         complete(kernel, from.inode, to.inode);
         sim_fs_rename(kernel->fs, from.folder, from.name, to.folder, to.name);
         from.folder->modified_us = to.folder->modified_us = kernel->call_us;
-        set_label(from.inode, new_path);
+        set_label(from.inode, path_at(&arguments[2]));
     }
     return error;
 }

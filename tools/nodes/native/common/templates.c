@@ -99,17 +99,14 @@ static const char *put_one(struct sim_text *result, const char *at,
         sim_text_add(result, "%lld", (long long)number);
         return end;
     }
-    if (values->key != NULL && skip(&at, "{key}")) {
-        sim_text_put(result, values->key);
-        return at;
-    }
-    if (values->value != NULL && skip(&at, "{value}")) {
-        sim_text_put(result, values->value);
-        return at;
-    }
-    if (values->found != NULL && skip(&at, "{found}")) {
-        sim_text_put(result, values->found);
-        return at;
+    const char *const texts[][2] = {{"{key}", values->key},
+                                    {"{value}", values->value},
+                                    {"{found}", values->found}};
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        if (texts[i][1] != NULL && skip(&at, texts[i][0])) {
+            sim_text_put(result, texts[i][1]);
+            return at;
+        }
     }
     if (values->id != 0 && (values->is_raw || !is_foreign(result)) &&
         skip(&at, "{id}")) {
