@@ -117,7 +117,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         keeps_timeouts(&artifact->rate, simulation->node_type)) {
         replay->rate = artifact->rate;
     }
-    replay->violation_step = outcome->breach_step;
+    replay->violation_step = outcome->violation_step;
     failure_of(&replay->failure, &outcome->result, replay->differs);
     replay->is_check_off = is_check_off(
         &artifact->failure, simulation->node_type, &outcome->result);

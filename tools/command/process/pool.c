@@ -53,7 +53,7 @@ struct pool_worker {
 enum job_state {
     JOB_WAITS,
     JOB_RUNS,
-    JOB_ENDED, /* its lines or its end are still to be told */
+    JOB_ENDED, /* its lines or its end are still to be reported */
 };
 
 struct job {
@@ -75,7 +75,7 @@ struct pool {
     size_t capacity;
     uint32_t n_jobs;
     uint32_t next;   /* the first that waits */
-    uint32_t oldest; /* all before it are told */
+    uint32_t oldest; /* all before it are reported */
     struct job **running;
     uint32_t n_running;
     struct pollfd *polled;
@@ -191,9 +191,9 @@ const char *pool_complaint(const struct pool *pool, uint32_t job)
     return pool->jobs[job] == NULL ? "" : pool->jobs[job]->worker.complaint;
 }
 
-/* --- telling the client --------------------------------------------------- */
+/* --- reporting to the client ---------------------------------------------- */
 
-static void tell_lines(struct pool *pool, uint32_t number)
+static void report_lines(struct pool *pool, uint32_t number)
 {
     struct job *job = pool->jobs[number];
     struct pool_text *text = &job->worker.text;
@@ -222,13 +222,13 @@ static void free_job(struct job *job)
     free(job);
 }
 
-static void tell(struct pool *pool, uint32_t number)
+static void report_job(struct pool *pool, uint32_t number)
 {
     struct job *job = pool->jobs[number];
     if (job == NULL || job->state == JOB_WAITS) {
         return;
     }
-    tell_lines(pool, number);
+    report_lines(pool, number);
     if (job->state == JOB_ENDED) {
         struct child_end end = job->worker.child.end;
         end.kind = job->stopped ? CHILD_STOPPED : end.kind;
@@ -239,16 +239,16 @@ static void tell(struct pool *pool, uint32_t number)
     }
 }
 
-/* All that may be told now. */
-static void tell_all(struct pool *pool)
+/* All that may be reported now. */
+static void report_all(struct pool *pool)
 {
     for (uint32_t i = pool->oldest; i < pool->next; i++) {
-        tell(pool, i);
-        bool told = pool->jobs[i] == NULL;
-        if (told && i == pool->oldest) {
+        report_job(pool, i);
+        bool is_reported = pool->jobs[i] == NULL;
+        if (is_reported && i == pool->oldest) {
             pool->oldest++;
         }
-        if (!told && pool->options.ordered) {
+        if (!is_reported && pool->options.ordered) {
             return;
         }
     }
@@ -351,10 +351,10 @@ static void start_jobs(struct pool *pool)
 }
 
 /* Sleeps until one of them has something to say. */
-static void wait_for_news(struct pool *pool)
+static void wait_for_output(struct pool *pool)
 {
     nfds_t count = 0;
-    int patience_ms = TURN_MS;
+    int timeout_ms = TURN_MS;
     for (uint32_t i = 0; i < pool->n_running; i++) {
         const struct child *worker = &pool->running[i]->worker.child;
         const int both[2] = {worker->out, worker->err};
@@ -365,11 +365,11 @@ static void wait_for_news(struct pool *pool)
             }
         }
         if (worker->out < 0) {
-            patience_ms = ENDING_TURN_MS;
+            timeout_ms = ENDING_TURN_MS;
         }
     }
     /* An interrupt cuts it short, and so might any error. */
-    (void)poll(pool->polled, count, patience_ms);
+    (void)poll(pool->polled, count, timeout_ms);
 }
 
 static void enforce(struct job *job)
@@ -430,15 +430,15 @@ bool pool_run(struct pool *pool)
             while (pool->n_running > 0) {
                 end_job(pool->running[--pool->n_running]);
             }
-            tell_all(pool);
+            report_all(pool);
             return false;
         }
         start_jobs(pool);
         if (pool->n_running > 0) {
-            wait_for_news(pool);
+            wait_for_output(pool);
         }
         look_at_workers(pool);
-        tell_all(pool);
+        report_all(pool);
         if (pool->client->turn != NULL) {
             pool->client->turn(pool->client);
         }

@@ -238,7 +238,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     outcome->interrupted = runner_is_interrupted() &&
                            outcome->result.verdict == SIM_VERDICT_RUNNING;
     outcome->trace_error = live->sink.error;
-    outcome->breach_step = 0;
+    outcome->violation_step = 0;
     for (size_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
         outcome->obstacles[i][0] = '\0';
     }
@@ -276,7 +276,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     }
     live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
     if (options->rule != NULL) {
-        outcome->breach_step =
+        outcome->violation_step =
             sim_simulation_first_rule_violation(simulation, options->rule);
     }
     if (options->remarks != NULL &&

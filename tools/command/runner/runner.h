@@ -52,8 +52,8 @@ struct runner_outcome {
     /* What prevented each unmet expectation, and at [SIM_OBSTACLE_TO_PROGRESS]
      * progress. A text is empty if it was not asked for, or is not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
-    uint64_t breach_step;   /* First step that broke `rule`, or 0. */
-    struct sim_blame blame; /* Only runner_explain() sets it. */
+    uint64_t violation_step; /* First step that broke `rule`, or 0. */
+    struct sim_blame blame;  /* Only runner_explain() sets it. */
 };
 
 /* From now on Ctrl-C ends the current run in good order; a second one ends the
