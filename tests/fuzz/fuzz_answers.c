@@ -11,7 +11,7 @@
 #include "sim/explain/why.h"
 #include "sim/simulation.h"
 #include "tools/command/program/child.h"
-#include "tools/command/program/program.h"
+#include "tools/command/program/internal.h"
 
 #define EVENTS 2000u
 
@@ -129,6 +129,24 @@ static void run(const struct sim_scenario *scenario,
     sim_simulation_free(simulation);
 }
 
+/* The command keeps its types until it ends. */
+static void free_type(void)
+{
+    struct program *program = program__latest;
+    strvec_free(&program->argv);
+    strvec_free(&program->substituted);
+    strvec_free(&program->guesses);
+    lines_clear(&program->lines);
+    for (size_t i = 0; i < program->history.n_suspicions; i++) {
+        free(program->history.suspicions[i].problem);
+    }
+    free(program->history.suspicions);
+    free(program->declared.binary);
+    free(program->load_stderr.bytes);
+    free(program->node_option);
+    free(program);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
 {
     static struct sim_scenario *scenario;
@@ -146,7 +164,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     if (type != NULL) {
         run(scenario, type);
     }
-    program_forget();
+    free_type();
     free(lines);
     return 0;
 }

@@ -134,11 +134,11 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
     const struct sim_result *first = &outcome->result;
     struct replay replay = {{wants, take}, &outcome->blame, .simulation = NULL};
     struct sim_options rerun = options->simulation;
-    bool has_ending = program_watches_ends(rerun.node_type) &&
+    bool has_ending = program_declared(rerun.node_type).watches_ends &&
                       first->verdict != SIM_VERDICT_AS_EXPECTED;
     replay.last_step = has_ending ? first->steps : UINT64_MAX;
     if (first->is_silent ||
-        !(has_ending || (program_watches(rerun.node_type) &&
+        !(has_ending || (program_declared(rerun.node_type).watches &&
                          has_steps_to_trace(&outcome->blame)))) {
         return replay.trace;
     }
@@ -146,13 +146,13 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
     if (rerun.recording != NULL) {
         sim_recording_follow(rerun.recording);
     }
-    program_set_tracer(&replay.base);
+    program_settings.tracer = &replay.base;
     replay.simulation = sim_simulation_new(scenario, &rerun);
     while (sim_simulation_advance(replay.simulation, SLICE_STEPS) ==
                SIM_VERDICT_RUNNING &&
            !runner_is_interrupted()) {
     }
-    program_set_tracer(NULL);
+    program_settings.tracer = NULL;
     const struct sim_result *second = sim_simulation_result(replay.simulation);
     if (second->verdict != first->verdict || second->steps != first->steps ||
         second->hash != first->hash) {

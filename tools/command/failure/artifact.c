@@ -355,7 +355,7 @@ bool artifact_fails_at_start(const struct artifact *artifact)
 bool artifact_has_other_binary(const struct artifact *artifact,
                                const struct sim_node_type *type)
 {
-    const char *binary = program_binary(type);
+    const char *binary = program_declared(type).binary;
     return artifact->binary != NULL && binary != NULL &&
            strcmp(artifact->binary, binary) != 0;
 }

@@ -229,8 +229,9 @@ static void begin(struct sim_json_writer *writer, const char *file,
         sim_json_put_text(writer, "node", options->node);
         sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
     }
-    if (program_binary(limits->node_type) != NULL) {
-        sim_json_put_text(writer, "binary", program_binary(limits->node_type));
+    if (program_declared(limits->node_type).binary != NULL) {
+        sim_json_put_text(writer, "binary",
+                          program_declared(limits->node_type).binary);
     }
     if (limits->max_steps != SIM_UNLIMITED) {
         sim_json_put_number(writer, "max_steps", limits->max_steps);

@@ -27,7 +27,8 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
      * lab. Version 5 differs from 4 in the Go kit's draws, and in where the
      * Python kit holds threads. No other kit declares both keys. */
     bool preempts_python = scenario->preempts && type != NULL &&
-                           program_watches(type) && program_debugs(type);
+                           program_declared(type).watches &&
+                           program_declared(type).debugs;
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
     bool is_same =

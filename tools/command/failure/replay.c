@@ -101,7 +101,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         artifact->scenario->expect.keeps_rules = false;
     }
     artifact_prepare_replay(artifact, simulation);
-    program_report_hangs();
+    program_settings.reports_hangs = true;
     simulation->recording = followed;
     if (twice) {
         replay->differs = runner_run_twice(artifact->scenario, options, NULL,

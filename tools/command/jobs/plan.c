@@ -128,7 +128,7 @@ static struct job *begin_batch(struct planner *planner,
                    .memory_bytes = plan_memory_bytes(plan)},
         .shares_worker = !plan->is_foreign && !item->replays &&
                          (node_is_builtin(run_request_node(&item->request)) ||
-                          program_stays_alive(item->type)),
+                          program_declared(item->type).stays_alive),
         .is_scratch = item->is_scratch,
         .refusal = plan->refusal,
         .wants_last_steps = plan->wants_last_steps && !item->replays,

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "sim/base/json.h"
-#include "sim/base/memory.h"
 #include "sim/builtin/raft_node.h"
 #include "sim/node/node_type.h"
 #include "tools/command/cli/adapters.h"

@@ -1,5 +1,4 @@
-#include "tools/command/process/jobs_option.h"
-
+/* The option --jobs, which all commands that start workers share. */
 #include "tools/command/cli/option_types.h"
 #include "tools/command/process/pool.h"
 

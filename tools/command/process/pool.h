@@ -33,6 +33,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "tools/command/cli/options.h"
 #include "tools/command/process/child.h"
 
 /* Set in the environment of a worker: the pool will see how it ends. */
@@ -96,6 +97,9 @@ struct pool;
 
 /* How many workers the machine has processors for, at least 1. */
 uint32_t pool_processors(void);
+
+/* The option --jobs. Its uint32_t says how many workers run at once. */
+extern const struct option_row jobs_option[];
 
 /* How many of so many workers the limit on open files allows. It is raised
  * first if need be, as far as the system lets. */

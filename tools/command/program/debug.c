@@ -45,7 +45,7 @@ static void quit_at_signals(const struct program_node *node)
 /* gdb shows its prompt again only once the process has ended. */
 void program__end_debug(struct program_node *node)
 {
-    struct program_breakpoint *breakpoint = node->program->breakpoint;
+    struct program_breakpoint *breakpoint = program_settings.breakpoint;
     if (node->is_debugged) {
         stopped_group = 0;
     }
@@ -59,14 +59,9 @@ void program__end_debug(struct program_node *node)
     }
 }
 
-bool program_debugs(const struct sim_node_type *type)
-{
-    return program__of(type)->debugs;
-}
-
 void program__put_debug(struct program_node *node)
 {
-    struct program_breakpoint *breakpoint = node->program->breakpoint;
+    struct program_breakpoint *breakpoint = program_settings.breakpoint;
     if (breakpoint == NULL || breakpoint->is_sent ||
         breakpoint->steps_made + 1 < breakpoint->step) {
         return;
@@ -84,7 +79,7 @@ void program__put_debug(struct program_node *node)
 
 static void announce_breakpoint(const struct program_node *node)
 {
-    struct program_breakpoint *breakpoint = node->program->breakpoint;
+    struct program_breakpoint *breakpoint = program_settings.breakpoint;
     if (breakpoint->stopped_in != breakpoint->steps_made + 1) {
         breakpoint->stopped_in = breakpoint->steps_made + 1;
         printf("Node %" PRIu32 " is stopped in step %" PRIu64 ".\n",
@@ -95,7 +90,7 @@ static void announce_breakpoint(const struct program_node *node)
 /* Gives the terminal to gdb, and replies with the id of its process. */
 static void start_gdb(struct program_node *node, const char *line)
 {
-    struct child *gdb = &node->program->breakpoint->gdb;
+    struct child *gdb = &program_settings.breakpoint->gdb;
     cJSON *list = cJSON_Parse(line);
     const char *script = cJSON_GetStringValue(cJSON_GetArrayItem(list, 1));
     FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
@@ -120,7 +115,7 @@ static void start_gdb(struct program_node *node, const char *line)
     }
     quit_at_signals(node);
     signal(SIGINT, SIG_IGN); /* Ctrl-C is for gdb. */
-    node->program->breakpoint->script = file;
+    program_settings.breakpoint->script = file;
     strvec_free(&command_line);
     cJSON_Delete(list);
     sim_json_rewind(&node->line);

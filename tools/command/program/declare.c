@@ -1,6 +1,5 @@
 /* Reads what a program declares in its first output. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -336,8 +335,8 @@ static void take_build(const struct declaration *in)
         fields_string(in->json, member(in, "binary"), "the name of a build",
                       "write a string, such as a hash");
     if (binary != NULL) {
-        in->program->binary = sim_strdup(binary);
-        terminal_make_plain(in->program->binary, TERMINAL_ONE_LINE);
+        in->program->declared.binary = sim_strdup(binary);
+        terminal_make_plain(in->program->declared.binary, TERMINAL_ONE_LINE);
     }
 }
 
@@ -371,11 +370,11 @@ static void take_object(const struct declaration *in)
     struct sim_node_type *type = &program->type;
     fields_check_keys(in->json, in->object, program_declaration_keys);
     program->has_declaration = true;
-    program->stays_alive = is_true(in, "stays_alive");
-    program->watches = is_true(in, "watches");
-    program->watches_ends = is_true(in, "watches_ends");
-    program->prints_stack = is_true(in, "prints_stack");
-    program->debugs = is_true(in, "debugs");
+    program->declared.stays_alive = is_true(in, "stays_alive");
+    program->declared.watches = is_true(in, "watches");
+    program->declared.watches_ends = is_true(in, "watches_ends");
+    program->declared.prints_stack = is_true(in, "prints_stack");
+    program->declared.debugs = is_true(in, "debugs");
     take_limits(in);
     type->features = read_flags(in, "features", features);
     program->traits.lacks_learners =

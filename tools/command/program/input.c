@@ -20,7 +20,7 @@ static uint64_t put_time(struct program_node *node, const char *name,
  * and the time of day if the program does not know that. */
 static void put_now(struct program_node *node, uint64_t us)
 {
-    struct program_tracer *tracer = node->program->tracer;
+    struct program_tracer *tracer = program_settings.tracer;
     node->is_traced = tracer != NULL && tracer->wants(tracer, node->options.id);
     if (node->is_traced) {
         sim_json_put_bool(&node->line, "watch", true);

@@ -11,7 +11,6 @@
 #include <unistd.h>
 #include <wordexp.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/scenario/server_file.h"
 #include "tools/command/cli/adapters.h"

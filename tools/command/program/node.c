@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
 
 #define MAX_SPEED (UINT64_C(1) << 30)
@@ -14,7 +15,8 @@ static bool start_child(struct program_node *node)
     if (program->is_silent) {
         return program_child_give_up(&node->child);
     }
-    return (program->stays_alive && program_child_reuse_idle(&node->child)) ||
+    return (program->declared.stays_alive &&
+            program_child_reuse_idle(&node->child)) ||
            program_child_start(&node->child,
                                (char *const *)program->argv.items);
 }
@@ -23,12 +25,12 @@ static bool start_child(struct program_node *node)
 static void ask(struct program_node *node, const struct sim_input *input)
 {
     char *output;
-    node->child.quiet = !node->program->shows_errors;
+    node->child.quiet = !program_settings.shows_errors;
     program__note_smoke_pass(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
                    program__exchange(node, &output);
     if (answers && node->is_traced) {
-        struct program_tracer *tracer = node->program->tracer;
+        struct program_tracer *tracer = program_settings.tracer;
         tracer->take(tracer, node->options.id, output);
     }
     node->has_failed = !answers || !program__take_output(node, input, output);
@@ -46,10 +48,14 @@ static struct sim_node *create(const struct sim_node_options *options,
     node->options = *options;
     node->child.node = options->id;
     node->child.memory_mib = SIM_KERNEL_MEMORY_MIB;
-    node->child.prints_stack = program__latest->prints_stack;
+    node->child.prints_stack = program__latest->declared.prints_stack;
     node->child.refuses_hangs =
-        program__latest->prints_stack && !program__latest->reports_hangs;
-    node->child.timeout_s = program__latest->timeout_s;
+        node->child.prints_stack && !program_settings.reports_hangs;
+    uint64_t most_s = program_settings.timeout_s > 0
+                          ? program_settings.timeout_s
+                          : UINT32_MAX;
+    node->child.timeout_s =
+        (unsigned)sim_min(program__latest->timeout_s, most_s);
     node->speed = PROGRAM_SPEED;
     return &node->base;
 }
@@ -111,7 +117,7 @@ static void destroy(struct sim_node *base)
 {
     struct program_node *node = (struct program_node *)base;
     program__end_debug(node);
-    if (node->program->stays_alive &&
+    if (node->program->declared.stays_alive &&
         (!node->has_failed || node->process_survives)) {
         program_child_keep_idle(&node->child);
     }
@@ -190,8 +196,8 @@ static enum sim_node_status step(struct sim_node *base,
         program__take_input(node, input);
     }
     node->has_pending_start = false;
-    if (node->program->breakpoint != NULL) {
-        node->program->breakpoint->steps_made++;
+    if (program_settings.breakpoint != NULL) {
+        program_settings.breakpoint->steps_made++;
     }
     if (node->has_failed) {
         /* A start may refuse in ways that only leave its kit without a state.
@@ -205,7 +211,7 @@ static enum sim_node_status step(struct sim_node *base,
                               node->kernel != NULL &&
                               sim_kernel_has_failed(node->kernel);
         if ((has_disk_error || has_read_damage) &&
-            node->program->shows_errors) {
+            program_settings.shows_errors) {
             fprintf(stderr,
                     "raftsim: node %u has ended after %s, which is allowed\n",
                     (unsigned)node->options.id,

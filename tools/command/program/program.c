@@ -6,39 +6,13 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/program/internal.h"
 #include "tools/command/program/launch.h"
 
-/* Stands in for a type that is not a program. */
-static struct program none;
-
-struct program *program__latest = &none;
-
-void program_show_errors(bool shows)
-{
-    program__latest->shows_errors = shows;
-}
-
-void program_report_hangs(void)
-{
-    program__latest->reports_hangs = true;
-}
-
-void program_limit_step_timeout(uint64_t seconds)
-{
-    program__latest->timeout_s =
-        (unsigned)sim_min(seconds, program__latest->max_timeout_s);
-}
-
-void program_set_tracer(struct program_tracer *tracer)
-{
-    program__latest->tracer =
-        program__latest->watches || program__latest->watches_ends ? tracer
-                                                                  : NULL;
-}
+struct program *program__latest;
+struct program_settings program_settings;
 
 struct lines program_take_lines(const struct sim_node_type *type)
 {
@@ -47,25 +21,17 @@ struct lines program_take_lines(const struct sim_node_type *type)
     return lines;
 }
 
-void program_set_breakpoint(struct program_breakpoint *breakpoint)
-{
-    program__latest->breakpoint = breakpoint;
-}
-
 void program_begin_smoke_run(const struct sim_node_type *type,
                              enum program_part part, uint32_t command_bytes)
 {
     program__latest = program__of(type);
-    program__latest->tracer = NULL;
-    program__latest->breakpoint = NULL;
     program__latest->history = (struct program_history){0};
     program__latest->smoke = (struct program_smoke_run){
         .is_on = true, .part = part, .tries_length = command_bytes > 0};
     if (command_bytes > 0) {
         program__latest->limits.max_command_bytes = command_bytes;
     }
-    program__latest->shows_errors = program__latest->reports_hangs = false;
-    program_limit_step_timeout(UINT32_MAX);
+    program_settings = (struct program_settings){0};
 }
 
 /* --- the type ------------------------------------------------------------- */
@@ -77,6 +43,7 @@ bool program_is_type(const struct sim_node_type *type)
 
 struct program *program__of(const struct sim_node_type *type)
 {
+    static struct program none;
     return type != NULL && program_is_type(type) ? (struct program *)type
                                                  : &none;
 }
@@ -87,19 +54,9 @@ bool program_uses_native_kit(const struct sim_node_type *type)
            launch_kind_of(program__of(type)->node_option) == LAUNCH_NATIVE;
 }
 
-bool program_stays_alive(const struct sim_node_type *type)
+struct program_declared program_declared(const struct sim_node_type *type)
 {
-    return program__of(type)->stays_alive;
-}
-
-bool program_watches(const struct sim_node_type *type)
-{
-    return program__of(type)->watches;
-}
-
-bool program_watches_ends(const struct sim_node_type *type)
-{
-    return program__of(type)->watches_ends;
+    return program__of(type)->declared;
 }
 
 struct program_limits program_limits(const struct sim_node_type *type)
@@ -110,11 +67,6 @@ struct program_limits program_limits(const struct sim_node_type *type)
 const struct strvec *program_substituted(const struct sim_node_type *type)
 {
     return &program__of(type)->substituted;
-}
-
-const char *program_binary(const struct sim_node_type *type)
-{
-    return program__of(type)->binary;
 }
 
 /* Names the type after its arguments without folders, such as the end of
@@ -144,17 +96,16 @@ static void name_after_argv(struct program *program)
     free(name.bytes);
 }
 
-static bool read_step_limit(void)
+static bool read_step_limit(struct program *program)
 {
     const char *text = getenv("RAFTSIM_STEP_SECONDS");
-    if (text == NULL ||
-        (options_number(text, &program__latest->max_timeout_s) &&
-         program__latest->max_timeout_s > 0)) {
-        program_limit_step_timeout(UINT32_MAX);
-        return true;
+    if (text != NULL && (!options_number(text, &program->timeout_s) ||
+                         program->timeout_s == 0)) {
+        fputs("raftsim: RAFTSIM_STEP_SECONDS must be a number above 0\n",
+              stderr);
+        return false;
     }
-    fputs("raftsim: RAFTSIM_STEP_SECONDS must be a number above 0\n", stderr);
-    return false;
+    return true;
 }
 
 const struct sim_node_type *program_type(const char *word, struct strvec argv)
@@ -164,34 +115,15 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
                                 .traits = program__traits,
                                 .node_option = sim_strdup(word),
                                 .argv = argv,
-                                .max_timeout_s = PROGRAM_STEP_TIMEOUT_S,
-                                .previous = program__latest};
+                                .timeout_s = PROGRAM_STEP_TIMEOUT_S};
     program__latest = program;
     program->type.name = program->name;
     program->type.program = &program->traits;
     name_after_argv(program);
     program_end_idle_processes();
-    bool good = read_step_limit() && program__ask_declaration(program);
+    bool good = read_step_limit(program) && program__ask_declaration(program);
     if (!program->is_silent) {
         program->load_stderr.size = 0;
     }
     return good ? &program->type : NULL;
-}
-
-void program_forget(void)
-{
-    struct program *program = program__latest;
-    program__latest = program->previous;
-    strvec_free(&program->argv);
-    strvec_free(&program->substituted);
-    strvec_free(&program->guesses);
-    lines_clear(&program->lines);
-    for (size_t i = 0; i < program->history.n_suspicions; i++) {
-        free(program->history.suspicions[i].problem);
-    }
-    free(program->history.suspicions);
-    free(program->binary);
-    free(program->load_stderr.bytes);
-    free(program->node_option);
-    free(program);
 }

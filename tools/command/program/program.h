@@ -22,9 +22,6 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv);
  * a valid first output, after printing its own error on stderr. */
 bool program_check_start(void);
 
-/* Frees the last type. None of its nodes may be left. */
-void program_forget(void);
-
 /* The check of a program that crashed begins with this. */
 #define PROGRAM_CRASHED "contract.program_crashed"
 
@@ -34,11 +31,13 @@ void program_forget(void);
 bool program_is_type(const struct sim_node_type *type);
 bool program_uses_native_kit(const struct sim_node_type *type);
 
-/* These return whether it is a program that declares the key of that name. */
-bool program_stays_alive(const struct sim_node_type *type);
-bool program_watches(const struct sim_node_type *type);
-bool program_watches_ends(const struct sim_node_type *type);
-bool program_debugs(const struct sim_node_type *type);
+/* Declared keys of the same names (keys.c). All are zero for another type. */
+struct program_declared {
+    bool stays_alive, watches, watches_ends, debugs, prints_stack;
+    char *binary; /* Name of its build, safe to print, or NULL. */
+};
+
+struct program_declared program_declared(const struct sim_node_type *type);
 
 /* A program declares these limits. 0 means no limit. */
 struct program_limits {
@@ -65,10 +64,6 @@ void program_forget_guesses(const struct sim_node_type *type);
 /* Ignores what follows ": ", because that part may have values of a run. */
 bool program_is_same_guess(const char *a, const char *b);
 
-/* Returns the name that a program declares for its build, which is safe to
- * print, or NULL. `type` may be NULL. */
-const char *program_binary(const struct sim_node_type *type);
-
 /* Returns the line coverage since the last call, to be cleared. */
 struct lines program_take_lines(const struct sim_node_type *type);
 
@@ -76,19 +71,8 @@ struct lines program_take_lines(const struct sim_node_type *type);
  * protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
-/* Sets whether the standard error of nodes goes to this process's. It does not
- * by default, or when a run is only repeated to learn more about it. */
-void program_show_errors(bool shows);
-
-/* Lets an endless step of any later node fail its run, as saved ones may. */
-void program_report_hangs(void);
-
 /* Returns whether the Go kit drew from one stream in this machine version. */
 #define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
-
-/* Gives each output of later nodes at most this long. It never raises the usual
- * limit. */
-void program_limit_step_timeout(uint64_t seconds);
 
 /* Ends the processes that wait for another run. exit() does that, too. */
 void program_end_idle_processes(void);
@@ -101,9 +85,6 @@ struct program_tracer {
     void (*take)(struct program_tracer *self, uint32_t node,
                  const char *output);
 };
-
-/* Sets the tracer of a program that "watches". NULL removes it. */
-void program_set_tracer(struct program_tracer *tracer);
 
 /* Where the debugger of a program is to stop. */
 struct program_breakpoint {
@@ -119,9 +100,16 @@ struct program_breakpoint {
     FILE *script;        /* Commands for gdb. */
 };
 
-/* Sets the breakpoint, or NULL, for the next run. The debugger uses standard
- * input and output, and if the user quits, this process ends. */
-void program_set_breakpoint(struct program_breakpoint *breakpoint);
+/* How this process runs the nodes of programs from now on. */
+extern struct program_settings {
+    bool shows_errors;  /* Whether their standard error is passed on. */
+    bool reports_hangs; /* Whether an endless step fails only its run. */
+    uint64_t timeout_s; /* A limit on each step below the usual one, or 0. */
+    struct program_tracer *tracer; /* For a program that "watches", or NULL. */
+    /* For a program that "debugs", or NULL. The debugger uses standard input
+     * and output, and if the user quits, this process ends. */
+    struct program_breakpoint *breakpoint;
+} program_settings;
 
 /* These explain all the keys that a declaration and an output may have. */
 extern const struct help_line program_declaration_keys[];

@@ -4,10 +4,8 @@
  * that shows its log can name the value as the entry's command, and a value
  * that is read tells to which key it was written. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/hash.h"
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 
 #include "sim/model/kv.h"

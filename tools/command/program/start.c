@@ -49,7 +49,7 @@ bool program__ask_declaration(struct program *program)
         program__exchange(&node, &output);
     bool good = !answers || program__take_declaration(program, output);
     program->is_silent = node.child.end.is_silent;
-    if (good && program->stays_alive) {
+    if (good && program->declared.stays_alive) {
         program_child_keep_idle(&node.child);
     }
     program_child_end(&node.child);
@@ -61,7 +61,7 @@ bool program__ask_declaration(struct program *program)
 
 /* --- whether it starts ---------------------------------------------------- */
 
-/* Holds the word of a program that has started. Workers inherit it. */
+/* Holds the --node of a program that has started. Workers inherit it. */
 #define HAS_STARTED "RAFTSIM_HAS_STARTED"
 
 static struct sim_entry *read_no_log(const struct sim_logs *logs,
@@ -80,6 +80,13 @@ static uint32_t supported_size(const struct program *program, uint32_t n_nodes)
         return (uint32_t)limits->max_nodes;
     }
     return limits->min_nodes > n_nodes ? (uint32_t)limits->min_nodes : n_nodes;
+}
+
+/* A server that fails only with fewer than three nodes has a defect. */
+uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted)
+{
+    uint32_t least = supported_size(program__of(type), 3);
+    return wanted > least ? wanted : least;
 }
 
 /* Starts a node with an empty disk, and ends it. Returns whether it gave a

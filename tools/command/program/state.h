@@ -54,24 +54,15 @@ struct program {
     struct strvec argv;
     struct sim_text load_stderr; /* What it printed while it was loaded. */
     bool is_silent;              /* Whether its start has timed out. */
-    struct program *previous;    /* The type that was loaded before it. */
+    uint64_t timeout_s;          /* RAFTSIM_STEP_SECONDS, or its default. */
 
     /* Without a declaration, it gets only the first protocol's inputs. */
     bool has_declaration;
-    /* Declared keys of the same names, which keys.c explains. */
-    bool stays_alive, shows_variables, foresees, prints_stack;
-    bool watches, watches_ends, debugs;
+    struct program_declared declared;
+    bool shows_variables, foresees; /* Further keys, which keys.c explains. */
     struct strvec substituted;
-    char *binary;
     struct program_limits limits;
     uint32_t not_offered; /* SIM_FEATURE_... that its kit lacks. */
-
-    /* What the setters in program.h have stored. The pointers may be NULL. */
-    bool shows_errors, reports_hangs;
-    unsigned timeout_s;
-    uint64_t max_timeout_s; /* RAFTSIM_STEP_SECONDS, or its default. */
-    struct program_tracer *tracer;
-    struct program_breakpoint *breakpoint;
 
     struct strvec guesses; /* Those of its declaration, then of its runs. */
     size_t n_declared_guesses;

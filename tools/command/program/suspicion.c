@@ -4,11 +4,7 @@
 #include <stdio.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
-
-/* A server that fails only in a smaller cluster has a defect. */
-#define LEAST_SMOKE_NODES 3u
 
 /* A wrong pattern of the leader has shown by the time of this many writes. */
 #define PROVING_WRITES 8u
@@ -66,15 +62,6 @@ static bool has_worked_in_run(const struct program_node *node,
 }
 
 /* --- in a smoke run ------------------------------------------------------- */
-
-uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted)
-{
-    struct program_limits limits = program_limits(type);
-    uint64_t least = limits.max_nodes > 0
-                         ? sim_min(limits.max_nodes, LEAST_SMOKE_NODES)
-                         : LEAST_SMOKE_NODES;
-    return (uint32_t)sim_max(wanted, sim_max(least, limits.min_nodes));
-}
 
 bool program__is_smoke_run_of(const struct program *program,
                               enum program_part part)

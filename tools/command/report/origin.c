@@ -85,7 +85,7 @@ char *origin_of_node(const char *node, const struct sim_node_type *type,
     if (strcmp(artifact->node, node) == 0) {
         return artifact_has_other_binary(artifact, type)
                    ? note_of_binary(path, artifact->binary,
-                                    program_binary(type))
+                                    program_declared(type).binary)
                    : NULL;
     }
     /* Without --node, the saved one runs if the user consents to it. */

@@ -76,11 +76,6 @@ struct guide *guide_new(const struct run_request *request)
     return request->guided ? sim_calloc(1, sizeof(struct guide)) : NULL;
 }
 
-void guide_free(struct guide *guide)
-{
-    free(guide);
-}
-
 /* --- what comes next ------------------------------------------------------ */
 
 /* Takes each share from one of two parents, or draws it anew. */

@@ -49,10 +49,9 @@ void guide_leave(struct run_request *request);
 
 struct guide;
 
-/* Returns a guide for one scenario, or NULL if the request is not guided. The
- * functions below accept NULL. */
+/* Returns a guide for one scenario, to be freed, or NULL for an unguided
+ * request. The functions below accept NULL. */
 struct guide *guide_new(const struct run_request *request);
-void guide_free(struct guide *guide);
 
 /* Returns the scenario for this seed, or NULL if it is not valid. Seeds have to
  * come in order. It sets the request's draws, and with `json` prints them,

@@ -209,8 +209,9 @@ static void live_run_begin(struct live_run *live,
                     &live->sink.end);
     }
     /* The logging of a Raft would push an explanation out of sight. */
-    program_show_errors(!options->simulation.explain || options->verbose ||
-                        getenv("RAFTSIM_PRINTS") != NULL);
+    program_settings.shows_errors = !options->simulation.explain ||
+                                    options->verbose ||
+                                    getenv("RAFTSIM_PRINTS") != NULL;
 }
 
 /* Call it after each slice, so that no result rests on a suspected file. */
@@ -231,7 +232,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     if (bar != NULL) {
         progress_bar_clear(bar);
     }
-    program_show_errors(false);
+    program_settings.shows_errors = false;
     outcome->result = *result;
     outcome->checkpoint = live->checkpoint;
     outcome->wall_us = wall_clock_us() - live->start_us;

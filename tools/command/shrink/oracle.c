@@ -201,7 +201,7 @@ static void limit_hang(const struct oracle *oracle)
                                        (rlim_t)more_s,
                            .rlim_max = RLIM_INFINITY};
     if (program_is_type(oracle->node_type)) {
-        program_limit_step_timeout(more_s);
+        program_settings.timeout_s = more_s;
     } else {
         setrlimit(RLIMIT_CPU, &limit);
     }

@@ -12,7 +12,7 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
-#include "tools/command/process/jobs_option.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/subcommands/compare/compare.h"
 
 struct command {

@@ -10,7 +10,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/process/jobs_option.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/subcommands/hunt/hunt.h"
 #include "tools/command/subcommands/hunt/mechanical.h"
 

@@ -10,7 +10,7 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/failure/artifact.h"
-#include "tools/command/process/jobs_option.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* Each wait after a fault is kept until its row is done. */

@@ -122,7 +122,7 @@ static const char *obstacle(const struct program_breakpoint *stop,
                             const struct artifact *artifact,
                             const struct sim_node_type *type)
 {
-    if (program_is_type(type) && !program_debugs(type)) {
+    if (program_is_type(type) && !program_declared(type).debugs) {
         return "this program has no debugger; there is pdb for a Raft behind "
                "the Python kit, and gdb for a native server, an adapter or the "
                "built-in library";
@@ -175,7 +175,7 @@ enum exit_code debug_begin(struct program_breakpoint *stop,
         return EXIT_BAD_INPUT;
     }
     if (program_is_type(*type)) {
-        program_set_breakpoint(stop);
+        program_settings.breakpoint = stop;
     } else if (gdb_is_waiting()) {
         printf("Running to step %" PRIu64 ".\n", stop->step);
         fflush(stdout);
@@ -192,7 +192,7 @@ bool debug_end(struct program_breakpoint *stop,
 {
     bool has_stopped = stop->stopped_in > 0 || gdb_has_stopped();
     if (program_is_type(options->simulation.node_type)) {
-        program_set_breakpoint(NULL);
+        program_settings.breakpoint = NULL;
     }
     if (!has_stopped && !runner_is_interrupted()) {
         fflush(stdout);

@@ -348,7 +348,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
         sim_scenario_text_free(loop.files[i].parsed);
         free((char *)loop.files[i].text.bytes);
         remark_counts_clear(&loop.files[i].remarks);
-        guide_free(loop.files[i].guide);
+        free(loop.files[i].guide);
     }
     free(loop.files);
     free(run->first_repeat);

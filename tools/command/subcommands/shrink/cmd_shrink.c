@@ -18,7 +18,6 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/load/node.h"
-#include "tools/command/process/jobs_option.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"

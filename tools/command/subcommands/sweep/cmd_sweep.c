@@ -12,7 +12,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
-#include "tools/command/process/jobs_option.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/report/files.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 

@@ -15,7 +15,7 @@
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
-#include "tools/command/process/jobs_option.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"
@@ -272,7 +272,8 @@ static void advise_on_time(const struct test *test)
             "raftsim: at this pace, --time %s should be enough for the floor\n",
             sim_duration((needs_us / 10000000 + 1) * 10000000).text);
     }
-    if (program_is_type(test->type) && !program_stays_alive(test->type)) {
+    if (program_is_type(test->type) &&
+        !program_declared(test->type).stays_alive) {
         fputs("raftsim: the program is started anew for each node and restart; "
               "if it declares stays_alive, it runs several times as fast "
               "('raftsim help protocol')\n",
