@@ -84,25 +84,16 @@ A file with "compose" is another scenario for each seed.
   crash: node 2
   crash: node 2
 
-## A pass says how many pairs of faults it has reached, and its advice tries them all (all)
+## A long test reaches every pair of faults (long)
 
-  $ tick='--node ../build/tests/tick.so'
-  $ raftsim test $tick --runs 45 --json few.json 2>/dev/null | pick '^The search'
-  The search reached 18 of 121 pairs of fault kinds; --runs 279 tries them all.
-  $ all=$(members runs_for_all <few.json | cut -d: -f2)
-  $ raftsim test $tick --runs $all --json all.json 2>/dev/null | pick '^The search'
-  The search reached 115 of 121 pairs of fault kinds; more runs retry the rest.
-  $ raftsim test $tick --runs 800 2>/dev/null | pick '^The search'
+  $ slow; raftsim test --node ../build/tests/tick.so --runs 800 2>/dev/null | pick '^The search'
   The search reached all 121 pairs of fault kinds.
 
-Shards add up to the same pairs, and another start has other seeds.
+## A pass says how many pairs of faults it has reached (all)
 
-  $ for i in 1 2; do raftsim test $tick --runs $all --shard $i/2 --json $i.json 2>/dev/null | grep -c '^The search'; done | xargs
-  0 0
-  [1]
-  $ raftsim merge 1.json 2.json --json merged.json >/dev/null; cmp all.json merged.json
-  $ for start in 1 2; do raftsim test $tick --runs 200 --start-from $start --json - 2>/dev/null | pick -o '"followers":[^]]*'; done | uniq | wc -l
-  2
+  $ tick='--node ../build/tests/tick.so'
+  $ raftsim test $tick --runs required 2>/dev/null | pick '^The search'
+  The search reached 18 of 121 pairs of fault kinds; --runs 279 tries them all.
 
 A composed run counts even if no fault could stay at its end.
 
@@ -122,19 +113,6 @@ A composed run counts even if no fault could stay at its end.
   [1]
   $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
   Faults: growing
-  [1]
-
-## Scripts take the place of composed runs that --set or the node rules out, so the floor keeps its size (all)
-
-  $ floors() {
-  >   raftsim test --node ../build/tests/tick.so --runs 1 --json - "$@" 2>/dev/null |
-  >     pick -o '"floor":\{"runs":[0-9]+|"name":"(partitions|composed)"[^}]*"floor":[0-9]+' | sed 's/,"result.*"floor"//' | xargs
-  > }
-  $ floors; floors --set nodes=4; floors --set nodes=2; floors --set duration=4s
-  floor:{runs:45 name:partitions:2 name:composed:10
-  floor:{runs:35 name:partitions:1 name:composed:7
-  floor:{runs:33 name:partitions:2 name:composed:0
-  floor:{runs:45 name:partitions:4 name:composed:0
   [1]
 
 ## Composed faults of clocks do not accuse a Raft with leases (all)

@@ -118,7 +118,14 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
   PASSED: 45 runs
 
-## --runs required makes the runs that a pass needs, also in shards
+## --runs required makes no run beyond those that a pass needs
+
+  $ for i in 45 46; do check --node $tick --runs required --shard $i/46 | tail -n 1; done
+  SHARD PASSED: 1 run
+  UNDECIDED: 0 runs
+  [1]
+
+## --runs required passes, and is the same as its number (all)
 
   $ raftsim test -q --node $tick --runs required --json required.json
   PASSED: 45 runs (--node ../build/tests/tick.so)
@@ -130,31 +137,13 @@ The lines of causes, without the numbers that depend on the swarms.
 ## The floor has only the sizes of cluster that a program supports (all)
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
-  $ check --node "$python three.py" --runs 1 | pick -o '^single-node.*|floor of [0-9]+ runs'
+  $ check --node "$python three.py" --runs 1 --json three.json | pick -o '^single-node.*|floor of [0-9]+ runs'
   single-node not tested the node does not run in a cluster of that size
   floor of 41 runs
   [1]
-
-The report has the reason, so that `merge` prints it too.
-
-  $ raftsim test --node "$python three.py" --runs 14 --json three.json >/dev/null 2>&1
-  [1]
-  $ members second-vote <three.json
+  $ members second-vote swarm-joiners <three.json
   "second-vote":"cluster_size"
-  $ raftsim merge three.json -v | unwrap | pick -o 'passed [0-9]+ runs? \(without[^)]*\)' | sed -n 1p
-  passed * (without a scenario for another size of cluster) (glob)
-  [1]
-
-## No swarm gives a program more nodes than it supports (all)
-
-swarm-joiners needs four nodes or more.
-
-  $ sed -E 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/
-  >   s/^( *)def __init__\(self, (\w+).*/&\n\1    assert \2["nodes"] == 3/' ../tools/nodes/template.py >three.py
-  $ pick -c '== 3$' <three.py
-  1
-  $ check --node "$python three.py" --runs 80 --no-shrink | pick -o '^(PASSED|FAILED|UNDECIDED)'
-  PASSED
+  "swarm-joiners":"cluster_size"
 
 ## The first and the last line name the implementation (all)
 
@@ -415,23 +404,6 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   UNDECIDED
   [1]
 
-## One shard's follow-up does not stand in for another's, and a waived rule does not excuse it (all)
-
-A run may break a second rule behind the first, and only its own shard knows of that.
-
-  $ for i in 1 2; do check --node $tick --runs 58 --shard $i/2 --json $i.json >/dev/null; done
-  $ deviates() {
-  >   sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","text":"x","scenario":"x","place":0,"steps":1,"seed":"1","allowed":'$2',"follow_up":{"finished":'$3'}}/' $1.json
-  > }
-  $ for flags in 'false true' 'false false' 'true false'; do
-  >   deviates 1 ${flags% *} true >a.json; deviates 2 $flags >b.json
-  >   raftsim merge a.json b.json | pick -o '^(PASSED|UNDECIDED)'
-  > done
-  PASSED
-  UNDECIDED
-  UNDECIDED
-  [1]
-
 ## A program with timeouts of its own passes, in scaled scenarios (long)
 
   $ sed 's/randint(least, most)/randint(20_000_000, 40_000_000)/; s/self.start\["heartbeat_interval_us"\]/5_000_000/' \
@@ -589,22 +561,6 @@ That finds a stall which does not repeat.
   cut.json:1
   $ scenario >s.json; refused raftsim merge 1.json s.json
   raftsim: s.json: not a report of 'raftsim test', as the first one is
-
-## Shards get even parts, and none passes without its part of the floor (long)
-
-  $ for i in 1 2 3 4 5 6 7; do check --runs 200 --shard $i/7 --json $i.json | tail -n 1; done | uniq -c | squeeze
-  4 SHARD PASSED: 29 runs
-  3 SHARD PASSED: 28 runs
-  $ raftsim merge [1-7].json --json all.json | tail -n 1
-  PASSED: 200 runs (raftsim's built-in library)
-  $ check --runs 200 --json one.json >/dev/null; cmp one.json all.json
-  $ check --runs 60 --shard 2/2 | tail -n 3 | unwrap
-  A pass needs a floor of 108 runs, 54 of them here, but the budget ended after 30. Leave out --time, and give --runs 108 or more, or neither option. UNDECIDED: 30 runs
-  [1]
-  $ check --node $tick --runs 58 --shard 60/60 | tail -n 2
-  This shard made no run. Use fewer shards, or a larger budget.
-  UNDECIDED: 0 runs
-  [1]
 
 ## A report of a6dace16 opens, and its pass has no floor
 

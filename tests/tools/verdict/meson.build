@@ -1,3 +1,8 @@
 tools_units += files(
+  'plans.c',
+  'test_attacks.c',
   'test_causes.c',
+  'test_omissions.c',
+  'test_schedule.c',
+  'test_verdict.c',
 )

@@ -1,0 +1,207 @@
+/* When a test passes, what it advises otherwise, and what its report keeps. */
+#include <criterion/criterion.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tests/tools/verdict/plans.h"
+#include "tools/command/verdict/reasons.h"
+
+static struct planned_test test, other;
+
+static void clear(void)
+{
+    planned_test_clear(&test);
+    planned_test_clear(&other);
+    test = other = (struct planned_test){.set.count = 0};
+}
+
+TestSuite(verdict, .fini = clear);
+
+/* Returns the verdict of a shard that has made its required runs. */
+static struct test_verdict *finish(struct planned_test *of, uint32_t shard,
+                                   uint32_t shards)
+{
+    struct test_target target = target_with(0);
+    target.min_nodes = target.max_nodes = 3;
+    planned_test_make(of, target, NULL);
+    of->verdict.shards = shards_one(shard, shards);
+    of->verdict.required_made = test_required_of_shards(&of->verdict);
+    of->verdict.runs[0] = of->verdict.required_made;
+    return &of->verdict;
+}
+
+/* Returns the finding of one run, which has broken the rule one_vote. */
+static struct test_finding deviation(const char *topic, const char *scenario)
+{
+    struct test_finding finding = {.result = TEST_DEVIATES,
+                                   .follow_up.is_over = true,
+                                   .example = {.run = failed_run_new(),
+                                               .topic = topic_named(topic),
+                                               .scenario = sim_strdup(scenario),
+                                               .text = sim_strdup("x"),
+                                               .rule = sim_strdup("one_vote")}};
+    failure_read_identifier(&finding.id, "expectation", "/expect/keeps_rules",
+                            "one_vote");
+    finding.runs[finding.example.topic] = 1;
+    return finding;
+}
+
+static void expect_text(void (*add)(struct sim_text *,
+                                    const struct test_verdict *),
+                        const char *wanted)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, "");
+    add(&text, &test.verdict);
+    cr_expect_str_eq(text.bytes, wanted, "%s", text.bytes);
+    free(text.bytes);
+}
+
+static void expect_undecided(enum test_undecided_reason reason)
+{
+    cr_expect_eq(test_why_undecided(&test.verdict), reason);
+    cr_expect_eq(test_verdict_exit_code(&test.verdict),
+                 reason == TEST_DECIDED ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED);
+}
+
+/* Writes the report of `test`, and reads it into `other`. */
+static struct test_verdict *read_back(void)
+{
+    char *json = test_verdict_json(&test.verdict);
+    cr_assert(test_verdict_parse(&other.verdict, "r", json, strlen(json)));
+    char *again = test_verdict_json(&other.verdict);
+    cr_expect_str_eq(again, json);
+    free(again);
+    free(json);
+    return &other.verdict;
+}
+
+Test(verdict, a_shard_passes_only_with_its_part_of_the_required_runs)
+{
+    struct test_verdict *verdict = finish(&test, 2, 2);
+    uint64_t all = test.plan.required_runs;
+    expect_undecided(TEST_DECIDED);
+    verdict->required_made--;
+    expect_undecided(TEST_REQUIRED_UNFINISHED);
+    char *advice =
+        sim_format("A pass needs a floor of %" PRIu64 " runs, %" PRIu64
+                   " of them here, but the budget ended after %" PRIu64
+                   ". Leave out --time, and give --runs %" PRIu64
+                   " or more, or neither option.",
+                   all, all / 2, all / 2 - 1, all);
+    expect_text(test_add_why_undecided, advice);
+    free(advice);
+}
+
+Test(verdict, a_shard_without_runs_does_not_pass)
+{
+    finish(&test, 60, 60);
+    expect_undecided(TEST_EMPTY_SHARD);
+    expect_text(
+        test_add_why_undecided,
+        "This shard made no run. Use fewer shards, or a larger budget.");
+}
+
+Test(verdict, another_run_is_advised_after_an_interrupt_but_not_after_an_error)
+{
+    struct test_verdict *verdict = finish(&test, 1, 1);
+    verdict->is_cut_short = true;
+    expect_text(test_add_why_undecided,
+                "The test was cut short. Run it again.");
+    verdict->has_error = true;
+    expect_text(test_add_why_undecided,
+                "An error ended the test. Correct what its message names.");
+    cr_expect(read_back()->has_error);
+}
+
+Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
+{
+    struct test_verdict *verdict = finish(&test, 1, 1);
+    test_verdict_add(verdict, deviation("churn", "churn"));
+    expect_undecided(TEST_DECIDED);
+    verdict->findings[0].follow_up.is_over = false;
+    expect_undecided(TEST_FOLLOW_UP_UNFINISHED);
+    cr_expect_eq(test_why_undecided(read_back()), TEST_FOLLOW_UP_UNFINISHED);
+    verdict->rules = true;
+    cr_expect_eq(test_verdict_failures(verdict), 1);
+    cr_expect_eq(test_verdict_exit_code(verdict), EXIT_UNEXPECTED);
+}
+
+/* A run may break a second rule behind the first, and only its own shard knows
+ * of that. So a waiver of the first does not help either. */
+Test(verdict, the_follow_up_of_one_shard_does_not_stand_in_for_another)
+{
+    for (unsigned i = 0; i < 4; i++) {
+        struct test_finding first = deviation("churn", "churn");
+        struct test_finding second = deviation("churn", "churn");
+        first.is_allowed = second.is_allowed = i / 2 == 1;
+        second.follow_up.is_over = i % 2 == 1;
+        test_verdict_add(finish(&test, 1, 2), first);
+        test_verdict_add(finish(&other, 2, 2), second);
+        cr_assert(test_verdict_merge(&test.verdict, &other.verdict, "r"));
+        cr_expect_eq(test.verdict.n_findings, 1);
+        expect_undecided(second.follow_up.is_over ? TEST_DECIDED
+                                                  : TEST_FOLLOW_UP_UNFINISHED);
+        clear();
+    }
+}
+
+Test(verdict, a_report_keeps_what_the_plan_left_out)
+{
+    finish(&test, 1, 1);
+    const struct test_verdict *verdict = read_back();
+    cr_expect_eq(verdict->n_omitted, test.verdict.n_omitted);
+    cr_expect(test_omits(verdict, topic_named("elections"),
+                         OMITTED_FOR_CLUSTER_SIZE));
+    cr_expect_eq(verdict->skipped[topic_named("single-node")],
+                 OMITTED_FOR_CLUSTER_SIZE);
+}
+
+Test(verdict, an_earlier_report_gives_only_the_reasons_that_it_has)
+{
+    static const char json[] =
+        "{\"format\":\"raftsim test\",\"raftsim\":\"1.0.0\",\"node\":\"x\","
+        "\"digest\":\"0000000000000000\",\"settings\":\"0000000000000000\","
+        "\"shards\":{\"of\":1,\"present\":[1]},\"findings\":[],\"topics\":["
+        "{\"name\":\"churn\",\"runs\":6,\"floor\":6},"
+        "{\"name\":\"single-node\",\"runs\":0,"
+        "\"reason\":\"--set does not fit its scenarios\"}]}";
+    struct sim_text text = {0};
+    cr_assert(test_verdict_parse(&test.verdict, "r", json, strlen(json)));
+    cr_expect_eq(test.verdict.skipped[topic_named("single-node")],
+                 OMITTED_FOR_SET);
+    test_add_why_untested(&text, &test.verdict, topic_named("composed"));
+    cr_expect_str_eq(text.bytes, "the report has no run of it");
+    free(text.bytes);
+}
+
+Test(verdict, the_example_is_from_the_first_topic_whatever_its_name)
+{
+    struct test_verdict *verdict = finish(&test, 1, 1);
+    test_verdict_add(verdict, deviation("swarms", "swarm"));
+    test_verdict_add(verdict, deviation("disks", "swarm-like"));
+    test_verdict_add(verdict, deviation("composed", "composed"));
+    const struct test_example *example = &read_back()->findings[0].example;
+    cr_expect_str_eq(example->scenario, "swarm-like");
+    cr_expect_eq(example->topic, topic_named("disks"));
+}
+
+Test(verdict, a_pass_says_how_many_pairs_of_faults_it_has_reached)
+{
+    struct test_verdict *verdict = finish(&test, 1, 1);
+    verdict->pairs = (struct test_pairs){2, {1, 0}, .runs_for_all = 900};
+    expect_text(test_add_pairs, "The search reached 1 of 4 pairs of fault "
+                                "kinds; --runs 900 tries them all.");
+    verdict->runs[0] = 900;
+    expect_text(test_add_pairs, "The search reached 1 of 4 pairs of fault "
+                                "kinds; more runs retry the rest.");
+    test_pairs_merge(&verdict->pairs,
+                     &(struct test_pairs){2, .followers = {2, 3}});
+    expect_text(test_add_pairs,
+                "The search reached all 4 pairs of fault kinds.");
+    cr_expect_eq(test_pairs_reached(&read_back()->pairs), 4);
+    verdict->shards = shards_one(1, 2);
+    expect_text(test_add_pairs, "");
+}
