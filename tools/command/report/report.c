@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -161,27 +162,12 @@ static void print_coverage(const struct sim_result *result, FILE *out)
     }
 }
 
-void report_print_obstacle(const struct runner_outcome *outcome,
-                           uint32_t number, FILE *out)
+void report_print_obstacle(const char *obstacle, FILE *out)
 {
-    const char *obstacle = outcome->obstacles[number];
     if (obstacle[0] != '\0') {
         char *text = sim_format("In the way: %s.", obstacle);
         terminal_wrap(out, text, 6, terminal_width(out));
         free(text);
-    }
-}
-
-void report_print_next_obstacle(const struct runner_outcome *outcome,
-                                const uint32_t *order, uint32_t index,
-                                FILE *out)
-{
-    const char *obstacle = outcome->obstacles[order[index]];
-    if (index > 0 && obstacle[0] != '\0' &&
-        strcmp(obstacle, outcome->obstacles[order[index - 1]]) == 0) {
-        terminal_wrap(out, "In the way: the same.", 6, terminal_width(out));
-    } else {
-        report_print_obstacle(outcome, order[index], out);
     }
 }
 
@@ -193,7 +179,7 @@ static void print_violation(FILE *out, const struct runner_outcome *outcome)
     terminal_print(out, TERMINAL_BAD, outcome->result.headline);
     fprintf(out, "\n  In step %" PRIu64 ":\n", violation->step);
     terminal_wrap(out, violation->text, 4, terminal_width(out));
-    report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
+    report_print_obstacle(outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS], out);
 }
 
 /* Returns whether the history failed, so that the last steps say nothing. */
@@ -233,17 +219,43 @@ static void print_difference(FILE *out, const struct report *report)
     }
 }
 
-void report_order_unmet(const struct sim_result *result,
-                        uint32_t order[SIM_MAX_UNMET])
+/* Returns whether an explanation need not name the expectation: the violation
+ * came before it was due, or it is the last one and only repeats the rule. */
+static bool is_redundant(const struct sim_result *result, uint32_t number)
 {
-    uint32_t n = 0;
-    for (int rest = 0; rest < 2; rest++) {
-        for (uint32_t i = 0; i < result->n_unmet; i++) {
-            bool is_step = result->unmet_kinds[i] == SIM_UNMET_STEP;
-            if (is_step != (rest == 1)) {
-                order[n++] = i;
-            }
+    return result->violated
+               ? result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT
+               : result->rule != NULL && number + 1 == result->n_unmet;
+}
+
+void report_print_unmet(const struct runner_outcome *outcome, bool explains,
+                        FILE *out)
+{
+    const struct sim_result *result = &outcome->result;
+    const char *obstacle = NULL; /* That of the one before. */
+    /* In a first pass, steps that never happened: they may cause the others. */
+    for (uint32_t k = 0; k < 2 * result->n_unmet; k++) {
+        uint32_t i = k % result->n_unmet;
+        if ((result->unmet_kinds[i] == SIM_UNMET_STEP) != (k == i) ||
+            (explains && is_redundant(result, i))) {
+            continue;
         }
+        if (obstacle == NULL) {
+            fputs("\n  ", out);
+            terminal_print(
+                out, explains ? TERMINAL_TITLE : TERMINAL_PLAIN,
+                explains ? "What was expected"
+                         : "Expectations of the scenario that were not met:");
+            fputc('\n', out);
+        }
+        char *text = sim_format("%s: %s", result->unmet[i].pointer,
+                                result->unmet[i].text);
+        terminal_wrap(out, text, 4, explains ? terminal_width(out) : UINT_MAX);
+        free(text);
+        bool is_same = obstacle != NULL && obstacle[0] != '\0' &&
+                       strcmp(obstacle, outcome->obstacles[i]) == 0;
+        obstacle = outcome->obstacles[i];
+        report_print_obstacle(is_same ? "the same" : obstacle, out);
     }
 }
 
@@ -261,16 +273,7 @@ static void print_reasons(FILE *out, const struct report *report)
     if (result->violated) {
         print_violation(out, report->outcome);
     }
-    if (result->n_unmet > 0) {
-        fputs("\n  Expectations of the scenario that were not met:\n", out);
-    }
-    uint32_t order[SIM_MAX_UNMET] = {0};
-    report_order_unmet(result, order);
-    for (uint32_t i = 0; i < result->n_unmet; i++) {
-        const struct sim_unmet *unmet = &result->unmet[order[i]];
-        fprintf(out, "    %s: %s\n", unmet->pointer, unmet->text);
-        report_print_next_obstacle(report->outcome, order, i, out);
-    }
+    report_print_unmet(report->outcome, false, out);
     print_difference(out, report);
 }
 

@@ -64,20 +64,12 @@ void report_print(const struct report *report, FILE *out);
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 
-/* Prints what prevented the expectation of this number, if that is known. */
-void report_print_obstacle(const struct runner_outcome *outcome,
-                           uint32_t number, FILE *out);
+/* Prints what prevented an expectation or progress, unless that is "". */
+void report_print_obstacle(const char *obstacle, FILE *out);
 
-/* Prints the obstacle of the unmet expectation at this position of `order`,
- * briefly if it is the same as the one before. */
-void report_print_next_obstacle(const struct runner_outcome *outcome,
-                                const uint32_t *order, uint32_t index,
-                                FILE *out);
-
-/* Orders the unmet expectations for printing. Steps that never happened come
- * first, because they may have caused the others. */
-void report_order_unmet(const struct sim_result *result,
-                        uint32_t order[SIM_MAX_UNMET]);
+/* Prints the unmet expectations, if any, in the form of `run` or `explain`. */
+void report_print_unmet(const struct runner_outcome *outcome, bool explains,
+                        FILE *out);
 
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);

@@ -218,7 +218,7 @@ static void print_violation(const struct runner_outcome *outcome,
     struct sim_phrase title =
         sim_phrase("What was violated, in step %" PRIu64, violation->step);
     print_paragraph(title.text, violation->text, out);
-    report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
+    report_print_obstacle(outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS], out);
     if (narrative->rule == NULL ||
         (narrative->has_breach && !narrative->breach_on_path)) {
         print_paragraph("The property says",
@@ -229,102 +229,45 @@ static void print_violation(const struct runner_outcome *outcome,
 /* Prints the last steps, if no causal chain was found. */
 static void print_last_steps(const struct explanation *explanation, FILE *out)
 {
+    const struct subject *subject = &explanation->subject;
     bool differs = false;
-    if (explanation->subject.artifact.recording != NULL) {
-        sim_recording_follow(explanation->subject.artifact.recording);
+    if (subject->artifact.recording != NULL) {
+        sim_recording_follow(subject->artifact.recording);
     }
-    char *narrative = runner_last_steps(
-        explanation->subject.scenario, &explanation->subject.runner,
-        &explanation->outcome, REPORT_LAST_STEPS, &differs);
+    char *steps =
+        runner_last_steps(subject->scenario, &subject->runner,
+                          &explanation->outcome, REPORT_LAST_STEPS, &differs);
     fputs("\n  The failure could not be traced back; these are the last "
           "steps:\n\n",
           out);
-    fputs(narrative != NULL ? narrative : "", out);
-    free(narrative);
-}
-
-/* Returns whether the expectation needs no words: the violation came before it
- * was due, or it is the last one and only repeats the broken rule. */
-static bool is_left_out(const struct sim_result *result, uint32_t number)
-{
-    return result->violated
-               ? result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT
-               : result->rule != NULL && number + 1 == result->n_unmet;
-}
-
-static bool has_unmet(const struct sim_result *result)
-{
-    uint32_t n = 0;
-    while (n < result->n_unmet && is_left_out(result, n)) {
-        n++;
-    }
-    return n < result->n_unmet;
-}
-
-static void print_unmet(const struct runner_outcome *outcome, FILE *out)
-{
-    const struct sim_result *result = &outcome->result;
-    print_heading("What was expected", out);
-    uint32_t order[SIM_MAX_UNMET];
-    report_order_unmet(result, order);
-    for (uint32_t i = 0; i < result->n_unmet; i++) {
-        const struct sim_unmet *unmet = &result->unmet[order[i]];
-        char text[sizeof unmet->pointer + sizeof unmet->text + 4];
-        if (is_left_out(result, order[i])) {
-            continue;
-        }
-        snprintf(text, sizeof text, "%s: %s", unmet->pointer, unmet->text);
-        terminal_wrap(out, text, 4, terminal_width(out));
-        report_print_next_obstacle(outcome, order, i, out);
-    }
-}
-
-static void print_missed(const struct explanation *explanation,
-                         const struct sim_why_story *narrative, FILE *out)
-{
-    if (explanation->outcome.result.rule != NULL) {
-        print_headline(explanation, out);
-    }
-    if (narrative->told) {
-        print_path(narrative, out);
-    }
-    if (has_unmet(&explanation->outcome.result)) {
-        print_unmet(&explanation->outcome, out);
-    }
-    if (narrative->rule != NULL) {
-        print_rule(narrative, false, out);
-    }
+    fputs(steps != NULL ? steps : "", out);
+    free(steps);
 }
 
 static void print_narrative(const struct explanation *explanation,
                             const struct sim_why_story *narrative, FILE *out)
 {
     const struct sim_result *result = &explanation->outcome.result;
-    if (!result->violated && result->verdict != SIM_VERDICT_CONTRACT) {
-        print_missed(explanation, narrative, out);
-        return;
-    }
-    if (result->violated) {
+    bool is_contract = result->verdict == SIM_VERDICT_CONTRACT;
+    if (result->violated || (!is_contract && result->rule != NULL)) {
         print_headline(explanation, out);
     }
     if (narrative->told) {
         print_path(narrative, out);
-    } else {
+    } else if (result->violated || is_contract) {
         print_last_steps(explanation, out);
     }
     if (result->violated) {
         print_violation(&explanation->outcome, narrative, out);
-    } else {
+    } else if (is_contract) {
         print_paragraph(result->headline[0] != '\0'
                             ? result->headline
                             : "The node broke its contract with the simulator",
                         result->contract, out);
     }
-    if (has_unmet(result)) {
-        print_unmet(&explanation->outcome, out);
-    }
-    if (narrative->has_breach ||
-        (result->violated && narrative->rule != NULL)) {
+    report_print_unmet(&explanation->outcome, true, out);
+    if (narrative->rule != NULL &&
+        (narrative->has_breach || result->violated || !is_contract)) {
         print_rule(narrative, result->violated, out);
     } else if (result->violated) {
         print_no_rule_broken(explanation, out);
@@ -388,17 +331,17 @@ static void print_lacks(const struct subject *subject, FILE *out)
 
 static void print_title(const struct explanation *explanation, FILE *out)
 {
-    terminal_print(out, TERMINAL_TITLE, input_name(explanation->subject.path));
-    fprintf(out, ", seed %" PRIu64,
-            explanation->subject.runner.simulation.seed);
-    report_end_verdict(&explanation->subject.runner, out);
-    if (explanation->subject.scenario->description != NULL) {
-        terminal_wrap(out, explanation->subject.scenario->description, 2,
+    const struct subject *subject = &explanation->subject;
+    terminal_print(out, TERMINAL_TITLE, input_name(subject->path));
+    fprintf(out, ", seed %" PRIu64, subject->runner.simulation.seed);
+    report_end_verdict(&subject->runner, out);
+    if (subject->scenario->description != NULL) {
+        terminal_wrap(out, subject->scenario->description, 2,
                       terminal_width(out));
     }
-    print_lacks(&explanation->subject, out);
+    print_lacks(subject, out);
     implementation_print_guesses(
-        program_guesses(explanation->subject.runner.simulation.node_type), out);
+        program_guesses(subject->runner.simulation.node_type), out);
 }
 
 /* Prints the result of a run that has nothing to explain. */
@@ -433,14 +376,15 @@ static void print_nothing(const struct explanation *explanation, FILE *out)
 static void explain_as_json(const struct explanation *explanation,
                             const struct sim_why_story *narrative, FILE *out)
 {
+    const struct subject *subject = &explanation->subject;
     struct sim_json_writer json = {.text = NULL};
-    char *repeat = subject_repeat(&explanation->subject);
+    char *repeat = subject_repeat(subject);
     sim_json_open_object(&json, NULL);
-    explain_put_members(&json, explanation->subject.path, &explanation->outcome,
-                        narrative, explanation->subject.runner.remarks,
-                        &explanation->inevitability, repeat);
+    explain_put_members(&json, subject->path, &explanation->outcome, narrative,
+                        subject->runner.remarks, &explanation->inevitability,
+                        repeat);
     diagnosis_put(&json, &explanation->diagnosis);
-    report_put_implementation(&json, &explanation->subject.runner);
+    report_put_implementation(&json, &subject->runner);
     json_print_line(&json, out);
     free(repeat);
 }
@@ -487,38 +431,37 @@ static enum exit_code exit_code_of(const struct sim_result *result)
 static enum exit_code explain(struct isolated_work *self)
 {
     struct explanation *explanation = (struct explanation *)self;
+    struct subject *subject = &explanation->subject;
     struct progress_bar bar;
     struct sim_why_story narrative;
     runner_catch_interrupt();
     progress_bar_start(&bar);
-    explanation->subject.runner.remarks =
-        explanation->subject.artifact.scenario == NULL ? &explanation->remarks
-                                                       : NULL;
-    bool is_explained = runner_explain(
-        explanation->subject.scenario, &explanation->subject.runner, &bar,
-        explanation->all ? 0 : USUAL_LINES, &explanation->outcome, &narrative);
+    subject->runner.remarks =
+        subject->artifact.scenario == NULL ? &explanation->remarks : NULL;
+    bool is_explained = runner_explain(subject->scenario, &subject->runner,
+                                       &bar, explanation->all ? 0 : USUAL_LINES,
+                                       &explanation->outcome, &narrative);
     if (explanation->format != AS_MERMAID) {
-        explanation->diagnosis =
-            diagnosis_make(explanation->subject.scenario,
-                           &explanation->subject.runner, &explanation->outcome);
+        explanation->diagnosis = diagnosis_make(
+            subject->scenario, &subject->runner, &explanation->outcome);
     }
     if (explanation->when) {
-        inevitability_find(explanation->subject.scenario,
-                           &explanation->subject.runner.simulation,
+        inevitability_find(subject->scenario, &subject->runner.simulation,
                            &explanation->outcome.result, STEPS_TO_DECIDE,
                            &explanation->inevitability);
     }
+    const struct sim_why_story *shown = is_explained ? &narrative : NULL;
     switch (explanation->format) {
     case AS_TEXT:
-        explain_as_text(explanation, is_explained ? &narrative : NULL, stdout);
+        explain_as_text(explanation, shown, stdout);
         break;
     case AS_JSON:
-        explain_as_json(explanation, is_explained ? &narrative : NULL, stdout);
+        explain_as_json(explanation, shown, stdout);
         break;
     case AS_MERMAID:
-        explain_as_mermaid(&explanation->subject,
-                           failure_message(&explanation->outcome.result),
-                           is_explained ? &narrative : NULL, stdout);
+        explain_as_mermaid(subject,
+                           failure_message(&explanation->outcome.result), shown,
+                           stdout);
         break;
     }
     if (is_explained) {
