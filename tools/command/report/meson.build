@@ -15,7 +15,6 @@ command_sources += files(
   'report_drawn.c',
   'report_json.c',
   'report_metrics.c',
-  'report_short.c',
   'result_json.c',
   'run_counts.c',
   'samples_json.c',

@@ -334,6 +334,66 @@ void report_end_verdict(const struct runner_options *options, FILE *out)
         options->node, program_substituted(options->simulation.node_type), out);
 }
 
+/* Returns which limit has stopped the run, or NULL if none has. */
+static const char *limit_of(const struct sim_result *result)
+{
+    if (result->is_exhausted) {
+        return "the nodes exchanged too much without progress; a "
+               "\"progress_within\" above 60s allows more";
+    }
+    return result->verdict == SIM_VERDICT_STEP_LIMIT ? "stopped by --max-steps"
+           : result->verdict == SIM_VERDICT_TIME_LIMIT
+               ? "stopped by --max-virtual-time"
+               : NULL;
+}
+
+void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
+{
+    const struct sim_result *result = &report->outcome->result;
+    size_t room = REPORT_PROBLEM_SIZE;
+    const struct sim_difference *difference = report->difference;
+    if (difference != NULL && difference->at_end) {
+        snprintf(text, room,
+                 "not reproducible: run twice, it ended differently after the "
+                 "same %" PRIu64 " steps",
+                 difference->step);
+    } else if (difference != NULL) {
+        uint64_t time_us = difference->sides[0].time_us;
+        snprintf(text, room,
+                 "not reproducible: run twice, it differed in step %" PRIu64
+                 " at %s",
+                 difference->step, sim_seconds(time_us).text);
+    } else if (report->differs) {
+        snprintf(text, room, "not reproducible");
+    } else if (result->verdict == SIM_VERDICT_CONTRACT) {
+        snprintf(text, room, "%s%s",
+                 result->headline[0] != '\0' ? "" : "broke the contract: ",
+                 result->contract);
+    } else if (limit_of(result) != NULL) {
+        snprintf(text, room, "undecided, %s%s",
+                 result->is_exhausted ? "because " : "", limit_of(result));
+    } else if (result->verdict == SIM_VERDICT_RUNNING) {
+        snprintf(text, room, "undecided, interrupted");
+    } else if (report_fails_strict(report)) {
+        snprintf(text, room, REPORT_TESTED_NOTHING);
+    } else if (result->violated) {
+        snprintf(text, room, "%s was violated in step %" PRIu64,
+                 sim_property_name(result->violation.property),
+                 result->violation.step);
+    } else {
+        snprintf(text, room, "%s: %s", failure_unmet(result)->pointer,
+                 failure_unmet(result)->text);
+    }
+}
+
+void report_print_short(const struct report *report, FILE *out)
+{
+    char text[REPORT_PROBLEM_SIZE];
+    report_problem(report, text);
+    fprintf(out, "%s, seed %" PRIu64 ": %s\n", input_name(report->path),
+            report->outcome->result.seed, text);
+}
+
 static void print_verdict(FILE *out, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
@@ -361,8 +421,7 @@ static void print_verdict(FILE *out, const struct report *report)
     case SIM_VERDICT_AS_EXPECTED:
         if (report_fails_strict(report)) {
             terminal_print(out, TERMINAL_BAD,
-                           "FAILED: a part of the scenario tested nothing, or "
-                           "not what it seems to (--strict)");
+                           "FAILED: " REPORT_TESTED_NOTHING " (--strict)");
             break;
         }
         terminal_print(out, TERMINAL_GOOD, "AS EXPECTED");
@@ -394,16 +453,9 @@ static void print_verdict(FILE *out, const struct report *report)
                   "broken");
         break;
     case SIM_VERDICT_STEP_LIMIT:
-        terminal_print(
-            out, TERMINAL_CAUTION,
-            result->is_exhausted
-                ? "UNDECIDED: the nodes exchanged too much without "
-                  "progress; a \"progress_within\" above 60s allows more"
-                : "UNDECIDED: stopped by --max-steps");
-        break;
     case SIM_VERDICT_TIME_LIMIT:
-        terminal_print(out, TERMINAL_CAUTION,
-                       "UNDECIDED: stopped by --max-virtual-time");
+        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED: ");
+        terminal_print(out, TERMINAL_CAUTION, limit_of(result));
         break;
     }
 }
@@ -435,15 +487,14 @@ void report_print(const struct report *report, FILE *out)
         implementation_print_guesses(
             program_guesses(report->options->simulation.node_type), out);
     }
-    print_reasons(out,
-                  report); /* They come last, so that they stay in sight. */
+    print_reasons(out, report); /* Last, so that they stay in sight. */
     print_verdict(out, report);
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
-        const char *rerun = report->reads_stream ? " with the same input" : "";
-        fprintf(out, "To reproduce it%s: %s\n", rerun, report->repeat);
+        const char *input = report->reads_stream ? " with the same input" : "";
+        fprintf(out, "To reproduce it%s: %s\n", input, report->repeat);
         if (report_can_be_explained(report)) {
-            fprintf(out, "To explain it%s: %s\n", rerun, report->explain);
+            fprintf(out, "To explain it%s: %s\n", input, report->explain);
         }
     }
     if (report->saved_path != NULL) {

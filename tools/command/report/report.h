@@ -7,6 +7,7 @@
 #include "tools/command/runner/runner.h"
 
 struct failure;
+struct lines;
 struct replay;
 struct sim_json_writer;
 
@@ -16,7 +17,9 @@ struct sim_json_writer;
 /* This many of the steps before a failure are printed. */
 #define REPORT_LAST_STEPS 20u
 
-struct lines;
+/* Why --strict fails a run. */
+#define REPORT_TESTED_NOTHING                                                  \
+    "a part of the scenario tested nothing, or not what it seems to"
 
 struct report {
     const char *path; /* Path of the scenario, as typed. */

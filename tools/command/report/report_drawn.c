@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/settings.h"
@@ -10,13 +11,13 @@
 /* A swarm draws more for its nemeses than a summary has room for. */
 #define MAX_OF_NEMESES 6u
 
-static char *word_of(const struct sim_drawn *drawn)
+static char *setting_of(const struct sim_drawn *drawn)
 {
     cJSON *value = cJSON_Parse(drawn->value);
-    char *word = settings_write(drawn->path, value);
+    char *setting = settings_write(drawn->path, value);
     cJSON_Delete(value);
-    terminal_make_plain(word, TERMINAL_ONE_LINE);
-    return word;
+    terminal_make_plain(setting, TERMINAL_ONE_LINE);
+    return setting;
 }
 
 static bool is_of_nemesis(const struct sim_drawn *drawn)
@@ -37,15 +38,15 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
         if (is_cut && is_of_nemesis(&scenario->drawn[i])) {
             continue;
         }
-        char *word = word_of(&scenario->drawn[i]);
-        if (column == 0 || column + 1 + strlen(word) > width) {
+        char *setting = setting_of(&scenario->drawn[i]);
+        if (column == 0 || column + 1 + strlen(setting) > width) {
             fprintf(out, "%s%-*s", column > 0 ? "\n" : "", REPORT_INDENT - 1,
                     column > 0 ? "" : "  drew");
             column = REPORT_INDENT - 1;
         }
-        fprintf(out, " %s", word);
-        column += 1 + strlen(word);
-        free(word);
+        fprintf(out, " %s", setting);
+        column += 1 + strlen(setting);
+        free(setting);
     }
     fputs(column > 0 ? "\n" : "", out);
     if (is_cut) {
@@ -58,31 +59,10 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
 void report_trace_drawn(const struct sim_scenario *scenario, FILE *out)
 {
     for (uint32_t i = 0; i < scenario->n_drawn; i++) {
-        char *word = word_of(&scenario->drawn[i]);
-        fprintf(out, "# drew %s\n", word);
-        free(word);
+        char *setting = setting_of(&scenario->drawn[i]);
+        fprintf(out, "# drew %s\n", setting);
+        free(setting);
     }
-}
-
-/* Writes a value without the spaces and newlines that it has in its file. */
-static void put_value(struct sim_json_writer *json,
-                      const struct sim_drawn *drawn)
-{
-    size_t from = json->size;
-    size_t saved_path = from;
-    bool is_quoted = false;
-    sim_json_put_raw(json, drawn->path, drawn->value, strlen(drawn->value));
-    for (size_t i = from; i < json->size; i++) {
-        char character = json->text[i];
-        if (character == '\\') {
-            json->text[saved_path++] = json->text[i++];
-        }
-        is_quoted = is_quoted != (character == '"');
-        if (is_quoted || (unsigned char)character > ' ') {
-            json->text[saved_path++] = json->text[i];
-        }
-    }
-    json->size = saved_path;
 }
 
 void report_put_drawn(struct sim_json_writer *json,
@@ -90,7 +70,11 @@ void report_put_drawn(struct sim_json_writer *json,
 {
     sim_json_open_object(json, "drawn");
     for (uint32_t i = 0; i < scenario->n_drawn; i++) {
-        put_value(json, &scenario->drawn[i]);
+        cJSON *value = cJSON_Parse(scenario->drawn[i].value);
+        char *text = json_print(value);
+        sim_json_put_raw(json, scenario->drawn[i].path, text, strlen(text));
+        free(text);
+        cJSON_Delete(value);
     }
     sim_json_close_object(json);
 }

@@ -21,23 +21,11 @@
 #include "tools/command/report/samples_json.h"
 #include "tools/command/report/scope.h"
 
-static void put_reads(struct sim_json_writer *json,
-                      const struct sim_read_counts *reads)
-{
-    sim_json_put_number(json, "reads_by_lease", reads->by_way[SIM_WAY_LEASE]);
-    sim_json_put_number(json, "reads_by_read_index",
-                        reads->by_way[SIM_WAY_READ_INDEX]);
-    sim_json_put_number(json, "reads_by_followers",
-                        reads->by_way[SIM_WAY_FOLLOWER]);
-    sim_json_put_number(json, "reads_through_log", reads->by_way[SIM_WAY_LOG]);
-    sim_json_put_number(json, "reads_refused", reads->refused);
-    sim_json_put_number(json, "reads_timed_out", reads->timed_out);
-}
-
 static void put_metrics(struct sim_json_writer *json,
                         const struct runner_outcome *outcome)
 {
     const struct sim_result *r = &outcome->result;
+    const struct sim_read_counts *reads = &r->read_counts;
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     sim_json_put_number(json, "virtual_time_us", r->time_us);
     sim_json_put_number(json, "steps", r->steps);
@@ -47,7 +35,14 @@ static void put_metrics(struct sim_json_writer *json,
     sim_json_put_number(json, "proposals", r->proposals);
     sim_json_put_number(json, "proposals_answered", r->proposals_answered);
     sim_json_put_number(json, "reads", r->reads);
-    put_reads(json, &r->read_counts);
+    sim_json_put_number(json, "reads_by_lease", reads->by_way[SIM_WAY_LEASE]);
+    sim_json_put_number(json, "reads_by_read_index",
+                        reads->by_way[SIM_WAY_READ_INDEX]);
+    sim_json_put_number(json, "reads_by_followers",
+                        reads->by_way[SIM_WAY_FOLLOWER]);
+    sim_json_put_number(json, "reads_through_log", reads->by_way[SIM_WAY_LOG]);
+    sim_json_put_number(json, "reads_refused", reads->refused);
+    sim_json_put_number(json, "reads_timed_out", reads->timed_out);
     sim_json_put_number(json, "sessions", r->sessions);
     sim_json_put_number(json, "history_operations", r->history);
     sim_json_put_number(json, "snapshots", r->snapshots);
@@ -313,8 +308,6 @@ static void put_replay(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-static const char *const side_names[2] = {"first", "second"};
-
 static void put_difference(struct sim_json_writer *json,
                            const struct sim_difference *difference)
 {
@@ -333,7 +326,7 @@ static void put_difference(struct sim_json_writer *json,
     sim_json_close_list(json);
     for (int i = 0; i < 2; i++) {
         const struct sim_side *side = &difference->sides[i];
-        sim_json_open_object(json, side_names[i]);
+        sim_json_open_object(json, i == 0 ? "first" : "second");
         sim_json_put_number(json, "time_us", side->time_us);
         sim_json_put_bool(json, "has_step", side->has_step);
         put_lines(json, "story", side->trace);

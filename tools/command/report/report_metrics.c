@@ -31,22 +31,21 @@ static void print_label(FILE *out, const char *label)
     fprintf(out, "  %-*s", REPORT_INDENT - 2, label);
 }
 
-/* Prints "label  1 crash, 3 restarts". The part of a word after '|' is added
- * for numbers other than 1. */
-static void print_counts(FILE *out, const char *label, size_t count,
-                         const char *const *labels, const uint64_t *numbers)
+/* Prints "faults  1 crash, 3 restarts" for the nouns "crash|es,restart|s". The
+ * part of a noun after '|' is added for numbers other than 1. */
+static void print_counts(FILE *out, const char *label, const char *nouns,
+                         const uint64_t *numbers)
 {
     print_label(out, label);
-    for (size_t i = 0; i < count; i++) {
-        int stem = (int)strcspn(labels[i], "|");
-        const char *end = labels[i] + stem;
-        fprintf(out, "%s%s %.*s", i > 0 ? ", " : "",
-                report_with_commas(numbers[i]).text, stem, labels[i]);
-        if (*end == '|' && numbers[i] != 1) {
-            fputs(end + 1, out);
+    for (; *nouns != '\0'; numbers++) {
+        fprintf(out, "%s ", report_with_commas(*numbers).text);
+        for (bool is_shown = true; *nouns != '\0' && *nouns != ','; nouns++) {
+            is_shown = is_shown && (*nouns != '|' || *numbers != 1);
+            fprintf(out, "%.*s", is_shown && *nouns != '|', nouns);
         }
+        fputs(*nouns == ',' ? ", " : "\n", out);
+        nouns += *nouns == ',';
     }
-    fputc('\n', out);
 }
 
 static void print_speed(FILE *out, const struct runner_outcome *outcome)
@@ -109,20 +108,16 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario,
 static void print_metrics_of_features(FILE *out, const struct sim_result *r)
 {
     if (r->configurations > 0) {
-        print_counts(out, "members", 1,
-                     (const char *const[]){"configuration|s"},
-                     (const uint64_t[]){r->configurations});
+        print_counts(out, "members", "configuration|s", &r->configurations);
     }
     if (r->wishes > 0) {
         print_counts(
-            out, "requests", 3,
-            (const char *const[]){"made", "completed", "rejected"},
-            (const uint64_t[]){r->wishes, r->wishes_true, r->wishes_refused});
+            out, "requests", "made,completed,rejected",
+            (uint64_t[]){r->wishes, r->wishes_true, r->wishes_refused});
     }
     if (r->snapshots + r->installs > 0) {
-        print_counts(out, "snapshots", 2,
-                     (const char *const[]){"made", "installed"},
-                     (const uint64_t[]){r->snapshots, r->installs});
+        print_counts(out, "snapshots", "made,installed",
+                     (uint64_t[]){r->snapshots, r->installs});
     }
 }
 
@@ -135,21 +130,18 @@ static void print_reads(FILE *out, const struct sim_result *r)
                           reads->by_way[SIM_WAY_READ_INDEX] -
                           reads->by_way[SIM_WAY_FOLLOWER];
     if (by_service > 0) {
-        print_counts(out, "reads", 1, (const char *const[]){"by its service"},
-                     &by_service);
+        print_counts(out, "reads", "by its service", &by_service);
     } else if (r->reads + reads->by_way[SIM_WAY_LOG] + failed > 0) {
-        print_counts(out, "reads", SIM_WAY_COUNT,
-                     (const char *const[]){"by lease", "by ReadIndex",
-                                           "by followers", "by the log"},
-                     (const uint64_t[]){reads->by_way[SIM_WAY_LEASE],
-                                        reads->by_way[SIM_WAY_READ_INDEX],
-                                        reads->by_way[SIM_WAY_FOLLOWER],
-                                        reads->by_way[SIM_WAY_LOG]});
+        print_counts(out, "reads",
+                     "by lease,by ReadIndex,by followers,by the log",
+                     (uint64_t[]){reads->by_way[SIM_WAY_LEASE],
+                                  reads->by_way[SIM_WAY_READ_INDEX],
+                                  reads->by_way[SIM_WAY_FOLLOWER],
+                                  reads->by_way[SIM_WAY_LOG]});
     }
     if (failed > 0) {
-        print_counts(out, "reads failed", 2,
-                     (const char *const[]){"refused", "timed out"},
-                     (const uint64_t[]){reads->refused, reads->timed_out});
+        print_counts(out, "reads failed", "refused,timed out",
+                     (uint64_t[]){reads->refused, reads->timed_out});
     }
 }
 
@@ -208,11 +200,10 @@ static void print_waits(const struct sim_result *result, FILE *out)
 static void print_disks(FILE *out, const struct sim_result *r)
 {
     bool all_well = r->write_errors + r->torn_records + r->refused_starts == 0;
-    print_counts(
-        out, "disks", all_well ? 1 : 4,
-        (const char *const[]){"write|s", "error|s", "torn", "refused start|s"},
-        (const uint64_t[]){r->writes, r->write_errors, r->torn_records,
-                           r->refused_starts});
+    print_counts(out, "disks",
+                 all_well ? "write|s" : "write|s,error|s,torn,refused start|s",
+                 (uint64_t[]){r->writes, r->write_errors, r->torn_records,
+                              r->refused_starts});
 }
 
 static void print_availability(FILE *out, const struct sim_result *r)
@@ -247,8 +238,7 @@ static void print_state(FILE *out, const struct sim_result *r)
     fprintf(out, "%s elected, ", report_with_commas(r->elections).text);
     fprintf(out, "highest term %s\n", report_with_commas(r->highest_term).text);
     print_availability(out, r);
-    print_counts(out, "commits", 1, (const char *const[]){"entries"},
-                 (const uint64_t[]){r->commits});
+    print_counts(out, "commits", "entries", &r->commits);
 }
 
 /* Continues a list after `before`, and returns the next item's separator. */
@@ -343,25 +333,19 @@ void report_print_metrics(const struct report *report, FILE *out)
         print_state(out, r);
     }
     print_metrics_of_features(out, r);
-    print_counts(
-        out, "clients", 4,
-        (const char *const[]){"command|s", "answered", "read|s", "session|s"},
-        (const uint64_t[]){r->proposals, r->proposals_answered, r->reads,
-                           r->sessions});
+    print_counts(out, "clients", "command|s,answered,read|s,session|s",
+                 (uint64_t[]){r->proposals, r->proposals_answered, r->reads,
+                              r->sessions});
     print_reads(out, r);
     print_waits(r, out);
     if (report->options->simulation.checks) {
-        print_counts(out, "history", 1, (const char *const[]){"operation|s"},
-                     (const uint64_t[]){r->history});
+        print_counts(out, "history", "operation|s", &r->history);
     }
-    print_counts(out, "faults", 3,
-                 (const char *const[]){"took effect", "crash|es", "restart|s"},
-                 (const uint64_t[]){r->faults, r->crashes, r->restarts});
-    print_counts(
-        out, "messages", 4,
-        (const char *const[]){"sent", "delivered", "dropped", "duplicated"},
-        (const uint64_t[]){r->messages_sent, r->messages_delivered,
-                           r->messages_dropped, r->messages_duplicated});
+    print_counts(out, "faults", "took effect,crash|es,restart|s",
+                 (uint64_t[]){r->faults, r->crashes, r->restarts});
+    print_counts(out, "messages", "sent,delivered,dropped,duplicated",
+                 (uint64_t[]){r->messages_sent, r->messages_delivered,
+                              r->messages_dropped, r->messages_duplicated});
     print_disks(out, r);
     if (report->options->simulation.checks && shows_state) {
         print_coverage(out, r);

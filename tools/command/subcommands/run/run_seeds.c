@@ -277,9 +277,7 @@ static enum exit_code print_end(const struct seed_loop *loop,
     if (!idle) {
         return code;
     }
-    fputs("FAILED: a part of the scenario tested nothing, or not what it seems "
-          "to (--strict)",
-          out);
+    fputs("FAILED: " REPORT_TESTED_NOTHING " (--strict)", out);
     report_end_verdict(&run->runner, out);
     return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
 }
