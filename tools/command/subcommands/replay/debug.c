@@ -1,14 +1,20 @@
+#define _POSIX_C_SOURCE 200809L
+
 #include "tools/command/subcommands/replay/debug.h"
 
+#include <errno.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/node/node_type.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/isolation.h"
-#include "tools/command/subcommands/replay/gdb.h"
 
 /* --- the guilty step ------------------------------------------------------ */
 
@@ -115,6 +121,86 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
     return code;
 }
 
+/* --- gdb ------------------------------------------------------------------ */
+
+/* For a node that runs in this process, raftsim replaces itself by gdb, which
+ * starts raftsim again. That sends itself a signal with the address of step()
+ * just before the call, so neither raftsim nor the node needs symbols. */
+#define IS_WAITING "RAFTSIM_IN_GDB"
+
+/* At a function's first instruction, its arguments are not yet where gdb looks
+ * for them. So the script takes a 'step', and 'step-mode' keeps that from
+ * leaving a function that has no lines. */
+static const char script[] =
+    "set environment " IS_WAITING " 1\n"
+    "handle SIGUSR2 nopass\n"
+    "catch signal SIGUSR2\n"
+    "commands\n"
+    "  silent\n"
+    "  tbreak *$_siginfo._sifields._rt.si_sigval.sival_ptr\n"
+    "  commands\n"
+    "    silent\n"
+    "    with step-mode on -- step\n"
+    "  end\n"
+    "  continue\n"
+    "end\n"
+    "run\n";
+
+/* This state is global because no parameter of step() could lead to it. */
+static struct {
+    const struct sim_node_type *original;
+    struct sim_node_type type;
+    uint64_t step, steps_begun;
+} target;
+
+/* Replays the file in gdb. Returns only if that fails, after printing why. */
+static void start_gdb(const char *program, const char *path, const char *node,
+                      uint64_t step)
+{
+    struct strvec argv = {0};
+    FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
+    if (file != NULL && fputs(script, file) >= 0 && fflush(file) == 0) {
+        strvec_add(&argv, "gdb");
+        strvec_add(&argv, "--quiet");
+        strvec_add(&argv, "--command=/dev/fd/%d", fileno(file));
+        strvec_add(&argv, "--args");
+        char *self = self_path(program);
+        strvec_add(&argv, "%s", self);
+        free(self);
+        strvec_add(&argv, "replay");
+        strvec_add(&argv, "--debug");
+        strvec_add(&argv, "--step=%" PRIu64, step);
+        strvec_add(&argv, "--node=%s", node);
+        strvec_add(&argv, "--");
+        strvec_add(&argv, "%s", path);
+        fflush(NULL);
+        execvp("gdb", (char *const *)argv.items);
+    }
+    if (file != NULL && errno == ENOENT) {
+        fputs("raftsim: --debug needs gdb for this node, but gdb is not on "
+              "PATH; install it\n",
+              stderr);
+    } else {
+        fprintf(stderr, "raftsim: cannot start gdb: %s\n", strerror(errno));
+    }
+    if (file != NULL) {
+        fclose(file);
+    }
+    strvec_free(&argv);
+}
+
+static enum sim_node_status stop_and_step(struct sim_node *node,
+                                          const struct sim_input *input,
+                                          struct sim_outputs *outputs)
+{
+    if (++target.steps_begun == target.step) {
+        union sigval address;
+        memcpy(&address.sival_ptr, &target.original->step, sizeof(void *));
+        sigqueue(getpid(), SIGUSR2, address);
+    }
+    return target.original->step(node, input, outputs);
+}
+
 /* --- the debugger --------------------------------------------------------- */
 
 /* Returns why the failure cannot be debugged, or NULL. */
@@ -139,23 +225,6 @@ static const char *obstacle(const struct program_breakpoint *stop,
     return NULL;
 }
 
-static void start_gdb(const char *program, const char *path, const char *node,
-                      uint64_t step)
-{
-    struct strvec command = {0};
-    char *self = self_path(program);
-    strvec_add(&command, "%s", self);
-    strvec_add(&command, "replay");
-    strvec_add(&command, "--debug");
-    strvec_add(&command, "--step=%" PRIu64, step);
-    strvec_add(&command, "--node=%s", node);
-    strvec_add(&command, "--");
-    strvec_add(&command, "%s", path);
-    gdb_start(&command);
-    strvec_free(&command);
-    free(self);
-}
-
 enum exit_code debug_begin(struct program_breakpoint *stop,
                            struct artifact *artifact,
                            struct runner_options *options, const char *program,
@@ -176,10 +245,14 @@ enum exit_code debug_begin(struct program_breakpoint *stop,
     }
     if (program_is_type(*type)) {
         program_settings.breakpoint = stop;
-    } else if (gdb_is_waiting()) {
+    } else if (getenv(IS_WAITING) != NULL) {
         printf("Running to step %" PRIu64 ".\n", stop->step);
         fflush(stdout);
-        *type = gdb_stop_at(*type, stop->step);
+        target.original = *type;
+        target.type = sim_node_type_complete(*type);
+        target.type.step = stop_and_step;
+        target.step = stop->step;
+        *type = &target.type;
     } else {
         start_gdb(program, path, options->node, stop->step);
         return EXIT_BAD_INPUT;
@@ -190,7 +263,8 @@ enum exit_code debug_begin(struct program_breakpoint *stop,
 bool debug_end(struct program_breakpoint *stop,
                const struct runner_options *options)
 {
-    bool has_stopped = stop->stopped_in > 0 || gdb_has_stopped();
+    bool has_stopped = stop->stopped_in > 0 ||
+                       (target.step > 0 && target.steps_begun >= target.step);
     if (program_is_type(options->simulation.node_type)) {
         program_settings.breakpoint = NULL;
     }

@@ -1,5 +1,5 @@
 /* 'replay --debug': finds the guilty step, and has the node's debugger stop
- * there. That is gdb (gdb.h) or the program's own (program/program.h). */
+ * there. That is gdb or the program's own (program/program.h). */
 #ifndef TOOLS_REPLAY_DEBUG_H
 #define TOOLS_REPLAY_DEBUG_H
 

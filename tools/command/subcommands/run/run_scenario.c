@@ -35,19 +35,12 @@ bool run_open_trace(struct run *run)
     return run->trace != NULL;
 }
 
-static void close_trace(struct run *run)
-{
-    if (run->trace == NULL || run->trace == stdout) {
-        return;
-    }
-    if (fclose(run->trace) != 0 && !run->state->failed) {
-        complain(run, run->request.trace, errno);
-    }
-}
-
 enum exit_code run_finish(struct run *run, enum exit_code code)
 {
-    close_trace(run);
+    if (run->trace != NULL && run->trace != stdout && fclose(run->trace) != 0 &&
+        !run->state->failed) {
+        complain(run, run->request.trace, errno);
+    }
     if (!run->request.json) {
         failure_list_annotate(run->failures, stdout);
     }
@@ -123,19 +116,6 @@ static bool is_surplus(struct run *run, const char *path,
                          duplicates_are_enough(path, &failure));
 }
 
-static void note_failure(struct run *run, const struct report *report)
-{
-    char problem[REPORT_PROBLEM_SIZE];
-    if (report_exit_code(report) == EXIT_AS_EXPECTED) {
-        return;
-    }
-    report_problem(report, problem);
-    failure_list_add(
-        run->failures, report->path,
-        sim_phrase("seed %" PRIu64, report->outcome->result.seed).text, problem,
-        report->repeat);
-}
-
 /* Saves a failure, before it is printed. Returns its path, or NULL. */
 static char *save_failure(struct run *run, const char *path,
                           const struct input_text *text,
@@ -185,7 +165,14 @@ static void print_with_commands(struct run *run, struct report *report,
     report->repeat = repeat;
     report->explain = explain;
     print_report(run, report, surplus);
-    note_failure(run, report);
+    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
+        char problem[REPORT_PROBLEM_SIZE];
+        report_problem(report, problem);
+        failure_list_add(
+            run->failures, report->path,
+            sim_phrase("seed %" PRIu64, report->outcome->result.seed).text,
+            problem, repeat);
+    }
     free(explain);
     free(repeat);
 }

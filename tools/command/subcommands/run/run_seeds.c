@@ -162,17 +162,9 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
 
 static bool goes_on(const struct run *run, enum exit_code code)
 {
-    switch (code) {
-    case EXIT_AS_EXPECTED:
-        return !run->state->failed;
-    case EXIT_UNEXPECTED:
-    case EXIT_BROKEN:
-        return !run->state->failed && !run->request.until_failure;
-    case EXIT_BAD_INPUT:
-    case EXIT_INTERRUPTED:
-        return false;
-    }
-    return false;
+    bool has_failed = code == EXIT_UNEXPECTED || code == EXIT_BROKEN;
+    return !run->state->failed && (code == EXIT_AS_EXPECTED ||
+                                   (has_failed && !run->request.until_failure));
 }
 
 /* Runs all seeds, and returns the worst exit code. */
