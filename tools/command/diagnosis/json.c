@@ -15,11 +15,9 @@ static void put_frame(struct sim_json_writer *json,
     sim_json_put_text(json, "function", frame->function);
     if (frame->n_source > 0) {
         sim_json_put_number(json, "source_from", frame->source_from);
-        sim_json_open_list(json, "source");
-        for (size_t i = 0; i < frame->n_source; i++) {
-            sim_json_put_text(json, NULL, frame->source[i]);
-        }
-        sim_json_close_list(json);
+        json_put_strings(
+            json, "source",
+            &(struct strvec){.items = frame->source, .count = frame->n_source});
     }
 }
 
@@ -109,11 +107,9 @@ static void put_printed(struct sim_json_writer *json,
 {
     sim_json_open_object(json, NULL);
     sim_json_put_number(json, "node", printed->node);
-    sim_json_open_list(json, "lines");
-    for (size_t i = 0; i < printed->n_lines; i++) {
-        sim_json_put_text(json, NULL, printed->lines[i]);
-    }
-    sim_json_close_list(json);
+    json_put_strings(
+        json, "lines",
+        &(struct strvec){.items = printed->lines, .count = printed->n_lines});
     sim_json_close_object(json);
 }
 
@@ -169,26 +165,34 @@ static uint32_t node_of(const cJSON *item)
                                                              : SIM_NONE;
 }
 
+static const char **read_lines(struct diagnosis_memory *memory,
+                               const cJSON *list, size_t *count)
+{
+    const char **lines =
+        diagnosis__new(memory, (size_t)cJSON_GetArraySize(list), sizeof *lines);
+    const cJSON *line;
+    cJSON_ArrayForEach(line, list)
+    {
+        lines[(*count)++] = diagnosis__copy(
+            memory, cJSON_IsString(line) ? line->valuestring : "");
+    }
+    return lines;
+}
+
 bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
                            struct diagnosis_location *location)
 {
-    const cJSON *source = json_member(object, "source");
-    const cJSON *line;
     struct diagnosis_frame frame = {
         diagnosis__copy(memory, json_text(object, "file")),
         diagnosis__copy(memory, json_text_or_empty(object, "function")),
         number_of(object, "line"),
-        diagnosis__new(memory, (size_t)cJSON_GetArraySize(source),
-                       sizeof *frame.source),
+
         .source_from = number_of(object, "source_from")};
     if (frame.file == NULL || frame.line == 0) {
         return false;
     }
-    cJSON_ArrayForEach(line, source)
-    {
-        frame.source[frame.n_source++] = diagnosis__copy(
-            memory, cJSON_IsString(line) ? line->valuestring : "");
-    }
+    frame.source =
+        read_lines(memory, json_member(object, "source"), &frame.n_source);
     location->frames[location->n_frames++] = frame;
     return true;
 }
@@ -261,19 +265,11 @@ static void read_printed(struct diagnosis *diagnosis, const cJSON *list)
         memory, (size_t)cJSON_GetArraySize(list), sizeof *diagnosis->printed);
     cJSON_ArrayForEach(object, list)
     {
-        const cJSON *lines = json_member(object, "lines");
-        const cJSON *line;
-        struct diagnosis_printed printed = {
-            node_of(json_member(object, "node")),
-            diagnosis__new(memory, (size_t)cJSON_GetArraySize(lines),
-                           sizeof *printed.lines),
-            0};
-        cJSON_ArrayForEach(line, lines)
-        {
-            printed.lines[printed.n_lines++] = diagnosis__copy(
-                memory, cJSON_IsString(line) ? line->valuestring : "");
-        }
-        diagnosis->printed[diagnosis->n_printed++] = printed;
+        struct diagnosis_printed *printed =
+            &diagnosis->printed[diagnosis->n_printed++];
+        printed->node = node_of(json_member(object, "node"));
+        printed->lines =
+            read_lines(memory, json_member(object, "lines"), &printed->n_lines);
     }
 }
 
