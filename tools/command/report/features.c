@@ -1,29 +1,27 @@
 #include "tools/command/report/features.h"
 
-#include "sim/faults/asks.h"
 #include "tools/command/cli/json_tree.h"
 
-void features_put(struct sim_json_writer *json, const char *key,
-                  uint32_t features)
+void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
+                   bit_name *name_of)
 {
     sim_json_open_list(json, key);
-    for (uint32_t i = 0; i < 32; i++) {
-        const char *name = sim_feature_name(features & UINT32_C(1) << i);
-        if (name != NULL) {
-            sim_json_put_text(json, NULL, name);
+    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
+        if ((bits & bit) != 0) {
+            json_put_if_any(json, NULL, name_of(bit));
         }
     }
     sim_json_close_list(json);
 }
 
-uint32_t features_read(const cJSON *list)
+uint32_t bit_names_read(const cJSON *list, bit_name *name_of)
 {
-    uint32_t features = 0;
-    for (uint32_t one = 1; one != 0; one <<= 1) {
-        const char *name = sim_feature_name(one);
-        features |= name != NULL && json_list_has(list, name) ? one : 0;
+    uint32_t bits = 0;
+    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
+        const char *name = name_of(bit);
+        bits |= name != NULL && json_list_has(list, name) ? bit : 0;
     }
-    return features;
+    return bits;
 }
 
 const char *features_keyword(uint32_t feature)

@@ -7,11 +7,17 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
+#include "sim/faults/asks.h"
 
-/* Write and read them as a list in JSON. Unknown names are left out. */
-void features_put(struct sim_json_writer *json, const char *key,
-                  uint32_t features);
-uint32_t features_read(const cJSON *list);
+/* Returns the name of one bit, or NULL. sim_feature_name() is such a function.
+ */
+typedef const char *bit_name(uint32_t bit);
+
+/* Write and read any set of bits as a list of names. Unknown ones are left out.
+ */
+void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
+                   bit_name *name_of);
+uint32_t bit_names_read(const cJSON *list, bit_name *name_of);
 
 /* Returns the keyword by which a node declares one feature, or NULL if there is
  * no such feature. It is the name in JSON, except for "joint". */

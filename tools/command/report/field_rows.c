@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bits.h"
 #include "sim/base/memory.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/strvec.h"
@@ -51,17 +52,11 @@ static bool is_set(const struct field *row, const void *field)
     return memcmp(field, &row->unset, row->size) != 0;
 }
 
-static void put_properties(struct sim_json_writer *json, const char *key,
-                           uint32_t properties)
+static const char *property_name(uint32_t bit)
 {
-    sim_json_open_list(json, key);
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if ((properties >> i & 1) != 0) {
-            sim_json_put_text(json, NULL,
-                              sim_property_name((enum sim_property)i));
-        }
-    }
-    sim_json_close_list(json);
+    uint32_t i = sim_lowest_bit(bit);
+    return i < sim_property_count() ? sim_property_name((enum sim_property)i)
+                                    : NULL;
 }
 
 static void put_field(struct sim_json_writer *json, const struct field *row,
@@ -89,10 +84,11 @@ static void put_field(struct sim_json_writer *json, const struct field *row,
         json_put_strings(json, row->key, field);
         break;
     case FIELD_FEATURES:
-        features_put(json, row->key, *(const uint32_t *)field);
+        bit_names_put(json, row->key, *(const uint32_t *)field,
+                      sim_feature_name);
         break;
     case FIELD_PROPERTIES:
-        put_properties(json, row->key, *(const uint32_t *)field);
+        bit_names_put(json, row->key, *(const uint32_t *)field, property_name);
         break;
     }
 }
@@ -151,16 +147,6 @@ static bool read_strings(const cJSON *list, struct strvec *strings)
            strings->count == (size_t)cJSON_GetArraySize(list);
 }
 
-static uint32_t read_properties(const cJSON *list)
-{
-    uint32_t properties = 0;
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        const char *name = sim_property_name((enum sim_property)i);
-        properties |= (uint32_t)json_list_has(list, name) << i;
-    }
-    return properties;
-}
-
 /* Returns whether the item has the row's type. */
 static bool read_field(const struct field *row, const cJSON *item, void *field)
 {
@@ -181,10 +167,10 @@ static bool read_field(const struct field *row, const cJSON *item, void *field)
     case FIELD_STRINGS:
         return read_strings(item, field);
     case FIELD_FEATURES:
-        *(uint32_t *)field = features_read(item);
+        *(uint32_t *)field = bit_names_read(item, sim_feature_name);
         break;
     case FIELD_PROPERTIES:
-        *(uint32_t *)field = read_properties(item);
+        *(uint32_t *)field = bit_names_read(item, property_name);
         break;
     }
     return cJSON_IsArray(item);

@@ -43,23 +43,15 @@ static int compare(const struct remark_count *item, enum sim_remark_kind kind,
     return by_pointer != 0 ? by_pointer : (int)item->kind - (int)kind;
 }
 
-/* Returns the position of the first item that is not before this one. */
-static size_t find(const struct remark_counts *counts,
-                   enum sim_remark_kind kind, const char *pointer)
-{
-    size_t at;
-    SIM_BISECT(at, 0, counts->count,
-               compare(&counts->items[at], kind, pointer) < 0);
-    return at;
-}
-
 /* Returns the item of this JSON pointer and kind, which it adds if there is
  * none. */
 static struct remark_count *item_of(struct remark_counts *counts,
                                     enum sim_remark_kind kind,
                                     const char *pointer)
 {
-    size_t at = find(counts, kind, pointer);
+    size_t at;
+    SIM_BISECT(at, 0, counts->count,
+               compare(&counts->items[at], kind, pointer) < 0);
     if (at < counts->count && compare(&counts->items[at], kind, pointer) == 0) {
         return &counts->items[at];
     }

@@ -142,11 +142,12 @@ static void put_waits(struct sim_json_writer *json,
 static void put_lacks(struct sim_json_writer *json, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
-    features_put(json, "lacks",
-                 sim_scenario_lacks(report->scenario,
-                                    report->options->simulation.node_type));
-    features_put(json, "is_without",
-                 sim_scenario_uses(report->scenario) & ~has);
+    bit_names_put(json, "lacks",
+                  sim_scenario_lacks(report->scenario,
+                                     report->options->simulation.node_type),
+                  sim_feature_name);
+    bit_names_put(json, "is_without",
+                  sim_scenario_uses(report->scenario) & ~has, sim_feature_name);
 }
 
 static void put_properties(struct sim_json_writer *json,

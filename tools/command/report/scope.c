@@ -328,7 +328,7 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
 {
     scope_put_untested(json, scope);
     scope_put_rules_off(json, scope);
-    features_put(json, "declarable", scope->declarable);
+    bit_names_put(json, "declarable", scope->declarable, sim_feature_name);
     if (scope->has_own_leases) {
         sim_json_put_bool(json, "own_leases", true);
     }
@@ -343,9 +343,10 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
 struct scope scope_read(const cJSON *object)
 {
     const cJSON *declarable = json_member(object, "declarable");
-    struct scope scope = {.declarable = declarable != NULL
-                                            ? features_read(declarable)
-                                            : UINT32_MAX};
+    struct scope scope = {.declarable =
+                              declarable != NULL
+                                  ? bit_names_read(declarable, sim_feature_name)
+                                  : UINT32_MAX};
     scope.has_own_leases = cJSON_IsTrue(json_member(object, "own_leases")) != 0;
     scope.claims_lead = cJSON_IsTrue(json_member(object, "claims_lead")) != 0;
     scope.claims_term = cJSON_IsTrue(json_member(object, "claims_term")) != 0;

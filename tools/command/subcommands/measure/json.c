@@ -86,7 +86,7 @@ static void put_row(struct sim_json_writer *json,
     sim_json_put_text(json, "node", row->request.node);
     implementation_put_substituted(json,
                                    program_substituted(row->request.type));
-    features_put(json, "lacks", row->lacks);
+    bit_names_put(json, "lacks", row->lacks, sim_feature_name);
     sim_json_put_number(json, "runs", row->n_runs);
     sim_json_put_number(json, "failed", row->n_failed);
     sim_json_put_number(json, "unrecovered", row->n_unrecovered);
