@@ -120,6 +120,12 @@ A replay that makes the same steps is not fixed either while other seeds fail.
   $ mkdir empty; refused raftsim replay empty
   raftsim: no saved failures (*.json) in the folder empty
 
+## The runs of a search do not pass on what nodes print
+
+  $ sed -i 's/seed=.*/&; echo started >\&2/' node
+  $ replay 2>&1 | grep -c started
+  1
+
 ## A node that is refused in one replay does not end the others
 
   $ FAILS=1 raftsim run one.json --seed 4 --node ./node --failures f >/dev/null

@@ -257,7 +257,8 @@ static void try_seed(const struct artifact *artifact,
                               .artifact = *artifact,
                               .options = {.simulation = options->simulation,
                                           .node = options->node,
-                                          .is_brief = true}};
+                                          .is_brief = true,
+                                          .is_quiet = true}};
     struct artifact *other = &attempt.artifact;
     other->seed = search->seed;
     other->recording = NULL;

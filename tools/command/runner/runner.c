@@ -209,9 +209,9 @@ static void live_run_begin(struct live_run *live,
                     &live->sink.end);
     }
     /* The logging of a Raft would push an explanation out of sight. */
-    program_settings.shows_errors = !options->simulation.explain ||
-                                    options->verbose ||
-                                    getenv("RAFTSIM_PRINTS") != NULL;
+    program_settings.shows_errors =
+        !(options->simulation.explain || options->is_quiet) ||
+        options->verbose || getenv("RAFTSIM_PRINTS") != NULL;
 }
 
 /* Call it after each slice, so that no result rests on a suspected file. */

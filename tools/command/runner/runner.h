@@ -32,6 +32,7 @@ struct runner_options {
     bool reports_death; /* Whether to note where a node ends the process. */
     bool situations;    /* Whether the summary lists each coverage point. */
     bool is_brief;      /* See sim_simulation_skip_statistics(). */
+    bool is_quiet;      /* What nodes print is not passed on. */
     const char *rule;   /* Rule to check in each step, or NULL. */
     /* Each may be NULL. A finished run fills `remarks` and, unless it runs
      * twice, `samples`. Only runner_explain() calls `inspector`. */
