@@ -237,6 +237,11 @@ Test(program_log, refuses_a_truncation_outside_the_log)
     EXPECT_STEPS(OWN_DISK,
                  {"'truncate': 0", "the first entry has the index 1"});
     EXPECT_STEPS(OWN_DISK, FILLED, {"'truncate': 6", "the log ends at 4"});
+    EXPECT_STEPS(
+        OWN_DISK
+        ", 'shows_variables': true, 'shows': ['role', 'log', 'commit']",
+        {"'commit': 0, 'truncate': 3, 'append': [" A "]",
+         "invalid state: its log has a gap before entry 3"});
 }
 
 Test(program_log, lets_the_first_protocol_truncate_behind_the_end)

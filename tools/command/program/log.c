@@ -465,6 +465,14 @@ static void take_entries(const struct program_output *output)
     struct program_log *log = &node->log;
     const struct program_change *change = &log->change;
     uint64_t index = change->truncates ? change->from : log->n_entries + 1;
+    if (index > log->n_entries + 1 && node->program->shows_variables) {
+        program_child_fail(
+            &node->child,
+            "reached an invalid state: its log has a gap before entry %" PRIu64,
+            index);
+        node->child.end.is_invalid = true;
+        return;
+    }
     if (index > log->n_entries + 1 && node->program->has_declaration) {
         sim_json_refuse(output->json, value_of(output, "truncate"),
                         "the log ends at %zu", log->n_entries);

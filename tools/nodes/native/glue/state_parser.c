@@ -27,11 +27,11 @@ static struct {
 
 /* Ends the run for a line that cannot be read. The glue may be wrong, or else
  * the Raft's own variables have become impossible. */
-static _Noreturn void refuse(const char *about, const char *line,
-                             const char *advice)
+static _Noreturn void refuse(const char *about, const char *what,
+                             const char *line, const char *advice)
 {
     output_suspect(about, "the glue has told \"%.100s\". %s", line, advice);
-    glue_end_invalid("its glue told \"%.100s\"", line);
+    glue_end_invalid("%s; its glue shows \"%.100s\"", what, line);
 }
 
 static bool read_number(const char **at, uint64_t *number)
@@ -82,7 +82,7 @@ static void read_node_state(const char *line, struct glue_state *node)
         !read_number(&at, &node->vote) || node->vote > machine.nodes ||
         !read_number(&at, &node->commit)) {
         refuse(
-            "commands", line,
+            "commands", "its role, vote or a number is impossible", line,
             "It should be a role, the term, the vote and the commit index, "
             "as in \"leader 3 1 17\". Nodes count from 1, and 0 is no vote.");
     }
@@ -146,7 +146,7 @@ static void read_members(const char *line, const char *at, uint32_t *sets)
         uint32_t first = sets[forms[i].first];
         if (!is_good || first == 0 || at[strspn(at, " \r")] != '\0' ||
             (forms[i].first != VOTERS && (first & (first - 1)) != 0)) {
-            refuse("remove", line,
+            refuse("remove", "its members are impossible", line,
                    "A change should be as \"@members 1,2,4\", \"@add 4\" or "
                    "\"@remove 4\". Nodes count from 1.");
         }
@@ -163,7 +163,7 @@ static bool read_entry(const char *line, struct log *log)
     size_t size = 0;
     if (!read_number(&at, &index) || !read_number(&at, &entry.term) ||
         (entry.term == 0 && index >= log->first)) {
-        refuse("commands", line,
+        refuse("commands", "an entry has an impossible index or term", line,
                "An entry should be its index, its term and any text. "
                "Both numbers count from 1.");
     }
@@ -184,7 +184,7 @@ static void read_snapshot(const char *line, struct log *log)
     const char *at = line + strlen("snapshot");
     if (!read_number(&at, &log->snapshot) ||
         !read_number(&at, &log->snapshot_term)) {
-        refuse("snapshots", line,
+        refuse("snapshots", "its snapshot has an impossible end", line,
                "A snapshot should be the index and term of its end.");
     }
     if (log->snapshot > 0 && !settings.snapshots) {
@@ -228,7 +228,7 @@ bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log)
             if (threads_are_mid_change()) {
                 return false; /* A compaction may be half made. */
             }
-            refuse("snapshots", line,
+            refuse("snapshots", "its log has a gap", line,
                    sim_format("The next entry is %llu. Show all entries from "
                               "the index that it is given, or else the "
                               "snapshot that covers them.",
