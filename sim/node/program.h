@@ -202,9 +202,9 @@ struct sim_program {
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_claim (*claim)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
-    /* Is called before a stall is reported, and ends the process if the user's
-     * file is the cause. Returns the patterns that the last failed read or
-     * write did not fit, or "". */
+    /* Is called before a stall is reported, so that the node can suspect the
+     * user's file. Returns the patterns that the last failed read or write did
+     * not fit, or "". */
     const char *(*review_replies)(struct sim_node *node, bool of_reads);
 };
 

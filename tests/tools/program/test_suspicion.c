@@ -53,9 +53,17 @@ static void begin_smoke_run(enum program_part part)
         (struct program_smoke_run){.is_on = true, .part = part};
 }
 
+Test(program_suspicion, does_not_arise_from_a_single_slow_call)
+{
+    fail_write(100, ODD_REPLY);
+    cr_expect_eq(next().part, PROGRAM_PARTS);
+}
+
 Test(program_suspicion, arises_once_after_a_long_wait)
 {
-    fail_write(29, ODD_REPLY);
+    for (unsigned i = 0; i < 3; i++) {
+        fail_write(29, ODD_REPLY);
+    }
     cr_expect_eq(next().part, PROGRAM_PARTS);
     fail_write(30, ODD_REPLY);
     fail_write(31, ODD_REPLY);

@@ -13,9 +13,10 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-/* A kind of call gets a smoke run if it has never worked, and still fails after
- * this many election timeouts. The smoke run lasts 80 of those, and a server
- * may need most of them to form its cluster. */
+/* Without a stall, a kind of call gets a smoke run if it has never worked, and
+ * has failed this often by this many election timeouts. The smoke run lasts 80
+ * of those, and a server may need most of them to form its cluster. */
+#define REVIEW_CALLS 3u
 #define REVIEW_TIMEOUTS 30u
 #define SMOKE_TIMEOUTS 70u
 
@@ -128,14 +129,15 @@ void program__take_failure(const struct program_output *output,
     if (!may_work && !may_be_wrong_request) {
         return;
     }
-    node->has_suspect_call[is_read] = true;
+    node->n_suspect_calls[is_read]++;
     enum program_part part = unproved_part(node, is_read);
     uint64_t n_timeouts =
         output->input->now_us / node->options.election_timeout_min_us;
     if (part < PROGRAM_PARTS && n_timeouts >= SMOKE_TIMEOUTS &&
         program__is_smoke_run_of(node->program, part)) {
         program__suspect_replies(node, part, is_read, problems[part]);
-    } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS) {
+    } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS &&
+               node->n_suspect_calls[is_read] >= REVIEW_CALLS) {
         program__review(node, part);
     }
 }
@@ -146,7 +148,7 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
     const struct program_failures *last =
         &node->program->history.failures[of_reads];
     enum program_part part = unproved_part(node, of_reads);
-    if (!node->has_suspect_call[of_reads]) {
+    if (node->n_suspect_calls[of_reads] == 0) {
         return last->patterns;
     }
     if (part < PROGRAM_PARTS) {

@@ -210,7 +210,7 @@ struct program_node {
 
     /* Signs of a mistake in the user's file. */
     struct program_streak empty_reads, failed_writes[SIM_WRITE_DELETE + 1];
-    bool has_suspect_call[2];    /* Whether one has failed, by `is_read`. */
+    uint64_t n_suspect_calls[2]; /* Calls that it may explain, by `is_read`. */
     bool has_listened;           /* Whether it has called `listen`. */
     uint32_t n_changes_asked;    /* Requests to change the members. */
     struct sim_claim claim;      /* What it has said of itself in this step. */
