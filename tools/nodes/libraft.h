@@ -1,19 +1,6 @@
 /* An adapter for libraft, the C library under dqlite (Debian's package
  * libraft-dev 0.15 or 0.22), as the distribution ships it: see libraft.c for
- * how. What its files call of each other:
- *
- *   libraft.c          the node: its life, its inputs
- *   libraft_requests.c what clients and operators ask it for
- *   libraft_io.c       the interface to disk and network that libraft asks for
- *   libraft_state.c    what it applies and shows, and its snapshots
- *   libraft_log.c      the end of its log, which is not applied yet
- *   libraft_versions.c what differs between its versions
- *   libraft_wire.c     messages as bytes
- *   libraft_words.c    what such bytes are about
- *   libraft_members.c  configurations as bytes
- *   libraft_bytes.c    bytes
- *   libraft_heap.c     an allocator for each node: a crash frees all of it
- */
+ * how. This is what its files call of each other. */
 #ifndef TOOLS_NODES_LIBRAFT_H
 #define TOOLS_NODES_LIBRAFT_H
 
@@ -35,8 +22,7 @@ typedef bool raft_tribool;
 
 /* --- memory: libraft_heap.c ----------------------------------------------- */
 
-struct heap_block;
-
+/* Each node has an allocator of its own, so that a crash frees all of it. */
 struct heap {
     struct raft_heap functions;
     struct heap_block *blocks; /* a list of all that are in use */

@@ -62,8 +62,7 @@ static void *heap_calloc(void *data, size_t count, size_t size)
     if (size > 0 && count > SIZE_MAX / size) {
         return NULL;
     }
-    void *memory = heap_malloc(data, count * size);
-    return memory == NULL ? NULL : memset(memory, 0, count * size);
+    return heap_malloc(data, count * size);
 }
 
 static void *heap_realloc(void *data, void *memory, size_t size)

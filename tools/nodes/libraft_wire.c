@@ -2,8 +2,56 @@
 
 #include "tools/nodes/libraft.h"
 
-/* A message is its type, and then the numbers of it in the order of its struct.
- */
+#define COPY(field)                                                            \
+    (to != NULL ? bytes_put_number(to, message->field)                         \
+                : (void)(message->field = bytes_get_number(from)))
+
+/* A message is its type, and then its numbers in the order of its struct. This
+ * writes them, or without `to` reads them. False for another type. */
+static bool copy_numbers(struct raft_message *message, struct bytes *to,
+                         struct reader *from)
+{
+    switch (message->type) {
+    case RAFT_IO_REQUEST_VOTE:
+        COPY(request_vote.term);
+        COPY(request_vote.candidate_id);
+        COPY(request_vote.last_log_index);
+        COPY(request_vote.last_log_term);
+        COPY(request_vote.disrupt_leader);
+        COPY(request_vote.pre_vote);
+        return true;
+    case RAFT_IO_REQUEST_VOTE_RESULT:
+        COPY(request_vote_result.term);
+        COPY(request_vote_result.vote_granted);
+        COPY(request_vote_result.pre_vote);
+        return true;
+    case RAFT_IO_APPEND_ENTRIES:
+        COPY(append_entries.term);
+        COPY(append_entries.prev_log_index);
+        COPY(append_entries.prev_log_term);
+        COPY(append_entries.leader_commit);
+        return true;
+    case RAFT_IO_APPEND_ENTRIES_RESULT:
+        COPY(append_entries_result.term);
+        COPY(append_entries_result.rejected);
+        COPY(append_entries_result.last_log_index);
+        return true;
+    case RAFT_IO_INSTALL_SNAPSHOT:
+        COPY(install_snapshot.term);
+        COPY(install_snapshot.last_index);
+        COPY(install_snapshot.last_term);
+        COPY(install_snapshot.conf_index);
+        return true;
+    case RAFT_IO_TIMEOUT_NOW:
+        COPY(timeout_now.term);
+        COPY(timeout_now.last_log_index);
+        COPY(timeout_now.last_log_term);
+        return true;
+    default:
+        return false;
+    }
+}
+
 static void put_entries(const struct raft_append_entries *p, struct bytes *to)
 {
     bytes_put_number(to, p->n_entries);
@@ -16,58 +64,19 @@ static void put_entries(const struct raft_append_entries *p, struct bytes *to)
     }
 }
 
-static void put_snapshot(const struct raft_install_snapshot *p,
-                         struct bytes *to)
-{
-    bytes_put_number(to, p->term);
-    bytes_put_number(to, p->last_index);
-    bytes_put_number(to, p->last_term);
-    bytes_put_number(to, p->conf_index);
-    wire_put_configuration(&p->conf, to);
-    bytes_put_number(to, p->data.len);
-    bytes_put(to, p->data.base, p->data.len);
-}
-
 void wire_encode(const struct raft_message *message, struct bytes *to)
 {
+    const struct raft_install_snapshot *snapshot = &message->install_snapshot;
+    struct raft_message copy = *message;
     uint8_t type = (uint8_t)message->type;
     bytes_put(to, &type, 1);
-    switch (message->type) {
-    case RAFT_IO_REQUEST_VOTE:
-        bytes_put_number(to, message->request_vote.term);
-        bytes_put_number(to, message->request_vote.candidate_id);
-        bytes_put_number(to, message->request_vote.last_log_index);
-        bytes_put_number(to, message->request_vote.last_log_term);
-        bytes_put_number(to, message->request_vote.disrupt_leader);
-        bytes_put_number(to, message->request_vote.pre_vote);
-        break;
-    case RAFT_IO_REQUEST_VOTE_RESULT:
-        bytes_put_number(to, message->request_vote_result.term);
-        bytes_put_number(to, message->request_vote_result.vote_granted);
-        bytes_put_number(to, message->request_vote_result.pre_vote);
-        break;
-    case RAFT_IO_APPEND_ENTRIES:
-        bytes_put_number(to, message->append_entries.term);
-        bytes_put_number(to, message->append_entries.prev_log_index);
-        bytes_put_number(to, message->append_entries.prev_log_term);
-        bytes_put_number(to, message->append_entries.leader_commit);
+    copy_numbers(&copy, to, NULL);
+    if (type == RAFT_IO_APPEND_ENTRIES) {
         put_entries(&message->append_entries, to);
-        break;
-    case RAFT_IO_APPEND_ENTRIES_RESULT:
-        bytes_put_number(to, message->append_entries_result.term);
-        bytes_put_number(to, message->append_entries_result.rejected);
-        bytes_put_number(to, message->append_entries_result.last_log_index);
-        break;
-    case RAFT_IO_INSTALL_SNAPSHOT:
-        put_snapshot(&message->install_snapshot, to);
-        break;
-    case RAFT_IO_TIMEOUT_NOW:
-        bytes_put_number(to, message->timeout_now.term);
-        bytes_put_number(to, message->timeout_now.last_log_index);
-        bytes_put_number(to, message->timeout_now.last_log_term);
-        break;
-    default:
-        break;
+    } else if (type == RAFT_IO_INSTALL_SNAPSHOT) {
+        wire_put_configuration(&snapshot->conf, to);
+        bytes_put_number(to, snapshot->data.len);
+        bytes_put(to, snapshot->data.base, snapshot->data.len);
     }
     wire_put_version(message, to);
 }
@@ -102,10 +111,6 @@ static bool get_entries(struct reader *reader, struct raft_append_entries *p)
 
 static bool get_snapshot(struct reader *reader, struct raft_install_snapshot *p)
 {
-    p->term = bytes_get_number(reader);
-    p->last_index = bytes_get_number(reader);
-    p->last_term = bytes_get_number(reader);
-    p->conf_index = bytes_get_number(reader);
     if (!reader->good || !wire_get_configuration(reader, &p->conf)) {
         return false;
     }
@@ -118,56 +123,18 @@ static bool get_snapshot(struct reader *reader, struct raft_install_snapshot *p)
     return reader->good;
 }
 
-static bool get_message(struct reader *reader, struct raft_message *message)
-{
-    const uint8_t *type = bytes_get(reader, 1);
-    message->type = type == NULL ? 0 : *type;
-    switch (message->type) {
-    case RAFT_IO_REQUEST_VOTE:
-        message->request_vote.term = bytes_get_number(reader);
-        message->request_vote.candidate_id = bytes_get_number(reader);
-        message->request_vote.last_log_index = bytes_get_number(reader);
-        message->request_vote.last_log_term = bytes_get_number(reader);
-        message->request_vote.disrupt_leader = bytes_get_number(reader) != 0;
-        message->request_vote.pre_vote = bytes_get_number(reader) != 0;
-        return reader->good;
-    case RAFT_IO_REQUEST_VOTE_RESULT:
-        message->request_vote_result.term = bytes_get_number(reader);
-        message->request_vote_result.vote_granted =
-            bytes_get_number(reader) != 0;
-        message->request_vote_result.pre_vote =
-            (raft_tribool)bytes_get_number(reader);
-        return reader->good;
-    case RAFT_IO_APPEND_ENTRIES:
-        message->append_entries.term = bytes_get_number(reader);
-        message->append_entries.prev_log_index = bytes_get_number(reader);
-        message->append_entries.prev_log_term = bytes_get_number(reader);
-        message->append_entries.leader_commit = bytes_get_number(reader);
-        return get_entries(reader, &message->append_entries);
-    case RAFT_IO_APPEND_ENTRIES_RESULT:
-        message->append_entries_result.term = bytes_get_number(reader);
-        message->append_entries_result.rejected = bytes_get_number(reader);
-        message->append_entries_result.last_log_index =
-            bytes_get_number(reader);
-        return reader->good;
-    case RAFT_IO_INSTALL_SNAPSHOT:
-        return get_snapshot(reader, &message->install_snapshot);
-    case RAFT_IO_TIMEOUT_NOW:
-        message->timeout_now.term = bytes_get_number(reader);
-        message->timeout_now.last_log_index = bytes_get_number(reader);
-        message->timeout_now.last_log_term = bytes_get_number(reader);
-        return reader->good;
-    default:
-        return false;
-    }
-}
-
 bool wire_decode(const uint8_t *bytes, size_t size,
                  struct raft_message *message)
 {
     struct reader reader = {bytes, size, true};
     memset(message, 0, sizeof *message);
-    if (!get_message(&reader, message)) {
+    const uint8_t *type = bytes_get(&reader, 1);
+    message->type = type == NULL ? 0 : *type;
+    if (!copy_numbers(message, NULL, &reader) ||
+        (message->type == RAFT_IO_APPEND_ENTRIES &&
+         !get_entries(&reader, &message->append_entries)) ||
+        (message->type == RAFT_IO_INSTALL_SNAPSHOT &&
+         !get_snapshot(&reader, &message->install_snapshot))) {
         return false;
     }
     wire_get_version(&reader, message);
