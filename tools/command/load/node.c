@@ -31,12 +31,6 @@ bool node_is_builtin(const char *word)
     return strcmp(word, NODE_BUILTIN) == 0;
 }
 
-static enum exit_code complain(const char *path, const char *problem)
-{
-    fprintf(stderr, "raftsim: %s: %s\n", path, problem);
-    return EXIT_BROKEN;
-}
-
 static enum exit_code run_program(const char *word, enum launch_kind kind,
                                   const struct sim_node_type **type)
 {
@@ -104,7 +98,9 @@ static enum exit_code advise_on_file(const char *word)
 
 static enum exit_code load(const char *path, const struct sim_node_type **type)
 {
-    char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
+    char problem[SIM_NODE_TYPE_PROBLEM_SIZE] =
+        "it has no symbol " SYMBOL
+        ", which an adapter defines (see sim/node.h)";
     void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
     if (library == NULL && launch_kind_of(path) == LAUNCH_FILE) {
         return run_program(path, LAUNCH_FILE, type);
@@ -118,14 +114,10 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
         return EXIT_BROKEN;
     }
     const struct sim_node_type *found = dlsym(library, SYMBOL);
-    if (found == NULL) {
+    if (found == NULL || !sim_node_type_check(found, problem)) {
+        fprintf(stderr, "raftsim: %s: %s\n", path, problem);
         dlclose(library);
-        return complain(path, "it has no symbol " SYMBOL
-                              ", which an adapter defines (see sim/node.h)");
-    }
-    if (!sim_node_type_check(found, problem)) {
-        dlclose(library);
-        return complain(path, problem);
+        return EXIT_BROKEN;
     }
     *type = found;
     return EXIT_AS_EXPECTED;

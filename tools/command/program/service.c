@@ -17,11 +17,6 @@
 #define SUSPECT_CALLS 3u
 #define EMPTY_TIMEOUTS 2u
 
-static uint64_t hash_of_key(const struct sim_command *command)
-{
-    return sim_hash_of(command->key, command->key_size);
-}
-
 /* --- calls ---------------------------------------------------------------- */
 
 bool program__is_call(const struct sim_input *input)
@@ -76,17 +71,18 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
         program__put_command(node, "value", bytes, size);
     }
     free(key);
-    *request = (struct program_request){.tag = request->tag,
-                                        .kind = input->kind,
-                                        .is_call = true,
-                                        .awaits_response = true,
-                                        .outcome = SIM_OUTCOME_UNKNOWN,
-                                        .asked_us = input->now_us,
-                                        .term = node->hard_state.term,
-                                        .was_leader = node->role == SIM_LEADER,
-                                        .key_hash = hash_of_key(&command),
-                                        .way = way_of(&command),
-                                        .was_serving = node->n_written > 0};
+    *request = (struct program_request){
+        .tag = request->tag,
+        .kind = input->kind,
+        .is_call = true,
+        .awaits_response = true,
+        .outcome = SIM_OUTCOME_UNKNOWN,
+        .asked_us = input->now_us,
+        .term = node->hard_state.term,
+        .was_leader = node->role == SIM_LEADER,
+        .key_hash = sim_hash_of(command.key, command.key_size),
+        .way = way_of(&command),
+        .was_serving = node->n_written > 0};
 }
 
 /* --- mistakes in the code that calls the service -------------------------- */
@@ -97,7 +93,7 @@ static bool has_applied_write(const struct program_log *log, uint64_t key)
     for (size_t i = 0; i < log->applied && i < log->n_entries; i++) {
         if (sim_command_decode(log->entries[i].data, log->entries[i].size,
                                &command) &&
-            hash_of_key(&command) == key) {
+            sim_hash_of(command.key, command.key_size) == key) {
             return true;
         }
     }

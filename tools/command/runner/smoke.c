@@ -1,15 +1,13 @@
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/command/runner/smoke.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/node/traits.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"
+#include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
 #include "tools/command/program/suspicion.h"
 #include "tools/command/runner/death.h"
@@ -158,25 +156,21 @@ void smoke_check_suspicions(const struct sim_node_type *type)
             print_mistake(type, suspicion.problem);
         }
         if (is_unproved || result == SMOKE_REFUSED) {
-            program_end_idle_processes();
-            fflush(NULL);
-            _exit(EXIT_BAD_INPUT);
+            program_child_abandon(&(struct program_child){.started = false});
         }
     }
 }
 
 /* --- a limit on the length of commands that the file does not state ------- */
 
-static bool may_have_unstated_limit(const struct sim_node_type *type)
-{
-    return program_uses_native_kit(type) &&
-           program_limits(type).max_command_bytes == 0;
-}
-
 static enum smoke_result try_length(const struct sim_node_type *type,
                                     enum program_part part, uint32_t bytes,
                                     uint32_t seed)
 {
+    if (!program_uses_native_kit(type) ||
+        program_limits(type).max_command_bytes > 0) {
+        return SMOKE_PASSED; /* Only that kit has limits that are not stated. */
+    }
     return make_run((struct smoke_run){
         .type = type,
         .about = {.part = part, .n_nodes = program_smoke_nodes(type, 0)},
@@ -223,7 +217,7 @@ static unsigned text_length(uint32_t bytes)
 
 bool smoke_print_unstated_limit(const struct sim_node_type *type)
 {
-    uint32_t bytes = may_have_unstated_limit(type) ? find_limit(type) : 0;
+    uint32_t bytes = find_limit(type);
     if (bytes > 0) {
         char *problem = sim_format(
             "without any fault, a command of %u characters works, but one of "
@@ -244,8 +238,7 @@ bool smoke_cuts_commands(const struct sim_node_type *type, uint32_t bytes)
     static uint32_t last_bytes;
     static bool cuts;
     if (type != last_type || bytes != last_bytes) {
-        cuts = may_have_unstated_limit(type) &&
-               try_length(type, PROGRAM_PROPOSALS, bytes, 1) == SMOKE_REFUSED;
+        cuts = try_length(type, PROGRAM_PROPOSALS, bytes, 1) == SMOKE_REFUSED;
         last_type = type;
         last_bytes = bytes;
     }
