@@ -4,6 +4,7 @@
  * need not repeat the term of what it applies, and its snapshots need no
  * content that raftsim understands: image and members are computed from that
  * log. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
