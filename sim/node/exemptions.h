@@ -11,7 +11,7 @@
 
 /* The exemptions of all nodes of a type. They are a part of its traits. */
 struct sim_type_exemptions {
-#define OF_TYPE(name, ...) bool name;
+#define OF_TYPE(name, ...) bool name : 1;
 #define AFTER_EVENT(...)
 #include "sim/node/exemptions.def"
 #undef OF_TYPE

@@ -55,13 +55,14 @@ struct sim_traits {
     bool chooses_apply_order;
     /* Clients ignore the leader that it names once it has been removed. */
     bool has_stale_hints;
-    /* Sum of its own shortest and longest election timeouts, or 0 if it obeys
-     * the scenario. */
-    uint64_t timeouts_us;
 
     /* What its own service does for clients. That has no sessions, so a write
      * that is sent twice may take effect twice. */
     bool serves_writes, serves_reads, serves_appends, serves_deletes;
+
+    /* Sum of its own shortest and longest election timeouts, or 0 if it obeys
+     * the scenario. */
+    uint64_t timeouts_us;
 };
 
 /* Returns the traits of a type, whose table may be of an earlier release. NULL

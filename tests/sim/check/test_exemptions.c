@@ -53,11 +53,11 @@ static struct paper *start(struct sim_node_type type)
     return c;
 }
 
-static void withhold(bool *exemption, enum variant variant)
-{
-    cr_assert(*exemption, "the type does not have the exemption");
-    *exemption = variant != HISTORY_WITHOUT_EXEMPTION;
-}
+#define WITHHOLD(exemption, variant)                                           \
+    do {                                                                       \
+        cr_assert(exemption, "the type does not have the exemption");          \
+        (exemption) = (variant) != HISTORY_WITHOUT_EXEMPTION;                  \
+    } while (0)
 
 static const char *finish(struct paper *c)
 {
@@ -87,7 +87,7 @@ static void elect(struct paper *c, uint32_t id, uint64_t term, uint32_t voter)
 static const char *late_outputs(enum variant variant)
 {
     struct paper *c = start(type_of(NULL, LATE));
-    withhold(&c->checker->exempt.late_outputs, variant);
+    WITHHOLD(c->checker->exempt.late_outputs, variant);
     vote(c, 3, 1, 1);
     vote(c, 3, 2, 3);
     paper_grant(c, 3, variant == DEFECT ? 2 : 1, 1);
@@ -97,7 +97,7 @@ static const char *late_outputs(enum variant variant)
 static const char *interleaving(enum variant variant)
 {
     struct paper *c = start(type_of(&plain, LATE));
-    withhold(&c->checker->exempt.interleaving, variant);
+    WITHHOLD(c->checker->exempt.interleaving, variant);
     paper_follow(c, 2, variant == DEFECT ? 1 : 2);
     paper_store(c, 2);
     paper_elect(c, 1, 1);
@@ -108,7 +108,7 @@ static const char *hidden_vote(enum variant variant)
 {
     const struct sim_program program = {SIM_STORAGE_SYNCED, .hides_vote = true};
     struct paper *c = start(type_of(&program, 0));
-    withhold(&c->checker->exempt.hidden_vote, variant);
+    WITHHOLD(c->checker->exempt.hidden_vote, variant);
     paper_elect(c, 1, 1);
     if (variant == DEFECT) {
         paper_elect(c, 2, 1);
@@ -120,7 +120,7 @@ static const char *hidden_vote(enum variant variant)
 static struct paper *carry(enum variant variant, uint32_t shown)
 {
     struct paper *c = start(type_of(&plain, 0));
-    withhold(&c->checker->exempt.carried_vote, variant);
+    WITHHOLD(c->checker->exempt.carried_vote, variant);
     vote(c, 3, 1, 1);
     vote(c, 3, 2, shown);
     return c;
@@ -139,7 +139,7 @@ static const char *carried_vote(enum variant variant)
 static const char *own_vote(enum variant variant)
 {
     struct paper *c = start(type_of(&storing, 0));
-    withhold(&c->checker->exempt.own_vote, variant);
+    WITHHOLD(c->checker->exempt.own_vote, variant);
     vote(c, 1, 1, 1);
     if (variant == DEFECT) {
         elect(c, 1, 1, 2);
@@ -166,7 +166,7 @@ static void step_of_leader(struct paper *c, const struct sim_input *input,
 static const char *unknown_index(enum variant variant)
 {
     struct paper *c = start(type_of(&plain, 0));
-    withhold(&c->checker->exempt.unknown_index, variant);
+    WITHHOLD(c->checker->exempt.unknown_index, variant);
     elect(c, 1, 1, 2);
     struct sim_input input = {.kind = SIM_INPUT_PROPOSAL};
     input.proposal.data = (const uint8_t *)"a";
@@ -195,7 +195,7 @@ static const char *hidden_log(enum variant variant)
 {
     const struct sim_program program = {SIM_STORAGE_SYNCED, .hides_log = true};
     struct paper *c = start(type_of(&program, 0));
-    withhold(&c->checker->exempt.hidden_log, variant);
+    WITHHOLD(c->checker->exempt.hidden_log, variant);
     for (uint32_t id = 1; id <= (variant == DEFECT ? 2 : 1); id++) {
         elect(c, id, id, id + 1);
         store_no_op(c, id, id);
@@ -211,7 +211,7 @@ static const char *hidden_commit_index(enum variant variant)
     type.features = SIM_FEATURE_SNAPSHOTS;
     type.shows &= ~(uint32_t)SIM_SHOWS_COMMIT_INDEX;
     struct paper *c = start(type);
-    withhold(&c->checker->exempt.hidden_commit_index, variant);
+    WITHHOLD(c->checker->exempt.hidden_commit_index, variant);
     elect(c, 1, 1, 2);
     sim_tip tip = store_no_op(c, 1, 1);
     if (variant != DEFECT) {
@@ -233,7 +233,7 @@ static const char *members_at_commit(enum variant variant)
     paper_replicate(c, 1, 3);
     struct sim_node_type type = type_of(NULL, SIM_ASSUMES_MEMBERS_AT_COMMIT);
     sim_checker_set_type(c->checker, &type);
-    withhold(&c->checker->exempt.members_at_commit, variant);
+    WITHHOLD(c->checker->exempt.members_at_commit, variant);
     for (uint64_t index = 1; variant == DEFECT && index <= 4; index++) {
         paper_commit(c, 3, index);
         paper_apply_own(c, 3, index);
@@ -358,7 +358,7 @@ static const char *call_timeouts(enum variant variant)
     cr_assert_eq(rig_find_leader(rig), 1);
     rig_do(rig, variant == DEFECT ? 2 : 1);
     rig->cluster->traits.exempt = sim_traits_of(&type).exempt;
-    withhold(&rig->cluster->traits.exempt.call_timeouts, variant);
+    WITHHOLD(rig->cluster->traits.exempt.call_timeouts, variant);
     struct sim_tolerance tolerance = {.cluster = rig->cluster,
                                       .injector = rig->injector};
     cr_assert(sim_majority_tolerates_faults(&tolerance));
@@ -465,11 +465,24 @@ Test(exemptions, each_lets_its_history_pass_but_not_its_nearest_defect)
 
 /* --- further cases -------------------------------------------------------- */
 
+/* Returns the exemptions of a type, each with a space after it. */
+static struct sim_phrase names_of(struct sim_traits traits)
+{
+    struct sim_phrase names;
+    struct sim_text text = sim_text_in(names.text, sizeof names.text);
+#undef OF_TYPE
+#undef AFTER_EVENT
+#define OF_TYPE(name, ...)                                                     \
+    sim_text_put(&text, traits.exempt.name ? #name " " : "");
+#define AFTER_EVENT(...)
+#include "sim/node/exemptions.def"
+    return names;
+}
+
 Test(exemptions, the_built_in_library_has_none)
 {
     const struct sim_traits traits = sim_traits_of(&sim_raft_node_type);
-    const struct sim_type_exemptions none = {0};
-    cr_expect_arr_eq(&traits.exempt, &none, sizeof none);
+    cr_expect_str_eq(names_of(traits).text, "");
 }
 
 Test(exemptions, an_adapter_of_an_earlier_release_has_none_of_a_program)
@@ -477,8 +490,7 @@ Test(exemptions, an_adapter_of_an_earlier_release_has_none_of_a_program)
     struct sim_node_type type = type_of(&storing, LATE);
     type.size = offsetof(struct sim_node_type, program);
     const struct sim_traits traits = sim_traits_of(&type);
-    const struct sim_type_exemptions declared = {.late_outputs = true};
-    cr_expect_arr_eq(&traits.exempt, &declared, sizeof declared);
+    cr_expect_str_eq(names_of(traits).text, "late_outputs ");
     cr_expect_not(traits.has_threads);
     cr_expect_not(traits.owns_storage);
 }
@@ -487,11 +499,8 @@ Test(exemptions, a_program_without_threads_or_storage_has_not_theirs)
 {
     const struct sim_node_type type = type_of(&plain, 0);
     const struct sim_traits traits = sim_traits_of(&type);
-    const struct sim_type_exemptions of_all = {.carried_vote = true,
-                                               .unknown_index = true,
-                                               .skipped_entries = true,
-                                               .own_entries = true};
-    cr_expect_arr_eq(&traits.exempt, &of_all, sizeof of_all);
+    cr_expect_str_eq(names_of(traits).text,
+                     "carried_vote unknown_index skipped_entries own_entries ");
 }
 
 Test(exemptions, a_vote_is_not_carried_if_it_was_needed_or_is_new)
