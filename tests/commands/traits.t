@@ -31,7 +31,11 @@ A command has to be, also by followers.
 
 ## A leader may append entries of its own all the time (all)
 
-  $ appends='s/return self.send_entries(self.others)/return self.lead_with({"term": self.term})/'
+One follows each command, and the node does not show its commit index. So the end of its log never seems committed.
+
+  $ appends='s/return self.send_entries(self.others)/return self.lead_with({"term": self.term})/
+  >   s/self.write(len(self.log) + 1, \[entry\])/self.write(len(self.log) + 1, [entry, {"term": self.term}])/
+  >   s/\["accepted"\] = len(self.log)/& - 1/'
   $ template -e "$skips" -e "$appends"; check own.json
   "verdict":"as_expected"
 
