@@ -130,8 +130,9 @@ static void read_pairs(struct scenario_reader *reader,
         return;
     }
     struct sim_server_pair *pair =
-        scenario__allocate(reader, value->n_values + 1, sizeof *pair);
-    *(struct sim_server_pair **)out = pair;
+        scenario__allocate(reader, value->n_values, sizeof *pair);
+    *(struct sim_server_pairs *)out =
+        (struct sim_server_pairs){pair, value->n_values};
     const struct sim_json_value *each = sim_json_first(&reader->json, value);
     for (; each != NULL; each = sim_json_next(&reader->json, each), pair++) {
         pair->name = copy_string(reader, each->name, each->key);

@@ -17,9 +17,12 @@ struct sim_server_strings {
     uint32_t n_items;
 };
 
-/* A variable or a file. A NULL name ends a list of these. */
-struct sim_server_pair {
-    const char *name, *text;
+/* The variables or the files. */
+struct sim_server_pairs {
+    struct sim_server_pair {
+        const char *name, *text;
+    } * items;
+    uint32_t n_items;
 };
 
 /* A request to the server, and the patterns for its reply. */
@@ -73,7 +76,7 @@ struct sim_server_file {
     const char *command, *upgrade, *package;
     uint64_t election_timeout_ms[2], nodes[2]; /* Minimum and maximum. */
     struct sim_server_strings addresses;
-    const struct sim_server_pair *environment, *files;
+    struct sim_server_pairs environment, files;
     bool state, shows_vote, snapshots, leases, detects_damage;
     struct {
         bool members, transfer, learners, joint, members_at_commit;

@@ -26,7 +26,7 @@ Test(server_file, a_key_that_is_left_out_has_its_default)
     cr_assert(file.shows_vote);
     cr_assert_not(file.client.is_given);
     cr_assert_not(file.form.is_given);
-    cr_assert_null(file.environment);
+    cr_assert_eq(file.environment.n_items, 0);
 }
 
 Test(server_file, a_list_of_features_sets_only_their_flags)
@@ -63,7 +63,7 @@ Test(server_file, strings_keep_control_characters_and_latin_1)
     read_file(REQUIRED "\"command\": \"a \\\"\tb\\u0020\\\\\n\", \"state\": "
                        "true, \"files\": {\"\xe4\": \"\xf6 \\\\u0020\r\"}}");
     cr_assert_str_eq(file.command, "a \"\tb \\\n");
-    cr_assert_str_eq(file.files[0].name, "\xe4");
-    cr_assert_str_eq(file.files[0].text, "\xf6 \\u0020\r");
-    cr_assert_null(file.files[1].name);
+    cr_assert_str_eq(file.files.items[0].name, "\xe4");
+    cr_assert_str_eq(file.files.items[0].text, "\xf6 \\u0020\r");
+    cr_assert_eq(file.files.n_items, 1);
 }

@@ -28,8 +28,8 @@
 
 static void write_files(void)
 {
-    for (const struct sim_server_pair *at = settings.files;
-         at != NULL && at->name != NULL; at++) {
+    for (uint32_t i = 0; i < settings.files.n_items; i++) {
+        const struct sim_server_pair *at = &settings.files.items[i];
         char *path = template_expand(at->name, machine.node);
         char *text = template_expand(at->text, machine.node);
         long file =
@@ -47,24 +47,22 @@ static void write_files(void)
 /* Returns the user's value of a variable, or NULL. */
 static const char *variable(const char *name)
 {
-    const struct sim_server_pair *at = settings.environment;
-    while (at != NULL && at->name != NULL && strcmp(at->name, name) != 0) {
-        at++;
+    for (uint32_t i = 0; i < settings.environment.n_items; i++) {
+        if (strcmp(settings.environment.items[i].name, name) == 0) {
+            return settings.environment.items[i].text;
+        }
     }
-    return at != NULL ? at->text : NULL;
+    return NULL;
 }
 
 /* Passes on no real variable but the path of libraries. */
 static char **environment(void)
 {
-    const struct sim_server_pair *given = settings.environment;
+    const struct sim_server_pair *given = settings.environment.items;
     const char *libraries = getenv("LD_LIBRARY_PATH");
     char *preloaded =
         template_expand(or_default(variable("LD_PRELOAD"), ""), machine.node);
-    size_t count = 0;
-    while (given != NULL && given[count].name != NULL) {
-        count++;
-    }
+    size_t count = settings.environment.n_items;
     char **all = sim_calloc(count + 8, sizeof *all);
     char **next = all;
     for (size_t i = 0; i < count; i++) {
@@ -109,12 +107,13 @@ static void run_setup(void *argument)
 
 static void run_program(void *disks)
 {
+    bool has_files = settings.files.items != NULL;
     if (incarnation.is_first && disks != NULL) {
         forming_restore(disks);
     } else if (incarnation.is_first && settings.setup.others == NULL) {
         write_files();
     }
-    if (incarnation.is_first && (disks != NULL || settings.files != NULL)) {
+    if (incarnation.is_first && (disks != NULL || has_files)) {
         kernel_call("sync", "");
     }
     run_command(source.formed_into != NULL     ? forming_take_turn()
