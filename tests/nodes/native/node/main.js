@@ -31,10 +31,10 @@ let saved = fs.existsSync("state")
 save(saved); // the last process may have ended before its sync
 const raft = new Raft(id, nodes, JSON.parse(saved));
 const socket = dgram.createSocket("udp4");
-let timer = setTimeout(advance);
+let timer = setTimeout(step);
 
 /** No message leaves before the state that it depends on is durable. */
-function advance() {
+function step() {
   raft.tick();
   const stored = raft.stored();
   if (stored !== saved) save((saved = stored));
@@ -42,12 +42,12 @@ function advance() {
     socket.send(JSON.stringify(message), 7000 + message.to, "127.0.0.1", () => {}); // an error is a loss
   }
   clearTimeout(timer);
-  timer = setTimeout(advance, Math.ceil(raft.deadline - performance.now()));
+  timer = setTimeout(step, Math.ceil(raft.deadline - performance.now()));
 }
 
 socket.on("message", (/** @type {Uint8Array} */ bytes) => {
   raft.receive(JSON.parse(bytes.toString()));
-  advance();
+  step();
 });
 socket.bind(7000 + id, "127.0.0.1");
 glue.serve(raft);
