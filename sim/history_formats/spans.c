@@ -14,7 +14,8 @@
 #define MAX_EXPONENT 40
 #define DIGITS "0123456789"
 
-/* Reads a number such as 1703361234.5, 1703361234500000000 or 1e-05. */
+/* Reads a number such as 1703361234.5, 1703361234500000000 or 1e-05. The scan
+ * ends within the text, because a closing brace follows each value. */
 static bool read_time(const struct data_value *value,
                       struct operation_time *time)
 {

@@ -92,6 +92,33 @@ Test(shrink, a_script_that_needs_no_seed_gets_no_more_actions)
     shrink_free(&shrink);
 }
 
+/* A large entry takes too long on these links. */
+Test(shrink, a_script_keeps_the_size_of_values_that_it_needs)
+{
+    struct shrink shrink =
+        shrink_json("{'duration': '1s', 'network': {'bandwidth': '10KB/s'},"
+                    " 'workload': {'value_bytes': '60KB'},"
+                    " 'expect': {'progress_within': '2s'}}",
+                    1);
+    cr_expect_eq(shrink.result.form, SHRINK_ANY_SEED);
+    cr_expect_not_null(
+        get(get(shrink.result.scenario, "workload"), "value_bytes"));
+    shrink_free(&shrink);
+}
+
+Test(shrink, only_the_window_that_failed_stays)
+{
+    struct shrink shrink = shrink_json(
+        "{'duration': '1s', 'expect': {'commits_at_least': 5, 'during': ["
+        " {'from': '1ms', 'until': '700ms', 'elections_at_least': 1},"
+        " {'from': '0us', 'until': '1s', 'terms_at_most': 0}]}}",
+        3);
+    const cJSON *windows = get(get(shrink.result.scenario, "expect"), "during");
+    cr_assert_eq(cJSON_GetArraySize(windows), 1);
+    expect_tree(get(windows->child, "terms_at_most"), "0");
+    shrink_free(&shrink);
+}
+
 /* --- with a control ------------------------------------------------------- */
 
 static enum control_result run_correct_raft(const struct shrink *self,
