@@ -1,6 +1,5 @@
 /* Writes a recorded run as JSON, for programs that draw it. The object has
- * these
- * members, where "columns" are those of sim/base/columns.h:
+ * these members, where "columns" are those of sim/base/columns.h:
  *
  *   names       the names of the enumerations in the columns: "record",
  *               "input", "role", "message", "outcome", "entry"
@@ -19,12 +18,13 @@
  *   members     the configurations. Each holds from its "entry" until the next
  *               one, in every log that has that entry
  *   operations  columns: what clients requested, and when and by which node
- * they were answered; both are 0 if they were not requests    the text of each
- * operation, or "" if it never ended conditions  the faults from "time_us"
- * until the next row: nodes that are "down" or "paused", whose disk is "hung"
- * or faulty ("disks"), whose clock is wrong ("clocks"), or that clients do not
- * reach
- *               ("no_clients"); and "blocked" links, as pairs of nodes */
+ *               they were answered; both are 0 if they were not
+ *   requests    the text of each operation, or "" if it never ended
+ *   conditions  the faults from "time_us" until the next row: nodes that are
+ *               "down" or "paused", whose disk is "hung" or faulty ("disks"),
+ *               whose clock is wrong ("clocks"), or that clients do not reach
+ *               ("no_clients"); and "blocked" links, as pairs of nodes
+ */
 #ifndef SIM_EXPLAIN_COLUMNS_H
 #define SIM_EXPLAIN_COLUMNS_H
 

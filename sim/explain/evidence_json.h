@@ -4,14 +4,16 @@
  *
  * The object has these members:
  *
- *   steps    one for each line of the text: "about" names the kinds of fact
- * that the line states. It has the node's state "before" and "after", the
- * message that it "received" or "sent", the "votes" that a new leader counted,
- * the client's "operation", or the "caption" of an event, the links that it
- * "cuts", and "until_us" if it ended. A violation that changes nothing has the
- * messages that it "made" cause    the violation of a rule that is to blame, or
- * null: its "step" in the same form, the "line" of the text if it is one, its
- * "headline", its "facts" (sim/check/evidence.h), and all "nodes" then
+ *   steps    one for each line of the text. "about" names the kinds of fact
+ *            that the line states. It has the node's state "before" and
+ *            "after", the message that it "received" or "sent", the "votes"
+ *            that a new leader counted, the client's "operation", or the
+ *            "caption" of an event, the links that it "cuts", and "until_us"
+ *            if it ended. A violation that changes nothing has the messages
+ *            that it "made"
+ *   cause    the violation of a rule that is to blame, or null: its "step" in
+ *            the same form, the "line" of the text if it is one, its
+ *            "headline", its "facts" (sim/check/evidence.h), and all "nodes"
  *   failure  "headline" and "facts" of the violation or the stall, and all
  *            "nodes" at its end. A stall has "from_us" and "until_us"
  *

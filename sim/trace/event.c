@@ -291,7 +291,7 @@ static void add_description(struct sim_text *text,
     } else if (kind == SIM_WORLD_FILES) {
         sim_text_add(text, "files of node %u: %s", node,
                      text_or(event, "changed"));
-    } else if (kind == SIM_WORLD_CLAIM || kind == SIM_WORLD_ORDER_DONE) {
+    } else if (kind == SIM_WORLD_CLAIM || kind == SIM_WORLD_ADMIN_DONE) {
         add_claim(text, event);
     } else if (kind == SIM_WORLD_TORN_RECORD) {
         sim_text_add(text, "node %u drops the torn record of entry %llu", node,

@@ -30,7 +30,7 @@ enum sim_world_event_kind {
     SIM_WORLD_WRITES_LOST,
     SIM_WORLD_FILES, /* `text` says what has happened to the node's files. */
     SIM_WORLD_CLAIM, /* The node says that it leads `term`, which may be 0. */
-    SIM_WORLD_ORDER_DONE,        /* `text` says what the node has done. */
+    SIM_WORLD_ADMIN_DONE,        /* `text` says what the node has done. */
     SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
     SIM_WORLD_NOTHING_TO_CORRUPT,
     SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */

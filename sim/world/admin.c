@@ -119,7 +119,7 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
         cluster->machines[each].members = admin->next;
     }
     cluster->counts.view_changes++;
-    SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
+    SIM_REPORT(cluster, SIM_WORLD_ADMIN_DONE, .node = node,
                .text = sim_phrase("has %s node %u",
                                   is_added ? "added" : "removed", changed)
                            .text);
@@ -161,11 +161,11 @@ void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
     struct sim_service_counts *served = &cluster->counts.served;
     served->done |= claim.done;
     if ((claim.done >> SIM_ADMIN_SNAPSHOT & 1u) != 0) {
-        SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
+        SIM_REPORT(cluster, SIM_WORLD_ADMIN_DONE, .node = node,
                    .text = "has taken a snapshot");
     }
     if ((claim.done >> SIM_ADMIN_TRANSFER & 1u) != 0) {
-        SIM_REPORT(cluster, SIM_WORLD_ORDER_DONE, .node = node,
+        SIM_REPORT(cluster, SIM_WORLD_ADMIN_DONE, .node = node,
                    .text = "transfers its leadership");
     }
     if (node != SIM_NONE && node == admin->joiner) {
