@@ -180,23 +180,23 @@ def measure(
 def table(rows: list[Row]) -> str:
     """Returns a table in Markdown, with a line for each mutant and the sum."""
     lines = ["| mutant | stories that agree | with a false step |", "|---|---:|---:|"]
-    every = Row("all", [story for row in rows for story in row.explanations])
+    every = Row("all", [explanation for row in rows for explanation in row.explanations])
     for name, explanations in [*rows, every]:
-        agree = sum(story.agrees for story in explanations)
-        wrong = sum(bool(story.false_steps) for story in explanations)
+        agree = sum(explanation.agrees for explanation in explanations)
+        wrong = sum(bool(explanation.false_steps) for explanation in explanations)
         lines.append(f"| {name} | {agree} of {len(explanations)} | {wrong} |")
     return "\n".join([*lines, ""])
 
 
 def show(row: Row) -> None:
     """Prints what disagrees."""
-    agree = sum(story.agrees for story in row.explanations)
+    agree = sum(explanation.agrees for explanation in row.explanations)
     print(f"{row.name}: {agree} of {len(row.explanations)}", flush=True)
-    for story in row.explanations:
-        if not story.agrees or story.false_steps:
-            print(f"    {story.file}: {json.dumps(story.blamed)}")
-        for step in story.false_steps:
-            if step != story.blamed:
+    for explanation in row.explanations:
+        if not explanation.agrees or explanation.false_steps:
+            print(f"    {explanation.file}: {json.dumps(explanation.blamed)}")
+        for step in explanation.false_steps:
+            if step != explanation.blamed:
                 print(f"        {json.dumps(step)}")
 
 
@@ -228,8 +228,8 @@ def main() -> int:
     print(text)
     if options.output:
         options.output.write_text(text, encoding="utf-8")
-    explanations = [story for row in rows for story in row.explanations]
-    agree = sum(story.agrees for story in explanations)
+    explanations = [explanation for row in rows for explanation in row.explanations]
+    agree = sum(explanation.agrees for explanation in explanations)
     return 0 if 100 * agree >= ENOUGH * len(explanations) > 0 else 1
 
 

@@ -24,7 +24,7 @@ import table
 from differences import DIFFERENCES, REFUSED
 
 HERE = Path(__file__).resolve().parent
-PATIENCE_S = 1500
+TIMEOUT_S = 1500
 EVENTS = "POLLIN", "POLLOUT", "POLLRDHUP", "POLLHUP", "POLLERR", "POLLNVAL"
 EXIT_REFUSED = 2
 # A probe gives this on a machine that cannot be the judge, such as one whose file system
@@ -34,7 +34,7 @@ UNFIT = "'unfit'"
 
 def output(*command, **options):
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True,
-                          timeout=PATIENCE_S, **options).stdout
+                          timeout=TIMEOUT_S, **options).stdout
 
 
 def all_probes(own_names):
@@ -103,7 +103,7 @@ def results_in(text):
 
 
 def run_natively(program, arguments, n_peers, folder):
-    def tell_of_death(peer):
+    def report_death(peer):
         if peer.wait() < 0:
             with contextlib.suppress(BrokenPipeError):
                 os.write(deaths, b"\n")
@@ -116,11 +116,11 @@ def run_natively(program, arguments, n_peers, folder):
             peer = subprocess.Popen([*program, "serve"], stdout=subprocess.PIPE)
             peers.append(peer)
             stack.callback(peer.kill)
-            threading.Thread(target=tell_of_death, args=[peer], daemon=True).start()
+            threading.Thread(target=report_death, args=[peer], daemon=True).start()
         ports = [peer.stdout.readline().strip() for peer in peers]
         done = subprocess.run([*program, *map(str, arguments), *ports], stdin=obituaries,
                               stderr=subprocess.PIPE, text=True, cwd=scratch,
-                              timeout=PATIENCE_S)
+                              timeout=TIMEOUT_S)
     if done.returncode != 0:
         sys.exit(f"Linux's run ended with {done.returncode}:\n{done.stderr[-3000:]}")
     return results_in(done.stderr)
@@ -152,7 +152,7 @@ def run_under_kit(raftsim, kit, node, probes, first, end, folder):
                 [raftsim, "run", path, "--node", command],
                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, cwd=scratch,
                 env={**os.environ, "RAFTSIM_PRINTS": "1", "XDG_STATE_HOME": str(folder)},
-                timeout=PATIENCE_S)
+                timeout=TIMEOUT_S)
             if os.listdir(scratch):
                 sys.exit(f"the kit has made real files: {os.listdir(scratch)}")
         results |= results_in(done.stdout)
