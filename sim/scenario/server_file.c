@@ -91,7 +91,10 @@ static bool parse_number(struct scenario_reader *reader,
 {
     struct sim_json_value whole = *value;
     if (value->kind == SIM_JSON_NUMBER && !value->is_integer) {
-        whole.integer = strtoll(reader->json.text + value->begin, NULL, 10);
+        double exact = strtod(reader->json.text + value->begin, NULL);
+        whole.integer = exact > INT32_MAX ? INT32_MAX
+                        : exact > 0       ? (int)exact
+                                          : 0;
         whole.is_integer = whole.integer > 0;
     }
     bool is_valid = scenario__parse_count(reader, &whole, key, number);

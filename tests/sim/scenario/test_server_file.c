@@ -5,7 +5,7 @@
 #include "sim/scenario/server_file.h"
 
 #define REQUIRED                                                               \
-    "{\"election_timeout_ms\": [150.5, 300], \"addresses\": [\"a:1\"], "
+    "{\"election_timeout_ms\": [1.505e2, 300], \"addresses\": [\"a:1\"], "
 
 /* The values are never freed, so they have to stay reachable. */
 static struct sim_server_file file;
