@@ -78,11 +78,8 @@ void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
         vsnprintf(text, (size_t)size + 1, format, list);
         va_end(list);
     }
-    remarks->items = sim_grow(remarks->items, &remarks->capacity,
-                              remarks->count + 1, sizeof *remarks->items);
-    remarks->items[remarks->count] =
-        (struct sim_remark){kind, sim_strdup(pointer), text};
-    remarks->count++;
+    SIM_PUSH(remarks->items, remarks->count, remarks->capacity,
+             (struct sim_remark){kind, sim_strdup(pointer), text});
 }
 
 void sim_remarks_clear(struct sim_remarks *remarks)

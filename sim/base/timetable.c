@@ -11,11 +11,8 @@ struct sim_timetable_row {
 
 void sim_timetable_add(struct sim_timetable *table, uint64_t begins)
 {
-    table->rows = sim_grow(table->rows, &table->capacity, table->count + 1,
-                           sizeof *table->rows);
-    table->rows[table->count] =
-        (struct sim_timetable_row){begins, (uint32_t)table->count};
-    table->count++;
+    SIM_PUSH(table->rows, table->count, table->capacity,
+             (struct sim_timetable_row){begins, (uint32_t)table->count});
     table->is_sorted = table->count == 1;
 }
 

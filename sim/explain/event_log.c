@@ -326,8 +326,8 @@ static void add_elections(struct why_event_log *log)
             kinds[i].last_us = sim_rec_get(rec, round.record)->time_us;
             continue;
         }
-        kinds = sim_grow(kinds, &capacity, n + 1, sizeof *kinds);
-        kinds[n++] = (struct kind_of_round){.first = round, .line = log->n};
+        SIM_PUSH(kinds, n, capacity,
+                 (struct kind_of_round){.first = round, .line = log->n});
         struct sim_text text = text_of(why__add_line(
             log, round.record, n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
         why__add_round(&text, rec, &round);

@@ -147,14 +147,12 @@ static void add_step(struct builder *builder, uint32_t appended, uint32_t from,
                      uint32_t to)
 {
     struct linear_appends *appends = builder->appends;
-    appends->steps =
-        sim_grow(appends->steps, &builder->steps_capacity,
-                 (size_t)appends->n_steps + 1, sizeof(*appends->steps));
-    appends->steps[appends->n_steps++] = (struct linear_step){
-        .appended = appended,
-        .from = from,
-        .to = to,
-    };
+    SIM_PUSH(appends->steps, appends->n_steps, builder->steps_capacity,
+             (struct linear_step){
+                 .appended = appended,
+                 .from = from,
+                 .to = to,
+             });
 }
 
 /* Finds all that the text can have grown from. */

@@ -6,9 +6,7 @@
 
 static void give(struct sim_kernel *kernel, struct sim_call_value value)
 {
-    kernel->values = sim_grow(kernel->values, &kernel->values_capacity,
-                              kernel->n_values + 1, sizeof *kernel->values);
-    kernel->values[kernel->n_values++] = value;
+    SIM_PUSH(kernel->values, kernel->n_values, kernel->values_capacity, value);
 }
 
 void kernel__give_number(struct sim_kernel *kernel, int64_t number)

@@ -16,9 +16,7 @@
 static struct sim_inode *new_inode(struct sim_fs *fs, bool is_folder)
 {
     struct sim_inode *inode = sim_calloc(1, sizeof *inode);
-    fs->inodes = sim_grow(fs->inodes, &fs->inodes_capacity, fs->n_inodes + 1,
-                          sizeof(struct sim_inode *));
-    fs->inodes[fs->n_inodes++] = inode;
+    SIM_PUSH(fs->inodes, fs->n_inodes, fs->inodes_capacity, inode);
     inode->number = (uint32_t)fs->n_inodes;
     inode->is_folder = is_folder;
     return inode;
@@ -220,9 +218,7 @@ static void make(struct sim_fs *fs, struct fs_change change, const void *bytes)
     sim_fs_retain(change.inode);
     sim_fs_retain(change.target);
     fs__apply(&change, true);
-    fs->changes = sim_grow(fs->changes, &fs->changes_capacity,
-                           fs->n_changes + 1, sizeof *fs->changes);
-    fs->changes[fs->n_changes++] = change;
+    SIM_PUSH(fs->changes, fs->n_changes, fs->changes_capacity, change);
     fs->n_bytes += change.size;
 }
 

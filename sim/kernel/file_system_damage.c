@@ -17,10 +17,10 @@ void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change)
 {
     struct sim_inode *file = change->inode;
     if (change->kind == FS_WRITE) {
-        file->extents = sim_grow(file->extents, &file->extents_capacity,
-                                 file->n_extents + 1, sizeof *file->extents);
-        file->extents[file->n_extents++] = (struct sim_fs_extent){
-            change->offset, change->offset + change->size, fs->n_batches};
+        SIM_PUSH(file->extents, file->n_extents, file->extents_capacity,
+                 (struct sim_fs_extent){change->offset,
+                                        change->offset + change->size,
+                                        fs->n_batches});
     } else if (change->kind == FS_RESIZE) {
         size_t n_left = 0;
         for (size_t i = 0; i < file->n_extents; i++) {

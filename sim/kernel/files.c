@@ -128,11 +128,9 @@ static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
         sim_fs_sync_at_once(kernel->fs, inode);
         return result;
     }
-    kernel->syncs = sim_grow(kernel->syncs, &kernel->syncs_capacity,
-                             kernel->n_syncs + 1, sizeof *kernel->syncs);
-    kernel->syncs[kernel->n_syncs++] =
-        (struct kernel_sync){++kernel->last_ticket, result, inode, file,
-                             sim_fs_sequence(kernel->fs)};
+    SIM_PUSH(kernel->syncs, kernel->n_syncs, kernel->syncs_capacity,
+             (struct kernel_sync){++kernel->last_ticket, result, inode, file,
+                                  sim_fs_sequence(kernel->fs)});
     sim_fs_retain(inode);
     world->begin_sync(world->context, kernel->node,
                       (uint64_t)kernel->last_ticket);

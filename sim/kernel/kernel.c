@@ -15,9 +15,7 @@
 
 void kernel__add_number(struct kernel_numbers *numbers, int64_t number)
 {
-    numbers->items = sim_grow(numbers->items, &numbers->capacity,
-                              numbers->count + 1, sizeof *numbers->items);
-    numbers->items[numbers->count++] = number;
+    SIM_PUSH(numbers->items, numbers->count, numbers->capacity, number);
 }
 
 uint64_t kernel__now_us(const struct sim_kernels *all)

@@ -332,10 +332,8 @@ void sockets__queue(struct open_file *listener, struct stream_end *end)
     file->is_bound = true;
     file->end = end;
     end->file = file;
-    listener->waiting =
-        sim_grow(listener->waiting, &listener->waiting_capacity,
-                 listener->n_waiting + 1, sizeof(struct open_file *));
-    listener->waiting[listener->n_waiting++] = file;
+    SIM_PUSH(listener->waiting, listener->n_waiting, listener->waiting_capacity,
+             file);
     kernel__update_events(listener, true);
 }
 

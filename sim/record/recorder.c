@@ -101,13 +101,10 @@ void sim_recorder_ask(struct sim_recorder *rec,
     }
     if (action->begun != SIM_NO_OPERATION) {
         assert(action->begun == rec->n_operations);
-        rec->operations =
-            sim_grow(rec->operations, &rec->operations_capacity,
-                     rec->n_operations + 1, sizeof *rec->operations);
-        rec->operations[rec->n_operations++] =
-            (struct rec_operation){.client = action->client,
-                                   .called_us = rec->time_us,
-                                   .text = SIZE_MAX};
+        SIM_PUSH(rec->operations, rec->n_operations, rec->operations_capacity,
+                 (struct rec_operation){.client = action->client,
+                                        .called_us = rec->time_us,
+                                        .text = SIZE_MAX});
     }
 }
 
@@ -274,11 +271,10 @@ static void note_result(struct sim_recorder *rec,
     if (output->result.outcome != SIM_OUTCOME_OK) {
         return;
     }
-    rec->results = sim_grow(rec->results, &rec->results_capacity,
-                            rec->n_results + 1, sizeof *rec->results);
-    rec->results[rec->n_results++] = (struct rec_result){
-        (uint32_t)rec->n_records - 1, sim_clients_number(output->result.tag),
-        output->result.is_read};
+    SIM_PUSH(rec->results, rec->n_results, rec->results_capacity,
+             (struct rec_result){(uint32_t)rec->n_records - 1,
+                                 sim_clients_number(output->result.tag),
+                                 output->result.is_read});
 }
 
 static void note_apply(struct sim_recorder *rec, struct rec_record *record,

@@ -63,11 +63,10 @@ void sim_availability_update(struct sim_availability *availability,
 {
     for (; availability->seen_disruptions < disruptions;
          availability->seen_disruptions++) {
-        availability->open =
-            sim_grow(availability->open, &availability->capacity,
-                     availability->n_open + 1, sizeof *availability->open);
-        availability->open[availability->n_open++] = (struct sim_open_fault){
-            cluster->now_us, sim_log_tree_count(cluster->tree)};
+        SIM_PUSH(availability->open, availability->n_open,
+                 availability->capacity,
+                 (struct sim_open_fault){cluster->now_us,
+                                         sim_log_tree_count(cluster->tree)});
     }
     if (cluster->committed == availability->seen_commits) {
         return;

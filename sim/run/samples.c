@@ -36,9 +36,7 @@ struct sim_sampler {
 
 void sim_sample_list_add(struct sim_sample_list *list, struct sim_sample sample)
 {
-    list->items = sim_grow(list->items, &list->capacity, list->count + 1,
-                           sizeof *list->items);
-    list->items[list->count++] = sample;
+    SIM_PUSH(list->items, list->count, list->capacity, sample);
 }
 
 void sim_samples_clear(struct sim_samples *samples)

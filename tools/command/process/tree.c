@@ -16,9 +16,7 @@ struct list {
 
 static void append(struct list *list, struct tree_thread thread)
 {
-    list->items =
-        sim_grow(list->items, &list->capacity, list->count + 1, sizeof thread);
-    list->items[list->count++] = thread;
+    SIM_PUSH(list->items, list->count, list->capacity, thread);
 }
 
 static void add_threads(struct list *list, pid_t process)

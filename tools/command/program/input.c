@@ -195,10 +195,9 @@ static void put_id(struct program_node *node, const struct sim_input *input)
     if (!node->program->has_declaration || !sim_input_asks(input, &tag)) {
         return;
     }
-    node->requests = sim_grow(node->requests, &node->requests_capacity,
-                              node->n_requests + 1, sizeof *node->requests);
-    node->requests[node->n_requests++] = (struct program_request){
-        .tag = tag, .kind = input->kind, .is_open = true};
+    SIM_PUSH(node->requests, node->n_requests, node->requests_capacity,
+             (struct program_request){
+                 .tag = tag, .kind = input->kind, .is_open = true});
     sim_json_put_number(&node->line, "id", node->n_requests);
     if (program__is_call(input)) {
         program__put_call(node, input, &node->requests[node->n_requests - 1]);

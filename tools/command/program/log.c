@@ -411,10 +411,7 @@ bool program__read_change(const struct program_output *output)
         struct sim_entry entry = read_entry(output, item);
         entry.term = fields_number(json, item, "term");
         entry.data = sim_answers_copy(entry.data, entry.size);
-        change->entries =
-            sim_grow(change->entries, &change->capacity, change->n_entries + 1,
-                     sizeof *change->entries);
-        change->entries[change->n_entries++] = entry;
+        SIM_PUSH(change->entries, change->n_entries, change->capacity, entry);
     }
     return change->is_deferred || snapshot != NULL || from != NULL || appends;
 }

@@ -51,9 +51,7 @@ static void take_change(const struct program_output *output,
         memcpy(bytes + 1, json->text + given->begin, change.size - 1);
         change.bytes = bytes;
     }
-    node->changes = sim_grow(node->changes, &node->changes_capacity,
-                             node->n_changes + 1, sizeof *node->changes);
-    node->changes[node->n_changes++] = change;
+    SIM_PUSH(node->changes, node->n_changes, node->changes_capacity, change);
 }
 
 static void take_data(const struct program_output *output)

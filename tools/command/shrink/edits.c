@@ -47,10 +47,8 @@ static void collect(struct edits *edits, const struct edit_site *above)
         }
         cJSON *value = edits->rule(&site);
         if (value != NULL) {
-            edits->items =
-                sim_grow(edits->items, &edits->capacity, edits->base.count + 1,
-                         sizeof *edits->items);
-            edits->items[edits->base.count++] = (struct edit){item, value};
+            SIM_PUSH(edits->items, edits->base.count, edits->capacity,
+                     (struct edit){item, value});
         } else if (site.key.type->form >= SIM_FORM_SELECTION) {
             collect(edits, &site);
         }

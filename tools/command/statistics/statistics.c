@@ -39,20 +39,16 @@ void sample_set_add(struct sample_set *samples, struct sample_origin origin,
     uint64_t number =
         sim_intern_add(samples->keys, (const uint8_t *)&key, sizeof key);
     if (number > samples->n_points) {
-        samples->points =
-            sim_grow(samples->points, &samples->points_capacity,
-                     samples->n_points + 1, sizeof *samples->points);
-        samples->points[samples->n_points++] =
-            (struct sample_point){.key = key, .seed = origin.seed};
+        SIM_PUSH(samples->points, samples->n_points, samples->points_capacity,
+                 (struct sample_point){.key = key, .seed = origin.seed});
     }
     struct sample_point *point = &samples->points[number - 1];
     if (point->last_entry == 0 ||
         samples->entries[point->last_entry - 1].group != origin.group) {
-        samples->entries =
-            sim_grow(samples->entries, &samples->entries_capacity,
-                     samples->n_entries + 1, sizeof *samples->entries);
-        samples->entries[samples->n_entries++] = (struct sample_entry){
-            .group = origin.group, .previous_entry = point->last_entry};
+        SIM_PUSH(samples->entries, samples->n_entries,
+                 samples->entries_capacity,
+                 (struct sample_entry){.group = origin.group,
+                                       .previous_entry = point->last_entry});
         point->last_entry = (uint32_t)samples->n_entries;
     }
     samples->entries[point->last_entry - 1].count += count;
