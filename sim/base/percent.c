@@ -18,7 +18,7 @@ const char *sim_percent(uint32_t ppm, char text[SIM_PERCENT_SIZE])
         snprintf(text, SIM_PERCENT_SIZE, "%" PRIu32 ".%0*" PRIu32 "%%",
                  ppm / PPM, digits, rest);
     } else {
-        snprintf(text, SIM_PERCENT_SIZE, "%" PRIu32 "%%", ppm / PPM);
+        snprintf(text, SIM_PERCENT_SIZE, "%u%%", ppm / PPM);
     }
     return text;
 }

@@ -325,10 +325,9 @@ static void add_early_reply(const struct sim_recorder *rec, uint32_t record,
         reply->made >= record && reply->made < synced) {
         struct sim_text text =
             sim_text_in(blame->headline, sizeof blame->headline);
-        sim_text_add(&text, "Node %" PRIu32 " replied before %s was durable",
-                     blame->node,
-                     index > 0 ? sim_phrase("entry %" PRIu64, index).text
-                               : "its vote");
+        sim_text_add(
+            &text, "Node %u replied before %s was durable", blame->node,
+            index > 0 ? sim_phrase("entry %" PRIu64, index).text : "its vote");
         set_reply(rec, reply, blame);
     }
 }

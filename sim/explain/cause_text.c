@@ -30,11 +30,11 @@ static bool is(struct field field, const char *name)
 static void add_way(struct sim_text *text, const struct sim_cause *cause)
 {
     if (cause->other != SIM_NONE) {
-        sim_text_add(text, "from node %" PRIu32 "%s", cause->other,
+        sim_text_add(text, "from node %u%s", cause->other,
                      cause->node != SIM_NONE ? " " : "");
     }
     if (cause->node != SIM_NONE) {
-        sim_text_add(text, "to node %" PRIu32, cause->node);
+        sim_text_add(text, "to node %u", cause->node);
     } else if (cause->other == SIM_NONE) {
         sim_text_put(text, "between nodes");
     }
@@ -163,7 +163,7 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
             if (!is(field, "subject")) {
                 add_field(text, rec, cause, field);
             } else if (i > 0 || !in_line) {
-                sim_text_add(text, "at %s, node %" PRIu32 " ",
+                sim_text_add(text, "at %s, node %u ",
                              sim_seconds(cause->time.from_us).text,
                              cause->node);
             }

@@ -74,8 +74,8 @@ static void add_loss(struct sim_text *text, const struct sim_recorder *rec,
                            ? "; it does not recover"
                            : "; the crash lost");
     if (lost_vote) {
-        sim_text_add(text, " its vote for %" PRIu32 " in term %" PRIu64,
-                     had.vote, had.term);
+        sim_text_add(text, " its vote for %u in term %" PRIu64, had.vote,
+                     had.term);
     } else if (had.term != r->disk.term) {
         sim_text_add(text, " term %" PRIu64, had.term);
     }
@@ -98,7 +98,7 @@ static void describe_start_or_crash(const struct sim_recorder *rec,
                  r->before == REC_NONE ? "starts" : "restarts from its disk",
                  r->disk.term);
     if (r->disk.vote != SIM_NONE) {
-        sim_text_add(text, ", vote for %" PRIu32, r->disk.vote);
+        sim_text_add(text, ", vote for %u", r->disk.vote);
     }
     struct sim_position last = sim_log_tree_position(rec->tree, r->tip);
     sim_text_add(text, ", %s", log_up_to(last).text);
@@ -121,8 +121,7 @@ static void add_campaign(struct sim_text *text, const struct sim_recorder *rec,
     sim_text_add(text, "campaigns in term %" PRIu64, r->view.hard_state.term);
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
         sim_text_add(text,
-                     " at the request of %" PRIu32
-                     ", which transfers its leadership",
+                     " at the request of %u, which transfers its leadership",
                      sent->from);
     } else if (sent != NULL &&
                sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) {
@@ -190,7 +189,7 @@ static void add_last_heard(struct sim_text *text,
         }
         if (sent != NULL && sim_rec_is_replication(&sent->message) &&
             sent->message.term == sim_rec_get(rec, at)->view.hard_state.term) {
-            sim_text_add(text, "; it last heard from leader %" PRIu32 " at %s",
+            sim_text_add(text, "; it last heard from leader %u at %s",
                          sent->from,
                          sim_seconds(sim_rec_get(rec, at)->time_us).text);
             return;
@@ -208,7 +207,7 @@ static void add_new_term(struct sim_text *text, const struct sim_recorder *rec,
         const struct rec_message *response = &rec->messages[i];
         if (response->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             !response->message.granted) {
-            sim_text_add(text, ", refuses its vote to %" PRIu32, response->to);
+            sim_text_add(text, ", refuses its vote to %u", response->to);
         }
     }
 }
@@ -223,8 +222,8 @@ static void describe_vote(const struct why_walk *walk, uint32_t record,
         add_new_term(text, rec, record);
         return;
     }
-    sim_text_add(text, "votes for %" PRIu32 " in term %" PRIu64,
-                 r->view.hard_state.vote, r->view.hard_state.term);
+    sim_text_add(text, "votes for %u in term %" PRIu64, r->view.hard_state.vote,
+                 r->view.hard_state.term);
     sim_rec_add_send_time(text, rec, record, "requested");
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_VOTE_REQUEST) {
         sim_text_add(
@@ -300,7 +299,7 @@ static void describe_snapshot(const struct sim_recorder *rec, uint32_t record,
     }
     if (r->rare->snapshot.index > 0) {
         sim_text_add(text,
-                     sent != NULL ? "writes the snapshot from %" PRIu32
+                     sent != NULL ? "writes the snapshot from %u"
                                   : "takes a snapshot",
                      sent != NULL ? sent->from : 0);
         sim_text_add(text, " up to %s",
@@ -326,10 +325,9 @@ void why__add_wait(struct sim_text *text, const struct sim_recorder *rec,
                    uint32_t record)
 {
     if (sim_rec_arrival_us(rec, record) < sim_rec_get(rec, record)->time_us) {
-        sim_text_add(text,
-                     "; the message from %" PRIu32
-                     " had arrived before its link was cut",
-                     sim_rec_input(rec, record)->from);
+        sim_text_add(
+            text, "; the message from %u had arrived before its link was cut",
+            sim_rec_input(rec, record)->from);
     }
 }
 

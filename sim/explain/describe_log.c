@@ -77,7 +77,7 @@ static void describe_install(const struct sim_recorder *rec, uint32_t record,
     sim_text_add(text, "installs a snapshot up to %s",
                  sim_phrase_entry(r->rare->snapshot).text);
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
-        sim_text_add(text, " from %" PRIu32, sent->from);
+        sim_text_add(text, " from %u", sent->from);
     }
     if (entry != SIM_NO_TIP) {
         bool is_kept = sim_rec_has_entry(
@@ -136,7 +136,7 @@ void why__describe_log(const struct sim_recorder *rec,
         }
     }
     if (sent != NULL && !leads) {
-        sim_text_add(text, " %s %" PRIu32,
+        sim_text_add(text, " %s %u",
                      kept < end || is_installed ? "from" : "on a message from",
                      sent->from);
         if (is_installed) {

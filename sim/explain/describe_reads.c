@@ -17,11 +17,11 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     uint32_t asked = sim_rec_find_read(rec, record, 0);
-    sim_text_add(text, "answers %sread of client %" PRIu32,
+    sim_text_add(text, "answers %sread of client %u",
                  r->lease ? "the lease " : "the ",
                  sim_clients_number(rec->tags[r->ready]));
     if (r->n_ready > 1) {
-        sim_text_add(text, " and %" PRIu32 " more", r->n_ready - 1);
+        sim_text_add(text, " and %u more", r->n_ready - 1);
     }
     if (asked == REC_NONE) {
         return;
@@ -45,7 +45,7 @@ void why__describe_read(const struct sim_recorder *rec, uint32_t record,
                         struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    sim_text_add(text, "receives a %sread from client %" PRIu32,
+    sim_text_add(text, "receives a %sread from client %u",
                  r->lease ? "lease " : "", sim_clients_number(r->tag));
     add_standing(text, r);
 }

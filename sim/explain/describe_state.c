@@ -98,7 +98,7 @@ void why__describe_message(const struct sim_recorder *rec, uint32_t number,
 {
     const struct rec_message *sent = &rec->messages[number];
     const struct sim_message *message = &sent->message;
-    sim_text_add(text, "%s %" PRIu32, verb_of(message), sent->to);
+    sim_text_add(text, "%s %u", verb_of(message), sent->to);
     if (message->kind != SIM_MESSAGE_OTHER) {
         sim_text_add(text, " in term %" PRIu64, message->term);
     }
@@ -134,10 +134,10 @@ void why__describe_violation(const struct sim_recorder *rec, uint32_t record,
     const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent != NULL) {
         if (sent->message.kind == SIM_MESSAGE_OTHER) {
-            sim_text_add(text, "receives a message from %" PRIu32, sent->from);
+            sim_text_add(text, "receives a message from %u", sent->from);
             return;
         }
-        sim_text_add(text, "receives %s from %" PRIu32 " in term %" PRIu64,
+        sim_text_add(text, "receives %s from %u in term %" PRIu64,
                      name_of(sent->message.kind), sent->from,
                      sent->message.term);
         return;
@@ -210,7 +210,7 @@ void why__describe_state(const struct sim_recorder *rec, uint32_t node,
         return;
     }
     if (r->view.role == SIM_FOLLOWER && r->view.leader != SIM_NONE) {
-        sim_text_add(text, " (leader: %" PRIu32 ")", r->view.leader);
+        sim_text_add(text, " (leader: %u)", r->view.leader);
     }
     if (r->view.last.index == 0) {
         sim_text_add(text, ", its log is empty");

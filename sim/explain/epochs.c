@@ -1,5 +1,4 @@
 /* What was wrong in an epoch of the timeline, as text. */
-#include <inttypes.h>
 
 #include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
@@ -203,7 +202,7 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
     }
     SIM_SET_FOR_EACH (node, &running) {
         if (sim_epoch_has_wrong_clock(epoch, node)) {
-            sim_text_add(text, "%sthe clock of %" PRIu32 " ", separator, node);
+            sim_text_add(text, "%sthe clock of %u ", separator, node);
             sim_rec_add_clock(text, rec, node, time_us);
             separator = "; ";
         }

@@ -96,8 +96,7 @@ static void add_clocks(struct why_event_log *log)
         if (sim_epoch_has_wrong_clock(epoch, node) &&
             (epoch->of[node].states & SIM_STATE_CLOCK_FAULTY) == 0) {
             struct sim_text text = add_line_at(log, SIM_NONE, from_us);
-            sim_text_add(&text, "at this time, the clock of %" PRIu32 " ",
-                         node);
+            sim_text_add(&text, "at this time, the clock of %u ", node);
             sim_rec_add_clock(&text, log->rec, node, from_us);
         }
     }
@@ -158,7 +157,7 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
 {
     const struct rec_record *disk =
         sim_rec_disk(rec, sim_rec_get(rec, record)->node, record);
-    sim_text_add(text, " and tells %" PRIu32 " to campaign", successor);
+    sim_text_add(text, " and tells %u to campaign", successor);
     if (disk->tip != sim_rec_tip_before(rec, record)) {
         sim_text_add(text, ": its disk has finished no write since %s",
                      sim_seconds(disk->time_us).text);
@@ -190,7 +189,7 @@ static void add_step_down(struct why_event_log *log, uint32_t record)
                  sim_rec_view_before(rec, record).hard_state.term);
     if (sent != NULL &&
         sent->message.term > sim_rec_view_before(rec, record).hard_state.term) {
-        sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, sent->from,
+        sim_text_add(&text, ": %u is in term %" PRIu64, sent->from,
                      sent->message.term);
         if (has_asked_to_campaign(rec, record, sent->from)) {
             sim_text_add(&text, "; it had told that one to campaign");

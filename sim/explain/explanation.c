@@ -1,6 +1,5 @@
 /* Turns the facts of a path into an explanation: the nearest lines in their
  * order, what happened to the world meanwhile, and the first violation. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 

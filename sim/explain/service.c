@@ -175,7 +175,7 @@ void why__describe_result(const struct why_walk *walk,
                                                     : "write";
     struct sim_clients_words words = sim_clients_words(walk->clients);
     struct sim_phrase list;
-    sim_text_add(text, "answers the %s of client %" PRIu32 " with ", call,
+    sim_text_add(text, "answers the %s of client %u with ", call,
                  operation->client);
     if (!is_read(operation) || value_of(operation) == 0) {
         sim_text_put(text, is_read(operation) ? "no value" : "OK");
@@ -196,7 +196,7 @@ void why__describe_result(const struct why_walk *walk,
                  r->view.commit_index);
     if (successor != REC_NONE) {
         const struct rec_record *elected = sim_rec_get(rec, successor);
-        sim_text_add(text, ", though %" PRIu32 " has won term %" PRIu64,
+        sim_text_add(text, ", though %u has won term %" PRIu64,
                      (uint32_t)elected->node, elected->view.hard_state.term);
     }
     add_entry(walk, fact, text);

@@ -45,14 +45,14 @@ static bool add_rejections(struct sim_text *text,
     }
     if (rejected == all->count && entries.count > all->count / 2) {
         sim_text_add(text,
-                     "node %" PRIu32 " rejected the same %s from node %" PRIu32
-                     ", for the entries from %" PRIu64 " on, %" PRIu64 " times",
+                     "node %u rejected the same %s from node %u, for the "
+                     "entries from %" PRIu64 " on, %" PRIu64 " times",
                      all->node, kind, all->other, entries.index, entries.count);
         return true;
     }
     sim_text_add(text,
-                 "node %" PRIu32 " rejected %" PRIu64
-                 " %s messages from node %" PRIu32 ", and accepted none",
+                 "node %u rejected %" PRIu64
+                 " %s messages from node %u, and accepted none",
                  all->node, rejected, kind, all->other);
     return true;
 }

@@ -12,7 +12,7 @@ void sim_rec_add_set(struct sim_text *text, const struct sim_set *set)
 {
     bool first = true;
     SIM_SET_FOR_EACH (node, set) {
-        sim_text_add(text, "%s%" PRIu32, first ? "" : ", ", node);
+        sim_text_add(text, "%s%u", first ? "" : ", ", node);
         first = false;
     }
     sim_text_add(text, "%s", first ? "no node" : "");
@@ -43,8 +43,8 @@ static void add_share(struct sim_text *text, const struct sim_set *set,
 {
     struct sim_set given = sim_set_intersection(voters, set);
     uint32_t n = sim_set_count(voters);
-    sim_text_add(text, "%" PRIu32 " of %" PRIu32 " %s", sim_set_count(&given),
-                 n, n == 1 ? name : names);
+    sim_text_add(text, "%u of %u %s", sim_set_count(&given), n,
+                 n == 1 ? name : names);
 }
 
 void sim_rec_add_share(struct sim_text *text, const struct sim_set *set,

@@ -152,8 +152,7 @@ static bool commits_by_minority(const struct rule_step *s)
     sim_show_tally(s->evidence, "acknowledged it", &set, members);
     if (members != NULL && sim_configuration_is_joint(members)) {
         sim_show_headline(
-            s->evidence,
-            "Node %" PRIu32 " commits without a majority of %s voters",
+            s->evidence, "Node %u commits without a majority of %s voters",
             s->r->node,
             sim_set_has_majority(&set, &members->voters) ? "the old"
                                                          : "the new");
@@ -274,8 +273,8 @@ static bool installs_by_index(const struct rule_step *s)
     }
     return rules__report(
                s->how,
-               ", though the snapshot from %" PRIu32
-               " ends with %s, and its own log has %s",
+               ", though the snapshot from %u ends with %s, and its own log "
+               "has %s",
                s->input->from, sim_phrase_entry(position).text,
                sim_phrase_entry_at(s->rec->tree, s->r->tip, position.index)
                    .text) &&

@@ -153,8 +153,8 @@ static bool pre_votes_for_older_log(const struct rule_step *s)
                                             : NULL;
     return request != NULL &&
            rules__report(s->how,
-                         ", and grants %" PRIu32
-                         " a pre-vote, though its own log is more up-to-date",
+                         ", and grants %u a pre-vote, though its own log is "
+                         "more up-to-date",
                          request->from) &&
            sim_show_entry(s->evidence, "the candidate ends with",
                           request->message.place) &&
@@ -187,7 +187,7 @@ static bool ignores_transfer(const struct rule_step *s)
     return rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW) &&
            s->after->role == SIM_PRE_CANDIDATE &&
            s->before->role == SIM_FOLLOWER &&
-           rules__report(s->how, ", though %" PRIu32 " tells it to campaign",
+           rules__report(s->how, ", though %u tells it to campaign",
                          s->input->from) &&
            sim_show_text(s->evidence, "it asks for", "pre-votes") &&
            sim_show_node(s->evidence, "told to campaign by", s->input->from);

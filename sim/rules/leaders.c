@@ -138,13 +138,11 @@ static bool never_transfers(const struct rule_step *s)
             return false;
         }
         if (step->local_us - r->local_us > limit_us(s)) {
-            return rules__report(
-                       s->how,
-                       ", and accepts to transfer its leadership to %" PRIu32
-                       ", but never tells it to campaign, though that has the "
-                       "whole "
-                       "log",
-                       r->rare->transfer_to) &&
+            return rules__report(s->how,
+                                 ", and accepts to transfer its leadership to "
+                                 "%u, but never tells it to campaign, though "
+                                 "that has the whole log",
+                                 r->rare->transfer_to) &&
                    sim_show_text(s->evidence, "it tells that one to campaign",
                                  "never") &&
                    sim_show_node(s->evidence, "it accepts a transfer to",

@@ -23,7 +23,7 @@ bool rules__report_disk(const struct rule_message *m)
     sim_text_add(m->how, ", though its disk has term %" PRIu64, disk.term);
     return disk.vote == SIM_NONE
                ? rules__report(m->how, " and no vote")
-               : rules__report(m->how, " and a vote for %" PRIu32, disk.vote);
+               : rules__report(m->how, " and a vote for %u", disk.vote);
 }
 
 /* Counts a vote that leaves in a later term for the term in which it was
@@ -306,14 +306,13 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         if (granted + rejected < ENOUGH_RESPONSES) {
             break;
         }
-        return rules__report(s->how,
-                             ", and has sent %" PRIu32
-                             " only %s after %s for %s, though that %s",
-                             last->to, granted > 0 ? "heartbeats" : "requests",
-                             sim_phrase_entry(last->message.place).text,
-                             sim_seconds(since_us).text,
-                             granted > 0 ? "lacks what follows"
-                                         : "rejects them") &&
+        return rules__report(
+                   s->how,
+                   ", and has sent %u only %s after %s for %s, though that %s",
+                   last->to, granted > 0 ? "heartbeats" : "requests",
+                   sim_phrase_entry(last->message.place).text,
+                   sim_seconds(since_us).text,
+                   granted > 0 ? "lacks what follows" : "rejects them") &&
                sim_show_entry(s->evidence, "it repeats requests after",
                               last->message.place) &&
                sim_show_node(s->evidence,

@@ -192,8 +192,8 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
                           sim_rec_find_election(s->rec, other, term, asked))) {
         return false;
     }
-    sim_text_add(s->how, ", though %" PRIu32 " already leads term %" PRIu64,
-                 other, term);
+    sim_text_add(s->how, ", though %u already leads term %" PRIu64, other,
+                 term);
     sim_show_term(s->evidence, "its lease is of", s->after->hard_state.term);
     sim_show_term(s->evidence, "another node leads", term);
     show_transfer(s);

@@ -1,6 +1,5 @@
 /* This file checks records and messages against the rules of all groups. */
 #include <assert.h>
-#include <inttypes.h>
 
 #include "sim/rules/internal.h"
 
@@ -259,7 +258,7 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
         number != REC_NONE ? check_sent(rec, number, NULL, evidence)
                            : check_record(rec, record, NULL, evidence);
     if (rule != NULL && evidence->headline[0] == '\0') {
-        sim_show_headline(evidence, "Node %" PRIu32 " %s",
+        sim_show_headline(evidence, "Node %u %s",
                           number != REC_NONE ? rec->messages[number].from
                                              : sim_rec_get(rec, record)->node,
                           rule->fault);

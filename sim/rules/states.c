@@ -67,8 +67,8 @@ bool rules__carries_vote(const struct rule_step *s)
            refuses_candidate(s) &&
            highest_term(s->rec, has.vote, s->record) < has.term &&
            rules__report(s->how,
-                         ", and keeps its old vote for %" PRIu32
-                         ", which has not reached that term",
+                         ", and keeps its old vote for %u, which has not "
+                         "reached that term",
                          has.vote) &&
            sim_show_hard_state(s->evidence, "it has now", has) &&
            sim_show_hard_state(s->evidence, "it had", had);
@@ -287,8 +287,8 @@ bool rules__keeps_other_entry(const struct rule_step *s)
                sim_phrase_entry_at(rec->tree, tip, index).text, term,
                sim_phrase_entry_at(rec->tree, leader->tip, index).text) &&
            sim_show_headline(s->evidence,
-                             "Node %" PRIu32 " stores entries, but keeps one "
-                             "that conflicts with the leader's log",
+                             "Node %u stores entries, but keeps one that "
+                             "conflicts with the leader's log",
                              s->r->node) &&
            sim_show_entry_at(s->evidence, "its log has", rec->tree, tip,
                              index) &&
@@ -311,10 +311,10 @@ bool rules__appends_as_follower(const struct rule_step *s)
            sim_rec_first_with(rec, s->r->tip) == s->record &&
            rules__report(s->how, ", though it is not the leader, and no leader "
                                  "has that entry") &&
-           sim_show_headline(s->evidence,
-                             "Node %" PRIu32 " appends a command although it "
-                             "is not the leader",
-                             s->r->node) &&
+           sim_show_headline(
+               s->evidence,
+               "Node %u appends a command although it is not the leader",
+               s->r->node) &&
            sim_show_tip(s->evidence, "it appends", rec->tree, s->r->tip) &&
            sim_show_text(s->evidence, "it is", sim_role_name(s->after->role));
 }
@@ -386,10 +386,10 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
                s->how,
                ", though it is in term %" PRIu64 ", whose leader has %s",
                s->after->hard_state.term, sim_phrase_entry(position).text) &&
-           sim_show_headline(s->evidence,
-                             "Node %" PRIu32 " takes entries that are not from "
-                             "the leader of its term",
-                             s->r->node) &&
+           sim_show_headline(
+               s->evidence,
+               "Node %u takes entries that are not from the leader of its term",
+               s->r->node) &&
            sim_show_entry_at(s->evidence, "it takes", tree, s->r->tip,
                              position.index) &&
            sim_show_tip(s->evidence, "that leader has", tree, entry);
@@ -475,10 +475,10 @@ bool rules__commits_without_leader(const struct rule_step *s)
 {
     return s->r->rare->snapshot.index != s->after->commit_index &&
            relies_on_minority(s, s->after->commit_index) &&
-           sim_show_headline(s->evidence,
-                             "Node %" PRIu32 " commits an entry that no leader "
-                             "has committed",
-                             s->r->node);
+           sim_show_headline(
+               s->evidence,
+               "Node %u commits an entry that no leader has committed",
+               s->r->node);
 }
 
 bool rules__compacts_without_leader(const struct rule_step *s)

@@ -114,8 +114,7 @@ static bool ignores_higher_term(const struct rule_step *s)
             answers_newer_leader(s)) &&
            rules__report(s->how,
                          ", and stays in term %" PRIu64
-                         ", though the message from %" PRIu32
-                         " is of term %" PRIu64,
+                         ", though the message from %u is of term %" PRIu64,
                          term, s->input->from, s->input->message.term) &&
            sim_show_term(s->evidence, "it stays in", term) &&
            sim_show_term(s->evidence, "the message has",
@@ -129,8 +128,7 @@ static bool forgets_vote_at_start(const struct rule_step *s)
     return s->after->hard_state.term == s->r->disk.term &&
            s->after->hard_state.vote != s->r->disk.vote &&
            rules__report(s->how, ", but starts without that vote") &&
-           sim_show_headline(s->evidence,
-                             "Node %" PRIu32 " restarts without its vote",
+           sim_show_headline(s->evidence, "Node %u restarts without its vote",
                              s->r->node) &&
            sim_show_hard_state(s->evidence, "it starts with",
                                s->after->hard_state) &&
@@ -180,11 +178,11 @@ static bool changes_vote(const struct rule_step *s)
     struct sim_hard_state has = s->after->hard_state;
     return had.vote != has.vote && had.term == has.term &&
            had.vote != SIM_NONE && !may_be_left_over(s) &&
-           rules__report(s->how, ", %s voted for %" PRIu32 " in this term",
+           rules__report(s->how, ", %s voted for %u in this term",
                          has.vote == SIM_NONE ? "and forgets that it"
                                               : "though it had",
                          had.vote) &&
-           sim_show_headline(s->evidence, "Node %" PRIu32 " %s", s->r->node,
+           sim_show_headline(s->evidence, "Node %u %s", s->r->node,
                              has.vote == SIM_NONE
                                  ? "forgets its vote within a term"
                                  : "votes a second time in a term") &&
@@ -206,12 +204,11 @@ static bool has_unrequested_vote(const struct rule_step *s)
     return has.term > had.term && has.vote != SIM_NONE &&
            has.vote != s->r->node && !s->machine->traits.exempt.late_outputs &&
            (s->input == NULL || s->input->from != has.vote) &&
-           rules__report(s->how,
-                         ", and %s for %" PRIu32
-                         ", which did not request one in that term",
-                         has.vote == had.vote ? "keeps its old vote"
-                                              : "has a vote",
-                         has.vote) &&
+           rules__report(
+               s->how,
+               ", and %s for %u, which did not request one in that term",
+               has.vote == had.vote ? "keeps its old vote" : "has a vote",
+               has.vote) &&
            sim_show_hard_state(s->evidence, "it has now", has) &&
            sim_show_hard_state(s->evidence, "it had", had);
 }
@@ -291,8 +288,7 @@ static bool stays_candidate(const struct rule_step *s)
                s, &votes,
                ", and does not become leader, though it has the votes of ") &&
            sim_show_headline(s->evidence,
-                             "Node %" PRIu32
-                             " has a majority, but does not lead",
+                             "Node %u has a majority, but does not lead",
                              s->r->node);
 }
 
@@ -327,10 +323,10 @@ static void say_copies(const struct rule_step *s)
     }
     const struct rec_message *sent = sim_rec_input(s->rec, at);
     sim_show_node(s->evidence, "arrived twice: the vote of", sent->from);
-    sim_text_add(
-        s->how, "; the vote of %" PRIu32 " arrived twice, at %s and at %s",
-        sent->from, sim_seconds(sim_rec_get(s->rec, first)->time_us).text,
-        sim_seconds(sim_rec_get(s->rec, at)->time_us).text);
+    sim_text_add(s->how, "; the vote of %u arrived twice, at %s and at %s",
+                 sent->from,
+                 sim_seconds(sim_rec_get(s->rec, first)->time_us).text,
+                 sim_seconds(sim_rec_get(s->rec, at)->time_us).text);
 }
 
 static bool miscounts_votes(const struct rule_step *s)
@@ -361,8 +357,7 @@ static bool miscounts_votes(const struct rule_step *s)
     sim_rec_add_voters(s->how, members);
     say_copies(s);
     if (!sim_set_is_empty(&stale)) {
-        sim_show_headline(s->evidence,
-                          "Node %" PRIu32 " counts votes of an older term",
+        sim_show_headline(s->evidence, "Node %u counts votes of an older term",
                           s->r->node);
         sim_text_put(s->how, "; ");
         sim_rec_add_set(s->how, &stale);

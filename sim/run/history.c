@@ -75,8 +75,7 @@ static void show_headline(const struct sim_lost_write *lost,
                           lost->is_clear ? "" : ", or a read was stale");
     } else if (newer != 0) {
         sim_show_headline(
-            evidence,
-            "Stale read: client %" PRIu32 " got %s instead of v%" PRIu64,
+            evidence, "Stale read: client %u got %s instead of v%" PRIu64,
             read->client,
             read->result.value == 0
                 ? "no value"

@@ -1,7 +1,5 @@
 #include "sim/run/lost_write.h"
 
-#include <inttypes.h>
-
 #include "sim/record/phrases.h"
 
 /* A longer key or value is cut. */
@@ -127,7 +125,7 @@ static void add_crashes(struct sim_text *text,
     sim_rec_add_set(text, &lost->crashed);
     sim_text_put(text, " crashed");
     if (sim_set_count(&lost->crashed) > 1) {
-        sim_text_add(text, ", node %" PRIu32, lost->crash->node);
+        sim_text_add(text, ", node %u", lost->crash->node);
     }
     sim_text_add(text, " at %s", sim_seconds(lost->crash->time_us).text);
     if (lost->crash->files != NULL) {
@@ -141,7 +139,7 @@ void sim_lost_write_describe(const struct sim_lost_write *lost,
 {
     char room[TEXT_SIZE];
     const struct sim_history_operation *write = lost->write;
-    sim_text_add(text, "node %" PRIu32 " acknowledged the write of ",
+    sim_text_add(text, "node %u acknowledged the write of ",
                  write->result.node);
     add_value(text, words, write->request.value);
     bool was_under_way =
@@ -153,7 +151,7 @@ void sim_lost_write_describe(const struct sim_lost_write *lost,
     if (lost->crash != NULL) {
         add_crashes(text, lost);
     }
-    sim_text_add(text, ". At %s, client %" PRIu32 " read ",
+    sim_text_add(text, ". At %s, client %u read ",
                  sim_seconds(lost->read->returned_us).text, lost->read->client);
     add_value(text, words, lost->read->result.value);
     sim_text_put(text, ", and no later read returned ");

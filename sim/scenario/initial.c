@@ -79,10 +79,9 @@ static void check_logs(struct scenario_reader *reader,
     if (i > 0) {
         sim_json_refuse(
             &reader->json, log,
-            "this log contradicts that of node %" PRIu32
-            ": both have entry %" PRIu32 " of term %" PRIu64
-            ", so they must be the same up to it, but entry %" PRIu32
-            " is of term %" PRIu64 " there and %" PRIu64 " at node %" PRIu32,
+            "this log contradicts that of node %u: both have entry %u of term "
+            "%" PRIu64 ", so they must be the same up to it, but entry %u is "
+                       "of term %" PRIu64 " there and %" PRIu64 " at node %u",
             before->node, common, before->terms[common - 1], i,
             before->terms[i - 1], initial->terms[i - 1], initial->node);
     }

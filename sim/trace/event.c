@@ -70,7 +70,7 @@ static void add_end(struct sim_text *text, const char *before, uint32_t node)
     if (node == SIM_NONE) {
         sim_text_add(text, "%sclients", before);
     } else {
-        sim_text_add(text, "%s%" PRIu32, before, node);
+        sim_text_add(text, "%s%u", before, node);
     }
 }
 
@@ -138,7 +138,7 @@ static void add_count(struct sim_text *text,
         one_sender = one_sender && link.a == first.a;
         one_receiver = one_receiver && link.b == first.b;
     }
-    sim_text_add(text, " (%" PRIu32 " links", count);
+    sim_text_add(text, " (%u links", count);
     if (one_receiver) {
         add_end(text, ", all to ", first.b);
     } else if (one_sender) {
@@ -180,7 +180,7 @@ static void add_departure(struct sim_text *text, const char *how,
         [SIM_UNFINISHED_ANY_ORDER] = "partly lost, in any order",
         [SIM_UNFINISHED_TORN] = "torn",
     };
-    sim_text_add(text, "%s: node %" PRIu32, how, event->node);
+    sim_text_add(text, "%s: node %u", how, event->node);
     if (!event->hides_role) {
         sim_text_add(text, ", %s of term %" PRIu64, sim_role_name(event->role),
                      event->term);
@@ -224,12 +224,11 @@ static void add_refusal(struct sim_text *text,
 {
     if (event->text != NULL) {
         sim_text_add(text,
-                     "node %" PRIu32
-                     " gives up after it has read a corrupted byte: %s",
+                     "node %u gives up after it has read a corrupted byte: %s",
                      event->node, event->text);
         return;
     }
-    sim_text_add(text, "node %" PRIu32 " refuses to start: wrong checksum in ",
+    sim_text_add(text, "node %u refuses to start: wrong checksum in ",
                  event->node);
     if (event->record == SIM_RECORD_ENTRY) {
         sim_text_add(text, "entry %" PRIu64, event->number);
@@ -243,7 +242,7 @@ static void add_refusal(struct sim_text *text,
 static void add_slowness(struct sim_text *text,
                          const struct sim_world_event *event)
 {
-    sim_text_add(text, "node %" PRIu32 " takes %s to %s", event->node,
+    sim_text_add(text, "node %u takes %s to %s", event->node,
                  sim_seconds(event->number).text,
                  event->kind == SIM_WORLD_SLOW_APPLY ? "apply entries"
                                                      : "restore a snapshot");
@@ -253,7 +252,7 @@ static void add_claim(struct sim_text *text,
                       const struct sim_world_event *event)
 {
     const char *done = event->text != NULL ? event->text : "is done";
-    sim_text_add(text, "node %" PRIu32 " says that it %s", event->node,
+    sim_text_add(text, "node %u says that it %s", event->node,
                  event->kind == SIM_WORLD_CLAIM ? "leads" : done);
     if (event->term > 0) {
         sim_text_add(text, " term %" PRIu64, event->term);

@@ -36,8 +36,8 @@ bool driver_can_afford(uint32_t n_workers)
     uint32_t most = pool_afford(n_workers);
     if (most < n_workers) {
         fprintf(stderr,
-                "raftsim: --jobs %" PRIu32 ": the limit on open files "
-                "(ulimit -n) allows %" PRIu32 "\n",
+                "raftsim: --jobs %u: the limit on open files (ulimit -n) "
+                "allows %u\n",
                 n_workers, most);
     }
     return most >= n_workers;

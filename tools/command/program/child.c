@@ -3,7 +3,6 @@
 
 #include "tools/command/program/child.h"
 
-#include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -234,7 +233,7 @@ void program_child_refuse(struct program_child *child, const char *text)
 {
     pass_on_errors(child);
     child->quiet = true;
-    fprintf(stderr, "raftsim: node %" PRIu32 " %s\n", child->node, text);
+    fprintf(stderr, "raftsim: node %u %s\n", child->node, text);
     print_stack(child);
     program_child_abandon(child);
 }
@@ -283,8 +282,7 @@ static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
     }
     if (!was_slow && stopwatch->taken_us >= SLOW_STEP_US &&
         child->node != SIM_NONE && getenv(POOL_WORKER_VARIABLE) != NULL) {
-        fprintf(stderr, "raftsim: node %" PRIu32 PROGRAM_SLOW_STEP,
-                child->node);
+        fprintf(stderr, "raftsim: node %u" PROGRAM_SLOW_STEP, child->node);
     }
     if (child->is_first && stopwatch->asleep_us >= HINT_US) {
         fputs("raftsim: the program has not answered yet; " FLUSH ". A node "

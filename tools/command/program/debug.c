@@ -82,8 +82,8 @@ static void announce_breakpoint(const struct program_node *node)
     struct program_breakpoint *breakpoint = program_settings.breakpoint;
     if (breakpoint->stopped_in != breakpoint->steps_made + 1) {
         breakpoint->stopped_in = breakpoint->steps_made + 1;
-        printf("Node %" PRIu32 " is stopped in step %" PRIu64 ".\n",
-               node->options.id, breakpoint->stopped_in);
+        printf("Node %u is stopped in step %" PRIu64 ".\n", node->options.id,
+               breakpoint->stopped_in);
     }
 }
 

@@ -1,5 +1,4 @@
 /* Reads the log entries that a program prints, and encodes their members. */
-#include <inttypes.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/program/internal.h"
@@ -47,7 +46,7 @@ static void take_members(const struct program_output *output,
         FIELDS_FOR_EACH (item, output->json, object, names[i]) {
             uint32_t id = fields_node(output->json, item, n_nodes);
             if (id == SIM_NONE || id > n_nodes) {
-                sim_json_refuse(output->json, item, "nodes are 1 to %" PRIu32,
+                sim_json_refuse(output->json, item, "nodes are 1 to %u",
                                 n_nodes);
             } else {
                 bytes[id - 1] |= (uint8_t)(1u << i);

@@ -1,7 +1,6 @@
 #include "tools/command/program/fields.h"
 
 #include <assert.h>
-#include <inttypes.h>
 #include <stdlib.h>
 
 #include "sim/base/text.h"
@@ -74,8 +73,7 @@ uint32_t fields_node(struct sim_json *json, const struct sim_json_value *value,
                           number > UINT32_MAX)) {
         sim_json_unfit(
             json, value, "a node",
-            sim_phrase("nodes are 1 to %" PRIu32 ", and 0 is none", n_nodes)
-                .text);
+            sim_phrase("nodes are 1 to %u, and 0 is none", n_nodes).text);
         return SIM_NONE;
     }
     return (uint32_t)number;

@@ -118,8 +118,8 @@ static void describe_keys(struct sim_message message, size_t size, char *text)
         return;
     case SIM_MESSAGE_APPEND_REQUEST:
         snprintf(text, SIM_DESCRIPTION_SIZE,
-                 "term %" PRIu64 ", %" PRIu32 " entries after %" PRIu64
-                 "/%" PRIu64 ", commit %" PRIu64,
+                 "term %" PRIu64 ", %u entries after %" PRIu64 "/%" PRIu64
+                 ", commit %" PRIu64,
                  term, message.n_entries, at.index, at.term,
                  message.commit_index);
         return;

@@ -1,7 +1,6 @@
 #include "tools/command/runner/without.h"
 
 #include <ctype.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -43,13 +42,12 @@ bool without_apply(const char *list, struct sim_scenario *scenario,
     uint32_t index;
     while (list != NULL && next_item(&list, &index)) {
         if (index >= scenario->n_nemeses) {
-            fprintf(stderr, "raftsim: --without " PREFIX "%" PRIu32 ": %s has ",
-                    index, input_name(path));
+            fprintf(stderr, "raftsim: --without " PREFIX "%u: %s has ", index,
+                    input_name(path));
             if (scenario->n_nemeses == 0) {
                 fputs("no nemeses to leave out\n", stderr);
             } else {
-                fprintf(stderr,
-                        "%" PRIu32 " nemes%s; the first is " PREFIX "0\n",
+                fprintf(stderr, "%u nemes%s; the first is " PREFIX "0\n",
                         scenario->n_nemeses,
                         scenario->n_nemeses == 1 ? "is" : "es");
             }

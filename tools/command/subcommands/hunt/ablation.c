@@ -1,7 +1,6 @@
 /* Repeats the run that found a mutant: without nemeses, and on the control. */
 #include "tools/command/subcommands/hunt/internal.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -31,8 +30,7 @@ static void begin_ablation(const struct task *found, uint32_t nemesis)
     for (uint32_t i = 0; i < hunter->hunt->scenarios[at->scenario].n_nemeses;
          i++) {
         if (nemesis == ALL_NEMESES ? at->drawn[i] : i == nemesis) {
-            sim_text_add(&list, "%s/nemeses/%" PRIu32, list.size > 0 ? "," : "",
-                         i);
+            sim_text_add(&list, "%s/nemeses/%u", list.size > 0 ? "," : "", i);
         }
     }
     const struct task task = {.hunter = hunter,

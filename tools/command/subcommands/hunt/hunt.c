@@ -32,7 +32,7 @@ void hunt__print_mutant(struct hunter *hunter, uint32_t mutant)
         }
     }
     if (!hunter->driver.bar.wanted) {
-        fprintf(stderr, "%s: found in %" PRIu32 " of %" PRIu32 " trials\n",
+        fprintf(stderr, "%s: found in %u of %u trials\n",
                 hunt->corpus->mutants[mutant].name, hunt_found(hunt, mutant),
                 hunt_begun(hunt, mutant));
     }
@@ -47,8 +47,7 @@ static void show_progress(struct driver *self)
         return;
     }
     snprintf(text, sizeof text,
-             "%" PRIu32 " found, %" PRIu32 " escaped of %zu; %" PRIu64
-             " runs, %" PRIu64 "/s",
+             "%u found, %u escaped of %zu; %" PRIu64 " runs, %" PRIu64 "/s",
              hunter->n_found, hunter->n_escaped,
              hunt->corpus->count * hunt->options.starts, self->n_runs,
              progress_bar_rate(&self->bar, self->n_runs));

@@ -31,7 +31,7 @@ static struct strvec builder_argv(const struct mechanical_options *options)
     strvec_add(&argv, "python3");
     strvec_add(&argv, "-B"); /* Python leaves nothing in the checkout. */
     strvec_add(&argv, "%s", script);
-    strvec_add(&argv, "--jobs=%" PRIu32, options->common->workers);
+    strvec_add(&argv, "--jobs=%u", options->common->workers);
     if (options->count > 0) {
         strvec_add(&argv, "--draw=%" PRIu64, options->count);
         strvec_add(&argv, "--seed=%" PRIu64,

@@ -29,14 +29,14 @@ static void print_control(const struct hunt *hunt, FILE *out)
         fputs("Control", out);
     }
     fprintf(out,
-            ": %" PRIu64 " runs, %" PRIu64 " steps, %s of a core, %" PRIu32
-            " of %" PRIu32 " trials.\n",
+            ": %" PRIu64 " runs, %" PRIu64
+            " steps, %s of a core, %u of %u trials.\n",
             runs, steps, sim_seconds_cut(cpu_us, 1).text, over, begun);
     if (hunt__count_shared(hunt) > 0) {
         terminal_print(out, TERMINAL_BAD, "FALSE ALARM");
         fprintf(out,
-                ": %" PRIu32 " of the runs that detected a mutant end in the "
-                "same way in the control, so they do not count.\n",
+                ": %u of the runs that detected a mutant end in the same way "
+                "in the control, so they do not count.\n",
                 hunt__count_shared(hunt));
     }
     for (uint32_t k = 0; k < hunt->n_controls; k++) {
@@ -64,8 +64,7 @@ static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
     }
     terminal_print(out, good == count ? TERMINAL_GOOD : TERMINAL_BAD,
                    sim_phrase("%zu of %zu mutants found", good, count).text);
-    fprintf(out, " in at least %" PRIu32 " of %" PRIu32 " trials", enough,
-            hunt->options.starts);
+    fprintf(out, " in at least %u of %u trials", enough, hunt->options.starts);
     for (size_t m = 0, n = 0; m < corpus->count; m++) {
         if (corpus->mutants[m].escapes == NULL &&
             hunt_found(hunt, m) < enough) {

@@ -1,7 +1,6 @@
 /* Prints the tables of a hunt, mutant by mutant and nemesis by nemesis. */
 #include "tools/command/subcommands/hunt/internal.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "tools/command/cli/grid.h"
@@ -68,7 +67,7 @@ static void add_mutant(const struct hunt *hunt, size_t mutant,
                        struct grid *grid)
 {
     grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
-    grid_add(grid, "%" PRIu32 " of %" PRIu32, hunt_found(hunt, mutant),
+    grid_add(grid, "%u of %u", hunt_found(hunt, mutant),
              hunt_begun(hunt, mutant));
     add_catchers(hunt, mutant, grid);
     for (enum hunt_metric metric = 0; metric <= METRIC_TIME; metric++) {
@@ -116,11 +115,11 @@ static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
         mutants += needed > before ? 1 : 0;
     }
     grid_add(grid, "%s", known->path);
-    grid_add(grid, "/nemeses/%" PRIu32, i);
+    grid_add(grid, "/nemeses/%u", i);
     grid_add(grid, "%s", known->nemeses[i]);
-    grid_add(grid, "%" PRIu32, drawn);
-    grid_add(grid, "%" PRIu32, needed);
-    grid_add(grid, "%" PRIu32, mutants);
+    grid_add(grid, "%u", drawn);
+    grid_add(grid, "%u", needed);
+    grid_add(grid, "%u", mutants);
 }
 
 static void print_nemeses(const struct hunt *hunt, bool markdown, FILE *out)
