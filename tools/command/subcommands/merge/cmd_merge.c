@@ -67,131 +67,94 @@ static enum exit_code print_report(const struct sweep_report *all,
     return code;
 }
 
-/* The reports are read in turn, and each only once, because it may be a pipe.
- */
-struct reports {
-    const struct command_line *line;
-    int next;
-    const char *path;
-    char *text; /* It is NULL after an error has been printed. */
-    size_t size;
-    bool is_test; /* The first report is one of 'raftsim test'. */
+static enum exit_code print_verdict(struct test_verdict *all,
+                                    const char *program,
+                                    const struct command *command)
+{
+    FILE *out = report_files_out(&command->files);
+    all->is_missing_shards = all->shards.count > 1;
+    if (command->verbose) {
+        test_print(all, program, out);
+    } else {
+        test_print_short_causes(all, program, false, out);
+        test_print_short_rest(all, program, false, out);
+    }
+    return test_publish(all, &command->files, program)
+               ? test_verdict_exit_code(all)
+               : EXIT_BAD_INPUT;
+}
+
+/* The report of a test or of a sweep. The other member stays empty. */
+struct any_report {
+    bool is_test;
+    struct test_verdict verdict;
+    struct sweep_report sweep;
 };
 
-/* Refuses the report that was read, if it is not of the first one's kind. */
-static void check_kind(struct reports *reports)
+/* Reads a report only once, because it may be a pipe. The first decides the
+ * kind of all, and so what the options may be. */
+static bool read_report(struct any_report *report, const char *path,
+                        bool is_first, const struct report_files *files)
 {
-    enum file_kind kind = file_kind_of(reports->text, reports->size);
-    if (reports->next == 1) {
-        reports->is_test = kind == FILE_VERDICT;
-    } else if (kind == (reports->is_test ? FILE_SWEEP_REPORT : FILE_VERDICT)) {
+    size_t size = 0;
+    char *text = input_read_any(path, &size);
+    enum file_kind kind = text != NULL ? file_kind_of(text, size) : FILE_OTHER;
+    bool is_test = is_first ? kind == FILE_VERDICT : report->is_test;
+    bool good = text != NULL;
+    if (kind == (is_test ? FILE_SWEEP_REPORT : FILE_VERDICT)) {
         fprintf(stderr,
                 "raftsim: %s: reports of tests and of sweeps cannot be joined; "
                 "merge each kind separately\n",
-                input_name(reports->path));
-        free(reports->text);
-        reports->text = NULL;
+                input_name(path));
+        good = false;
+    } else if (good && !is_test && files->lcov != NULL) {
+        good = options_usage_error("merge",
+                                   "--lcov needs reports of 'raftsim test'");
+    } else if (good && is_first) {
+        good = report_files_check(files,
+                                  is_test ? FILE_VERDICT : FILE_SWEEP_REPORT);
     }
-}
-
-static bool read_next(struct reports *reports)
-{
-    free(reports->text);
-    reports->text = NULL;
-    if (reports->next == reports->line->n_operands) {
-        return false;
-    }
-    reports->path = reports->line->operands[reports->next++];
-    reports->text = input_read_any(reports->path, &reports->size);
-    if (reports->text != NULL) {
-        check_kind(reports);
-    }
-    return true;
-}
-
-static bool parse_sweep(struct sweep_report *report,
-                        const struct reports *reports)
-{
-    return reports->text != NULL &&
-           sweep_report_parse(report, reports->path, reports->text,
-                              reports->size);
+    report->is_test = is_test;
+    good = good &&
+           (is_test ? test_verdict_parse(&report->verdict, path, text, size)
+                    : sweep_report_parse(&report->sweep, path, text, size));
+    free(text);
+    return good;
 }
 
 /* Merges all reports or none, because a missing one would go unnoticed. */
-static enum exit_code merge_sweeps(const struct command *command,
-                                   struct reports *reports)
-{
-    struct sweep_report all = {0};
-    enum exit_code code = EXIT_BAD_INPUT;
-    if (parse_sweep(&all, reports)) {
-        sweep_report_finalize(&all);
-        code = EXIT_AS_EXPECTED;
-    }
-    while (code == EXIT_AS_EXPECTED && read_next(reports)) {
-        struct sweep_report one = {0};
-        code = parse_sweep(&one, reports)
-                   ? sweep_report_merge(&all, &one, reports->path)
-                   : EXIT_BAD_INPUT;
-        sweep_report_clear(&one);
-    }
-    if (code == EXIT_AS_EXPECTED) {
-        code = print_report(&all, reports->line->program, &command->files,
-                            command->request.max_alike);
-    }
-    sweep_report_clear(&all);
-    return code;
-}
-
-static enum exit_code merge_tests(const struct command *command,
-                                  struct reports *reports)
-{
-    const char *program = reports->line->program;
-    struct test_verdict all;
-    bool good =
-        test_verdict_parse(&all, reports->path, reports->text, reports->size);
-    while (good && read_next(reports)) {
-        struct test_verdict one = {.node = NULL};
-        good = reports->text != NULL &&
-               test_verdict_parse(&one, reports->path, reports->text,
-                                  reports->size) &&
-               test_verdict_merge(&all, &one, reports->path);
-        test_verdict_clear(&one);
-    }
-    enum exit_code code = EXIT_BAD_INPUT;
-    if (good) {
-        all.is_missing_shards = all.shards.count > 1;
-        FILE *out = report_files_out(&command->files);
-        if (command->verbose) {
-            test_print(&all, program, out);
-        } else {
-            test_print_short_causes(&all, program, false, out);
-            test_print_short_rest(&all, program, false, out);
-        }
-        if (test_publish(&all, &command->files, program)) {
-            code = test_verdict_exit_code(&all);
-        }
-    }
-    test_verdict_clear(&all);
-    return code;
-}
-
 static enum exit_code cmd_merge(const struct command_line *line)
 {
     struct command *command = line->values;
-    struct reports reports = {.line = line};
+    struct report_files *files = &command->files;
+    struct any_report all = {.is_test = false};
     enum exit_code code = EXIT_BAD_INPUT;
-    command->files.strict = command->request.strict;
-    command->files.merged = true;
-    read_next(&reports);
-    bool is_test = reports.is_test;
-    if (!is_test && reports.text != NULL && command->files.lcov != NULL) {
-        options_usage_error("merge", "--lcov needs reports of 'raftsim test'");
-    } else if (report_files_check(&command->files,
-                                  is_test ? FILE_VERDICT : FILE_SWEEP_REPORT)) {
-        code = is_test ? merge_tests(command, &reports)
-                       : merge_sweeps(command, &reports);
+    files->strict = command->request.strict;
+    files->merged = true;
+    if (read_report(&all, line->operands[0], true, files)) {
+        sweep_report_finalize(&all.sweep);
+        code = EXIT_AS_EXPECTED;
     }
-    free(reports.text);
+    for (int i = 1; i < line->n_operands && code == EXIT_AS_EXPECTED; i++) {
+        const char *path = line->operands[i];
+        struct any_report one = {.is_test = all.is_test};
+        if (!read_report(&one, path, false, files) ||
+            (all.is_test &&
+             !test_verdict_merge(&all.verdict, &one.verdict, path))) {
+            code = EXIT_BAD_INPUT;
+        } else if (!all.is_test) {
+            code = sweep_report_merge(&all.sweep, &one.sweep, path);
+        }
+        test_verdict_clear(&one.verdict);
+        sweep_report_clear(&one.sweep);
+    }
+    if (code == EXIT_AS_EXPECTED) {
+        code = all.is_test ? print_verdict(&all.verdict, line->program, command)
+                           : print_report(&all.sweep, line->program, files,
+                                          command->request.max_alike);
+    }
+    test_verdict_clear(&all.verdict);
+    sweep_report_clear(&all.sweep);
     return code;
 }
 
