@@ -4,9 +4,14 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "sim/base/text.h"
+
+/* The runner shows nothing of a larger summary. All commands of a step add to
+ * one file. */
+#define MAX_SUMMARY_BYTES (1024L * 1024L)
 
 static bool is_reading(void)
 {
@@ -20,27 +25,33 @@ const char *github_summary_path(void)
     return path != NULL && path[0] != '\0' ? path : NULL;
 }
 
-static void complain(void)
-{
-    fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n",
-            github_summary_path(), strerror(errno));
-}
-
-FILE *github_open_summary(void)
+void github_add_summary(const char *command, const char *text,
+                        const char *details)
 {
     const char *path = github_summary_path();
-    FILE *file = path != NULL ? fopen(path, "a") : NULL;
-    if (path != NULL && file == NULL) {
-        complain();
+    FILE *file = fopen(path, "a");
+    bool good = file != NULL;
+    if (good) {
+        char *part =
+            sim_format("### raftsim %s\n\n```\n%s```\n", command, text);
+        long used = fseek(file, 0, SEEK_END) == 0 ? ftell(file) : 0;
+        long room = MAX_SUMMARY_BYTES - used - (long)strlen(part);
+        if (room >= 0) {
+            fprintf(file, "%s%s", part,
+                    (long)strlen(details) <= room ? details : "");
+        } else {
+            fprintf(stderr,
+                    "raftsim: %s: the summary of this step is full; for the "
+                    "results of this %s, see its output\n",
+                    path, command);
+        }
+        free(part);
+        good = ferror(file) == 0;
+        good = fclose(file) == 0 && good;
     }
-    return file;
-}
-
-void github_close_summary(FILE *file)
-{
-    bool has_error = ferror(file) != 0;
-    if (fclose(file) != 0 || has_error) {
-        complain();
+    if (!good) {
+        fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n", path,
+                strerror(errno));
     }
 }
 

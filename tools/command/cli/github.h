@@ -12,12 +12,10 @@
 /* Returns the file to which the runner wants a summary added, or NULL. */
 const char *github_summary_path(void);
 
-/* Returns that file, open for appending. Returns NULL if there is none, or
- * after printing why it cannot be opened. */
-FILE *github_open_summary(void);
-
-/* Closes it. An error is printed, but does not fail the command. */
-void github_close_summary(FILE *file);
+/* Adds a command's output to that file, and `details` in Markdown if there is
+ * room for them. An error is printed, but does not fail the command. */
+void github_add_summary(const char *command, const char *text,
+                        const char *details);
 
 /* Prints an "error" or a "warning" for the file `path`, which may be NULL, and
  * its `line`, which may be 0. `command` reproduces the problem. Prints nothing

@@ -10,19 +10,6 @@
 /* A table in the summary has at most this many rows. */
 #define MAX_ROWS 100u
 
-/* The runner shows nothing of a larger summary. All commands of a step add to
- * one file. */
-#define MAX_SUMMARY_BYTES (1024L * 1024L)
-
-static void annotate(const struct sweep_scenario *scenario,
-                     const struct failed_run *failure, FILE *out)
-{
-    struct sim_phrase title =
-        sim_phrase("raftsim: seed %" PRIu64, failure->seed);
-    github_annotate("error", scenario->path, 0, title.text, failure->problem,
-                    failure->repeat, out);
-}
-
 static void annotate_kept(const struct sweep_kept *kept, FILE *out)
 {
     char *text = sweep_kept_text(kept);
@@ -95,66 +82,27 @@ static void print_corpus(const struct sweep_report *report, FILE *out)
     }
 }
 
-static void print_diagram(const struct sweep_report *report, FILE *out)
-{
-    if (report->diagram != NULL) {
-        fprintf(out,
-                "\nHow the first failure came about:\n\n```mermaid\n%s```\n",
-                report->diagram);
-    }
-}
-
-/* Prints the summary. Its table says how many rows it leaves out. */
-static void print_markdown(const struct sweep_report *report, bool tables,
-                           FILE *out)
+static void add_summary(const struct sweep_report *report)
 {
     const struct sweep_summary all = {.program = "raftsim",
                                       .max_alike = UINT64_MAX};
-    fputs("### raftsim sweep\n\n```\n", out);
-    sweep_print_summary(report, &all, out);
-    sweep_print_missing(report, out);
-    sweep_print_first(report, out);
-    fputs("```\n", out);
-    if (tables) {
-        print_corpus(report, out);
-        print_rows(report, out);
-        print_diagram(report, out);
+    struct output_capture text, details;
+    output_capture_begin(&text);
+    sweep_print_summary(report, &all, text.file);
+    sweep_print_missing(report, text.file);
+    sweep_print_first(report, text.file);
+    output_capture_begin(&details);
+    print_corpus(report, details.file);
+    print_rows(report, details.file);
+    if (report->diagram != NULL) {
+        fprintf(details.file,
+                "\nHow the first failure came about:\n\n```mermaid\n%s```\n",
+                report->diagram);
     }
-}
-
-/* Adds the summary to the file. Returns false if there is no room for it. */
-static bool add_part(const struct sweep_report *report, bool tables, long room,
-                     FILE *file)
-{
-    struct output_capture part;
-    output_capture_begin(&part);
-    print_markdown(report, tables, part.file);
-    char *text = output_capture_end(&part);
-    bool fits = (long)part.size <= room;
-    if (fits) {
-        fwrite(text, 1, part.size, file);
-    }
-    free(text);
-    return fits;
-}
-
-/* Appends to a file that earlier commands may have begun. */
-static void add_summary(const struct sweep_report *report)
-{
-    FILE *file = github_open_summary();
-    if (file == NULL) {
-        return;
-    }
-    long used = fseek(file, 0, SEEK_END) == 0 ? ftell(file) : 0;
-    long room = MAX_SUMMARY_BYTES - used;
-    if (!add_part(report, true, room, file) &&
-        !add_part(report, false, room, file)) {
-        fprintf(stderr,
-                "raftsim: %s: the summary of this step is full; for the "
-                "results of this sweep, see its output\n",
-                github_summary_path());
-    }
-    github_close_summary(file);
+    github_add_summary("sweep", output_capture_end(&text),
+                       output_capture_end(&details));
+    free(text.text);
+    free(details.text);
 }
 
 void sweep_report_to_github(const struct sweep_report *report, FILE *out)
@@ -167,8 +115,14 @@ void sweep_report_to_github(const struct sweep_report *report, FILE *out)
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
-            annotate(scenario, &scenario->failures[k], out);
+            const struct failed_run *failure = &scenario->failures[k];
+            github_annotate(
+                "error", scenario->path, 0,
+                sim_phrase("raftsim: seed %" PRIu64, failure->seed).text,
+                failure->problem, failure->repeat, out);
         }
     }
-    add_summary(report);
+    if (github_summary_path() != NULL) {
+        add_summary(report);
+    }
 }

@@ -31,17 +31,6 @@ static void annotate(const struct test_verdict *verdict, const char *program,
     }
 }
 
-static void add_summary(const struct test_verdict *verdict, const char *program)
-{
-    FILE *file = github_open_summary();
-    if (file != NULL) {
-        fputs("### raftsim test\n\n```\n", file);
-        test_print(verdict, program, file);
-        fputs("```\n", file);
-        github_close_summary(file);
-    }
-}
-
 bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program)
 {
@@ -60,6 +49,12 @@ bool test_publish(const struct test_verdict *verdict,
         good = output_put(files->lcov, lines_lcov(&verdict->lines)) && good;
     }
     annotate(verdict, program, report_files_out(files));
-    add_summary(verdict, program);
+    if (github_summary_path() != NULL) {
+        struct output_capture text;
+        output_capture_begin(&text);
+        test_print(verdict, program, text.file);
+        github_add_summary("test", output_capture_end(&text), "");
+        free(text.text);
+    }
     return good;
 }
