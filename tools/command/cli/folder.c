@@ -14,9 +14,7 @@ static int compare_names(const void *a, const void *b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Lists as folder_list() does, but cuts the last `cut` bytes off each name. */
-static bool list(const char *folder, const char *suffix, size_t cut,
-                 struct strvec *names)
+bool folder_stems(const char *folder, const char *suffix, struct strvec *names)
 {
     size_t end = strlen(suffix);
     *names = (struct strvec){0};
@@ -27,7 +25,7 @@ static bool list(const char *folder, const char *suffix, size_t cut,
     for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
         size_t size = strlen(entry->d_name);
         if (size > end && strcmp(entry->d_name + size - end, suffix) == 0) {
-            strvec_add(names, "%.*s", (int)(size - cut), entry->d_name);
+            strvec_add(names, "%.*s", (int)(size - end), entry->d_name);
         }
     }
     closedir(stream);
@@ -35,16 +33,6 @@ static bool list(const char *folder, const char *suffix, size_t cut,
         qsort(names->items, names->count, sizeof(char *), compare_names);
     }
     return true;
-}
-
-bool folder_list(const char *folder, const char *suffix, struct strvec *names)
-{
-    return list(folder, suffix, 0, names);
-}
-
-bool folder_stems(const char *folder, const char *suffix, struct strvec *names)
-{
-    return list(folder, suffix, strlen(suffix), names);
 }
 
 bool folder_is_json_name(const char *name)
@@ -57,7 +45,7 @@ bool folder_json_files(const char *folder, struct strvec *names)
 {
     struct strvec all;
     *names = (struct strvec){0};
-    if (!folder_list(folder, "", &all)) {
+    if (!folder_stems(folder, "", &all)) {
         return false;
     }
     for (size_t i = 0; i < all.count; i++) {

@@ -6,11 +6,8 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Lists, in order, the names that are longer than `suffix` and end with it.
- * Returns false and sets errno if the folder cannot be read. */
-bool folder_list(const char *folder, const char *suffix, struct strvec *names);
-
-/* Does the same, and removes the suffix from each name. */
+/* Lists, in order and without `suffix`, the names that end with it; "" gives
+ * all. Returns false and sets errno if the folder cannot be read. */
 bool folder_stems(const char *folder, const char *suffix, struct strvec *names);
 
 /* Returns whether the name ends with ".json", in small or capital letters. */

@@ -52,17 +52,14 @@ static void go_on(int number)
     (void)number;
 }
 
-static void outlive_readers(void)
-{
-    struct sigaction action = {.sa_handler = go_on, .sa_flags = SA_RESTART};
-    sigaction(SIGPIPE, &action, NULL);
-}
-
 static bool may_replace(const char *option, const char *path,
                         enum file_kind kind)
 {
     struct stat file;
-    outlive_readers();
+    /* The file is written even if the reader of standard output has ended. */
+    sigaction(SIGPIPE,
+              &(struct sigaction){.sa_handler = go_on, .sa_flags = SA_RESTART},
+              NULL);
     if (descriptor_of(path) >= 0 || stat(path, &file) != 0 ||
         !S_ISREG(file.st_mode) || file.st_size == 0 || is_of(path, kind)) {
         return true;

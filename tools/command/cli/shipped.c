@@ -110,7 +110,7 @@ struct strvec shipped_all_names(void)
     for (size_t i = 0; i < folders.count; i++) {
         struct strvec entries;
         char *path = sim_format("%s/%s", top, folders.items[i]);
-        folder_list(path, "", &entries);
+        folder_stems(path, "", &entries);
         for (size_t k = 0; k < entries.count; k++) {
             const char *entry = entries.items[k];
             size_t size = strcspn(entry, "."); /* The schema has two dots. */

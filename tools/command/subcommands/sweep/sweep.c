@@ -190,7 +190,7 @@ void sweep_run(struct sweep *sweep)
     }
     struct sweeper sweeper = {.plan = options->plan, .sweep = sweep};
     /* A directory that is not there is made with the first failure. */
-    folder_list(options->request.failures, "", &sweeper.before);
+    folder_stems(options->request.failures, "", &sweeper.before);
     sweeper.plan.items = items;
     sweeper.plan.n_items = options->n_scenarios;
     sweeper.plan.take = take_batch;
