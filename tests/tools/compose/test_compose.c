@@ -28,7 +28,7 @@ static void expect_all_pairs(uint64_t support, uint64_t first_seed)
         struct composition composition =
             composition_new(support, first_seed + i);
         const uint32_t *kinds = composition.kinds;
-        composition_clear(&composition);
+        free(composition.scenario);
         counts[kinds[0]][kinds[1]]++;
         counts[kinds[1]][kinds[2]]++;
     }
@@ -73,7 +73,7 @@ static void expect_valid(uint64_t support, uint64_t seed)
         cr_expect_lt(strlen(part->name) + 1, sizeof part->name);
     }
     sim_scenario_free(scenario);
-    composition_clear(&composition);
+    free(composition.scenario);
 }
 
 Test(compose, each_seed_gives_a_valid_scenario_that_the_node_supports)
@@ -93,7 +93,7 @@ static unsigned count_seeds(uint64_t count, const char *text)
     for (uint64_t seed = 1; seed <= count; seed++) {
         struct composition composition = composition_new(UINT64_MAX, seed);
         found += strstr(composition.scenario, text) != NULL;
-        composition_clear(&composition);
+        free(composition.scenario);
     }
     return found;
 }
@@ -153,7 +153,7 @@ Test(compose, the_next_fault_often_interrupts_what_an_instant_one_has_started)
                 scenario->faults[first[0].index].trigger.at_us + 15000;
         }
         sim_scenario_free(scenario);
-        composition_clear(&composition);
+        free(composition.scenario);
     }
     cr_expect_gt(n_interrupted, n_transfers / 2);
     cr_expect_lt(n_interrupted, n_transfers);
@@ -177,5 +177,5 @@ Test(compose, only_the_faults_that_have_struck_are_named)
     cr_expect_str_eq(line, wanted);
     free(wanted);
     free(line);
-    composition_clear(&composition);
+    free(composition.scenario);
 }

@@ -126,45 +126,37 @@ static const void *draw_row(struct composer *composer,
 
 /* --- the order of the kinds ----------------------------------------------- */
 
-/* Writes the kinds that have a supported row, and returns their number. */
-static uint32_t list_kinds(uint64_t support,
-                           enum compose_kind kinds[COMPOSE_KINDS])
+/* Returns a bit for each kind that has a supported row. */
+static uint32_t supported_kinds(uint64_t support)
 {
-    uint32_t count = 0;
+    const struct compose_fault *faults = compose_faults.rows;
+    uint32_t kinds = 0;
     for (size_t i = 0; i < compose_faults.count; i++) {
-        const struct compose_fault *fault =
-            (const void *)row_at(&compose_faults, i);
-        assert(count == 0 || kinds[count - 1] <= fault->kind);
-        if (is_supported(&fault->row, support) &&
-            (count == 0 || kinds[count - 1] != fault->kind)) {
-            kinds[count++] = fault->kind;
-        }
+        kinds |= (uint32_t)is_supported(&faults[i].row, support)
+                 << faults[i].kind;
     }
-    return count;
+    return kinds;
 }
 
 uint32_t compose_n_kinds(uint64_t support)
 {
-    enum compose_kind kinds[COMPOSE_KINDS];
-    return list_kinds(support, kinds);
+    return (uint32_t)__builtin_popcount(supported_kinds(support));
 }
 
 /* Draws one of the supported rows of a kind, all with the same chance. */
 static const struct compose_fault *draw_of_kind(struct composer *composer,
                                                 uint32_t number)
 {
-    enum compose_kind kinds[COMPOSE_KINDS];
+    const struct compose_fault *faults = compose_faults.rows;
     const struct compose_fault *drawn = NULL;
-    uint32_t n_kinds = list_kinds(composer->support, kinds);
+    uint32_t kinds = supported_kinds(composer->support);
     uint64_t count = 0;
-    assert(number < n_kinds);
     for (size_t i = 0; i < compose_faults.count; i++) {
-        const struct compose_fault *fault =
-            (const void *)row_at(&compose_faults, i);
-        if (fault->kind == kinds[number] &&
-            is_supported(&fault->row, composer->support) &&
+        uint32_t earlier = kinds & ((UINT32_C(1) << faults[i].kind) - 1);
+        if ((uint32_t)__builtin_popcount(earlier) == number &&
+            is_supported(&faults[i].row, composer->support) &&
             sim_prng_below(&composer->prng, ++count) == 0) {
-            drawn = fault;
+            drawn = &faults[i];
         }
     }
     assert(drawn != NULL);
@@ -203,7 +195,7 @@ static void order_kinds(uint64_t support, uint64_t seed,
                         uint32_t kinds[COMPOSE_FAULTS])
 {
     uint32_t n_kinds = compose_n_kinds(support);
-    uint64_t cycle = compose_cycle(compose_n_kinds(support));
+    uint64_t cycle = compose_cycle(n_kinds);
     struct sim_prng prng = sim_prng_stream(
         (seed - 1) / cycle, SIM_STREAM_SCENARIO, STREAM_ORDER, 0);
     struct sim_prng circle = {.state = sim_prng_next(&prng)};
@@ -286,31 +278,23 @@ static void add_action(struct sim_text *text, const struct aimed_fault *aimed)
     }
 }
 
-/* Adds a step to the script, and leaves it open for its members. */
-static void open_step(struct composer *composer)
+/* Adds a step to the script. Its members are formatted as by printf(). */
+__attribute__((format(printf, 2, 3))) static void
+add_step(struct composer *composer, const char *members, ...)
 {
+    va_list values;
+    va_start(values, members);
     sim_text_add(&composer->script, "%s{'optional': true, ",
                  composer->n_steps++ > 0 ? ", " : "");
-}
-
-static void open_step_at(struct composer *composer, uint64_t at_ms)
-{
-    open_step(composer);
-    sim_text_add(&composer->script, "'at': '%" PRIu64 "ms', ", at_ms);
-}
-
-/* Adds a step whose members say when it happens. */
-static void add_step(struct composer *composer, const char *members)
-{
-    open_step(composer);
-    sim_text_add(&composer->script, "%s}", members);
+    sim_text_add_list(&composer->script, members, values);
+    sim_text_put(&composer->script, "}");
+    va_end(values);
 }
 
 static void add_step_at(struct composer *composer, uint64_t at_ms,
                         const char *action)
 {
-    open_step_at(composer, at_ms);
-    sim_text_add(&composer->script, "%s}", action);
+    add_step(composer, "'at': '%" PRIu64 "ms', %s", at_ms, action);
 }
 
 /* Adds a fault that lasts until `end_ms`, unless it is instant. */
@@ -328,13 +312,13 @@ static void start_at_time(struct composer *composer,
             break;
         }
         aimed.strength_ms = grows ? (i + 1) * GROWTH_MS : aimed.strength_ms;
-        open_step_at(composer, at_ms);
-        add_action(&composer->script, &aimed);
+        struct sim_text action = {0};
+        add_action(&action, &aimed);
         if (fault->span != COMPOSE_INSTANT) {
-            sim_text_add(&composer->script, ", 'for': '%" PRIu64 "ms'",
-                         end_ms - at_ms);
+            sim_text_add(&action, ", 'for': '%" PRIu64 "ms'", end_ms - at_ms);
         }
-        sim_text_put(&composer->script, "}");
+        add_step_at(composer, at_ms, action.bytes);
+        free(action.bytes);
     }
 }
 
@@ -418,13 +402,13 @@ static uint32_t add_ending(struct composer *composer,
     }
     add_step_at(composer, composer->ending_ms, "'heal': 'all'");
     if (ending->has_trigger) {
-        add_step(composer, step);
+        add_step(composer, "%s", step);
     } else if (step != NULL) {
         add_step_at(composer, composer->ending_ms, step);
     }
     uint32_t index = composer->n_steps - 1;
     for (size_t i = 0; rotates && compose_rotation[i] != NULL; i++) {
-        add_step(composer, compose_rotation[i]);
+        add_step(composer, "%s", compose_rotation[i]);
     }
     return index;
 }
@@ -512,15 +496,6 @@ static void add_cluster(struct composer *composer, struct sim_text *text)
                  has_non_member ? "'members': [1, 2, 3], " : "");
 }
 
-/* Returns the text with " in place of each '. */
-static char *take_as_json(struct sim_text *text)
-{
-    for (char *at = text->bytes; (at = strchr(at, '\'')) != NULL;) {
-        *at = '"';
-    }
-    return text->bytes;
-}
-
 static char *write_scenario(struct composer *composer, uint64_t seed,
                             const struct compose_workload *workload,
                             const struct compose_ending *ending, bool rotates)
@@ -552,7 +527,10 @@ static char *write_scenario(struct composer *composer, uint64_t seed,
                  "'keeps_promises': true}}",
                  composer->script.bytes, composer->nemeses.bytes,
                  ending->is_permanent || rotates ? "true" : "false");
-    return take_as_json(&text);
+    for (char *at = text.bytes; (at = strchr(at, '\'')) != NULL;) {
+        *at = '"';
+    }
+    return text.bytes;
 }
 
 struct composition composition_new(uint64_t support, uint64_t seed)
@@ -574,12 +552,6 @@ struct composition composition_new(uint64_t support, uint64_t seed)
     free(composer.script.bytes);
     free(composer.nemeses.bytes);
     return composer.result;
-}
-
-void composition_clear(struct composition *composition)
-{
-    free(composition->scenario);
-    composition->scenario = NULL;
 }
 
 /* --- what came of it ------------------------------------------------------ */

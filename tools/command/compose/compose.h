@@ -49,7 +49,7 @@ struct compose_part {
 };
 
 struct composition {
-    char *scenario; /* Owned JSON, whose description names all parts. */
+    char *scenario; /* JSON that the caller frees. It names all parts. */
     struct compose_part parts[COMPOSE_MAX_PARTS]; /* The steps come first. */
     uint32_t n_parts;
     uint32_t sequence; /* Index in `parts` of the sequence's first fault. */
@@ -57,7 +57,6 @@ struct composition {
 };
 
 struct composition composition_new(uint64_t support, uint64_t seed);
-void composition_clear(struct composition *composition);
 
 /* Returns whether the part took place in a run. */
 bool compose_has_struck(const struct compose_part *part,

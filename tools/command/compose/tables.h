@@ -56,7 +56,7 @@ enum compose_span {
     COMPOSE_GROWS, /* It lasts until then, and its strength rises in steps. */
 };
 
-/* Ordered by kind. The weight only counts for a start at an event. */
+/* The weight of a fault only counts for a start at an event. */
 struct compose_fault {
     struct compose_row row;
     enum compose_kind kind;

@@ -75,7 +75,7 @@ static bool fit_composed(const struct test_plan *plan,
          fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
         struct composition composition = composition_new(support, seed);
         fits = fit_text(plan->set, composition.scenario, scenario);
-        composition_clear(&composition);
+        free(composition.scenario);
     }
     return fits;
 }

@@ -97,7 +97,7 @@ static char *take_composed(struct test *test, const struct outcome *outcome)
     char *faults = outcome->failure != NULL
                        ? compose_name_faults(&composition, outcome->struck)
                        : NULL;
-    composition_clear(&composition);
+    free(composition.scenario);
     return faults;
 }
 
