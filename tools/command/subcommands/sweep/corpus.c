@@ -20,35 +20,13 @@
 
 struct sweep_corpus_file {
     char *name, *path;
-    uint64_t content; /* It is a hash of the file's bytes. */
+    uint64_t content; /* Hash of the file's bytes. */
     struct failure failure;
-    char *was; /* It describes the failure for people. */
+    char *was; /* The failure in words. */
     uint64_t seed;
 };
 
 /* --- reading it ----------------------------------------------------------- */
-
-/* Lists the corpus, which may not exist yet. Returns false on an error. */
-static bool list(struct sweep *sweep)
-{
-    const char *directory = sweep->options.request.failures;
-    struct strvec names;
-    if (!folder_json_files(directory, &names)) {
-        if (errno != ENOENT) {
-            fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n",
-                    directory, strerror(errno));
-        }
-        return errno == ENOENT;
-    }
-    sweep->n_corpus = names.count;
-    sweep->corpus = sim_calloc(names.count + 1, sizeof *sweep->corpus);
-    for (size_t i = 0; i < names.count; i++) {
-        sweep->corpus[i].name = sim_strdup(names.items[i]);
-        sweep->corpus[i].path = sim_format("%s/%s", directory, names.items[i]);
-    }
-    strvec_free(&names);
-    return true;
-}
 
 /* Returns whether the file may be replayed. A sweep with a node of its own
  * replays all files on that one, and needs no consent. */
@@ -101,40 +79,37 @@ static void free_one(struct sweep_corpus_file *old)
     free(old->was);
 }
 
-static void leave_out_allowed(struct sweep *sweep)
-{
-    size_t kept = 0;
-    for (size_t i = 0; i < sweep->n_corpus; i++) {
-        struct sweep_corpus_file *old = &sweep->corpus[i];
-        if (failure_is_allowed(&old->failure, &sweep->options.request.allow)) {
-            fprintf(sweep->options.out,
-                    "corpus, %s: not replayed, because it is waived by "
-                    "--allow\n",
-                    old->name);
-            free_one(old);
-        } else {
-            sweep->corpus[kept++] = *old;
-        }
-    }
-    sweep->n_corpus = kept;
-}
-
 bool sweep__read_corpus(struct sweep *sweep)
 {
+    const struct sweep_options *options = &sweep->options;
+    const char *folder = options->request.failures;
+    struct strvec names = {0};
     bool good = true;
-    if (!sweep->options.corpus) {
-        return true;
-    }
-    sweep->report.corpus.wanted = true;
-    if (!list(sweep)) {
+    sweep->report.corpus.wanted = options->corpus;
+    /* The folder is only made with the first failure. */
+    if (options->corpus && !folder_json_files(folder, &names) &&
+        errno != ENOENT) {
+        fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n", folder,
+                strerror(errno));
         return false;
     }
-    for (size_t i = 0; i < sweep->n_corpus; i++) {
-        good = read_one(&sweep->options, &sweep->corpus[i]) && good;
+    sweep->corpus = sim_calloc(names.count + 1, sizeof *sweep->corpus);
+    for (size_t i = 0; i < names.count; i++) {
+        struct sweep_corpus_file old = {
+            .name = sim_strdup(names.items[i]),
+            .path = sim_format("%s/%s", folder, names.items[i])};
+        good = read_one(options, &old) && good;
+        if (good && failure_is_allowed(&old.failure, &options->request.allow)) {
+            fprintf(options->out,
+                    "corpus, %s: not replayed, because it is waived by "
+                    "--allow\n",
+                    old.name);
+            free_one(&old);
+        } else {
+            sweep->corpus[sweep->n_corpus++] = old;
+        }
     }
-    if (good) {
-        leave_out_allowed(sweep);
-    }
+    strvec_free(&names);
     return good;
 }
 

@@ -29,12 +29,6 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
     return true;
 }
 
-static char *path_of(const char *folder, const char *bytes, size_t size)
-{
-    return sim_format("%s/stdin-%08" PRIx32, folder,
-                      (uint32_t)(sim_hash_of(bytes, size) >> 32));
-}
-
 static struct sim_scenario *parse(const struct run_request *request,
                                   const char *name, const char *bytes,
                                   size_t size)
@@ -58,7 +52,8 @@ static char *save(struct sweep_streams *streams, const char *name,
         bytes != NULL ? parse(request, name, bytes, size) : NULL;
     char *path = NULL;
     if (scenario != NULL && make_folder(streams, folder)) {
-        path = path_of(folder, bytes, size);
+        path = sim_format("%s/stdin-%08" PRIx32, folder,
+                          (uint32_t)(sim_hash_of(bytes, size) >> 32));
         bool is_new = access(path, F_OK) != 0;
         if (!atomic_file_write(path, bytes, size)) {
             free(path);
