@@ -166,10 +166,10 @@ bool test_search(struct test *test)
     verdict->is_cut_short =
         verdict->has_error || test->end == DRIVER_INTERRUPTED;
     test_verdict_sort(verdict);
-    /* The floor may have taken the time that the evidence needs. */
-    if (!test->has_budget && test_left_us(test) < test_reserve_us(test)) {
-        test->time_us =
-            wall_clock_us() - test->bar.started_us + test_reserve_us(test);
+    /* The required runs may have taken the time that the evidence needs. */
+    uint64_t reserve_us = test_reserve_us(test, true);
+    if (!test->has_budget && test_left_us(test) < reserve_us) {
+        test->time_us = wall_clock_us() - test->bar.started_us + reserve_us;
     }
     return true;
 }

@@ -251,7 +251,7 @@ uint64_t test_left_us(const struct test *test)
     return gone_us < test->time_us ? test->time_us - gone_us : 0;
 }
 
-static uint64_t reserve_us(const struct test *test, bool for_follow_ups)
+uint64_t test_reserve_us(const struct test *test, bool for_follow_ups)
 {
     uint64_t parts = 1;
     for (size_t i = 0; i < test->verdict.n_findings; i++) {
@@ -259,13 +259,7 @@ static uint64_t reserve_us(const struct test *test, bool for_follow_ups)
         parts += finding->is_allowed || test->no_shrink ? 0 : 2;
         parts += for_follow_ups && test_awaits_follow_up(finding) ? 3 : 0;
     }
-    return test->time_us / PARTS *
-           (parts < MAX_RESERVED_PARTS ? parts : MAX_RESERVED_PARTS);
-}
-
-uint64_t test_reserve_us(const struct test *test)
-{
-    return reserve_us(test, true);
+    return test->time_us / PARTS * sim_min(parts, MAX_RESERVED_PARTS);
 }
 
 static bool is_out_of_time(const struct test_stage *stage)
@@ -274,7 +268,7 @@ static bool is_out_of_time(const struct test_stage *stage)
     if (stage->is_required && test->progress.n_failed == 0) {
         return test->has_budget && test_left_us(test) == 0;
     }
-    return test_left_us(test) <= reserve_us(test, !stage->is_required);
+    return test_left_us(test) <= test_reserve_us(test, !stage->is_required);
 }
 
 static void take_turn(struct plan *self, struct driver *driver)

@@ -77,8 +77,7 @@ const char *test_write_scratch(struct test *test, const char *name,
  * a limit. */
 uint64_t test_left_us(const struct test *test);
 
-/* Returns how much of the time is kept for following up on the findings so far,
- * and for their evidence. */
-uint64_t test_reserve_us(const struct test *test);
+/* Returns the time that is kept for the evidence of the findings so far. */
+uint64_t test_reserve_us(const struct test *test, bool for_follow_ups);
 
 #endif

@@ -37,6 +37,7 @@ struct test {
     bool no_shrink, verbose;
     struct report_files files;
     const char *pages; /* Folder of --html, or NULL. */
+    char *index_page;  /* Path of the verdict's page in it. */
 
     const char *program; /* Name of this command, as it was typed. */
     const struct sim_node_type *type;

@@ -141,29 +141,6 @@ static bool has_scenarios(const struct test *test)
     return has;
 }
 
-static char *index_path(const struct test *test)
-{
-    return sim_format("%s/index.html", test->pages);
-}
-
-static bool can_write_pages(const struct test *test)
-{
-    char *path = index_path(test);
-    bool can = subcommand_prepare_pages(test->pages) &&
-               output_check("--html", path, FILE_VERDICT_PAGE);
-    free(path);
-    return can;
-}
-
-static bool write_index(const struct test *test)
-{
-    char *path = index_path(test);
-    bool good =
-        output_put(path, test_verdict_page(&test->verdict, test->program));
-    free(path);
-    return good;
-}
-
 /* Returns false, after printing why, if the command line is not valid. */
 static bool check(const struct test *test, const struct command_line *line)
 {
@@ -175,7 +152,9 @@ static bool check(const struct test *test, const struct command_line *line)
     return has_scenarios(test) &&
            artifact_check_folder(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
-           (test->pages == NULL || can_write_pages(test)) &&
+           (test->pages == NULL ||
+            (subcommand_prepare_pages(test->pages) &&
+             output_check("--html", test->index_page, FILE_VERDICT_PAGE))) &&
            driver_can_afford(test->workers.n_workers);
 }
 
@@ -207,10 +186,7 @@ static uint64_t hash_settings(const struct test *test)
     }
     uint64_t sum = sim_hash_value(&hash);
     for (size_t i = 0; i < allow->count; i++) {
-        struct sim_hash name = {0};
-        sim_hash_bytes(&name, (const uint8_t *)allow->items[i],
-                       strlen(allow->items[i]));
-        sum += sim_hash_value(&name);
+        sum += sim_hash_of(allow->items[i], strlen(allow->items[i]));
     }
     return sum;
 }
@@ -236,6 +212,13 @@ static uint32_t hidden_properties(const struct sim_node_type *type)
 static void begin(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
+    const char *node = test->request.node;
+    enum launch_kind kind =
+        node_is_builtin(node) ? LAUNCH_NONE : launch_kind_of(node);
+    if (kind == LAUNCH_KIT || kind == LAUNCH_FOLDER) {
+        /* A kit has built the node, which can take longer than the test. */
+        progress_bar_start(&test->bar);
+    }
     test->has_budget = test->time_us > 0 || test->budget.runs > 0;
     if (!test->has_budget) {
         test->time_us = USUAL_TIME_US;
@@ -329,19 +312,14 @@ static enum exit_code go(struct test *test)
         test_print_short_rest(verdict, program, test->request.quiet, out);
     }
     good = test_publish(verdict, &test->files, program) && good;
-    good = (test->pages == NULL || write_index(test)) && good;
+    good =
+        (test->pages == NULL ||
+         output_put(test->index_page, test_verdict_page(verdict, program))) &&
+        good;
     if (runner_is_interrupted()) {
         return EXIT_INTERRUPTED;
     }
     return good ? test_verdict_exit_code(verdict) : EXIT_BAD_INPUT;
-}
-
-/* Returns whether a kit builds the node, which can outlast the test. */
-static bool is_built(const char *node)
-{
-    enum launch_kind kind =
-        node_is_builtin(node) ? LAUNCH_NONE : launch_kind_of(node);
-    return kind == LAUNCH_KIT || kind == LAUNCH_FOLDER;
 }
 
 static enum exit_code cmd_test(const struct command_line *line)
@@ -350,6 +328,8 @@ static enum exit_code cmd_test(const struct command_line *line)
     char *path = self_path(line->program);
     test->program = line->program;
     test->preview = test_preview;
+    test->index_page =
+        test->pages != NULL ? sim_format("%s/index.html", test->pages) : NULL;
     test->workers.executable = path;
     progress_bar_start(&test->bar); /* Loading a program takes time too. */
     test->plan.folder = shipped_folder();
@@ -359,13 +339,11 @@ static enum exit_code cmd_test(const struct command_line *line)
         warn_of_missing_node(test);
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);
     }
-    if (code == EXIT_AS_EXPECTED && is_built(test->request.node)) {
-        progress_bar_start(&test->bar);
-    }
     if (code == EXIT_AS_EXPECTED) {
         code = go(test);
     }
     test_clear(test);
+    free(test->index_page);
     free(path);
     return code;
 }

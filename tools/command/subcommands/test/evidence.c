@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
@@ -43,36 +44,49 @@
 /* Without a budget, measuring one rate takes at most this long. */
 #define USUAL_RATE_US UINT64_C(15000000)
 
-static void show_progress(struct test *test, const char *activity)
+/* Runs of one scenario, whose outcomes do not count in the verdict. */
+struct evidence_runs {
+    struct plan plan;
+    struct test *test;
+    const char *activity;     /* Text for the progress bar. */
+    uint64_t end_us;          /* Deadline by the wall clock. */
+    struct failed_run *run;   /* Receiver of the last steps of a death. */
+    struct artifact artifact; /* Saved failure whose rate is measured. */
+};
+
+static void show_runs(struct plan *self, struct driver *driver)
 {
+    const struct evidence_runs *runs = (struct evidence_runs *)self;
+    struct test *test = runs->test;
     if (!test->request.quiet && progress_bar_due(&test->bar)) {
         progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
-                          test->time_us, activity);
+                          test->time_us, runs->activity);
+    }
+    if (driver->end == DRIVER_DONE && wall_clock_us() >= runs->end_us) {
+        driver_give_up(driver, NULL, NULL);
     }
 }
 
-/* --- saving --------------------------------------------------------------- */
+static void run_item(struct evidence_runs *runs, const struct plan_item *item)
+{
+    runs->plan.items = item;
+    runs->plan.n_items = 1;
+    runs->plan.turn = show_runs;
+    runs->plan.shards = 0;
+    runs->plan.progress = PLAN_QUIET;
+    plan_run(&runs->plan);
+}
 
-struct saver {
-    struct plan plan;
-    struct test *test;
-    struct failed_run *run; /* This run gets the last steps of a death. */
-};
+/* --- saving --------------------------------------------------------------- */
 
 static void take_last_steps(struct plan *self, const struct plan_batch *batch,
                             struct driver *driver)
 {
     (void)driver;
     if (batch->n_outcomes > 0 && batch->outcomes[0].failure != NULL) {
-        failed_run_set(&((struct saver *)self)->run->last_steps,
+        failed_run_set(&((struct evidence_runs *)self)->run->last_steps,
                        sim_strdup(batch->outcomes[0].failure->last_steps));
     }
-}
-
-static void show_saving(struct plan *self, struct driver *driver)
-{
-    (void)driver;
-    show_progress(((struct saver *)self)->test, "saving failures");
 }
 
 /* Has a worker run the example again and save it. If that dies, hangs or does
@@ -86,22 +100,18 @@ static bool save(struct test *test, struct test_finding *finding,
     const struct test_source source = {
         example->topic, .name = example->scenario, .file = example->file};
     struct plan_item item = test_item(test, &source);
-    struct saver saver = {test->workers, test, run};
+    struct evidence_runs saver = {test->workers, test, "saving failures",
+                                  UINT64_MAX, .run = run};
     struct input_text text;
     item.request.seeds =
         (struct option_seeds){.given = true, .range = {run->seed, run->seed}};
     item.request.failures = directory;
-    saver.plan.items = &item;
-    saver.plan.n_items = 1;
     saver.plan.take = take_last_steps;
-    saver.plan.turn = show_saving;
-    saver.plan.shards = 0;
     saver.plan.wants_last_steps = true;
-    saver.plan.progress = PLAN_QUIET;
     text.bytes = run_request_read(&item.request, item.path, &text.size);
     if (text.bytes != NULL) {
         if (!failure_is_hang(&finding->id)) {
-            plan_run(&saver.plan);
+            run_item(&saver, &item);
         }
         run->saved =
             artifact_path(directory, item.path, &text, run->seed, run->id.what);
@@ -118,13 +128,6 @@ static bool save(struct test *test, struct test_finding *finding,
 
 /* --- rates ---------------------------------------------------------------- */
 
-struct rate_plan {
-    struct plan plan;
-    struct test *test;
-    struct artifact artifact; /* Its rate is being measured. */
-    uint64_t end_us;          /* By the wall clock. */
-};
-
 static bool shows_defect(const struct failed_run *run,
                          const struct artifact *artifact)
 {
@@ -140,7 +143,7 @@ static bool shows_defect(const struct failed_run *run,
 static void take_rate(struct plan *self, const struct plan_batch *batch,
                       struct driver *driver)
 {
-    struct artifact *artifact = &((struct rate_plan *)self)->artifact;
+    struct artifact *artifact = &((struct evidence_runs *)self)->artifact;
     const struct outcome *outcome = batch->outcomes;
     struct rate *rate = &artifact->rate;
     if (batch->n_outcomes == 0 || rate->failed == RATE_ENOUGH_FAILED ||
@@ -157,21 +160,12 @@ static void take_rate(struct plan *self, const struct plan_batch *batch,
     }
 }
 
-static void check_rate_deadline(struct plan *self, struct driver *driver)
-{
-    const struct rate_plan *plan = (struct rate_plan *)self;
-    show_progress(plan->test, "trying other seeds");
-    if (driver->end == DRIVER_DONE && wall_clock_us() >= plan->end_us) {
-        driver_give_up(driver, NULL, NULL);
-    }
-}
-
 /* Adds its rate to a saved failure, by the seeds that `replay` will search. */
 static void measure_rate(struct test *test, const char *saved, uint64_t runs,
                          uint64_t time_us)
 {
-    struct rate_plan plan = {test->workers, test,
-                             .end_us = wall_clock_us() + time_us};
+    struct evidence_runs plan = {test->workers, test, "trying other seeds",
+                                 .end_us = wall_clock_us() + time_us};
     struct artifact *artifact = &plan.artifact;
     struct test_source source = {.topic = test_topic_of(TOPIC_FOLLOW_UP)};
     if (time_us >= MIN_SHRINK_US && artifact_read(saved, artifact) &&
@@ -184,17 +178,12 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
         item.request.seeds.range =
             (struct seeds){artifact->seed + 1, artifact->seed + runs};
         item.batch_size = 1;
-        plan.plan.items = &item;
-        plan.plan.n_items = 1;
         plan.plan.take = take_rate;
-        plan.plan.turn = check_rate_deadline;
-        plan.plan.shards = 0;
-        plan.plan.progress = PLAN_QUIET;
         artifact->rate =
             (struct rate){.steps = UINT64_MAX,
                           .nemeses = UINT64_MAX,
                           .timeouts_us = sim_traits_of(test->type).timeouts_us};
-        plan_run(&plan.plan);
+        run_item(&plan, &item);
         artifact_add_rate(saved, &artifact->rate);
         free((char *)item.path);
     }
@@ -282,7 +271,7 @@ static char *run_subcommand(struct test *test, const char *const *argv_start,
     struct evidence_command command = {
         {.client.turn = show_subcommand,
          .plan = &test->workers,
-         .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
+         .silence_us = sim_min(limit_us, timeout_us)},
         test,
         .activity = activity};
     struct strvec argv = {0};
@@ -364,20 +353,19 @@ static void shrink(struct test *test, struct test_example *example,
                    uint64_t time_us)
 {
     char *folder = sim_format("%s/shrunk", test->request.failures);
-    char jobs[32];
-    uint64_t longest_us = test->time_us > 0 ? MAX_SHRINK_US : HUNG_US;
-    time_us = time_us < longest_us ? time_us : longest_us;
+    time_us = sim_min(time_us, test->time_us > 0 ? MAX_SHRINK_US : HUNG_US);
     const struct sim_phrase runs = sim_phrase(
         "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
                                                  : SHRINK_RUNS_OF_LIBRARY);
     const char *by_runs = test->time_us == 0 ? runs.text : NULL;
     const struct sim_quantity time = sim_duration(time_us);
-    snprintf(jobs, sizeof jobs, "%" PRIu32, test->workers.n_workers);
+    const struct sim_phrase jobs =
+        sim_phrase("%" PRIu32, test->workers.n_workers);
     example->shrinking.is_out_of_time = time_us < MIN_SHRINK_US;
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
         char *path = failed_run_path_in(&example->run, folder, ".json");
-        const char *argv_start[] = {"shrink", "--json",  "--jobs",   jobs,
+        const char *argv_start[] = {"shrink", "--json",  "--jobs",   jobs.text,
                                     "--time", time.text, "--output", path,
                                     by_runs,  NULL};
         uint64_t began_us = wall_clock_us();

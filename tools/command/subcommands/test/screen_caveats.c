@@ -44,19 +44,6 @@ static void add_settings(struct sim_text *text,
     }
 }
 
-static void add_left_out(struct sim_text *text,
-                         const struct test_verdict *verdict)
-{
-    for (size_t i = 0; i < verdict->left_out.count; i++) {
-        sim_text_add(
-            text, "%s%s",
-            i == 0
-                ? ", except those that it does not fit, which were left out: "
-                : ", ",
-            verdict->left_out.items[i]);
-    }
-}
-
 static void add_admin_requests(struct sim_text *text,
                                const struct test_verdict *verdict)
 {
@@ -112,7 +99,11 @@ struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
         take_caveat(&caveats, &text);
     }
     add_settings(&text, verdict);
-    add_left_out(&text, verdict);
+    const char *before =
+        ", except those that it does not fit, which were left out: ";
+    for (size_t i = 0; i < verdict->left_out.count; i++, before = ", ") {
+        sim_text_add(&text, "%s%s", before, verdict->left_out.items[i]);
+    }
     take_caveat(&caveats, &text);
     if (verdict->election_timeout_us > 0) {
         strvec_add(

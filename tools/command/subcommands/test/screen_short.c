@@ -50,11 +50,6 @@ static void print_title(const struct test_finding *cause, FILE *out)
                   (unsigned)strlen(label->word) + 2, terminal_width(out));
 }
 
-static void print_sentence(const struct test_finding *cause, FILE *out)
-{
-    terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
-}
-
 static void print_faults(const struct test_finding *cause, unsigned indent,
                          FILE *out)
 {
@@ -88,7 +83,7 @@ static void print_briefly(const struct screen *screen,
         return;
     }
     if (has_sentence) {
-        print_sentence(cause, out);
+        terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
     }
     if (location != NULL) {
         fprintf(out, "%*s%s %s:%" PRIu64 "\n", INDENT, "",
@@ -178,7 +173,7 @@ static void print_fully(const struct screen *screen,
                         FILE *out)
 {
     print_title(cause, out);
-    print_sentence(cause, out);
+    terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
     if (source_rows > 0) {
         test_print_source(&cause->example.diagnosis, source_rows, out);
     }
