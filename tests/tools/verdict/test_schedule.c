@@ -88,7 +88,8 @@ Test(schedule, the_required_number_of_runs_makes_exactly_the_required_seeds)
 
 Test(schedule, a_larger_budget_adds_runs_and_repeats_none)
 {
-    static struct seed_counts before, now;
+    static struct seed_counts before;
+    static struct seed_counts now;
     for (uint64_t runs = 1; runs < 900; runs += 37) {
         memset(&now, 0, sizeof now);
         cr_assert_eq(count_shard(&now, runs, 1, 1), runs);
@@ -108,7 +109,8 @@ Test(schedule, a_larger_budget_adds_runs_and_repeats_none)
 Test(schedule, shards_get_even_parts_of_the_same_runs)
 {
     static const uint64_t budgets[] = {5, 60, 200, 701};
-    static struct seed_counts whole, parts;
+    static struct seed_counts whole;
+    static struct seed_counts parts;
     for (size_t i = 0; i < sizeof budgets / sizeof *budgets; i++) {
         memset(&whole, 0, sizeof whole);
         memset(&parts, 0, sizeof parts);

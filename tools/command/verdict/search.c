@@ -89,8 +89,10 @@ static bool check_request(const struct test *test, size_t entry)
  * leaves too few scenarios for a verdict. */
 static bool check_settings(const struct test *test)
 {
-    size_t first_unfit = 0, n_unfit = 0;
-    size_t last_fit = 0, n_fit = 0;
+    size_t first_unfit = 0;
+    size_t n_unfit = 0;
+    size_t last_fit = 0;
+    size_t n_fit = 0;
     for (size_t i = 0; i < test->plan.count; i++) {
         const struct test_entry *entry = &test->plan.entries[i];
         if (test_topics[entry->topic].kind != TOPIC_SCRIPTED) {

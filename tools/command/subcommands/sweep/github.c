@@ -86,7 +86,8 @@ static void add_summary(const struct sweep_report *report)
 {
     const struct sweep_summary all = {.program = "raftsim",
                                       .max_alike = UINT64_MAX};
-    struct output_capture text, details;
+    struct output_capture text;
+    struct output_capture details;
     output_capture_begin(&text);
     sweep_print_summary(report, &all, text.file);
     sweep_print_missing(report, text.file);
