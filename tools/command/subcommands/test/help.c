@@ -83,7 +83,9 @@ static const struct help_line results[] = {
     {"undecided", "A flood of messages stopped a run, but does not prove a "
                   "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
-    {"not tested", "The topic's line, which -v prints, says why."},
+    {"not tested", "The topic's line, which -v prints, says why. With --json, "
+                   "each topic also lists the scenarios that were left out, "
+                   "with their reasons, as \"omitted\"."},
     {NULL, NULL},
 };
 
