@@ -25,6 +25,12 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
   "state":"fixed"
   "runs":5
 
+It is not if the node hides what the failed property is about.
+
+  $ sed -i 's/"what": "contract"/"what": "monotonic_commit"/' f/one-1.json
+  $ replay | pick '^(FIXED|UNDECIDED)'
+  UNDECIDED: the check is off for this node (--node ./node)
+
 ## A run that takes another way does not show a fix
 
   $ WAIT=1001 replay
