@@ -6,6 +6,7 @@
 #ifndef TOOLS_RATE_H
 #define TOOLS_RATE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /* A rate needs at least RATE_MIN_FAILED failures, and a search that would have
@@ -33,6 +34,16 @@ static inline uint64_t rate_runs_needed(const struct rate *rate)
         return 0;
     }
     return (RATE_EXPECTED * rate->runs + rate->failed - 1) / rate->failed;
+}
+
+/* Returns whether a search rules out the rate. Each of its `others`, a run that
+ * violated another property, may be the same defect in another form. So it
+ * takes as many passing runs again, which keeps the chance of an escape. */
+static inline bool rate_is_gone(const struct rate *rate, uint64_t passed,
+                                uint64_t others)
+{
+    uint64_t needed = rate_runs_needed(rate);
+    return needed > 0 && passed / (others + 1) >= needed;
 }
 
 #endif

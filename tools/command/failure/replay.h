@@ -12,6 +12,7 @@
 struct replay_search {
     uint64_t runs;            /* 0 if there was no search. */
     uint64_t others;          /* Runs that failed another check. */
+    uint64_t unrelated;       /* Those of them with another failure_name(). */
     uint64_t rule_violations; /* Runs that broke the root cause's rule. */
     /* Runs that had the faults of the saved rate, and did not fail. */
     uint64_t passed;

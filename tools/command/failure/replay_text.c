@@ -75,12 +75,16 @@ static bool misses_guilty_step(const struct replay *replay)
     return diverged != 0 && diverged <= replay->root_cause.step;
 }
 
-/* Adds what became of the rule in a run without failure, and of the step that
- * first broke it. */
+/* Adds what became of the rule, and of the step that first broke it. */
 static void add_root_cause(struct sim_text *text, const struct replay *replay)
 {
     const struct root_cause *root_cause = &replay->root_cause;
-    if (root_cause->step == 0 || replay->end != REPLAY_PASSED ||
+    bool fails_later = replay->end == REPLAY_OTHER && replay->has_recording &&
+                       !replay->raftsim_changed &&
+                       replay->violation_step == 0 &&
+                       !misses_guilty_step(replay);
+    if (root_cause->step == 0 ||
+        (replay->end != REPLAY_PASSED && !fails_later) ||
         replay_rests_on_rate(replay)) {
         return;
     }
