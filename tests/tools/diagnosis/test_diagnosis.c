@@ -249,7 +249,7 @@ Test(diagnosis, an_apply_out_of_order)
     EXPECT_ROWS(rows);
 }
 
-Test(diagnosis, the_answer_of_a_service)
+Test(diagnosis, the_response_of_a_service)
 {
     static const struct sim_blame read = {
         BLAMES(1, {SIM_STATE_CHANGE_RESPONSE, 0})};
@@ -550,7 +550,7 @@ Test(diagnosis, the_threads_at_the_end)
     EXPECT_ROWS(rows);
 }
 
-Test(diagnosis, the_first_place_is_the_likeliest_to_be_wrong)
+Test(diagnosis, the_first_location_is_the_likeliest_to_be_wrong)
 {
 #define AT(line) "'file':'a.py','line':" #line
     static const struct {

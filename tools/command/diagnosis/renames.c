@@ -7,7 +7,7 @@
 #include "sim/base/text.h"
 #include "tools/command/diagnosis/internal.h"
 
-/* A file is followed through so many names. A save has two or three. */
+/* A file is followed through this many names. A save has two or three. */
 #define MAX_NAMES 16u
 
 /* Returns the restart's first read of the path, or NULL. */

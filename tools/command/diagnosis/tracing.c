@@ -6,18 +6,18 @@
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/program/program.h"
 
-/* The replay looks for an interruption after so many steps. */
+/* The replay looks for an interruption after this many steps. */
 #define SLICE_STEPS 256u
 
-/* Each node that is up takes one of so many last steps of a run. */
+/* Each node that is up takes one of this many last steps of a run. */
 #define ENDING_STEPS 512u
 
 struct replay {
     struct program_tracer base;
     const struct sim_blame *blame;
-    struct sim_simulation *simulation; /* It is NULL while it is being made. */
+    struct sim_simulation *simulation; /* NULL while it is being made. */
     struct source_trace trace;
-    uint64_t last_step; /* It is UINT64_MAX unless the ending is traced. */
+    uint64_t last_step; /* UINT64_MAX unless the ending is traced. */
 };
 
 static struct sim_whereabouts now_of(const struct replay *replay)

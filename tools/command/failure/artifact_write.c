@@ -26,7 +26,7 @@
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)
 
-/* How many of the steps that led to a failure are told. */
+/* How many of the steps that led to a failure are saved. */
 #define TRACE_STEPS 40u
 
 #ifdef __clang__

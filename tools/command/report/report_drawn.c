@@ -1,4 +1,4 @@
-/* What the seed drew, in the words that --set takes. */
+/* Prints the values that a seed chose for a scenario, as --set takes them. */
 #include <stdlib.h>
 #include <string.h>
 

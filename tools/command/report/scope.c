@@ -154,7 +154,7 @@ uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only)
     return count;
 }
 
-/* --- words ---------------------------------------------------------------- */
+/* --- text ----------------------------------------------------------------- */
 
 const char *scope_untested_part(const struct scope *scope, size_t number)
 {

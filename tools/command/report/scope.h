@@ -30,8 +30,8 @@ struct scope {
                             off. */
     uint32_t declarable; /* Features that a node of this kind can declare. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
-    bool claims_lead,
-        claims_term; /* It reports when it leads, and in which term. */
+    bool claims_lead;    /* The node reports when it leads. */
+    bool claims_term;    /* The node reports the term that it leads. */
 };
 
 /* Returns what holds for every run of the type. */

@@ -29,7 +29,7 @@
 /* This many lines can be read in a minute. */
 #define USUAL_LINES 24u
 
-/* A line's words begin in this column. */
+/* A line's text begins in this column. */
 #define TEXT_COLUMN 27u
 
 /* These steps take about ten seconds. */
@@ -41,7 +41,7 @@ struct explanation {
     struct isolated_work base;
     struct subject subject;
     bool all, when;
-    struct inevitability inevitability; /* It is set only with `when`. */
+    struct inevitability inevitability; /* Set only with `when`. */
     enum format format;
     struct runner_outcome outcome;
     struct diagnosis diagnosis;

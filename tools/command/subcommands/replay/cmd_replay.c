@@ -49,7 +49,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Prints the run's own words on its failure, or else the check. */
+/* Prints the run's own message on its failure, or else the check. */
 static void print_failure(const struct replay *replay, const char *message)
 {
     char text[FAILURE_TEXT_SIZE];

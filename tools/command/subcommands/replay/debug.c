@@ -19,7 +19,7 @@
 /* --- the guilty step ------------------------------------------------------ */
 
 struct found {
-    uint64_t step;        /* It is 0 if no step is to blame. */
+    uint64_t step;        /* 0 if no step is to blame. */
     uint64_t guilty_step; /* The one that 'explain' names, or 0. */
     bool has_passed;
 };
