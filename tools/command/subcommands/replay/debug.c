@@ -37,12 +37,12 @@ struct finding {
 static uint64_t take_statement(struct program_breakpoint *stop,
                                const struct diagnosis *diagnosis)
 {
-    const struct diagnosis_location *place = &diagnosis->statement.location;
-    if (!diagnosis->led_there || place->n_frames == 0) {
+    const struct diagnosis_location *location = &diagnosis->statement.location;
+    if (!diagnosis->led_there || location->n_frames == 0) {
         return 0;
     }
-    stop->function = sim_strdup(place->frames->function);
-    stop->line = place->frames->line;
+    stop->function = sim_strdup(location->frames->function);
+    stop->line = location->frames->line;
     return diagnosis->statement.step;
 }
 
