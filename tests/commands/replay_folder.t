@@ -31,6 +31,15 @@ It is not if the node hides what the failed property is about.
   $ replay | pick '^(FIXED|UNDECIDED)'
   UNDECIDED: the check is off for this node (--node ./node)
 
+The same holds for a rule about votes, if neither they nor the messages show.
+
+  $ sed -i 's/"what": "monotonic_commit"/"what": "expectation", "rule": "one_vote"/' f/one-1.json
+  $ replay | pick -o '^FIXED'
+  FIXED
+  $ crashing_node node ', "storage": "immediate", "opaque_messages": true, "shows": ["role", "log"]'
+  $ replay | pick '^(FIXED|UNDECIDED)'
+  UNDECIDED: the check is off for this node (--node ./node)
+
 ## A run that takes another way does not show a fix
 
   $ WAIT=1001 replay

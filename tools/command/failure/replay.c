@@ -75,7 +75,7 @@ static bool is_check_off(const struct failure *failure,
         }
     }
     return failure->rule[0] != '\0' &&
-           !root_cause_is_checked(failure->rule, result);
+           !root_cause_is_checked(failure->rule, type, result);
 }
 
 void replay_differs(const struct artifact *artifact,
@@ -110,7 +110,8 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         runner_run(artifact->scenario, options, NULL, outcome);
     }
     options->rule = NULL;
-    if (!root_cause_is_checked(replay->root_cause.rule, &outcome->result)) {
+    if (!root_cause_is_checked(replay->root_cause.rule, simulation->node_type,
+                               &outcome->result)) {
         replay->root_cause = (struct root_cause){0};
     }
     if (replay->root_cause.step == artifact->root_cause.step &&

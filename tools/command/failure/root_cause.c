@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/node/traits.h"
 #include "sim/rules/off.h"
 #include "sim/rules/rules.h"
 #include "sim/run/records.h"
@@ -46,13 +47,19 @@ struct root_cause root_cause_find(struct sim_simulation *simulation)
     return root_cause;
 }
 
-bool root_cause_is_checked(const char *rule, const struct sim_result *result)
+bool root_cause_is_checked(const char *rule, const struct sim_node_type *type,
+                           const struct sim_result *result)
 {
+    bool sees_votes = !sim_traits_of(type).hides_vote ||
+                      (result->rules_off & SIM_OFF_NO_MESSAGE_READ) == 0;
     const struct sim_rule_group *group;
     for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
         for (size_t k = 0; k < group->count; k++) {
             if (strcmp(group->rules[k].name, rule) == 0) {
-                return sim_off_why(&group->rules[k], result->rules_off) == NULL;
+                return sim_off_why(&group->rules[k], result->rules_off) ==
+                           NULL &&
+                       (sees_votes ||
+                        group->rules[k].fact_kind != REC_FACT_VOTE);
             }
         }
     }

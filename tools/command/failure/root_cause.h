@@ -22,6 +22,7 @@ struct root_cause root_cause_find(struct sim_simulation *simulation);
 
 /* Returns whether the rule was checked in a later run. If it was off, that run
  * cannot show that the step keeps it. */
-bool root_cause_is_checked(const char *rule, const struct sim_result *result);
+bool root_cause_is_checked(const char *rule, const struct sim_node_type *type,
+                           const struct sim_result *result);
 
 #endif
