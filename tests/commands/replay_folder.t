@@ -34,6 +34,7 @@ It is not if the node hides what the failed property is about.
 The same holds for a rule about votes, if neither they nor the messages show.
 
   $ sed -i 's/"what": "monotonic_commit"/"what": "expectation", "rule": "one_vote"/' f/one-1.json
+  $ sed -i 's/"progress_within"/"keeps_rules": true, &/' f/one-1.json
   $ replay | pick -o '^FIXED'
   FIXED
   $ crashing_node node ', "storage": "immediate", "opaque_messages": true, "shows": ["role", "log"]'
