@@ -152,3 +152,13 @@ So is one whose end is not recognised.
   [1]
   $ grep -c '"uninterpreted_reads"' report.json
   1
+
+## A saved stall is not shrunk with a file whose pattern fits no reply (all)
+
+  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "2s"},
+  >   "faults": [{"at": "50ms", "propose": {"to": 1, "key": "odd"}}]' >stall.json
+  $ odd='busy\n' native "$lines"; raftsim run stall.json --node mine.json --failures saved | pick '^FAILED'
+  FAILED: progress was violated (--node mine.json)
+  [1]
+  $ native "$lines" 'stored\n'; refused raftsim shrink saved/*.json --node mine.json -o min.json | pick -o '"ok" is .done.'
+  "ok" is 'done'

@@ -8,6 +8,7 @@
 #include "sim/base/json_pretty.h"
 #include "sim/base/json_write.h"
 #include "sim/base/numbers.h"
+#include "sim/node/program.h"
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
@@ -247,6 +248,21 @@ static enum exit_code find_failure(struct command *command, const char *path,
     return EXIT_AS_EXPECTED;
 }
 
+/* A mistake in a program's file can look like a stall. Only the runner finds
+ * that out, and candidates run without it. */
+static bool has_sound_file(struct command *command, const char *path)
+{
+    struct oracle *oracle = &command->shrink.oracle;
+    const struct artifact *artifact = &command->artifact;
+    struct failure failure;
+    return sim_program_of(oracle->node_type) == NULL ||
+           strcmp(artifact->failure.what, sim_property_name(SIM_PROGRESS)) !=
+               0 ||
+           !oracle_find_failure(oracle, artifact->scenario, artifact->seed,
+                                &failure) ||
+           failure.type != FAILURE_DIED || can_shrink(command, path, &failure);
+}
+
 static enum exit_code take_artifact(struct command *command, const char *path,
                                     const struct input_text *text)
 {
@@ -264,7 +280,8 @@ static enum exit_code take_artifact(struct command *command, const char *path,
     command->origin = origin_of_failure(
         command->request.node, command->shrink.oracle.node_type,
         command->line->program, "shrink", path, artifact);
-    if (!can_shrink(command, path, &artifact->failure)) {
+    if (!has_sound_file(command, path) ||
+        !can_shrink(command, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }
     shrink_init(&command->shrink, artifact->expanded.bytes, command->seed,
