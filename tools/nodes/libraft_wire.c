@@ -3,8 +3,10 @@
 #include "tools/nodes/libraft.h"
 
 #define COPY(field)                                                            \
-    (to != NULL ? bytes_put_number(to, message->field)                         \
-                : (void)(message->field = bytes_get_number(from)))
+    (to != NULL                                                                \
+         ? bytes_put_number(to, message->field)                                \
+         : (void)(message->field =                                             \
+                      (__typeof__(message->field))bytes_get_number(from)))
 
 /* A message is its type, and then its numbers in the order of its struct. This
  * writes them, or without `to` reads them. False for another type. */
