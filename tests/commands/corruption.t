@@ -58,7 +58,7 @@ The action "corrupt" flips a bit in the files of a program that declares detects
 
 ## Only a node that declares it gets the topic (all)
 
-  $ topic() { raftsim test --node "$1" --runs 1 -j 1 --json - 2>/dev/null | pick -o '"name":"corruption"[^}]*'; }
+  $ topic() { raftsim test --node "$1" --runs 1 -j 1 --json - 2>/dev/null | pick -o '"name":"corruption"[^}]*"reason":"[^"]*"'; }
   $ topic $PYTHONPATH/checking.py
   "name":"corruption","result":"not_tested","runs":0,"floor":9,"reason":"the test ended before any of its runs did"
   [1]

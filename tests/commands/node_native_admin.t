@@ -133,7 +133,7 @@ The server refuses a number of two digits.
 
   $ settings "$transfer"; raftsim test --node mine.json --runs 1 -v --json report.json 2>/dev/null >out
   [1]
-  $ pick -o '"name":"(snapshots|leases)"[^}]*' <report.json | sed 's/,.*,/ /'
+  $ pick -o '"name":"(snapshots|leases)"[^}]*"reason":"[^"]*"' <report.json | sed 's/,.*,/ /'
   "name":"snapshots" "reason":"the node does not declare snapshots"
   "name":"leases" "reason":"it needs state that a black box hides"
   $ pick -o '^(snapshots|transfers|members) ' <out; unwrap <out | pick -o 'The node does not declare.*makes of them.'

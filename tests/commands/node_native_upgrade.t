@@ -63,7 +63,7 @@ The run of a seed differs between compilers and C libraries.
 
 ## A test has the topic only with a new version (all)
 
-  $ topic() { raftsim test --node mine.json --runs 1 -j 1 --json - 2>/dev/null | pick -o '"name":"upgrade"[^}]*'; }
+  $ topic() { raftsim test --node mine.json --runs 1 -j 1 --json - 2>/dev/null | pick -o '"name":"upgrade"[^}]*"reason":"[^"]*"'; }
   $ upgrade black_box new_format; topic
   "name":"upgrade","result":"not_tested","runs":0,"floor":6,"reason":"the test ended before any of its runs did"
   [1]
