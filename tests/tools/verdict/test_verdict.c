@@ -165,13 +165,16 @@ Test(verdict, an_earlier_report_gives_only_the_reasons_that_it_has)
         "{\"format\":\"raftsim test\",\"raftsim\":\"1.0.0\",\"node\":\"x\","
         "\"digest\":\"0000000000000000\",\"settings\":\"0000000000000000\","
         "\"shards\":{\"of\":1,\"present\":[1]},\"findings\":[],\"topics\":["
-        "{\"name\":\"churn\",\"runs\":6,\"floor\":6},"
+        "{\"name\":\"elections\",\"runs\":6,\"floor\":6},"
         "{\"name\":\"single-node\",\"runs\":0,"
-        "\"reason\":\"--set does not fit its scenarios\"}]}";
+        "\"reason\":\"--set does not fit its scenarios\"}],"
+        "\"left_out\":[\"second-vote\"]}";
     struct sim_text text = {0};
     cr_assert(test_verdict_parse(&test.verdict, "r", json, strlen(json)));
     cr_expect_eq(test.verdict.skipped[topic_named("single-node")],
                  OMITTED_FOR_SET);
+    cr_expect(
+        test_omits(&test.verdict, topic_named("elections"), OMITTED_FOR_SET));
     test_add_why_untested(&text, &test.verdict, topic_named("composed"));
     cr_expect_str_eq(text.bytes, "the report has no run of it");
     free(text.bytes);

@@ -281,6 +281,14 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
             test_verdict_omit(verdict, topic, omitted->string, reason);
         }
     }
+    /* An earlier release only named the scenarios that --set did not fit. */
+    for (const struct test_scenario *scenario = test_topics[topic].scenarios;
+         scenario != NULL && scenario->name != NULL; scenario++) {
+        if (json_member(item, "omitted") == NULL &&
+            strvec_has(&verdict->left_out, scenario->name)) {
+            test_verdict_omit(verdict, topic, scenario->name, OMITTED_FOR_SET);
+        }
+    }
     return json_number(json_member(item, "runs"), &verdict->runs[topic]);
 }
 
