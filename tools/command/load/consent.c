@@ -26,7 +26,7 @@
 
 /* Returns whether it names the built-in node, or an installed adapter or kit. A
  * bare word can also be a script or a folder that came with the file. */
-static bool is_name(const char *node)
+static bool is_installed(const char *node)
 {
     char *plain = sim_strdup(node);
     terminal_make_plain(plain, TERMINAL_ONE_LINE);
@@ -39,7 +39,7 @@ static bool is_name(const char *node)
 /* Returns whether it seems to mean the same in every folder: a program with
  * absolute paths, options and numbers, none of which also names something in
  * this folder. Any other word may be a module or a target. */
-static bool is_anchored(const char *node)
+static bool is_absolute(const char *node)
 {
     static const char between[] = SPACES "'\"=";
     if (access(node, F_OK) == 0) { /* It is a path, which may have spaces. */
@@ -189,14 +189,14 @@ static bool is_known(const char *node, bool add)
 {
     char *folder = realpath(".", NULL);
     bool here = folder != NULL && is_stored(node, folder, add);
-    bool anywhere = is_anchored(node) && is_stored(node, ANYWHERE, add);
+    bool anywhere = is_absolute(node) && is_stored(node, ANYWHERE, add);
     free(folder);
     return here || anywhere;
 }
 
 void consent_remember(const char *node)
 {
-    if (!is_name(node)) {
+    if (!is_installed(node)) {
         is_known(node, true);
     }
 }
@@ -231,7 +231,7 @@ static bool agrees(void)
 
 bool consent_ask(const char *node, const char *path, const char *command)
 {
-    if (is_name(node) || is_known(node, false)) {
+    if (is_installed(node) || is_known(node, false)) {
         return true;
     }
     print_line(sim_format(

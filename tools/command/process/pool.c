@@ -61,9 +61,9 @@ struct job {
     struct strvec words;
     struct pool_limits limits;
     struct pool_worker worker;
-    bool reads; /* its standard input */
-    char *said; /* before it was started */
-    size_t said_size;
+    bool reads;        /* its standard input */
+    char *early_input; /* before it was started */
+    size_t early_size;
     bool stopped; /* by the client */
 };
 
@@ -153,9 +153,10 @@ void pool_say(struct pool *pool, uint32_t job, const char *text, size_t size)
     struct job *reader = pool->jobs[job];
     if (reader != NULL && reader->state == JOB_WAITS) {
         assert(reader->reads);
-        reader->said = sim_realloc(reader->said, reader->said_size + size, 1);
-        memcpy(reader->said + reader->said_size, text, size);
-        reader->said_size += size;
+        reader->early_input =
+            sim_realloc(reader->early_input, reader->early_size + size, 1);
+        memcpy(reader->early_input + reader->early_size, text, size);
+        reader->early_size += size;
     } else if (reader != NULL && reader->state == JOB_RUNS) {
         child_write(&reader->worker.child, text, size, true);
     }
@@ -218,7 +219,7 @@ static void free_job(struct job *job)
     strvec_free(&job->words);
     free(job->worker.text.bytes);
     free(job->worker.complaint);
-    free(job->said);
+    free(job->early_input);
     free(job);
 }
 
@@ -338,7 +339,7 @@ static void start_job(struct pool *pool, struct job *job)
     }
     job->state = JOB_RUNS;
     worker->silence = stopwatch_at(wall_clock_us());
-    child_write(&worker->child, job->said, job->said_size, true);
+    child_write(&worker->child, job->early_input, job->early_size, true);
     pool->running[pool->n_running++] = job;
 }
 

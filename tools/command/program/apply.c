@@ -64,7 +64,7 @@ static void take_entry(const struct program_output *output,
     if (log->pending_restore > 0) {
         restore(node, log->pending_restore);
     }
-    struct sim_entry entry = program__entry(output, item);
+    struct sim_entry entry = program__read_entry(output, item);
     uint64_t index = log->applied + 1;
     /* An entry of the first protocol may have an "index" of any meaning. */
     if (node->program->has_declaration ||

@@ -15,7 +15,7 @@
 #include "tools/command/program/internal.h"
 
 /* A backlog has at least this many commands. */
-#define BACKLOG 32u
+#define MIN_BACKLOG 32u
 
 static struct program_command *slot_of(struct program_repeats *repeats,
                                        uint64_t hash)
@@ -48,8 +48,8 @@ static void catch_up(struct program_node *node)
 /* Commands wait in the leader's log, or before that in threads at a lock. */
 static bool has_backlog(const struct program_node *node)
 {
-    return node->repeats.n_waiting >= BACKLOG ||
-           node->log.n_entries >= node->log.applied + BACKLOG;
+    return node->repeats.n_waiting >= MIN_BACKLOG ||
+           node->log.n_entries >= node->log.applied + MIN_BACKLOG;
 }
 
 bool program__skips_repeat(struct program_node *node,
@@ -124,8 +124,8 @@ static bool is_overloaded(const struct program_node *node,
         }
     }
     return last != NULL && is_pending(last) &&
-           (n_pending >= BACKLOG ||
-            node->log.n_entries >= node->log.applied + BACKLOG);
+           (n_pending >= MIN_BACKLOG ||
+            node->log.n_entries >= node->log.applied + MIN_BACKLOG);
 }
 
 bool program__shed_call(struct program_node *node,

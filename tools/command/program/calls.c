@@ -246,7 +246,7 @@ bool program__exchange(struct program_node *node, char **output)
         }
         asks = true;
         if ((node->is_debugged && program__serve_debugger(node, *output)) ||
-            program__serve_role(node, *output)) {
+            program__answer_role_query(node, *output)) {
             continue;
         }
         if (node->kernel == NULL || strncmp(*output, "[\"", 2) != 0) {

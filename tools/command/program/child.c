@@ -37,7 +37,8 @@
 #define STACK_US UINT64_C(3000000)
 #define STACK_LINES 16u
 
-#define FLUSH "it must answer each line with one line, and flush its output"
+#define FLUSH_ADVICE                                                           \
+    "it must answer each line with one line, and flush its output"
 
 /* Two runs of a usual cluster need fewer processes than this. */
 #define MAX_IDLE 32u
@@ -179,8 +180,8 @@ static bool fail_by_end(struct program_child *child)
 bool program_child_give_up(struct program_child *child)
 {
     child->end.is_silent = true;
-    return program_child_fail(child, "did not answer within %u s; " FLUSH,
-                              child->timeout_s);
+    return program_child_fail(
+        child, "did not answer within %u s; " FLUSH_ADVICE, child->timeout_s);
 }
 
 void program_child_crashed(struct program_child *child, const char *crash)
@@ -285,7 +286,8 @@ static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
         fprintf(stderr, "raftsim: node %u" PROGRAM_SLOW_STEP, child->node);
     }
     if (child->is_first && stopwatch->asleep_us >= HINT_US) {
-        fputs("raftsim: the program has not answered yet; " FLUSH ". A node "
+        fputs("raftsim: the program has not answered yet; " FLUSH_ADVICE
+              ". A node "
               "for Maelstrom speaks another protocol: see the manual's page on "
               "Python.\n",
               stderr);

@@ -6,14 +6,14 @@
 
 /* If writes work for this many election timeouts, a node has to claim the lead.
  */
-#define UNLED_TIMEOUTS 4u
+#define LEADERLESS_TIMEOUTS 4u
 
 /* An admin request has this many election timeouts to work in a smoke run. */
 #define FAILING_TIMEOUTS 20u
 
 /* --- the leader ----------------------------------------------------------- */
 
-static void check_silence(struct program_node *node, uint64_t now_us)
+static void check_no_leader(struct program_node *node, uint64_t now_us)
 {
     if (node->served->writes == 0 || node->claim.leads ||
         !sim_set_is_empty(&node->served->leaders)) {
@@ -22,7 +22,7 @@ static void check_silence(struct program_node *node, uint64_t now_us)
     node->unclaimed_since_us =
         node->unclaimed_since_us > 0 ? node->unclaimed_since_us : now_us;
     if (now_us - node->unclaimed_since_us >=
-        UNLED_TIMEOUTS * node->options.election_timeout_max_us) {
+        LEADERLESS_TIMEOUTS * node->options.election_timeout_max_us) {
         program__suspect(
             node, PROGRAM_LEADER,
             "writes work, but no node has said that it leads. %s%s",
@@ -39,7 +39,7 @@ static void check_silence(struct program_node *node, uint64_t now_us)
 /* Two leaders are a reason for a smoke run. A defect rarely elects a majority
  * of the nodes there, but a pattern that fits what followers say always does.
  */
-static void check_rivals(struct program_node *node)
+static void check_many_leaders(struct program_node *node)
 {
     struct sim_set leaders = node->served->leaders;
     if (node->claim.term > 0 && node->claim.term == node->served->term) {
@@ -158,7 +158,7 @@ void program__take_claims(const struct program_output *output)
         take_admin_result(output, item);
     }
     if (node->program->traits.claims_lead && node->served != NULL) {
-        check_silence(node, output->input->now_us);
-        check_rivals(node);
+        check_no_leader(node, output->input->now_us);
+        check_many_leaders(node);
     }
 }

@@ -14,26 +14,26 @@
 #include "tools/command/program/internal.h"
 
 /* Neither a client's command nor a text in UTF-8 begins with this byte. */
-#define MARK 0xffu
+#define STAND_IN_MARK 0xffu
 
 #define NUMBER_BYTES (PROGRAM_MIN_COMMAND_BYTES - 1)
 
 void program__put_command(struct program_node *node, const char *name,
                           const uint8_t *bytes, uint32_t size)
 {
-    uint64_t most = node->program->limits.max_command_bytes;
-    if (most == 0 || size <= most) {
+    uint64_t limit = node->program->limits.max_command_bytes;
+    if (limit == 0 || size <= limit) {
         sim_json_put_bytes(&node->line, name, bytes, size);
         return;
     }
-    assert(most >= PROGRAM_MIN_COMMAND_BYTES);
+    assert(limit >= PROGRAM_MIN_COMMAND_BYTES);
     uint64_t number = sim_intern_add(node->long_commands, bytes, size);
     assert(number <= UINT32_MAX);
-    uint8_t *stand_in = sim_calloc((size_t)most, 1);
-    memcpy(stand_in, bytes + (size - most), (size_t)most);
-    stand_in[0] = MARK;
+    uint8_t *stand_in = sim_calloc((size_t)limit, 1);
+    memcpy(stand_in, bytes + (size - limit), (size_t)limit);
+    stand_in[0] = STAND_IN_MARK;
     sim_put_le(stand_in + 1, number, NUMBER_BYTES);
-    sim_json_put_bytes(&node->line, name, stand_in, (size_t)most);
+    sim_json_put_bytes(&node->line, name, stand_in, (size_t)limit);
     free(stand_in);
 }
 
@@ -41,8 +41,8 @@ void program__put_command(struct program_node *node, const char *name,
 static const uint8_t *original_command(const struct program_node *node,
                                        const uint8_t *bytes, uint32_t *size)
 {
-    uint64_t most = node->program->limits.max_command_bytes;
-    if (most == 0 || *size != most || bytes[0] != MARK ||
+    uint64_t limit = node->program->limits.max_command_bytes;
+    if (limit == 0 || *size != limit || bytes[0] != STAND_IN_MARK ||
         node->long_commands == NULL) {
         return NULL;
     }
@@ -63,13 +63,14 @@ uint32_t program__first_command(const struct program_node *node,
                                 const uint8_t *bytes, uint32_t size,
                                 struct sim_command *command)
 {
-    uint64_t most = node->program->limits.max_command_bytes;
-    uint32_t long_size = (uint32_t)most;
+    uint64_t limit = node->program->limits.max_command_bytes;
+    uint32_t long_size = (uint32_t)limit;
     const uint8_t *original =
-        most <= size ? original_command(node, bytes, &long_size) : NULL;
+        limit <= size ? original_command(node, bytes, &long_size) : NULL;
     if (original != NULL) {
-        return sim_command_decode(original, long_size, command) ? (uint32_t)most
-                                                                : 0;
+        return sim_command_decode(original, long_size, command)
+                   ? (uint32_t)limit
+                   : 0;
     }
     uint64_t own_size = sim_command_size_at(bytes, size);
     return own_size <= size && sim_command_decode(bytes, own_size, command)
@@ -77,8 +78,8 @@ uint32_t program__first_command(const struct program_node *node,
                : 0;
 }
 
-const uint8_t *program__bytes(struct program_node *node, const char *text,
-                              uint32_t *size)
+const uint8_t *program__decode_hex(struct program_node *node, const char *text,
+                                   uint32_t *size)
 {
     size_t n_digits = text == NULL ? 1 : strlen(text);
     uint8_t *bytes =

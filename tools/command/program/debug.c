@@ -17,8 +17,8 @@
  * milliseconds of poll(). */
 #define DEBUG_TIMEOUT_S (14u * 24 * 3600)
 
-#define PROMPT "[\"debugger\""
-#define GDB "[\"gdb\""
+#define PROMPT_PREFIX "[\"debugger\""
+#define GDB_PREFIX "[\"gdb\""
 
 /* This is the process group of the node that has stopped, or 0. It is global,
  * because a signal handler has no parameter for it. */
@@ -143,11 +143,11 @@ static char *prompt(const struct program_node *node, const char *text)
 
 bool program__serve_debugger(struct program_node *node, const char *line)
 {
-    if (strncmp(line, GDB, strlen(GDB)) == 0) {
+    if (strncmp(line, GDB_PREFIX, strlen(GDB_PREFIX)) == 0) {
         start_gdb(node, line);
         return true;
     }
-    if (strncmp(line, PROMPT, strlen(PROMPT)) != 0) {
+    if (strncmp(line, PROMPT_PREFIX, strlen(PROMPT_PREFIX)) != 0) {
         return false;
     }
     quit_at_signals(node);

@@ -53,7 +53,7 @@ static const struct flag promises[] = {
 
 enum { SHOWS_ROLE = 1, SHOWS_VOTE = 2, SHOWS_LOG = 4, SHOWS_COMMIT = 8 };
 
-static const struct flag shown[] = {
+static const struct flag showable[] = {
     {"role", SHOWS_ROLE},
     {"vote", SHOWS_VOTE},
     {"log", SHOWS_LOG},
@@ -143,7 +143,7 @@ static void take_shown(const struct declaration *in)
 {
     struct program *program = in->program;
     struct sim_program *traits = &program->traits;
-    uint32_t shows = read_flags(in, "shows", shown);
+    uint32_t shows = read_flags(in, "shows", showable);
     bool shows_role = (shows & SHOWS_ROLE) != 0;
     bool has_members = (program->type.features & SIM_FEATURE_MEMBERS) != 0;
     program->type.shows =

@@ -62,8 +62,8 @@ static struct sim_entry command_of(const struct program_output *output,
                                    const struct sim_json_value *command)
 {
     struct sim_entry entry = {.kind = SIM_ENTRY_COMMAND};
-    entry.data =
-        program__bytes(output->node, sim_json_string(command), &entry.size);
+    entry.data = program__decode_hex(output->node, sim_json_string(command),
+                                     &entry.size);
     if (entry.data == NULL) {
         sim_json_unfit(output->json, command, "a command that came as input",
                        "leave \"command\" out of an entry of the node's own");
@@ -71,8 +71,8 @@ static struct sim_entry command_of(const struct program_output *output,
     return entry;
 }
 
-struct sim_entry program__entry(const struct program_output *output,
-                                const struct sim_json_value *value)
+struct sim_entry program__read_entry(const struct program_output *output,
+                                     const struct sim_json_value *value)
 {
     struct program_node *node = output->node;
     const struct sim_json_value *command =

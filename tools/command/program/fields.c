@@ -58,11 +58,11 @@ uint64_t fields_number(struct sim_json *json,
 
 uint64_t fields_number_or(struct sim_json *json,
                           const struct sim_json_value *object, const char *name,
-                          uint64_t usual)
+                          uint64_t fallback)
 {
     return fields_get(json, object, name) != NULL
                ? fields_number(json, object, name)
-               : usual;
+               : fallback;
 }
 
 uint32_t fields_node(struct sim_json *json, const struct sim_json_value *value,

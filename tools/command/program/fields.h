@@ -32,10 +32,10 @@ const struct sim_json_value *fields_first(struct sim_json *json,
 uint64_t fields_number(struct sim_json *json,
                        const struct sim_json_value *object, const char *name);
 
-/* Does the same, but returns `usual` if the member is missing. */
+/* Does the same, but returns `fallback` if the member is missing. */
 uint64_t fields_number_or(struct sim_json *json,
                           const struct sim_json_value *object, const char *name,
-                          uint64_t usual);
+                          uint64_t fallback);
 
 /* Returns the number of a node, or 0, also for NULL. A number above `n_nodes`
  * is left to the simulator. */

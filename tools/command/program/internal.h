@@ -25,12 +25,13 @@ struct program_output {
 /* --- entries.c and messages.c --------------------------------------------- */
 
 /* Returns an entry without its term. `node->answers` owns its bytes. */
-struct sim_entry program__entry(const struct program_output *output,
-                                const struct sim_json_value *value);
+struct sim_entry program__read_entry(const struct program_output *output,
+                                     const struct sim_json_value *value);
 
 /* Reads what a message is about. */
-void program__message(struct sim_json *json, const struct sim_json_value *value,
-                      struct sim_message *message);
+void program__read_message(struct sim_json *json,
+                           const struct sim_json_value *value,
+                           struct sim_message *message);
 
 /* These functions implement those of struct sim_node_type. */
 void program__classify(const uint8_t *bytes, size_t size,
@@ -77,8 +78,8 @@ void program__put_command(struct program_node *node, const char *name,
 
 /* Returns the bytes of a string of hexadecimal digits, or the command that they
  * stand in for; `node->answers` owns them. Returns NULL for any other text. */
-const uint8_t *program__bytes(struct program_node *node, const char *text,
-                              uint32_t *size);
+const uint8_t *program__decode_hex(struct program_node *node, const char *text,
+                                   uint32_t *size);
 
 /* Reads the command, or its stand-in, that the bytes begin with. Returns how
  * many of them it takes, or 0 if there is none. */
@@ -157,7 +158,8 @@ void program__suspect(struct program_node *node, enum program_part part,
     __attribute__((format(printf, 3, 4)));
 
 /* Asks for a smoke run of the part, which has to find a mistake itself. */
-void program__review(const struct program_node *node, enum program_part part);
+void program__ask_smoke_run(const struct program_node *node,
+                            enum program_part part);
 
 /* Prints a mistake that is certain, and ends the process. */
 void program__refuse_file(struct program_node *node, const char *problem);
@@ -192,7 +194,7 @@ void program__check_leader_name(struct program_node *node,
 bool program__role_named(const char *text, enum sim_role *role);
 
 /* Replies in `node->line` and returns true if the line asks for a role. */
-bool program__serve_role(struct program_node *node, const char *line);
+bool program__answer_role_query(struct program_node *node, const char *line);
 
 /* --- log.c ---------------------------------------------------------------- */
 
@@ -262,9 +264,9 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 
 /* Gives `response` the value of a result that is the OK of a read. `key` is the
  * hash of the key that was asked for. */
-void program__judge_read(const struct program_output *output,
-                         const struct sim_json_value *result, uint64_t key,
-                         struct sim_output *response);
+void program__take_read_value(const struct program_output *output,
+                              const struct sim_json_value *result, uint64_t key,
+                              struct sim_output *response);
 
 /* Notes a result that is not OK, and suspects calls that never work. */
 void program__take_failure(const struct program_output *output,

@@ -15,7 +15,7 @@
 
 /* --- the copy ------------------------------------------------------------- */
 
-static void cut(struct program_log *log, uint64_t n_entries)
+static void truncate_copy(struct program_log *log, uint64_t n_entries)
 {
     while (log->n_entries > n_entries) {
         free((void *)log->entries[--log->n_entries].data);
@@ -56,13 +56,13 @@ bool program__are_same_entries(const struct sim_entry *a,
 }
 
 /* Takes over the log that ends at `last`. Returns false if none does. */
-static bool replace(struct program_node *node, struct sim_position last)
+static bool adopt_log(struct program_node *node, struct sim_position last)
 {
     struct sim_entry *entries = node->logs.read(&node->logs, last);
     if (entries == NULL) {
         return false;
     }
-    cut(&node->log, 0);
+    truncate_copy(&node->log, 0);
     for (uint64_t i = 0; i < last.index; i++) {
         add(&node->log, &entries[i]);
     }
@@ -83,7 +83,7 @@ static void forget_change(struct program_change *change)
 void program__free_log(struct program_node *node)
 {
     forget_change(&node->log.change);
-    cut(&node->log, 0);
+    truncate_copy(&node->log, 0);
     free(node->log.entries);
     free(node->log.data);
     if (node->log.machine != NULL) {
@@ -112,7 +112,7 @@ static struct sim_configuration members_of(const struct program_node *node,
 }
 
 /* Returns whether the node commits without any other. */
-static bool is_alone(const struct program_node *node)
+static bool is_own_quorum(const struct program_node *node)
 {
     if (node->options.n_nodes == 1 || node->role != SIM_LEADER) {
         return node->options.n_nodes == 1;
@@ -256,7 +256,7 @@ static void take_snapshot(const struct program_output *output)
     /* No leader can replace a committed entry, so the term is the mistake. */
     bool is_committed = !node->program->traits.hides_log &&
                         position.index <= sim_min(node->commit, log->n_entries);
-    if (!is_in_log && (is_committed || !replace(node, position))) {
+    if (!is_in_log && (is_committed || !adopt_log(node, position))) {
         if (output->json->n_problems == 0) {
             refuse_snapshot(node, position);
         }
@@ -340,7 +340,7 @@ static struct sim_entry read_entry(const struct program_output *output,
                                    const struct sim_json_value *item)
 {
     struct program_node *node = output->node;
-    struct sim_entry entry = program__entry(output, item);
+    struct sim_entry entry = program__read_entry(output, item);
     if (entry.kind != SIM_ENTRY_INTERNAL ||
         (node->base.type->features & SIM_FEATURE_MEMBERS) == 0) {
         return entry;
@@ -480,7 +480,7 @@ static void take_entries(const struct program_output *output)
         uint64_t kept =
             index > log->snapshot.index ? index - 1 : log->snapshot.index;
         sim_answers_truncate(&node->answers, kept + 1);
-        cut(log, kept);
+        truncate_copy(log, kept);
     }
     for (size_t i = 0; i < change->n_entries; i++) {
         if (index + i > log->snapshot.index) {
@@ -500,7 +500,8 @@ void program__take_change(const struct program_output *output)
     while (node->program->shows_variables &&
            output->input->kind != SIM_INPUT_START &&
            end.index > log->n_entries &&
-           end.index - log->n_entries < PROGRAM_MAX_SKIPPED && is_alone(node)) {
+           end.index - log->n_entries < PROGRAM_MAX_SKIPPED &&
+           is_own_quorum(node)) {
         program__append(node, &(struct sim_entry){.term = end.term,
                                                   .kind = SIM_ENTRY_INTERNAL});
     }
@@ -524,7 +525,7 @@ void program__take_change(const struct program_output *output)
 void program__load_log(struct program_node *node, const struct sim_image *image)
 {
     struct program_log *log = &node->log;
-    replace(node, image->snapshot.position);
+    adopt_log(node, image->snapshot.position);
     log->snapshot = image->snapshot.position;
     for (uint64_t i = 0; i < image->n_entries && !node->answers.log_is_void;
          i++) {

@@ -43,8 +43,9 @@ static void take_append_request(struct sim_json *json,
             : (uint32_t)fields_number_or(json, value, "entries", 0);
 }
 
-void program__message(struct sim_json *json, const struct sim_json_value *value,
-                      struct sim_message *message)
+void program__read_message(struct sim_json *json,
+                           const struct sim_json_value *value,
+                           struct sim_message *message)
 {
     *message = (struct sim_message){.kind = kind_of(json, value)};
     if (message->kind != SIM_MESSAGE_OTHER) {
@@ -99,7 +100,7 @@ void program__classify(const uint8_t *bytes, size_t size,
     struct sim_json json;
     *message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
-        program__message(&json, sim_json_top(&json), message);
+        program__read_message(&json, sim_json_top(&json), message);
     }
     sim_json_close(&json, NULL);
 }
@@ -163,7 +164,7 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
         return;
     }
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
-        program__message(&json, sim_json_top(&json), &message);
+        program__read_message(&json, sim_json_top(&json), &message);
         label = fields_top_text(&json, "label");
         own = fields_top_text(&json, "text");
     }

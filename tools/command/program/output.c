@@ -89,7 +89,7 @@ static void take_messages(const struct program_output *output)
     FIELDS_FOR_EACH (item, json, output->top, "send") {
         const struct sim_json_value *to = fields_get(json, item, "to");
         struct sim_message message;
-        program__message(json, item, &message);
+        program__read_message(json, item, &message);
         if (to == NULL) {
             sim_json_refuse(json, item, "\"to\" is missing");
         }

@@ -23,7 +23,7 @@
 /* A leader that has applied this many entries has committed some writes. */
 #define WORKING_ENTRIES 3u
 
-#define REMARK_SIZE 161u
+#define ONE_LINE_SIZE 161u
 
 /* Copies a string as one line. A long one loses its middle, because a reply may
  * begin with a status or a greeting, and its end has the result. */
@@ -48,8 +48,8 @@ static void quote(char *line, size_t size, const struct sim_json_value *value)
 const char *program__one_line(const struct program_output *output,
                               const struct sim_json_value *value)
 {
-    char *line = sim_calloc(REMARK_SIZE, 1);
-    quote(line, REMARK_SIZE, value);
+    char *line = sim_calloc(ONE_LINE_SIZE, 1);
+    quote(line, ONE_LINE_SIZE, value);
     return sim_answers_own(&output->node->answers, line);
 }
 
@@ -138,7 +138,7 @@ void program__take_failure(const struct program_output *output,
         program__suspect_replies(node, part, is_read, problems[part]);
     } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS &&
                node->n_suspect_calls[is_read] >= REVIEW_CALLS) {
-        program__review(node, part);
+        program__ask_smoke_run(node, part);
     }
 }
 
@@ -152,15 +152,15 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
         return last->patterns;
     }
     if (part < PROGRAM_PARTS) {
-        program__review(node, part);
+        program__ask_smoke_run(node, part);
     }
     if (of_reads && node->served->empty_reads == 0) {
-        program__review(node, PROGRAM_MISSING);
+        program__ask_smoke_run(node, PROGRAM_MISSING);
     }
     /* A pattern may fit only the first replies, as 'index ?' does. */
     if ((part == PROGRAM_PARTS || part == PROGRAM_MISSING) &&
         last->patterns[0] != '\0') {
-        program__review(node, PROGRAM_LATE_REPLIES);
+        program__ask_smoke_run(node, PROGRAM_LATE_REPLIES);
         if (program__is_smoke_run_of(node->program, PROGRAM_LATE_REPLIES) &&
             sim_set_is_empty(&last->without_reply)) {
             program__suspect_replies(
@@ -179,7 +179,7 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
  * previous value beside the current one. If it is rarer, it is a defect. */
 static void suspect_ambiguous(struct program_node *node, const char *reason)
 {
-    program__review(node, PROGRAM_READS);
+    program__ask_smoke_run(node, PROGRAM_READS);
     if (node->program->smoke.is_on &&
         ++node->program->smoke.n_ambiguous >= PROGRAM_PROVING_READS) {
         program__suspect(
@@ -278,9 +278,9 @@ static bool join_values(const struct program_output *output,
                                    digits->size - period) == 0;
 }
 
-void program__judge_read(const struct program_output *output,
-                         const struct sim_json_value *result, uint64_t key,
-                         struct sim_output *response)
+void program__take_read_value(const struct program_output *output,
+                              const struct sim_json_value *result, uint64_t key,
+                              struct sim_output *response)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
@@ -298,7 +298,7 @@ void program__judge_read(const struct program_output *output,
                          ? most
                          : SIM_COMMAND_HEADER_SIZE + 1;
     bool is_valueless = value == NULL && digits.size < 2 * least && !is_empty;
-    const uint8_t *bytes = program__bytes(
+    const uint8_t *bytes = program__decode_hex(
         node, value != NULL ? sim_json_string(value) : digits.bytes, &size);
     free(digits.bytes);
     if (is_valueless ||
@@ -324,7 +324,7 @@ void program__judge_read(const struct program_output *output,
         quote(advice, sizeof advice, fields_get(json, result, "mismatch"));
         program__suspect(node, PROGRAM_READS, "%s. %s", reason, advice);
         if (node->served->empty_reads == 0) {
-            program__review(node, PROGRAM_MISSING);
+            program__ask_smoke_run(node, PROGRAM_MISSING);
         }
     } else if (is_ambiguous) {
         suspect_ambiguous(node, reason);

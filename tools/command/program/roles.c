@@ -10,18 +10,19 @@
 #include "sim/base/memory.h"
 #include "tools/command/program/internal.h"
 
-static bool follows_word(const char *name, const char *at, const char *word)
+static bool is_after(const char *name, const char *found, const char *word)
 {
     size_t size = strlen(word);
-    return (size_t)(at - name) >= size && strncmp(at - size, word, size) == 0;
+    return (size_t)(found - name) >= size &&
+           strncmp(found - size, word, size) == 0;
 }
 
 /* Returns whether the name, of small letters only, says that a node leads. */
-static bool names_leader(const char *name, const char *at)
+static bool means_leader(const char *name, const char *found)
 {
-    return strstr(at, "less") == NULL && !follows_word(name, at, "no") &&
-           !follows_word(name, at, "non") && !follows_word(name, at, "not") &&
-           !follows_word(name, at, "for") && !follows_word(name, at, "former");
+    return strstr(found, "less") == NULL && !is_after(name, found, "no") &&
+           !is_after(name, found, "non") && !is_after(name, found, "not") &&
+           !is_after(name, found, "for") && !is_after(name, found, "former");
 }
 
 bool program__role_named(const char *text, enum sim_role *role)
@@ -29,9 +30,9 @@ bool program__role_named(const char *text, enum sim_role *role)
     /* The first sign that a name contains decides. A name that mentions the
      * leader beside another role is that of the other role. */
     static const struct {
-        const char *sign;
+        const char *part;
         enum sim_role role;
-    } signs[] = {
+    } hints[] = {
         {"precand", SIM_PRE_CANDIDATE}, {"prevot", SIM_PRE_CANDIDATE},
         {"cand", SIM_CANDIDATE},        {"follow", SIM_FOLLOWER},
         {"slave", SIM_FOLLOWER},        {"lead", SIM_LEADER},
@@ -49,14 +50,14 @@ bool program__role_named(const char *text, enum sim_role *role)
     }
     const char *leader = strstr(name, "lead");
     leader = leader != NULL ? leader : strstr(name, "master");
-    bool leads = leader != NULL && names_leader(name, leader);
+    bool leads = leader != NULL && means_leader(name, leader);
     bool is_known = strlen(name) == 1 && strchr("fcl", name[0]) != NULL;
     *role = name[0] == 'c' ? SIM_CANDIDATE : SIM_FOLLOWER;
     *role = name[0] == 'l' ? SIM_LEADER : *role;
-    for (size_t i = 0; !is_known && i < sizeof signs / sizeof *signs; i++) {
-        is_known = strstr(name, signs[i].sign) != NULL;
+    for (size_t i = 0; !is_known && i < sizeof hints / sizeof *hints; i++) {
+        is_known = strstr(name, hints[i].part) != NULL;
         *role =
-            signs[i].role != SIM_LEADER || leads ? signs[i].role : SIM_FOLLOWER;
+            hints[i].role != SIM_LEADER || leads ? hints[i].role : SIM_FOLLOWER;
     }
     free(name);
     return is_known;
@@ -85,7 +86,7 @@ static void note_role_name(struct program_node *node, const char *text,
     }
 }
 
-bool program__serve_role(struct program_node *node, const char *line)
+bool program__answer_role_query(struct program_node *node, const char *line)
 {
     struct sim_json json;
     enum sim_role role = SIM_FOLLOWER;

@@ -215,7 +215,7 @@ static void take_result(const struct program_output *output,
         node->n_written++;
         node->n_ok_writes[request->way]++;
     } else {
-        program__judge_read(output, item, request->key_hash, response);
+        program__take_read_value(output, item, request->key_hash, response);
         if (response->result.value == NULL && node->served->values == 0) {
             check_empty_read(output, request);
         }

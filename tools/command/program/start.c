@@ -9,7 +9,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
+static struct sim_node_options default_options(uint32_t id, uint32_t n_nodes)
 {
     return (struct sim_node_options){.id = id,
                                      .n_nodes = n_nodes,
@@ -34,7 +34,7 @@ bool program__ask_declaration(struct program *program)
 {
     struct program_node node = {
         .program = program,
-        .options = usual_options(1, 3),
+        .options = default_options(1, 3),
         .speed = PROGRAM_SPEED,
         .child = {.timeout_s = PROGRAM_STEP_TIMEOUT_S,
                   .quiet = true,
@@ -62,7 +62,7 @@ bool program__ask_declaration(struct program *program)
 /* --- whether it starts ---------------------------------------------------- */
 
 /* Holds the --node of a program that has started. Workers inherit it. */
-#define HAS_STARTED "RAFTSIM_HAS_STARTED"
+#define STARTED_VARIABLE "RAFTSIM_HAS_STARTED"
 
 static struct sim_entry *read_no_log(const struct sim_logs *logs,
                                      struct sim_position last)
@@ -98,7 +98,7 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
 {
     n_nodes = supported_size(program, n_nodes);
     const struct sim_node_options options =
-        usual_options(id < n_nodes ? id : n_nodes, n_nodes);
+        default_options(id < n_nodes ? id : n_nodes, n_nodes);
     const struct sim_configuration members = sim_configuration_of(n_nodes);
     const struct sim_image empty = {.first_index = 1};
     struct sim_apply_counts applies = {0};
@@ -132,7 +132,7 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
 bool program_check_start(void)
 {
     struct program *program = program__latest;
-    const char *started = getenv(HAS_STARTED);
+    const char *started = getenv(STARTED_VARIABLE);
     if (started != NULL && strcmp(started, program->node_option) == 0) {
         return true;
     }
@@ -143,7 +143,7 @@ bool program_check_start(void)
     bool starts = try_start(program, 1, 3, &program->load_stderr, problem) ||
                   try_start(program, 2, 5, NULL, other);
     if (starts) {
-        setenv(HAS_STARTED, program->node_option, 1);
+        setenv(STARTED_VARIABLE, program->node_option, 1);
     } else {
         terminal_make_plain(problem, TERMINAL_ONE_LINE);
         program_print_problem(&program->type, problem);

@@ -142,7 +142,8 @@ void program__suspect(struct program_node *node, enum program_part part,
     free(problem.bytes);
 }
 
-void program__review(const struct program_node *node, enum program_part part)
+void program__ask_smoke_run(const struct program_node *node,
+                            enum program_part part)
 {
     if (!node->program->smoke.is_on) {
         record(node, part, NULL);

@@ -46,7 +46,7 @@ static void read_messages(const struct program_output *output,
     }
     FIELDS_FOR_EACH (item, json, output->top, "send") {
         struct sim_message message;
-        program__message(json, item, &message);
+        program__read_message(json, item, &message);
         bool is_of_term = message.term == report->state.term;
         if (message.kind == SIM_MESSAGE_VOTE_REQUEST && is_of_term) {
             report->sent_vote = options->id;

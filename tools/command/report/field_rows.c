@@ -95,17 +95,18 @@ static void put_field(struct sim_json_writer *json, const struct field *row,
 
 const struct field *field_rows_put(struct sim_json_writer *json,
                                    const struct field *rows, const void *owner,
-                                   const char *stop)
+                                   const char *stop_key)
 {
     const struct field *row = rows;
-    for (; row->key != NULL && (stop == NULL || strcmp(row->key, stop) != 0);
+    for (; row->key != NULL &&
+           (stop_key == NULL || strcmp(row->key, stop_key) != 0);
          row++) {
         const void *field = field_of(row, owner);
         if ((row->flags & FIELD_IF_SET) == 0 || is_set(row, field)) {
             put_field(json, row, field);
         }
     }
-    assert((row->key == NULL) == (stop == NULL));
+    assert((row->key == NULL) == (stop_key == NULL));
     return row;
 }
 

@@ -62,11 +62,12 @@ struct field {
 #define FIELD_AT(type, field)                                                  \
     .offset = offsetof(type, field), .size = sizeof(((type *)NULL)->field)
 
-/* Writes the rows before the one whose key is `stop`, and returns that row, so
- * that the next call can continue there. If `stop` is NULL, it writes all. */
+/* Writes the rows before the one whose key is `stop_key`, and returns that row,
+ * so that the next call can continue there. If `stop_key` is NULL, it writes
+ * all. */
 const struct field *field_rows_put(struct sim_json_writer *json,
                                    const struct field *rows, const void *owner,
-                                   const char *stop);
+                                   const char *stop_key);
 
 /* Writes all rows as the member `key`, or as an item of a list if it is NULL.
  */

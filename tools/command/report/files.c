@@ -33,9 +33,9 @@ const struct option_row report_lcov_rows[] = {
 };
 
 bool report_files_check(const struct report_files *files,
-                        enum file_kind of_json)
+                        enum file_kind json_kind)
 {
-    const struct output_file all[] = {{"--json", files->json, of_json},
+    const struct output_file all[] = {{"--json", files->json, json_kind},
                                       {"--junit", files->junit, FILE_JUNIT},
                                       {"--lcov", files->lcov, FILE_LCOV}};
     return output_check_all(all, 3);

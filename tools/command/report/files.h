@@ -23,7 +23,7 @@ extern const struct option_row report_lcov_rows[];
  * earlier reports, and prints why if not. Call it before the runs, which may
  * take hours. */
 bool report_files_check(const struct report_files *files,
-                        enum file_kind of_json);
+                        enum file_kind json_kind);
 
 /* Returns the stream for people: standard output, or standard error if a report
  * goes to standard output. */

@@ -9,7 +9,7 @@
 #include "tools/command/runner/settings.h"
 
 /* A swarm draws more for its nemeses than a summary has room for. */
-#define MAX_OF_NEMESES 6u
+#define MAX_NEMESIS_VALUES 6u
 
 static char *setting_of(const struct sim_drawn *drawn)
 {
@@ -33,7 +33,7 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
     for (uint32_t i = 0; i < scenario->n_drawn; i++) {
         of_nemeses += is_of_nemesis(&scenario->drawn[i]) ? 1 : 0;
     }
-    bool is_cut = of_nemeses > MAX_OF_NEMESES;
+    bool is_cut = of_nemeses > MAX_NEMESIS_VALUES;
     for (uint32_t i = 0; i < scenario->n_drawn; i++) {
         if (is_cut && is_of_nemesis(&scenario->drawn[i])) {
             continue;

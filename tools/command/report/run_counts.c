@@ -21,9 +21,9 @@ void run_counts_put(struct sim_json_writer *json,
 #undef RUN_COUNT
 }
 
-uint64_t run_counts_read(const cJSON *object, size_t count)
+uint64_t run_counts_read(const cJSON *object, size_t index)
 {
-    const cJSON *item = json_member(object, run_counts[count].key);
+    const cJSON *item = json_member(object, run_counts[index].key);
     uint64_t number = cJSON_IsTrue(item) ? 1 : 0;
     json_number(item, &number);
     return number;

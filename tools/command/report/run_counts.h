@@ -23,6 +23,6 @@ void run_counts_put(struct sim_json_writer *json,
                     const struct sim_result *result);
 
 /* Returns one count of a worker's line, or of a topic in a report. */
-uint64_t run_counts_read(const cJSON *object, size_t count);
+uint64_t run_counts_read(const cJSON *object, size_t index);
 
 #endif
