@@ -12,7 +12,7 @@
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 
-/* A word that is no command. A scenario's file is the most likely mistake. */
+/* Prints the error for an unknown command, with a hint if it names a file. */
 static void refuse_word(const char *word)
 {
     char *path = shipped_find(word);

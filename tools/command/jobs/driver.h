@@ -1,11 +1,9 @@
-/* The job driver: runs requests in worker processes, and yields an outcome for
- * each seed. It alone speaks to workers that run or replay.
+/* Runs simulations in worker processes, and yields an outcome for each seed.
  *
- * A worker may crash, hang, leak or print garbage. That affects only this
- * worker: its present run counts as a death, and another worker goes on with
- * the next seed. A worker that was terminated by SIGTERM, SIGINT or SIGHUP is
- * not to blame, so its seed is tried once more. One that refuses its work ends
- * all jobs, because every other one would refuse too.
+ * A "death" is a run whose worker crashed, hung or printed garbage; a new
+ * worker goes on with the next seed. A seed whose worker got SIGTERM, SIGINT or
+ * SIGHUP is tried once more. A worker that refuses its work, as with a usage
+ * error, ends all jobs, because every other one would refuse too.
  *
  * Outcomes of one job come in order; those of different jobs as they happen.
  * For a fixed order, see plan.h. */
@@ -20,13 +18,13 @@
 
 /* When the exit code 2, 126 or 127 of a worker is a refusal of its work. */
 enum job_refusal {
-    REFUSAL_WITH_REASON, /* if it prints a reason; a node that exits may not */
-    REFUSAL_ALWAYS,      /* its node never calls exit() */
-    REFUSAL_NEVER,       /* it has nothing to refuse */
+    REFUSAL_WITH_REASON, /* only if it has printed on stderr */
+    REFUSAL_ALWAYS,      /* always: its node never calls exit() */
+    REFUSAL_NEVER,       /* never: the exit counts as a death */
 };
 
-/* Runs that belong together. Derive from it to add context. It and all that it
- * points to must live until its end. */
+/* The runs of one request. Derive from it to add context. It and all that it
+ * points to must live until `end` is called. */
 struct job {
     /* With a range of seeds, or one. With `until_failure`, the job ends at its
      * first failure or death, whatever the reason. */
@@ -45,7 +43,7 @@ struct job {
     /* The seed of a death is run again, alone, to add the last steps to the
      * failure. The job then has to keep the failure until its end. */
     bool wants_last_steps;
-    struct remark_counts *remarks; /* gets the remarks of its runs; or NULL */
+    struct remark_counts *remarks; /* counts its runs' remarks; or NULL */
 
     /* Takes over an outcome. Returns false to end the job. */
     bool (*take)(struct job *self, struct outcome *outcome);
@@ -53,18 +51,18 @@ struct job {
     void (*end)(struct job *self);
 
     /* The rest belongs to the driver, and is zero at first. */
-    uint64_t n_done;
+    uint64_t n_done;     /* outcomes so far */
     bool has_begun;      /* a worker of it was started, and has ended */
     bool is_over;        /* no further outcome is to come */
-    bool was_terminated; /* a worker was, in the present run */
+    bool was_terminated; /* the present run is a retry after a signal */
     uint32_t n_workers;
-    char draws[DRAWS_SIZE]; /* those of the present run */
+    char draws[DRAWS_SIZE]; /* the present run's (runner/draws.h) */
 };
 
 enum driver_end {
-    DRIVER_DONE, /* also while it runs */
-    DRIVER_STOPPED,
-    DRIVER_GIVEN_UP, /* stderr says why */
+    DRIVER_DONE,     /* all jobs are done, or are still running */
+    DRIVER_STOPPED,  /* by driver_stop() */
+    DRIVER_GIVEN_UP, /* by driver_give_up() */
     DRIVER_INTERRUPTED,
 };
 
@@ -99,15 +97,13 @@ bool driver_can_afford(uint32_t n_workers);
 /* Runs all jobs to their end or an interrupt, and calls each one's `end`. */
 enum driver_end driver_run(struct driver *driver);
 
-/* The callbacks may call the functions below. */
-
-/* Adds one more job, which comes before those of `next`. */
+/* For callbacks: adds a job, which comes before those of `next`. */
 void driver_add(struct driver *driver, struct job *job);
 
 /* Gives further jobs new processes, because the environment has changed. */
 void driver_renew_workers(struct driver *driver);
 
-/* Ends all jobs, because enough is known. */
+/* Ends all jobs early, without an error. */
 void driver_stop(struct driver *driver);
 
 /* Ends all jobs, because they cannot be done. Prints "raftsim: PROGRAM:

@@ -21,10 +21,10 @@ struct outcome_metrics {
     bool violated; /* The run ended at a violation, expected or not. */
 };
 
-/* These rows read the metrics of a run, and add up those of several. */
+/* The table for reading these metrics from JSON, and for merging them. */
 extern const struct field outcome_metric_fields[];
 
-/* An outcome is kept small, because a long sweep may hold many back. */
+/* One run's result. It is small, because a long sweep may buffer many. */
 struct outcome {
     uint64_t seed;
     uint32_t file;              /* Index of the scenario in the job. */
@@ -34,16 +34,16 @@ struct outcome {
     uint64_t cpu_us;          /* Processor time of the worker until then. */
     /* SIM_FEATURE_... that the node lacks: required ones, and optional ones. */
     uint32_t lacks, is_without;
-    /* SIM_OFF_..., perhaps without those that follow from the node's type. */
+    /* SIM_OFF_...: why rules were off, perhaps without the type's reasons. */
     uint32_t rules_off;
-    char unsynced_folder[64]; /* struct sim_result explains it. */
-    bool was_idle;            /* struct sim_result explains it. */
+    char unsynced_folder[64]; /* As in struct sim_result. */
+    bool was_idle;            /* No fault met a working cluster. */
     struct sim_struck struck; /* Faults that took place. */
     uint64_t counts[RUN_COUNTS];
     struct property_counts properties;
     struct outcome_metrics metrics;
-    struct replay_facts replay; /* REPLAY_INTERRUPTED if it is no replay. */
-    /* Owned, and empty or NULL if the line has none. */
+    struct replay_facts replay; /* REPLAY_INTERRUPTED unless replayed. */
+    /* Waiting times, line coverage and assumptions. Owned; may be empty. */
     struct sim_samples *samples;
     struct lines lines;
     struct strvec guesses; /* See program_guesses(). */
@@ -51,14 +51,14 @@ struct outcome {
 
 /* A line of a worker is of one of these kinds. */
 enum outcome_line {
-    OUTCOME_GARBAGE,
+    OUTCOME_GARBAGE,   /* It is not a valid report. */
     OUTCOME_UNDECIDED, /* The run was interrupted. */
-    OUTCOME_DRAWS,     /* A run begins with these draws (runner/guide.h). */
+    OUTCOME_DRAWS,     /* It has the random choices of the next run. */
     OUTCOME_RESULT,
 };
 
-/* Reads a line of `size` bytes, which a zero follows: a result into `outcome`
- * and `remarks`, or draws. The caller clears the first two in any case. */
+/* Parses a NUL-terminated line of `size` bytes into `outcome` and `remarks`,
+ * which the caller always clears, or into `draws` (runner/draws.h). */
 enum outcome_line outcome_read(const char *text, size_t size,
                                struct outcome *outcome,
                                struct sim_remarks *remarks,
@@ -69,8 +69,8 @@ enum outcome_line outcome_read(const char *text, size_t size,
 struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us);
 
-/* Adds the steps that a worker printed when it ran the seed of a death alone.
- * `was_good` says that this run was as expected. */
+/* Adds to `death` the trace in the stderr of a worker that ran its seed again.
+ * `was_good` says that this second run was as expected. */
 void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good);
 
@@ -80,6 +80,7 @@ enum failure_type outcome_type(const struct outcome *outcome);
 /* Returns a record with the seed, steps and hash of the run, and no failure. */
 struct failed_run outcome_record(const struct outcome *outcome);
 
+/* Frees what the outcome owns. */
 void outcome_clear(struct outcome *outcome);
 
 #endif

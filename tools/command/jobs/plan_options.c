@@ -1,3 +1,5 @@
+/* Defines the options that set a struct plan: --shard, --max-wall-time and
+ * --max-memory. */
 #include <stdio.h>
 #include <string.h>
 

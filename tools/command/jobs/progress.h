@@ -1,6 +1,5 @@
-/* The progress of a plan: a bar on a terminal, and an occasional line
- * elsewhere. It goes to standard error, because reports must not hold
- * timings. */
+/* Shows the progress of many runs on stderr: a bar on a terminal, and an
+ * occasional line elsewhere. */
 #ifndef TOOLS_PROGRESS_H
 #define TOOLS_PROGRESS_H
 
@@ -9,9 +8,9 @@
 struct progress {
     uint64_t n_done, n_failed;
     uint64_t n_runs;  /* the runs that are wanted; 0: not known */
-    uint64_t time_us; /* the time for them; 0: no limit */
+    uint64_t time_us; /* the time budget; 0: no limit */
     bool has_lines;   /* print lines if there is no terminal */
-    uint64_t line_us; /* when the latest was printed */
+    uint64_t line_us; /* time from the start to the latest line */
 };
 
 /* Updates the bar or prints a line. Call it several times a second. */

@@ -1,4 +1,5 @@
-/* The shards that a report of `sweep` or `test` covers. */
+/* The set of shards that a report of `sweep` or `test` covers. A shard is the
+ * part of the runs that --shard I/N selects. */
 #ifndef TOOLS_SHARDS_H
 #define TOOLS_SHARDS_H
 
@@ -6,7 +7,7 @@
 #include "tools/command/runner/batches.h"
 
 struct shards {
-    uint32_t count; /* 1: the work was not divided, or is whole again */
+    uint32_t count;           /* N; 1 if undivided or wholly merged */
     bool has[SHARDS_MAX + 1]; /* for each shard, from 1 */
 };
 

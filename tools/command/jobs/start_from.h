@@ -10,10 +10,10 @@
 /* Reads a seed, or "git", into a struct option_number. "git" derives it from
  * the commit that is checked out, so that each commit has seeds of its own. */
 extern const struct option_type start_from_type;
-extern const char *const start_from_choices[];
+extern const char *const start_from_choices[]; /* {"git", NULL} */
 
-/* Gives the first seed of a commit: the first 52 bits of its hash, rounded down
- * to the start of a batch. Returns false if the text is not a hash. */
+/* Sets `*start` to a commit's first seed: the first 52 bits of its hash,
+ * rounded down to a multiple of the distance, plus 1. False if not a hash. */
 bool start_from_commit(const char *hash, uint64_t *start);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "tools/command/jobs/plan.h"
 
-/* Derive from it to add context. */
+/* A set of such workers and their results. Derive from it to add context. */
 struct subcommand {
     struct pool_client client; /* the caller may set `turn` */
     const struct plan *plan;   /* has the executable and the workers */
@@ -13,10 +13,9 @@ struct subcommand {
     const char *complaint;     /* prefix of each error message, or NULL */
 
     struct pool *pool;
-    struct sim_text
-        output;     /* from all workers, in order; the caller frees it */
-    size_t n_good;  /* workers that exited with 0, */
-    size_t n_done;  /* or with 0 or 1 */
+    struct sim_text output; /* stdout of all workers, in order; to be freed */
+    size_t n_good;          /* workers that exited with 0 */
+    size_t n_done;          /* workers that exited with 0 or 1 */
     bool has_error; /* a worker ended otherwise, and was not interrupted */
 };
 

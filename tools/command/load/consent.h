@@ -16,9 +16,9 @@
  * are asked later. */
 void consent_remember(const char *node);
 
-/* Returns whether the node that the file at `path` names may run. The built-in
- * one and those that have a name always may. If it may not, prints the node on
- * stderr, and the line to type: `command` with --node added. */
+/* Returns whether the node that the file at `path` names may run. Built-in and
+ * installed nodes always may. If it may not, prints the node on stderr, and the
+ * line to type: `command` with --node added. */
 bool consent_ask(const char *node, const char *path, const char *command);
 
 #endif

@@ -1,11 +1,13 @@
 /* Loads the implementation to be run: the built-in one, a shared object that
- * was made elsewhere (see sim/node.h), or a program. */
+ * was made elsewhere (see sim/node.h), or a program, which runs as a child
+ * process. `word` is always a value of --node. */
 #ifndef TOOLS_NODE_H
 #define TOOLS_NODE_H
 
 #include "sim/node.h"
 #include "tools/command/cli/command.h"
 
+/* Returns whether the word selects raftsim's own Raft library. */
 bool node_is_builtin(const char *word);
 
 /* Sets `*type` to the implementation that the user's value of --node names:

@@ -21,7 +21,7 @@
 /* As `memory_bytes`, this lifts the limit that this process has. */
 #define CHILD_ALL_MEMORY UINT64_MAX
 
-/* A copy of this process does this work. Derive from it to add context. */
+/* The function that a forked child runs. Derive from it to add context. */
 struct child_work {
     int (*run)(struct child_work *self); /* It returns the exit code. */
 };
@@ -43,10 +43,9 @@ struct child_options {
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
      * ends with this process, as every child does on Linux. */
     bool own_group;
-    bool takes_turns; /* Whether it alternates with this process (affinity.h).
-                       */
-    bool no_core;     /* Whether to suppress core files. */
-    uint64_t cpu_us;  /* Limit, which the system exceeds by 1 to 2 s; or 0. */
+    bool takes_turns;      /* Whether it shares our core (affinity.h). */
+    bool no_core;          /* Whether to suppress core files. */
+    uint64_t cpu_us;       /* CPU limit, exceeded by 1 to 2 s; or 0. */
     uint64_t memory_bytes; /* Limit on its address space; 0 to inherit. */
 };
 
@@ -57,7 +56,7 @@ enum child_end_kind {
     /* The rest are reasons for child_kill(). */
     CHILD_CPU_LIMIT,   /* It used up its processor time, or got SIGXCPU. */
     CHILD_SILENT,      /* It printed no line for too long. */
-    CHILD_LONG_LINE,   /* It printed a line without an end. */
+    CHILD_LONG_LINE,   /* It printed a line that is too long. */
     CHILD_STOPPED,     /* It is not needed any more. */
     CHILD_INTERRUPTED, /* This process was interrupted. */
 };
@@ -120,7 +119,7 @@ void child_finish(struct child *child, enum child_end_kind reason);
 /* Closes the child's pipes in a fork of the process that started it. */
 void child_close_all(struct child *child);
 
-/* Returns zeroed memory that is shared with children forked from now on. */
+/* Allocate and free zeroed memory that is shared with later forks. */
 void *child_share(size_t size);
 void child_unshare(void *memory, size_t size);
 

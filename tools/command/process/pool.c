@@ -14,16 +14,15 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/stopwatch.h"
 
-/* How long to sleep when nobody says anything: limits and interrupts wait for
- * it. When a worker has closed its pipe, it is about to be over. */
+/* The pool polls for this long, or briefly if a worker has closed its pipe. */
 #define TURN_MS 50
 #define ENDING_TURN_MS 2
 
 /* How long to wait for the end of a worker whose pipe has just closed. */
 #define ENDING_US 500u
 
-/* Open files: the three pipes of a worker and both ends of its tie; and what
- * the process has besides, the pipes of a start included. */
+/* Descriptors needed: a worker's three pipes and both ends of its kill pipe;
+ * and those of the rest of this process. */
 #define FILES_OF_WORKER 5u
 #define FILES_BESIDES 32u
 
@@ -70,8 +69,7 @@ struct job {
 struct pool {
     struct pool_options options;
     struct pool_client *client;
-    struct job **jobs; /* by number; they stay where they are; NULL once over:
-                          a day has millions */
+    struct job **jobs; /* by number; NULL once reported */
     size_t capacity;
     uint32_t n_jobs;
     uint32_t next;   /* the first that waits */

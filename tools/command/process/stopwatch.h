@@ -19,17 +19,17 @@ struct stopwatch {
     uint64_t taken_us;  /* Time that counts so far. */
     uint64_t asleep_us; /* Part of it in which all threads slept. */
 
-    /* The latest sample. Most waits end before the first. */
+    /* Wall clock and processor time at the latest sample, if there is one. */
     bool has_sample;
     uint64_t wall_us, cpu_us;
 };
 
-/* A sample covers all the threads. */
+/* A measurement of all threads of a process and of its descendants. */
 struct stopwatch_sample {
     uint64_t wall_us;
     uint64_t cpu_us;   /* Processor time since they began. */
     uint32_t n_busy;   /* Processors that they would use on an idle machine. */
-    uint64_t peak_kib; /* Resident in the largest process: forks share pages. */
+    uint64_t peak_kib; /* Peak resident size of the largest process. */
 };
 
 /* Returns a stopwatch that starts now, without a system call. */
@@ -43,6 +43,7 @@ static inline struct stopwatch stopwatch_at(uint64_t now_us)
 bool stopwatch_has_reached(struct stopwatch *stopwatch, pid_t process,
                            uint64_t limit_us);
 
+/* Takes a sample from /proc. `now_us` is the wall clock. */
 struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us);
 
 /* Adds the time between the latest sample and this one. */

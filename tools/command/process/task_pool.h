@@ -2,7 +2,7 @@
  *
  * A worker may be kept from task to task, with whatever it has started. It is
  * then older than its task, so a task has its input by value or in its text.
- * A task that ends its worker does not affect any other: they get a new one.
+ * If a task ends its worker, later tasks get a new one.
  *
  * As in pool.h, workers have process groups of their own and limited
  * memory. What they print is dropped. */

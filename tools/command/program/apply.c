@@ -1,7 +1,8 @@
-/* Tracks how far a program has committed and applied its log, and decides when
- * the simulator sees that. */
+/* Tracks how far a program (a node in a child process) has committed and
+ * applied its log, and decides when the simulator sees that. */
 #include "tools/command/program/internal.h"
 
+/* Records the first apply or restore that is out of order, for the checker. */
 static void note_wrong_index(struct program_log *log, uint64_t index,
                              bool is_restore)
 {
@@ -22,6 +23,7 @@ static void apply(struct program_node *node, const struct sim_entry *entry)
     node->log.applied++;
 }
 
+/* Resets the state machine to its image at `index`, as a snapshot does. */
 static void restore(struct program_node *node, uint64_t index)
 {
     struct program_log *log = &node->log;
@@ -55,6 +57,7 @@ static void skip_to(struct program_node *node, uint64_t index)
     }
 }
 
+/* Applies one entry of the output's list "apply". */
 static void take_entry(const struct program_output *output,
                        const struct sim_json_value *item)
 {

@@ -98,6 +98,7 @@ static bool is_pending(const struct program_request *request)
             request->outcome == SIM_OUTCOME_UNKNOWN);
 }
 
+/* Returns whether the node has a backlog, and a pending call of this client. */
 static bool is_overloaded(const struct program_node *node,
                           const struct sim_input *input, uint64_t tag)
 {

@@ -1,6 +1,6 @@
-/* This file serves the system calls of a program (sim/kernel/kernel.h). A step
- * may have many calls, and their form is fixed, so they are read without the
- * parser of JSON. */
+/* Serves the system calls of a node's process from the simulated kernel
+ * (sim/kernel/kernel.h). A step may have many calls, and their form is fixed,
+ * so they are read without the JSON parser. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,7 +14,7 @@
  * in one step is in a loop. */
 #define MAX_CALLS 200000u
 
-/* An input foresees the calls on at most this many streams. */
+/* An input predicts the results of calls on at most this many streams. */
 #define MAX_STREAMS 16u
 
 /* Sums of numbers with this many digits do not overflow. */
@@ -92,7 +92,7 @@ static void put_signed(struct sim_json_writer *line, int64_t number)
     }
 }
 
-/* Notes the first descriptors of the list, and returns how many it noted. */
+/* Writes the ready descriptors. Stores the first ones, and returns how many. */
 static size_t put_ready(struct program_node *node, const char *name,
                         int64_t first[MAX_STREAMS])
 {

@@ -1,6 +1,5 @@
-/* The process of a program, which prints one line for each line that it gets.
- * This file enforces the limits on its time and memory, and notes how it ended.
- */
+/* The process of a program: a Raft node that prints one line for each line that
+ * it gets. These functions limit its time and memory, and note its end. */
 #ifndef TOOLS_PROGRAM_CHILD_H
 #define TOOLS_PROGRAM_CHILD_H
 
@@ -13,30 +12,30 @@
 
 #define PROGRAM_PROBLEM_SIZE 224u
 
-/* A worker prints this on its standard error during a slow step. */
+/* A worker prints "raftsim: node N" and this on stderr in a slow step. */
 #define PROGRAM_SLOW_STEP " has been in one step for a second\n"
 
-/* On Linux, another thread might end such a loop, so it is not a finding. */
+/* The end of the error message for a thread that busy-waits. */
 #define PROGRAM_NEVER_BLOCKS                                                   \
     " without blocking, and raftsim runs one thread at a time. If it waits "   \
     "for another thread, let it sleep."
 
 /* The caller sets the members before `started`, and leaves the others zero. */
 struct program_child {
-    uint32_t node;
+    uint32_t node;       /* Id of its node, or 0. */
     unsigned memory_mib; /* Limit of each of its processes; 0 for none. */
-    unsigned timeout_s;  /* Limit of each output, by process/stopwatch.h. */
-    bool prints_stack;   /* Whether it does so at SIGWINCH. */
+    unsigned timeout_s;  /* Time limit for each output (stopwatch.h). */
+    bool prints_stack;   /* Whether it prints its stack at SIGWINCH. */
     bool refuses_hangs;  /* Whether a timeout ends raftsim, and not the run. */
     bool quiet;          /* Whether its standard error is not passed on. */
-    struct sim_text *captured_stderr; /* Its beginning if `quiet`; or NULL. */
-    /* The first process gets a hint if it seems to wait without an output, and
-     * all cores, because it may compile the program. */
+    struct sim_text *captured_stderr; /* Gets stderr if `quiet`; or NULL. */
+    /* Whether it is started only to read its declaration. It then gets all
+     * cores, because it may compile, and a hint is printed if it idles. */
     bool is_first;
 
     bool started;
     struct child process;
-    uint64_t began_us, memory_check_us; /* By the wall clock, or 0. */
+    uint64_t began_us, memory_check_us; /* First and next check; wall clock. */
     char *text; /* Standard output since the last input. */
     size_t size, capacity;
     size_t n_consumed;                  /* Bytes of it that were returned. */
@@ -48,7 +47,7 @@ struct program_child {
     size_t n_line;
     char last_line[128]; /* Last line that states an error, or else the last. */
     bool states_error;   /* Whether that is an error since the last input. */
-    char last_function[SIM_CAUSE_SIZE]; /* Last one in a traceback. */
+    char last_function[SIM_CAUSE_SIZE]; /* From a Python traceback. */
 };
 
 /* Starts the program. Its standard error goes to this process's, unless
@@ -61,23 +60,29 @@ bool program_child_start(struct program_child *child, char *const *argv);
 bool program_child_ask(struct program_child *child, const char *text,
                        size_t size, char **line);
 
-/* Notes what the program did, after "the program ". Returns false. */
+/* Sets `child->problem` to "the program " and the text. Returns false. */
 bool program_child_fail(struct program_child *child, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* These do the same if it does not answer, or says that it has crashed. */
+/* Sets the problem for a program that has not answered in time. Returns
+ * false. */
 bool program_child_give_up(struct program_child *child);
+
+/* Sets the problem for the error `crash`, which the program has reported. */
 void program_child_crashed(struct program_child *child, const char *crash);
 
-/* Abandons the run at a limit. Prints "node 1 ", the text, and its stack. */
+/* Prints "node N", the text and its stack, and calls
+ * program_child_abandon(). */
 void program_child_refuse(struct program_child *child, const char *text);
 
 /* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */
 void program_child_abandon(struct program_child *child);
 
-/* Tells the process to stop, and keeps it for program_child_reuse_idle(), which
- * returns false if none is kept. `child` still has to be ended. */
+/* Sends "stop", and keeps the process for reuse. `child` must still be
+ * ended. */
 void program_child_keep_idle(struct program_child *child);
+
+/* Gives `child` a kept process. Returns false if there is none. */
 bool program_child_reuse_idle(struct program_child *child);
 
 /* Kills the process, if there is one, and frees what `child` owns. */

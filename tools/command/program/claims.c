@@ -1,11 +1,10 @@
-/* Reads what a node that hides its state says of itself, and suspects the
- * user's file if that cannot be right. */
+/* For a node that hides its state, reads its claims to lead and the results of
+ * its admin requests, and suspects the user's file if they cannot be right. */
 #include <stdio.h>
 
 #include "tools/command/program/internal.h"
 
-/* If writes work for this many election timeouts, a node has to claim the lead.
- */
+/* If writes work for this many election timeouts, a node must claim to lead. */
 #define LEADERLESS_TIMEOUTS 4u
 
 /* An admin request has this many election timeouts to work in a smoke run. */
@@ -13,6 +12,7 @@
 
 /* --- the leader ----------------------------------------------------------- */
 
+/* Suspects the leader's pattern if writes work while no node claims to lead. */
 static void check_no_leader(struct program_node *node, uint64_t now_us)
 {
     if (node->served->writes == 0 || node->claim.leads ||
@@ -58,6 +58,7 @@ static void check_many_leaders(struct program_node *node)
     }
 }
 
+/* Reads the output's "claim" into `node->claim`. */
 static void take_lead(const struct program_output *output,
                       const struct sim_json_value *value)
 {

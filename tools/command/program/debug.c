@@ -1,5 +1,5 @@
-/* The process of a program is not in the terminal's foreground, so raftsim
- * prints and reads for its debugger, or starts gdb for it. */
+/* Supports `replay --debug`. A node's process is not in the terminal's
+ * foreground, so raftsim relays the I/O of its debugger, or starts gdb. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -13,15 +13,13 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/program/internal.h"
 
-/* A command that the user types may run for any time. This much still fits the
- * milliseconds of poll(). */
+/* The step's time limit while debugging, in seconds: two weeks. */
 #define DEBUG_TIMEOUT_S (14u * 24 * 3600)
 
 #define PROMPT_PREFIX "[\"debugger\""
 #define GDB_PREFIX "[\"gdb\""
 
-/* This is the process group of the node that has stopped, or 0. It is global,
- * because a signal handler has no parameter for it. */
+/* The process group of the stopped node, or 0, for the signal handler. */
 static volatile sig_atomic_t stopped_group;
 
 /* Ends the program too, because what the user has typed may never return. */

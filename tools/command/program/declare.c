@@ -1,4 +1,5 @@
-/* Reads what a program declares in its first output. */
+/* Reads the declaration of a program (a node in a child process): the features,
+ * limits and storage that its first output lists. keys.c explains the keys. */
 #include <stdio.h>
 #include <string.h>
 
@@ -13,6 +14,7 @@
 #define MAX_TIMEOUT_US INT64_C(3600000000)
 #define MAX_MIN_NODES 9u
 
+/* A word in a declared list, and the bit that it stands for. */
 struct flag {
     const char *name; /* NULL ends a list. */
     uint32_t bit;
@@ -115,6 +117,7 @@ uint32_t program_declarable(const struct sim_node_type *type)
     return sum & ~program__of(type)->not_offered;
 }
 
+/* Sets the traits of a program that shows none of its Raft state. */
 static void take_black_box(const struct declaration *in)
 {
     struct program *program = in->program;
@@ -139,6 +142,7 @@ static void take_black_box(const struct declaration *in)
     }
 }
 
+/* Reads "shows": the parts of its Raft state that its outputs have. */
 static void take_shown(const struct declaration *in)
 {
     struct program *program = in->program;
@@ -321,6 +325,7 @@ static void take_name(const struct declaration *in)
     }
 }
 
+/* Reads "substituted" and "binary", which describe the program's build. */
 static void take_build(const struct declaration *in)
 {
     FIELDS_FOR_EACH (item, in->json, in->object, "substituted") {

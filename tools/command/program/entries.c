@@ -1,4 +1,4 @@
-/* Reads the log entries that a program prints, and encodes their members. */
+/* Parses the log entries that a node's process prints; encodes memberships. */
 
 #include "sim/base/memory.h"
 #include "tools/command/program/internal.h"

@@ -1,4 +1,4 @@
-/* Recognises the line in which a program's runtime states an error. */
+/* Finds the error in the stderr of a node that runs as a child process. */
 #ifndef TOOLS_ERROR_LINE_H
 #define TOOLS_ERROR_LINE_H
 

@@ -1,6 +1,5 @@
-/* Reads typed values from the JSON that a program prints. A member that is
- * required and missing, or has another type, is noted as a problem of `json`.
- */
+/* Reads typed values from the JSON that a node's process prints. A wrong type,
+ * or a missing required member, is recorded as a problem in `json`. */
 #ifndef TOOLS_PROGRAM_FIELDS_H
 #define TOOLS_PROGRAM_FIELDS_H
 
@@ -13,6 +12,8 @@ const struct sim_json_value *fields_get(const struct sim_json *json,
                                         const struct sim_json_value *object,
                                         const char *name);
 
+/* Returns a member, even a null. Notes a problem and returns NULL without
+ * it. */
 const struct sim_json_value *fields_require(struct sim_json *json,
                                             const struct sim_json_value *object,
                                             const char *name);
@@ -28,7 +29,7 @@ const struct sim_json_value *fields_first(struct sim_json *json,
              fields_first(json, object, name);                                 \
          (item) != NULL; (item) = sim_json_next(json, item))
 
-/* Returns a member that is a whole number from 0 on, or 0 if it is not. */
+/* Returns a required member that is an integer of at least 0, or else 0. */
 uint64_t fields_number(struct sim_json *json,
                        const struct sim_json_value *object, const char *name);
 
@@ -37,19 +38,21 @@ uint64_t fields_number_or(struct sim_json *json,
                           const struct sim_json_value *object, const char *name,
                           uint64_t fallback);
 
-/* Returns the number of a node, or 0, also for NULL. A number above `n_nodes`
- * is left to the simulator. */
+/* Returns a node's id, or 0 for NULL or a bad value. `n_nodes` is only for the
+ * error message: the simulator checks the upper bound. */
 uint32_t fields_node(struct sim_json *json, const struct sim_json_value *value,
                      uint32_t n_nodes);
 
+/* Returns a required member that is a boolean, or else false. */
 bool fields_boolean(struct sim_json *json, const struct sim_json_value *object,
                     const char *name);
 
-/* Does the same, but returns false if the member is missing. */
+/* As fields_boolean(), but a missing member is false, and not a problem. */
 bool fields_is_true(struct sim_json *json, const struct sim_json_value *object,
                     const char *name);
 
-/* Returns a string that is not empty, or NULL. `value` may be NULL. */
+/* Returns a non-empty string, or NULL. `value` may be NULL. For any other
+ * value, the problem says that it is not `what`, and gives the `advice`. */
 const char *fields_string(struct sim_json *json,
                           const struct sim_json_value *value, const char *what,
                           const char *advice);
@@ -61,11 +64,11 @@ const char *fields_top_text(const struct sim_json *json, const char *name);
 size_t fields_find_choice(const char *word, const char *const *choices,
                           size_t n);
 
-/* Does the same for a value, but notes a problem and returns 0 for any other.
- */
+/* Does the same for a value, but notes a problem and returns 0 if unknown. */
 size_t fields_choice(struct sim_json *json, const struct sim_json_value *value,
                      const char *const *choices, size_t n);
 
+/* Reads "ok", "unknown" or "refused", as fields_choice() does. */
 enum sim_outcome fields_outcome(struct sim_json *json,
                                 const struct sim_json_value *value);
 

@@ -1,5 +1,4 @@
-/* Collects what a kit or raftsim has assumed about a program, for the verdict.
- */
+/* Collects guesses: assumptions about the user's Raft that verdicts print. */
 #include <stdlib.h>
 #include <string.h>
 

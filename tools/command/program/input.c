@@ -1,4 +1,4 @@
-/* This file writes the lines that a program gets. */
+/* Writes the simulator's inputs as lines of JSON for a node's process. */
 #include "sim/base/memory.h"
 #include "sim/node/set_json.h"
 #include "tools/command/program/internal.h"
@@ -95,6 +95,7 @@ static void put_snapshot(struct sim_json_writer *line,
     sim_json_close_object(line);
 }
 
+/* Writes the durable state: term, vote, snapshot and log. */
 static void put_image(struct program_node *node, const struct sim_image *image)
 {
     struct sim_json_writer *line = &node->line;
@@ -129,6 +130,7 @@ static void put_data(struct sim_json_writer *line,
     sim_json_close_object(line);
 }
 
+/* Writes the keys of "start" that only a program with a declaration gets. */
 static void put_declared(struct program_node *node,
                          const struct sim_program_start *start)
 {
@@ -204,6 +206,7 @@ static void put_id(struct program_node *node, const struct sim_input *input)
     }
 }
 
+/* Writes the keys that are specific to the input's kind. */
 static void put_keys(struct program_node *node, const struct sim_input *input)
 {
     struct sim_json_writer *line = &node->line;

@@ -1,6 +1,10 @@
-/* The functions that the files of this module share, by the file that has them.
- * An output is the line that a program prints for an input. A function that
- * "takes" a key reads it from the output, and passes it on to the simulator. */
+/* Internal interface of the adapter for programs: Raft nodes that run as child
+ * processes, and print a JSON line (an output) for each input line. To "take" a
+ * key is to read it from the output and pass it on to the simulator.
+ *
+ * A kit makes a program of an ordinary Raft, with the help of the user's file,
+ * which says how to drive that Raft. A smoke run is a run without faults, which
+ * checks a suspected part of that file (suspicion.h). */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
 #define TOOLS_PROGRAM_INTERNAL_H
 
@@ -8,10 +12,10 @@
 #include "tools/command/program/fields.h"
 #include "tools/command/program/state.h"
 
-/* Java needs a second to start even on an idle machine. */
+/* Default time limit of a step, in seconds. It allows for Java's start. */
 #define PROGRAM_STEP_TIMEOUT_S 20u
 
-/* A configuration has this size, in an entry and first in a snapshot's meta. */
+/* Size of an encoded membership, in an entry or a snapshot's metadata. */
 #define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES
 
 /* An output while it is read. */
@@ -28,12 +32,13 @@ struct program_output {
 struct sim_entry program__read_entry(const struct program_output *output,
                                      const struct sim_json_value *value);
 
-/* Reads what a message is about. */
+/* Parses the kind, term and other Raft fields of a message. */
 void program__read_message(struct sim_json *json,
                            const struct sim_json_value *value,
                            struct sim_message *message);
 
-/* These functions implement those of struct sim_node_type. */
+/* For struct sim_node_type: they parse a message, class it as "other", describe
+ * it for a trace, and encode and decode a membership. */
 void program__classify(const uint8_t *bytes, size_t size,
                        struct sim_message *message);
 void program__classify_nothing(const uint8_t *bytes, size_t size,
@@ -46,28 +51,27 @@ bool program__read_members(const uint8_t *bytes, size_t size,
 
 /* --- program.c, node.c and start.c ---------------------------------------- */
 
-/* The only type of which nodes can be created: create() has no parameter that
- * could lead to another. */
+/* The program loaded last, whose nodes create() makes. */
 extern struct program *program__latest;
 
-/* The functions of each type, and its traits before its declaration. */
+/* Initial values of each program's `type` and `traits`. */
 extern const struct sim_node_type program__functions;
 extern const struct sim_program program__traits;
 
 /* Returns the type's program, or a zeroed one if it is not a program. */
 struct program *program__of(const struct sim_node_type *type);
 
-/* Handles the input, and asks the program if that is needed. */
+/* Handles the input, and sends it to the program unless raftsim answers it. */
 void program__take_input(struct program_node *node,
                          const struct sim_input *input);
 
-/* Asks with a "start" that any program can answer. A program that fails here
- * declares nothing, and program_check_start() says what is wrong with it. */
+/* Starts the program to read its declaration. Returns false if that is refused;
+ * a program that fails to answer just declares nothing. */
 bool program__ask_declaration(struct program *program);
 
 /* --- claims.c ------------------------------------------------------------- */
 
-/* Takes what a node that hides its state says in "claim" and "orders". */
+/* Takes "claim" (whether it leads) and "orders" (results of admin requests). */
 void program__take_claims(const struct program_output *output);
 
 /* --- commands.c ----------------------------------------------------------- */
@@ -93,7 +97,7 @@ uint32_t program__first_command(const struct program_node *node,
  * an "error", prints it on stderr and returns false. */
 bool program__take_declaration(struct program *program, const char *line);
 
-/* Adds a guess for the verdict, unless it is known. */
+/* Records an assumption for the verdict to print, unless it is recorded. */
 void program__add_guess(struct program *program, const char *text);
 
 /* Adds the "guesses" of a declaration or an output. */
@@ -102,22 +106,24 @@ void program__take_guesses(struct program *program, struct sim_json *json,
 
 /* --- input.c: each writes `node->line` ------------------------------------ */
 
-/* Without `start`, the line asks what the program declares. */
+/* Writes the input "start". If `start` is NULL, it asks for the declaration. */
 void program__put_start(struct program_node *node,
                         const struct sim_program_start *start);
+
+/* Writes any other input. It does nothing for a start. */
 void program__put_input(struct program_node *node,
                         const struct sim_input *input);
 
 /* --- calls.c -------------------------------------------------------------- */
 
-/* Sends `node->line`, serves the calls that follow, and gives the output.
+/* Sends `node->line`, serves the system calls that follow, and sets `*output`.
  * Returns false after a failure, with the reason in `node->child.problem`. */
 bool program__exchange(struct program_node *node, char **output);
 
 /* Adds the pending events of the node's kernel to `node->line`. */
 void program__put_events(struct program_node *node);
 
-/* Adds the key "file" to an input, if the calls on one are foreseen. */
+/* Adds "file" to an input: predicted results of writes and syncs of a file. */
 void program__put_file(struct program_node *node);
 
 /* --- debug.c -------------------------------------------------------------- */
@@ -145,29 +151,33 @@ bool program__print_error(const struct program *program,
 
 /* --- suspicion.c ---------------------------------------------------------- */
 
-/* A read that uses the wrong key, or returns a refusal as a value, still works
- * now and then. */
+/* This many reads must return a value before reads count as working, because a
+ * wrongly written read still works now and then. */
 #define PROGRAM_PROVING_READS 16u
 
 /* The protocol's name of each part. */
 extern const char *const program__part_names[PROGRAM_PARTS];
 
-/* Records a suspicion, unless the part has worked in this run. */
+/* Records that this part of the user's file may be wrong, unless it has worked
+ * in this run. The text is printed if a smoke run fails too. */
 void program__suspect(struct program_node *node, enum program_part part,
                       const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Asks for a smoke run of the part, which has to find a mistake itself. */
+/* Asks for a smoke run of the part, without a suspicion to report. */
 void program__ask_smoke_run(const struct program_node *node,
                             enum program_part part);
 
-/* Prints a mistake that is certain, and ends the process. */
+/* Prints a certain mistake in the user's file, and exits with code 2. */
 void program__refuse_file(struct program_node *node, const char *problem);
 
-/* These call program__suspect() before a change, and for the key "doubt". */
+/* Suspects that the user's file hides membership changes, until one shows. */
 void program__suspect_change(struct program_node *node);
+
+/* Calls program__suspect() if the output has a kit's suspicion, "doubt". */
 void program__take_suspicion(struct program_node *node, struct sim_json *json);
 
+/* Returns whether this process makes the smoke run that tests `part`. */
 bool program__is_smoke_run_of(const struct program *program,
                               enum program_part part);
 
@@ -176,44 +186,44 @@ void program__note_smoke_pass(const struct program_node *node);
 
 /* --- view.c and roles.c --------------------------------------------------- */
 
-/* Takes the role, the term, the vote and the log, as far as they count. With
+/* Takes the role, term, vote and log, except half-made changes (view.c). With
  * `shows_variables`, it takes the commit index too. */
 void program__take_view(const struct program_output *output);
 
-/* Returns the commit index that counts while the node shows `commit`. */
+/* Returns `commit`, or the previous index if a thread may be in mid-change. */
 uint64_t program__commit_that_counts(const struct program_node *node,
                                      uint64_t commit);
 
-/* Refuses the file if a node has the name that was taken to mean the leader
- * without an election. */
+/* Reports a mistake in the user's file if a node in the state `now` has,
+ * without an election, a role name that was guessed to mean leader. */
 void program__check_leader_name(struct program_node *node,
                                 struct node_state now);
 
-/* Finds the role that a Raft's own name for it means. Returns false if there is
- * none. */
+/* Guesses `*role` from a name such as "StateLeader". False if it cannot. */
 bool program__role_named(const char *text, enum sim_role *role);
 
-/* Replies in `node->line` and returns true if the line asks for a role. */
+/* If the program's line is a query such as ["role","StateLeader"], writes
+ * ["leader"], or [] if unknown, to `node->line`, and returns true. */
 bool program__answer_role_query(struct program_node *node, const char *line);
 
 /* --- log.c ---------------------------------------------------------------- */
 
-/* Without a log, each skipped index counts as an entry of the node's own. */
+/* Limit on the entries that raftsim fills in for indexes that it never saw. */
 #define PROGRAM_MAX_SKIPPED 1000u
 
-/* Begins an incarnation with the log on a disk that raftsim keeps. */
+/* Fills raftsim's copy of the log from the disk image at a node's start. */
 void program__load_log(struct program_node *node,
                        const struct sim_image *image);
 
 bool program__are_same_entries(const struct sim_entry *a,
                                const struct sim_entry *b);
 
-/* The index has to be within the log, or 0. */
+/* Returns the term and index of an entry. `index` is within the log, or 0. */
 struct sim_position program__position_of(const struct program_log *log,
                                          uint64_t index);
 
-/* Adds "snapshot", "truncate" and "append" to the log's change. Returns whether
- * there is a change now. */
+/* Adds "snapshot", "truncate" and "append" to the pending `log.change`. Returns
+ * whether a change is pending now. */
 bool program__read_change(const struct program_output *output);
 
 /* Drops the change's first entries, as far as the log already has them. */
@@ -225,13 +235,13 @@ bool program__installs(const struct program_log *log);
 /* Returns the term of the entry that a trimmed change follows, or 0. */
 uint64_t program__term_before(const struct program_log *log);
 
-/* Makes the change, and forgets it. */
+/* Applies the pending change to the log, and clears it. */
 void program__take_change(const struct program_output *output);
 
-/* Appends an entry to the copy and to the step's write. */
+/* Appends an entry to raftsim's copy of the log, and to the step's write. */
 void program__append(struct program_node *node, const struct sim_entry *entry);
 
-/* Returns the state after the entry at `index`. `node->answers` owns it. */
+/* Returns the state machine's image at `index`. `node->answers` owns it. */
 const uint8_t *program__image_at(struct program_node *node, uint64_t index,
                                  size_t *size);
 
@@ -244,7 +254,7 @@ void program__write_snapshot(struct program_node *node);
 void program__take_snapshot_without_log(const struct program_output *output,
                                         bool is_final);
 
-/* Returns all that the output for "start" showed, and drops its write. */
+/* Returns the state that the node recovered, and drops the start's write. */
 struct sim_image program__recovered(struct program_node *node);
 
 void program__free_log(struct program_node *node);
@@ -257,13 +267,13 @@ void program__take_applied(const struct program_output *output);
 /* Applies the log's entries up to the index, and its snapshot before them. */
 void program__apply_up_to(struct program_node *node, uint64_t index);
 
-/* Ends a step, in place of sim_answers_end(). */
+/* Ends a step: fills `outputs`, and updates the visible commit index. */
 void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 
 /* --- reply.c -------------------------------------------------------------- */
 
-/* Gives `response` the value of a result that is the OK of a read. `key` is the
- * hash of the key that was asked for. */
+/* Sets the value in `response` from the `result` of a successful read. `key` is
+ * the hash of the key that was read. */
 void program__take_read_value(const struct program_output *output,
                               const struct sim_json_value *result, uint64_t key,
                               struct sim_output *response);
@@ -272,21 +282,23 @@ void program__take_read_value(const struct program_output *output,
 void program__take_failure(const struct program_output *output,
                            const struct sim_json_value *result, bool is_read);
 
-/* Calls program__suspect() with the last failures beside their patterns. */
+/* Calls program__suspect(), quoting the last failed reads or writes. */
 void program__suspect_replies(struct program_node *node, enum program_part part,
                               bool of_reads, const char *problem);
 
-/* Implements `review_replies` of struct sim_program. */
+/* Before a stall is reported, asks for smoke runs of failing reads or writes.
+ * Returns the patterns that the last failed reply did not fit, or "". */
 const char *program__review_replies(struct sim_node *base, bool of_reads);
 
-/* Returns a string for people as one short line, which lasts as long as the
- * step's outputs do. It is empty for NULL and for any other value. */
+/* Returns a JSON string shortened to one line, which `node->answers` owns. It
+ * is empty for NULL and for any other value. */
 const char *program__one_line(const struct program_output *output,
                               const struct sim_json_value *value);
 
 /* --- service.c ------------------------------------------------------------ */
 
-/* Returns whether the input is a write or a read for the program's service. */
+/* Returns whether the input is a call: a client's write or read that the
+ * program's own key-value service answers. */
 bool program__is_call(const struct sim_input *input);
 
 /* Adds the response to a call to the step's outputs. */
@@ -306,17 +318,16 @@ void program__take_results(const struct program_output *output);
 
 /* --- backlog.c ------------------------------------------------------------ */
 
-/* Refuses a call without asking, and returns true, if the node is overloaded
- * and has not finished the client's previous call. */
+/* Refuses a call itself, and returns true, if the node is overloaded and has
+ * not finished the client's previous call. */
 bool program__shed_call(struct program_node *node,
                         const struct sim_input *input);
 
-/* Returns whether the input is a command that is accepted without asking. */
+/* Returns whether the input is a retry that a backlogged leader is spared. */
 bool program__skips_repeat(struct program_node *node,
                            const struct sim_input *input);
 
-/* Notes any other input after its output. A program that declares nothing gets
- * every repetition. */
+/* Counts a command that the leader has accepted, to recognise its retries. */
 void program__note_command(struct program_node *node,
                            const struct sim_input *input);
 

@@ -1,5 +1,5 @@
-/* The keys of a declaration and of an output, each with its text for the help.
- * The readers refuse any other key. */
+/* The JSON keys that a node's process may print, in its first declaration and
+ * in each output, with their help texts. Any other key is refused. */
 #include "tools/command/program/program.h"
 
 const struct help_line program_declaration_keys[] = {

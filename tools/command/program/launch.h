@@ -1,4 +1,5 @@
-/* Turns the value of --node into the command line of a program. */
+/* Turns `word`, the value of --node, into the command line of a node that runs
+ * as a child process. A kit is the adapter for Rafts of one language. */
 #ifndef TOOLS_LAUNCH_H
 #define TOOLS_LAUNCH_H
 
@@ -16,9 +17,8 @@ enum launch_kind {
 
 enum launch_kind launch_kind_of(const char *word);
 
-/* Returns the command line, to be freed, and sets the variables
- * for programs in this process. If there is no such program, prints that on
- * stderr and returns an empty list. */
+/* Returns the command line, to be freed, and sets the environment variables
+ * that programs need. On an error, prints it and returns an empty list. */
 struct strvec launch_argv(const char *word, enum launch_kind kind);
 
 #endif

@@ -1,6 +1,6 @@
-/* Records which lines of a program's own source have code, and which of them
- * have run. The key "lines" of the protocol has the same form as that of
- * reports. A record only grows, so the order of its additions is irrelevant. */
+/* Line coverage of a Raft that runs as a child process: which source lines have
+ * code, and which have run. Its outputs and raftsim's reports have it in the
+ * same form, as "lines". The order of additions is irrelevant. */
 #ifndef TOOLS_LINES_H
 #define TOOLS_LINES_H
 
@@ -34,7 +34,7 @@ struct lines_block {
 };
 
 struct lines_count {
-    uint64_t code, ran;
+    uint64_t code, ran; /* Lines with code, and lines that have run. */
 };
 
 /* Adds the member "lines" of an object, if it has one. Whatever is wrong with
@@ -42,9 +42,10 @@ struct lines_count {
 void lines_take(struct lines *lines, struct sim_json *json,
                 const struct sim_json_value *object);
 
-/* Does the same for a report, and returns false if the member is damaged. */
+/* Does the same for a report, and returns false if the member is malformed. */
 bool lines_read(struct lines *lines, const struct cJSON *object);
 
+/* Merges `other` into `lines`. */
 void lines_add(struct lines *lines, const struct lines *other);
 
 /* Writes that member, unless the record is empty. */

@@ -1,4 +1,4 @@
-/* Reads the messages that programs send, and describes them for traces. */
+/* Parses the Raft messages of a node's process; describes them for traces. */
 #include <inttypes.h>
 #include <stdio.h>
 

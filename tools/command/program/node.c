@@ -1,4 +1,4 @@
-/* One incarnation of a node that is a program: its start, its steps and its
+/* One incarnation of a node that runs as a child process: its start, steps and
  * end, as the functions of struct sim_node_type and struct sim_program. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -200,8 +200,7 @@ static enum sim_node_status step(struct sim_node *base,
         program_settings.breakpoint->steps_made++;
     }
     if (node->has_failed) {
-        /* A start may refuse in ways that only leave its kit without a state.
-         */
+        /* After reading corrupted data, a start may fail in any way. */
         bool has_read_damage =
             node->kernel != NULL &&
             sim_kernel_damage_read(node->kernel) != NULL &&

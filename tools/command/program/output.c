@@ -1,4 +1,4 @@
-/* Reads the output of a program to one input. */
+/* Parses the JSON line that a node's process prints in answer to an input. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -18,6 +18,7 @@ static const struct sim_json_value *member(const struct program_output *output,
 
 /* --- its own data --------------------------------------------------------- */
 
+/* Reads an item of "store". With `is_joined`, it is atomic with the next. */
 static void take_change(const struct program_output *output,
                         const struct sim_json_value *value, bool is_joined)
 {
@@ -212,6 +213,7 @@ close_request(const struct program_output *output, uint64_t id)
     return &node->requests[id - 1];
 }
 
+/* Reads "ready" and "refused", which answer earlier requests. */
 static void take_late_results(const struct program_output *output)
 {
     struct program_node *node = output->node;

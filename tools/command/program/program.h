@@ -1,7 +1,7 @@
-/* A node can be a program. Each incarnation then has a process, which gets a
- * line of JSON for each input and prints a line for each output. The page
- * tools/manual/protocol.md has the protocol. A kit is the part of raftsim that
- * speaks it for an ordinary Raft in Python, Go or native code. */
+/* Runs a program as a Raft node. Each incarnation is a child process, which
+ * gets a line of JSON for each input and prints one for each output. Its first
+ * output declares its abilities. The protocol is in tools/manual/protocol.md. A
+ * kit is an adapter that speaks it for a Raft in Python, Go or native code. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
 
@@ -15,23 +15,27 @@
 /* Returns the type of nodes that run `argv`, which it takes over. The program
  * is started once, to ask what it declares. The type lasts until the process
  * ends; only nodes of the last one can be created. If the declaration is
- * refused, prints why and returns NULL. `node_option` is that of --node. */
+ * refused, prints why and returns NULL. `word` is the value of --node. */
 const struct sim_node_type *program_type(const char *word, struct strvec argv);
 
 /* Starts a node of the last type once. Returns false if the program never gives
  * a valid first output, after printing its own error on stderr. */
 bool program_check_start(void);
 
-/* The check of a program that crashed begins with this. */
+/* The identifier of the failed check begins with this if a program crashed. */
 #define PROGRAM_CRASHED "contract.program_crashed"
 
 /* This follows it if the program has aborted without stating an error. */
 #define PROGRAM_ABORT "abort"
 
+/* Returns whether the type's nodes are programs. */
 bool program_is_type(const struct sim_node_type *type);
+
+/* Returns whether it is a native server, which a *.json file describes. */
 bool program_uses_native_kit(const struct sim_node_type *type);
 
-/* Declared keys of the same names (keys.c). All are zero for another type. */
+/* Whether it declares that its process can be reused, traces statements (in all
+ * steps or only the last), has a debugger, and prints its stack. */
 struct program_declared {
     bool stays_alive, watches, watches_ends, debugs, prints_stack;
     char *binary; /* Name of its build, safe to print, or NULL. */
@@ -43,7 +47,7 @@ struct program_declared program_declared(const struct sim_node_type *type);
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
     uint64_t max_command_bytes;
-    /* Defaults for a limit that is 0, which only save time. */
+    /* Soft limits that only save time: runs about size exceed them. */
     uint64_t usual_commands, usual_value_bytes;
 };
 
@@ -56,12 +60,12 @@ struct program_limits program_limits(const struct sim_node_type *type);
  * The list is empty for a type that is not a program. */
 const struct strvec *program_substituted(const struct sim_node_type *type);
 
-/* Returns a sentence for each guess that was made about the program: by its
- * build, and in the runs since the last call of program_forget_guesses(). */
+/* Returns a sentence for each guess, an assumption about the program: from its
+ * declaration, and from the runs since program_forget_guesses(). */
 const struct strvec *program_guesses(const struct sim_node_type *type);
 void program_forget_guesses(const struct sim_node_type *type);
 
-/* Ignores what follows ": ", because that part may have values of a run. */
+/* Compares two guesses up to ": ", because the rest may vary by run. */
 bool program_is_same_guess(const char *a, const char *b);
 
 /* Returns the line coverage since the last call, to be cleared. */
@@ -71,13 +75,13 @@ struct lines program_take_lines(const struct sim_node_type *type);
  * protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
-/* Returns whether the Go kit drew from one stream in this machine version. */
+/* Whether the Go kit had a single random stream in this simulator version. */
 #define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
 
 /* Ends the processes that wait for another run. exit() does that, too. */
 void program_end_idle_processes(void);
 
-/* Asks programs what their statements do in some steps. Derive from it. */
+/* Callbacks that trace a program's statements in some steps. Derive from it. */
 struct program_tracer {
     /* Returns whether to trace the input that the node is about to get. */
     bool (*wants)(struct program_tracer *self, uint32_t node);
@@ -104,7 +108,7 @@ struct program_breakpoint {
 extern struct program_settings {
     bool shows_errors;  /* Whether their standard error is passed on. */
     bool reports_hangs; /* Whether an endless step fails only its run. */
-    uint64_t timeout_s; /* A limit on each step below the usual one, or 0. */
+    uint64_t timeout_s; /* A lower time limit for each step, or 0. */
     struct program_tracer *tracer; /* For a program that "watches", or NULL. */
     /* For a program that "debugs", or NULL. The debugger uses standard input
      * and output, and if the user quits, this process ends. */
@@ -115,8 +119,7 @@ extern struct program_settings {
 extern const struct help_line program_declaration_keys[];
 extern const struct help_line program_output_keys[];
 
-/* A program that hides its state can have these features, if it says when it
- * leads. */
+/* The features open to a program that hides its state but reports leading. */
 #define PROGRAM_ADMIN_FEATURES                                                 \
     ((uint32_t)(SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER |                 \
                 SIM_FEATURE_MEMBERS))

@@ -1,5 +1,6 @@
-/* Guesses which role a Raft's own name for it means, such as "StateLeader", and
- * tests the guess against the node's elections. */
+/* Maps a Raft implementation's own name for a role, such as "StateLeader", to
+ * raftsim's role, and checks that guess against the node's elections. "Your
+ * file" in errors is the user's file that connects the Raft to raftsim. */
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,6 +11,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/program/internal.h"
 
+/* Returns whether `word` ends right before `found`, a position in `name`. */
 static bool is_after(const char *name, const char *found, const char *word)
 {
     size_t size = strlen(word);
@@ -17,7 +19,8 @@ static bool is_after(const char *name, const char *found, const char *word)
            strncmp(found - size, word, size) == 0;
 }
 
-/* Returns whether the name, of small letters only, says that a node leads. */
+/* Returns whether the lower-case `name`, with "lead" or "master" at `found`,
+ * means the leader, unlike "leaderless" or "notleader". */
 static bool means_leader(const char *name, const char *found)
 {
     return strstr(found, "less") == NULL && !is_after(name, found, "no") &&
@@ -27,8 +30,8 @@ static bool means_leader(const char *name, const char *found)
 
 bool program__role_named(const char *text, enum sim_role *role)
 {
-    /* The first sign that a name contains decides. A name that mentions the
-     * leader beside another role is that of the other role. */
+    /* The first hint whose `part` is in the name decides, so a name with both
+     * "lead" and another role means the other role. */
     static const struct {
         const char *part;
         enum sim_role role;
@@ -63,8 +66,8 @@ bool program__role_named(const char *text, enum sim_role *role)
     return is_known;
 }
 
-/* Notes the role that a name was taken for. A name may end with values, as in
- * "Leader { term: 3 }", which are left out. */
+/* Records the guess that the name `text` means `role`. Values at its end, as in
+ * "Leader { term: 3 }", are left out. */
 static void note_role_name(struct program_node *node, const char *text,
                            enum sim_role role)
 {
@@ -111,10 +114,8 @@ bool program__answer_role_query(struct program_node *node, const char *line)
     return true;
 }
 
-/* Tests a name that was taken to mean the leader, when a node first uses it.
- * Followers may be called "awaiting_leader", and would then seem to lead
- * without an election. The name that the Raft's elected leaders have is never
- * blamed. */
+/* Followers called "awaiting_leader" would seem to lead without an election.
+ * The name that the Raft's elected leaders have is never blamed. */
 void program__check_leader_name(struct program_node *node,
                                 const struct node_state now)
 {

@@ -1,4 +1,4 @@
-/* The writes and reads that a program's own service answers.
+/* Clients' writes and reads ("calls") that a node's own service answers.
  *
  * The value of a write is its whole command. So each value is unique, a program
  * that shows its log can name the value as the entry's command, and a value
@@ -11,9 +11,9 @@
 #include "sim/model/kv.h"
 #include "tools/command/program/internal.h"
 
-/* A kind of call is written wrongly if it has never worked in the run, and has
- * gone wrong so often at one node. Empty reads end a run with a violation, so
- * they have to be noticed within the shortest scenario. */
+/* The user's file is suspected if a kind of call has never worked in the run,
+ * and has failed this often at one node. Empty reads must also last this many
+ * election timeouts, which fits the shortest scenario. */
 #define SUSPECT_CALLS 3u
 #define EMPTY_TIMEOUTS 2u
 
@@ -122,6 +122,7 @@ static void check_write_kind(struct program_node *node,
     }
 }
 
+/* Returns whether a write of the key was answered with OK before that time. */
 static bool has_acknowledged(const struct program_node *node, uint64_t key,
                              uint64_t before_us)
 {

@@ -1,5 +1,5 @@
-/* Starts a program outside any run, to learn what it declares and whether it
- * starts at all. */
+/* Starts a program (a node in a child process) outside any run, to learn what
+ * it declares and whether it starts at all. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <stdio.h>
@@ -19,8 +19,7 @@ static struct sim_node_options default_options(uint32_t id, uint32_t n_nodes)
                                      .max_entries_per_message = 64};
 }
 
-/* Returns the started kernel of one of `*kernels`, for a start outside a run.
- */
+/* Creates `*kernels`, and returns the node's started kernel among them. */
 static struct sim_kernel *lone_kernel(const struct sim_node_options *options,
                                       struct sim_kernels **kernels)
 {

@@ -1,5 +1,5 @@
-/* What raftsim knows of a program, and of each node that runs it. A name in
- * quotation marks is a key of the protocol (tools/manual/protocol.md). */
+/* State of a program (a Raft that runs as a child process), and of each of its
+ * nodes. A quoted name is a key of the protocol (tools/manual/protocol.md). */
 #ifndef TOOLS_PROGRAM_STATE_H
 #define TOOLS_PROGRAM_STATE_H
 
@@ -15,7 +15,7 @@
 #define PROGRAM_SPEED UINT64_C(1024)
 
 #define PROGRAM_ROLE_NAME_SIZE 48u
-#define PROGRAM_QUOTED_NODES 9u
+#define PROGRAM_QUOTED_NODES 9u /* Nodes whose failed replies are kept. */
 
 /* The last reads, or writes, that failed, for error messages. */
 struct program_failures {
@@ -40,7 +40,7 @@ struct program_smoke_run {
     bool is_on;
     enum program_part part;    /* The part under test. */
     bool has_passed;           /* Whether it has worked. */
-    bool tries_length;         /* Whether all commands have one size. */
+    bool tries_length;         /* Whether it tests a size of commands. */
     uint64_t first_failure_us; /* First failure of its admin request, or 0. */
     uint64_t n_ambiguous;      /* Reads that returned several values. */
 };
@@ -120,7 +120,7 @@ struct program_log {
     char *data;
     uint64_t applied;                           /* Last applied index. */
     uint64_t reported_commit, reported_applied; /* As the outputs gave them. */
-    uint64_t pending_restore; /* Index of one that awaits its snapshot, or 0. */
+    uint64_t pending_restore; /* Index of a deferred restore, or 0. */
     uint64_t restored;        /* Index of the last restore. */
     /* Whether it has applied, or restored, `wrong_index` out of order. */
     bool is_out_of_order, is_wrong_restore;
@@ -129,7 +129,7 @@ struct program_log {
     uint64_t machine_index;            /* and the last entry applied to it. */
 };
 
-/* This is more than usually wait. A command without a slot counts as new. */
+/* Size of the hash table of commands. One without a slot counts as new. */
 #define PROGRAM_COMMAND_SLOTS 256u
 
 /* The commands that a leader has accepted in its term, and not applied. */
@@ -143,6 +143,7 @@ struct program_repeats {
     } commands[PROGRAM_COMMAND_SLOTS];
 };
 
+/* The role, term and vote that one output shows. */
 struct node_state {
     enum sim_role role;
     uint64_t term;
@@ -157,11 +158,11 @@ struct program_view {
      * thread that raised the term may still be about to change it. */
     bool has_old_role, has_old_vote;
     bool has_same_vote; /* Whether the vote is as before the term rose. */
-    uint64_t last_old_sync, last_old_ticket; /* The latest ones at that time. */
+    uint64_t last_old_sync, last_old_ticket; /* Counters when the term rose. */
     /* Whether the node has written to the candidate of a vote that did not yet
      * count: of any such vote in this term, and of the vote in `last`. */
     bool has_sent_vote, has_sent_last_vote;
-    struct sim_unshown_votes unshown; /* Such votes of this step. */
+    struct sim_unshown_votes unshown; /* This step's uncounted votes. */
     /* A name for the leader's role that is still to be tested, or "". */
     char new_leader_name[PROGRAM_ROLE_NAME_SIZE];
 };
@@ -193,7 +194,7 @@ struct program_node {
     bool process_survives;       /* Whether the process has outlived a crash. */
     bool has_pending_start;      /* Whether the start's output awaits a step. */
 
-    /* The Raft's state, as far as it counts (view.c). */
+    /* The Raft's state, without half-made changes (view.c). */
     enum sim_role role;
     struct sim_hard_state hard_state;
     struct program_view view;
@@ -210,18 +211,18 @@ struct program_node {
 
     /* Signs of a mistake in the user's file. */
     struct program_streak empty_reads, failed_writes[SIM_WRITE_DELETE + 1];
-    uint64_t n_suspect_calls[2]; /* Calls that it may explain, by `is_read`. */
+    uint64_t n_suspect_calls[2]; /* Failed calls, by `is_read`. */
     bool has_listened;           /* Whether it has called `listen`. */
     uint32_t n_changes_asked;    /* Requests to change the members. */
     struct sim_claim claim;      /* What it has said of itself in this step. */
     char last_status[160];       /* Last status reply, for error messages. */
-    uint64_t unclaimed_since_us; /* First working write without any claim. */
+    uint64_t unclaimed_since_us; /* Since when no node claims to lead. */
 
     uint64_t now_us;     /* The program's clock at this input. */
     uint64_t day_us;     /* Offset of the time of day that it got last. */
     uint8_t *call_bytes; /* Strings of the current system call. */
     size_t call_bytes_capacity;
-    uint64_t n_tickets, n_tickets_done; /* System calls that end later. */
+    uint64_t n_tickets, n_tickets_done; /* Async syscalls begun, and ended. */
 
     struct sim_data *changes; /* This step's "store". */
     size_t n_changes, changes_capacity;

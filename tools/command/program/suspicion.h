@@ -1,8 +1,9 @@
-/* Suspected mistakes in the user's file for a kit, as data for the runner.
+/* Suspected mistakes in the user's file, which tells a kit (the adapter for one
+ * language) how to drive a Raft.
  *
- * A leader that logs no command may have been given them in the wrong form, or
- * may have good reasons to refuse. So a node only records a suspicion, and its
- * run goes on. The runner decides by a run without faults (runner/smoke.h). */
+ * A leader that logs no command may have got them in the wrong form, or may be
+ * right to refuse. So a node only records a suspicion, and its run goes on. The
+ * runner decides by a smoke run, which has no faults (runner/smoke.h). */
 #ifndef TOOLS_PROGRAM_SUSPICION_H
 #define TOOLS_PROGRAM_SUSPICION_H
 
@@ -21,7 +22,7 @@ enum program_part {
     PROGRAM_TRANSFER,
     PROGRAM_ADD,
     PROGRAM_REMOVE,
-    /* Replies that go on fitting their patterns. No kit can name this part. */
+    /* Whether replies still fit their patterns later in a run. */
     PROGRAM_LATE_REPLIES,
     PROGRAM_PARTS,
 };
@@ -53,7 +54,7 @@ uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted);
 void program_begin_smoke_run(const struct sim_node_type *type,
                              enum program_part part, uint32_t command_bytes);
 
-/* Returns whether the part has worked there, before any suspicion. */
+/* Returns whether the part has worked in the smoke run, before a suspicion. */
 bool program_has_passed_smoke_run(const struct sim_node_type *type);
 
 #endif

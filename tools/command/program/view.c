@@ -1,4 +1,4 @@
-/* Decides what the state in a program's output means.
+/* Decides which of the Raft state that a node reports counts for the checks.
  *
  * A Raft changes its term, vote, role, log and snapshot one after the other,
  * and a step can end between any two of them, because the thread waits for the
@@ -183,6 +183,7 @@ static void note_leftovers(struct program_node *node,
     view->has_old_role = view->has_old_role && !report->sent_as_leader;
 }
 
+/* Returns the reported role, or follower if that may be from an older term. */
 static enum sim_role role_that_counts(const struct program_node *node,
                                       const struct report *report)
 {
@@ -212,6 +213,7 @@ static uint32_t unfinished_vote(const struct program_view *view,
     return view->has_old_vote ? SIM_NONE : vote;
 }
 
+/* Returns the vote that the checker sees, which omits half-made changes. */
 static uint32_t vote_that_counts(const struct program_node *node,
                                  const struct report *report,
                                  enum sim_role role)
@@ -385,8 +387,7 @@ static bool is_whole_change(const struct program_node *node,
     return !shifts_old_entries(log);
 }
 
-/* Returns whether the node applies an entry that the change may have brought.
- */
+/* Returns whether the node applies an entry that the change may have added. */
 static bool applies_new_entries(const struct program_output *output)
 {
     uint64_t index = output->node->log.applied;

@@ -1,5 +1,4 @@
-/* Writes the result of `raftsim explain` as JSON. The playground links this
- * too. */
+/* Writes the result of `raftsim explain`, why a run failed, as JSON. */
 #ifndef TOOLS_EXPLAIN_JSON_H
 #define TOOLS_EXPLAIN_JSON_H
 
@@ -7,9 +6,10 @@
 #include "sim/explain/why.h"
 #include "tools/command/failure/inevitability.h"
 
-/* Writes the members that 'raftsim help explain' lists into an object that is
- * open. `path` is the file as typed. `narrative`, `remarks`, `inevitability`
- * and `repeat`, the command that repeats the run, may be NULL. */
+/* Writes the members that 'raftsim help explain' lists into the open object.
+ * `path` is the file as typed. These may be NULL: `narrative`, the steps that
+ * led to the failure; `remarks`, on what was not tested; `inevitability`, from
+ * when on it was certain; `repeat`, the command that repeats the run. */
 void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
                          const struct sim_why_story *narrative,

@@ -9,12 +9,10 @@
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
 
-/* Returns the name of one bit, or NULL. sim_feature_name() is such a function.
- */
+/* Returns the name of one bit, or NULL, as sim_feature_name() does. */
 typedef const char *bit_name(uint32_t bit);
 
-/* Write and read any set of bits as a list of names. Unknown ones are left out.
- */
+/* Write and read a set of bits as a list of names, without unknown ones. */
 void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
                    bit_name *name_of);
 uint32_t bit_names_read(const cJSON *list, bit_name *name_of);
@@ -23,7 +21,7 @@ uint32_t bit_names_read(const cJSON *list, bit_name *name_of);
  * no such feature. It is the name in JSON, except for "joint". */
 const char *features_keyword(uint32_t feature);
 
-/* Appends "members, transfer". */
+/* Appends the features' keywords, such as "members, transfer". */
 void features_add(struct sim_text *text, uint32_t features);
 
 #endif

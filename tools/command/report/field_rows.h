@@ -1,9 +1,9 @@
-/* A table lists the plain fields of a report. A row names a member of JSON
- * and the field of a struct, and says how two reports are merged in it. One
- * table describes one object of JSON, in the order in which it is written.
+/* Writes, reads and merges the plain fields of reports by tables. A row maps a
+ * JSON member to a struct's field, and says how two reports merge in it. A
+ * table describes one JSON object, in order. `owner` is the struct.
  *
- * Members that are derived from others, or that have a structure of their own,
- * have no row. The caller writes them between two calls of field_rows_put(). */
+ * Derived or nested members have no row. The caller writes them between two
+ * calls of field_rows_put(). */
 #ifndef TOOLS_FIELD_ROWS_H
 #define TOOLS_FIELD_ROWS_H
 
@@ -69,8 +69,7 @@ const struct field *field_rows_put(struct sim_json_writer *json,
                                    const struct field *rows, const void *owner,
                                    const char *stop_key);
 
-/* Writes all rows as the member `key`, or as an item of a list if it is NULL.
- */
+/* Writes all rows as the member `key`, or as a list item if `key` is NULL. */
 void field_rows_put_object(struct sim_json_writer *json, const char *key,
                            const struct field *rows, const void *owner);
 

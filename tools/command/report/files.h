@@ -10,7 +10,7 @@ struct report_files {
     const char *json, *junit;
     const char *lcov; /* Line coverage, which only `test` writes. */
     bool strict;      /* JUnit's test cases also fail if they tested nothing. */
-    bool merged;      /* One more case fails if a shard or a seed is missing. */
+    bool merged;      /* JUnit also fails if a shard or seed is missing. */
 };
 
 /* The options --json and --junit. */

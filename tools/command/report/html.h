@@ -1,5 +1,5 @@
-/* The parts that the pages of `test` and `measure` share. Such a page is one
- * file, which runs no script and loads nothing. */
+/* Helpers for the HTML reports of `raftsim test` and `raftsim measure`. Such a
+ * page is one file, which runs no script and loads nothing. */
 #ifndef TOOLS_REPORT_HTML_H
 #define TOOLS_REPORT_HTML_H
 

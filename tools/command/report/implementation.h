@@ -1,10 +1,8 @@
-/* Names the implementation that a result is about, as text and as JSON.
+/* Names the Raft implementation that a result is about, as text and as JSON.
  *
- * Two plain values say which it is, so that a report can be read without
- * loading its node: `node` is the value of --node (load/node.h), and
- * `substituted` has a text for each library that its build took in place of the
- * one that its sources ask for (program_substituted()). NULL is an empty list.
- */
+ * `node` is the value of --node. `substituted` lists the libraries that its
+ * build used in place of those that its sources ask for, and may be NULL. A
+ * guess is a sentence on something that raftsim assumed about the Raft. */
 #ifndef TOOLS_IMPLEMENTATION_H
 #define TOOLS_IMPLEMENTATION_H
 
@@ -26,12 +24,11 @@ char *implementation_describe(const char *node,
 void implementation_end_line(const char *node, const struct strvec *substituted,
                              FILE *out);
 
-/* Adds guesses (program_guesses()) to a list that only this function fills. Its
- * result does not depend on the order of the calls. */
+/* Merges `more` into `guesses`, sorted and without duplicates. */
 void implementation_join_guesses(struct strvec *guesses,
                                  const struct strvec *more);
 
-/* Prints a remark for each guess. */
+/* Prints a line "Remark: ..." for each guess. */
 void implementation_print_guesses(const struct strvec *guesses, FILE *out);
 
 /* Writes the member "substituted", unless the list is empty. */

@@ -1,7 +1,7 @@
 /* Writes JUnit's XML.
  *
- * Services compare a report with that of another commit, and find a test case
- * by its class and its name. So neither holds seeds, which may differ each
+ * CI services compare a report with that of another commit, and find a test
+ * case by its class and its name. So neither holds seeds, which may differ each
  * time. A class has one dot, because some services expect a package before it.
  * Every time is 0, because readers multiply it, and so that the same runs give
  * the same file. */
@@ -37,9 +37,9 @@ void junit_add(struct junit_suite *suite, struct junit_case one);
 void junit_add_property(struct junit_suite *suite, const char *name,
                         const char *value);
 
-/* Returns the file, to be freed, and frees the suites. Each names the
- * implementation (implementation.h). The last one gives the file its name, and
- * lists the guesses. */
+/* Returns the XML, to be freed, and frees the suites. Each suite names the
+ * implementation; the last one names the report and lists the guesses. The last
+ * three parameters are as in implementation.h. */
 char *junit_file(struct junit_suite *suites, size_t count, const char *node,
                  const struct strvec *substituted,
                  const struct strvec *guesses);

@@ -14,10 +14,8 @@
 #include "tools/command/failure/subject.h"
 #include "tools/command/runner/request.h"
 
-/* Returns the note for the scenario at `path`, if the request runs it with the
- * built-in library although its key `shrunk_with` (or NULL) names another. A
- * user who gives any other --node has chosen it, and gets a note only if the
- * request has its type and `machine_version` is not that of this raftsim. */
+/* Returns the note for a scenario that another raftsim shrank, or that runs
+ * with the built-in library although its `shrunk_with` names another Raft. */
 char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
                          const struct sim_scenario *scenario);
@@ -34,7 +32,7 @@ char *origin_of_failure(const char *node, const struct sim_node_type *type,
                         const char *program, const char *command,
                         const char *path, const struct artifact *artifact);
 
-/* Returns whichever of the two the subject has. */
+/* Calls origin_of_failure() or origin_of_scenario(), by the subject's file. */
 char *origin_of_subject(const struct subject *subject, const char *command);
 
 /* Prints a note, unless it is NULL, and frees it. */

@@ -14,10 +14,10 @@
 struct property_counts {
     uint64_t evaluated[SIM_MAX_PROPERTIES];
     uint32_t listed; /* The properties that the runs asked for. */
-    uint32_t
-        partly; /* Those for which raftsim did a part of the node's work. */
+    uint32_t partly; /* Those where raftsim did some of the node's work. */
 };
 
+/* Returns the bit of an enum sim_property in those masks. */
 static inline uint32_t property_bit(uint32_t property)
 {
     return UINT32_C(1) << property;

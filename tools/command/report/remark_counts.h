@@ -1,9 +1,8 @@
-/* The remarks (sim/base/remarks.h) of many runs of one scenario, counted for
- * each JSON pointer in it.
+/* Counts remarks over many runs of one scenario. A remark says that a part of
+ * the scenario, named by a JSON pointer, tested nothing (sim/base/remarks.h).
  *
- * Chance may leave a part out of one seed; then --strict fails only if no seed
- * did better. Any other remark fails in a single seed.
- */
+ * If chance may leave that part out, --strict fails only if every seed has the
+ * remark. Other remarks that it checks fail in a single seed. */
 #ifndef TOOLS_REMARK_COUNTS_H
 #define TOOLS_REMARK_COUNTS_H
 
@@ -20,7 +19,7 @@ struct remark_count {
     char *text;     /* Text of the remark with that seed. */
 };
 
-/* All zero is an empty one. */
+/* A zeroed struct is empty. */
 struct remark_counts {
     struct remark_count *items; /* sorted by JSON pointer, then by kind */
     size_t count, capacity;
@@ -38,9 +37,9 @@ void remark_counts_add(struct remark_counts *counts, enum sim_remark_kind kind,
 void remark_counts_add_run(struct remark_counts *counts,
                            const struct sim_remarks *remarks, uint64_t seed);
 
-/* Adds those of `other`, which has `shared` seeds in common with `counts`. The
- * sums are exact if that is none, or all of either; else they are the least
- * that they can be. Whether all seeds have a remark is always exact. */
+/* Adds the counts of `other`, which has `shared` seeds in common with `counts`.
+ * The sums are exact if they share no seed, or all of either; otherwise they
+ * are lower bounds. Whether all seeds have a remark is always exact. */
 void remark_counts_join(struct remark_counts *counts,
                         const struct remark_counts *other, uint64_t shared);
 
@@ -52,8 +51,7 @@ uint64_t remark_counts_failed(const struct remark_counts *counts,
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 
-/* Does the same with one line for all nemeses if they are many, because most do
- * not strike in a short sweep of a swarm. */
+/* Does the same, but sums up many nemeses (random faults) in one line. */
 void remark_counts_print_briefly(const struct remark_counts *counts,
                                  uint64_t runs, FILE *out);
 

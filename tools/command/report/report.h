@@ -1,4 +1,4 @@
-/* Prints the report of one run, for people and for programs. */
+/* Prints the report of one simulated run, as text or as JSON. */
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 
@@ -33,7 +33,7 @@ struct report {
     const char *repeat;                      /* Command that repeats the run. */
     const char *explain;    /* Command that explains a violation. */
     bool reads_stream;      /* Both commands read a stream, such as stdin. */
-    const char *origin;     /* Note of origin.h, or NULL. */
+    const char *origin;     /* Warning that the Raft differs, or NULL. */
     const char *saved_path; /* Path of the saved failure, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
     /* What the run did not test, or NULL if that is unknown. */
@@ -45,6 +45,7 @@ struct report {
     bool is_allowed; /* The run failed, and --allow waives that. */
 };
 
+/* Returns the command's exit code for this run, with --strict and --allow. */
 enum exit_code report_exit_code(const struct report *report);
 
 /* Returns whether a run that is as expected fails because of its remarks. */
@@ -67,10 +68,10 @@ void report_print(const struct report *report, FILE *out);
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 
-/* Prints what prevented an expectation or progress, unless that is "". */
+/* Prints "In the way: " and what blocked progress, unless `obstacle` is "". */
 void report_print_obstacle(const char *obstacle, FILE *out);
 
-/* Prints the unmet expectations, if any, in the form of `run` or `explain`. */
+/* Prints any unmet expectations; with `explains`, as `raftsim explain` does. */
 void report_print_unmet(const struct runner_outcome *outcome, bool explains,
                         FILE *out);
 
@@ -90,6 +91,7 @@ struct death_report {
     bool explains; /* The line has the form of 'raftsim explain'. */
 };
 
+/* Prints such a run as one JSON object on one line. */
 void report_print_death_json(const struct death_report *report, FILE *out);
 
 /* Writes one line on what is wrong with a run that is not as expected:
@@ -126,11 +128,12 @@ bool report_has_waits(const struct sim_result *result, uint32_t kind);
 /* Returns 1234567 as "1,234,567". */
 struct sim_quantity report_with_commas(uint64_t number);
 
-/* Prints how the two runs of a double check differ, for people. */
+/* Prints how two runs of one seed differ. With `of_programs`, the advice is for
+ * nodes that run as child processes. */
 void report_print_difference(const struct sim_difference *difference,
                              bool of_programs, FILE *out);
 
-/* Returns the same in a few lines without the heading, to be freed. */
+/* Returns that difference without the advice, to be freed. */
 char *report_difference_text(const struct sim_difference *difference);
 
 #endif

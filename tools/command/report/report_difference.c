@@ -1,4 +1,4 @@
-/* How the two runs of a double check differ. */
+/* Prints how two runs of the same seed differ, which --double-check finds. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -8,9 +8,10 @@
 #include "tools/command/report/report.h"
 #include "tools/command/runner/settings.h"
 
-/* A swarm draws more for its nemeses than a summary has room for. */
+/* With more values of nemeses (random faults), the summary only counts them. */
 #define MAX_NEMESIS_VALUES 6u
 
+/* Returns the value in the form that --set takes, to be freed. */
 static char *setting_of(const struct sim_drawn *drawn)
 {
     cJSON *value = cJSON_Parse(drawn->value);

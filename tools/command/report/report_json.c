@@ -245,6 +245,7 @@ static void put_rule_violations(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
+/* Writes the result of a replay's search for the failure in other seeds. */
 static void put_search(struct sim_json_writer *json,
                        const struct replay_search *search)
 {

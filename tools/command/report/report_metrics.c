@@ -1,4 +1,4 @@
-/* Prints the metrics of a report, with a column of labels. */
+/* Prints the metrics in the text report of one run, as labelled lines. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
-/* The result of a run as JSON: the parts that all commands share. The names of
- * the fields are released: they stay. */
+/* Writes the parts of a run's result in JSON that all commands share. The keys
+ * are released, and must not change. `name` is the key of the new member. */
 #ifndef TOOLS_RESULT_JSON_H
 #define TOOLS_RESULT_JSON_H
 
@@ -9,8 +9,7 @@
 /* Returns a literal for how the run ended: "as_expected", "contract" ... */
 const char *result_json_verdict(const struct sim_result *result);
 
-/* Writes what was violated, when and by which nodes, or null. `name` is as for
- * all of the writer's functions. */
+/* Writes which property was violated, when and by which nodes, or null. */
 void result_json_put_violation(struct sim_json_writer *json, const char *name,
                                const struct sim_result *result);
 
@@ -18,7 +17,7 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
 void result_json_put_unmet(struct sim_json_writer *json, const char *name,
                            const struct runner_outcome *outcome);
 
-/* Writes a list of what tested nothing. */
+/* Writes a list of the remarks: parts of the scenario that tested nothing. */
 void result_json_put_remarks(struct sim_json_writer *json, const char *name,
                              const struct sim_remarks *remarks);
 

@@ -14,6 +14,7 @@ enum {
     RUN_COUNTS
 };
 
+/* Each count's key in JSON, and its label in the table of `raftsim test`. */
 extern const struct run_count {
     const char *key, *label;
 } run_counts[RUN_COUNTS];
@@ -22,7 +23,7 @@ extern const struct run_count {
 void run_counts_put(struct sim_json_writer *json,
                     const struct sim_result *result);
 
-/* Returns one count of a worker's line, or of a topic in a report. */
+/* Returns the count RUN_COUNT_... from a worker's line or a report, or 0. */
 uint64_t run_counts_read(const cJSON *object, size_t index);
 
 #endif

@@ -1,9 +1,8 @@
-/* The samples of a run (sim/run/samples.h) in its line of JSON, and back.
+/* Writes and reads a run's samples, its measured waiting times, as JSON.
  *
- * The waits of one kind are a string, because a worker sends hundreds for each
- * run, and cJSON would take longer over a list than the run over its steps:
- * microseconds with spaces between them, ">" before those that are censored,
- * and "*N" behind those that came N times. */
+ * The waits of one kind are a single string, because cJSON is slow on long
+ * lists: microseconds with spaces between them, ">" before a wait that had not
+ * ended (is censored), and "*N" after one that came N times. */
 #ifndef TOOLS_SAMPLES_JSON_H
 #define TOOLS_SAMPLES_JSON_H
 
@@ -12,6 +11,7 @@
 #include "sim/base/json_write.h"
 #include "sim/run/samples.h"
 
+/* Writes the samples as an object with the key `name`. */
 void samples_json_put(struct sim_json_writer *json, const char *name,
                       const struct sim_samples *samples);
 

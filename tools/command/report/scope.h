@@ -16,7 +16,7 @@ enum {
     SCOPE_READS = 1,
     SCOPE_RESPONSES = 2, /* Its responses to clients. */
     SCOPE_STATE_MACHINE = 4,
-    SCOPE_APPLY_ORDER = 8, /* Known only after a run. */
+    SCOPE_APPLY_ORDER = 8, /* The order of applies; known after a run. */
     SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
     /* A service that reads lacks this call. Only a test's verdict says so. */
@@ -26,18 +26,17 @@ enum {
 
 struct scope {
     uint32_t untested;   /* Sum of SCOPE_... */
-    uint32_t rules_off;  /* Sum of SIM_OFF_..., the reasons for which rules are
-                            off. */
+    uint32_t rules_off;  /* Sum of SIM_OFF_...: why rules are off. */
     uint32_t declarable; /* Features that a node of this kind can declare. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
     bool claims_lead;    /* The node reports when it leads. */
     bool claims_term;    /* The node reports the term that it leads. */
 };
 
-/* Returns what holds for every run of the type. */
+/* Returns the scope that holds for every run of this node type. */
 struct scope scope_of(const struct sim_node_type *type);
 
-/* Returns the same for the verdict of a test. */
+/* Returns that scope plus SCOPE_APPENDS and SCOPE_DELETES where they apply. */
 struct scope scope_of_test(const struct sim_node_type *type);
 
 /* Returns whether runs check the nodes' state, and not only their answers. */
@@ -46,7 +45,7 @@ static inline bool scope_tests_state(const struct scope *scope)
     return (scope->untested & SCOPE_STATE) == 0;
 }
 
-/* Returns the same with what one run adds, such as that no client read. */
+/* Returns scope_of() plus what one run left untested, such as reads. */
 struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
 
@@ -61,8 +60,7 @@ const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
                         const struct sim_result *result);
 
-/* Returns the untested part of this number, counted from 0, such as "its
- * reads"; or NULL. */
+/* Returns the label of the Nth untested part, from 0, or NULL: "its reads". */
 const char *scope_untested_part(const struct scope *scope, size_t number);
 
 /* Counts the rules that are off, or those of them that are about safety. */
