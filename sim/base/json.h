@@ -164,7 +164,7 @@ bool json__scan(struct sim_json *json);
  * is that which stands at `*offset`: what it is and what to write, in a
  * sentence without its end. `*offset` is then where it begins. Else NULL.
  * (json_mistakes.c) */
-const char *json__slip(const struct sim_json *json, size_t *offset);
+const char *json__advice(const struct sim_json *json, size_t *offset);
 
 /* Notes a problem at a place of the text; `pointer` is handed over. */
 void json__note(struct sim_json *json, size_t offset, char *pointer,

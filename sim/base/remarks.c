@@ -47,7 +47,7 @@ const struct sim_remark *sim_remarks_find(const struct sim_remarks *remarks,
 }
 
 /* A remark that is shorter is formatted only once. */
-#define USUAL_SIZE 256u
+#define BUFFER_SIZE 256u
 
 void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
                      const char *pointer, const char *format, ...)
@@ -65,14 +65,14 @@ void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
         format = "this place has a remark like those before it; any others are "
                  "left out";
     }
-    char usual[USUAL_SIZE];
+    char buffer[BUFFER_SIZE];
     va_start(list, format);
-    int size = vsnprintf(usual, sizeof usual, format, list);
+    int size = vsnprintf(buffer, sizeof buffer, format, list);
     va_end(list);
     assert(size >= 0);
     char *text = sim_realloc(NULL, (size_t)size + 1, 1);
-    if ((size_t)size < sizeof usual) {
-        memcpy(text, usual, (size_t)size + 1);
+    if ((size_t)size < sizeof buffer) {
+        memcpy(text, buffer, (size_t)size + 1);
     } else {
         va_start(list, format);
         vsnprintf(text, (size_t)size + 1, format, list);

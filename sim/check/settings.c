@@ -79,7 +79,7 @@ static void check_limit(struct sim_settings *settings, enum sim_check check,
                         uint32_t id, const char *what, uint64_t number,
                         const char *key, uint64_t limit)
 {
-    if (fails(settings, number > limit)) {
+    if (is_first_violation(settings, number > limit)) {
         sim_show_number(settings->evidence, what, number);
         sim_show_number(settings->evidence, key, limit);
         checker__violate(settings->checker, check, id, SIM_NONE,
@@ -146,7 +146,7 @@ static void check_new_voters(struct sim_settings *settings,
                            2 * node->options->election_timeout_max_us;
         bool caught_up = sim_set_has(&node->members.learners, id) &&
                          (peer->has_acknowledged ? is_near : peer->is_opaque);
-        if (fails(settings, !caught_up)) {
+        if (is_first_violation(settings, !caught_up)) {
             sim_show_index(settings->evidence, "the new voter has up to",
                            peer->match_index);
             sim_show_index(settings->evidence, "it has to reach",
@@ -224,7 +224,8 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
             sim_set_add(&bound, other);
         }
     }
-    if (fails(settings, !sim_configuration_is_quorum(&node->members, &bound))) {
+    if (is_first_violation(
+            settings, !sim_configuration_is_quorum(&node->members, &bound))) {
         sim_show_duration(settings->evidence, "a lease may last", lease_us);
         sim_show_nodes(settings->evidence, "bound by it", &bound);
         checker__violate(
@@ -326,9 +327,9 @@ static void take_message(struct sim_settings *settings,
 }
 
 /* Resets what a leader knows of these nodes. */
-static void begin_with(const struct sim_settings *settings,
-                       struct settings_node *node, const struct sim_set *nodes,
-                       const struct sim_view *before)
+static void reset_peers(const struct sim_settings *settings,
+                        struct settings_node *node, const struct sim_set *nodes,
+                        const struct sim_view *before)
 {
     for (uint32_t id = 1; id <= settings->checker->n_nodes; id++) {
         if (sim_set_has(nodes, id)) {
@@ -362,12 +363,12 @@ void sim_settings_step(struct sim_settings *settings,
         struct sim_set had = sim_configuration_members(&node->members);
         struct sim_set added = sim_configuration_members(seen->members);
         added = sim_set_without(&added, &had);
-        begin_with(settings, node, &added, seen->before);
+        reset_peers(settings, node, &added, seen->before);
         take_members(settings, node, seen->members);
     }
     if (seen->after->role == SIM_LEADER && seen->before->role != SIM_LEADER) {
         struct sim_set all = sim_configuration_members(&node->members);
-        begin_with(settings, node, &all, seen->before);
+        reset_peers(settings, node, &all, seen->before);
         node->timer_us = node->now_us;
     }
     for (size_t i = 0;
@@ -389,7 +390,7 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
     sim_set_add(&node->pre_votes, id);
     bool may = node->may_campaign || !node->options->pre_vote ||
                sim_configuration_is_quorum(&node->members, &node->pre_votes);
-    if (fails(settings, !may)) {
+    if (is_first_violation(settings, !may)) {
         sim_show_tally(settings->evidence, "granted a pre-vote",
                        &node->pre_votes, &node->members);
         checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_IGNORED, id,
@@ -408,7 +409,8 @@ static void check_transfer(struct sim_settings *settings, uint32_t id,
                            uint32_t to)
 {
     uint32_t transfer_to = settings->nodes[id].transfer_to;
-    if (transfer_to != SIM_NONE && fails(settings, to != transfer_to)) {
+    if (transfer_to != SIM_NONE &&
+        is_first_violation(settings, to != transfer_to)) {
         sim_show_node(settings->evidence, "asked for", transfer_to);
         sim_show_node(settings->evidence, "told to campaign", to);
         checker__violate(settings->checker, SIM_CHECK_TRANSFER_TO_ANOTHER, id,
@@ -461,7 +463,7 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
     node->peers[to].sent_us = node->now_us;
     if (message->kind == SIM_MESSAGE_VOTE_REQUEST &&
         message->term > node->campaign_term &&
-        has(settings, SIM_FEATURE_PRE_VOTE)) {
+        has_feature(settings, SIM_FEATURE_PRE_VOTE)) {
         check_campaign(settings, from, message->term);
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
         check_transfer(settings, from, to);
@@ -474,7 +476,7 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         }
         settings__check_response(settings, from, to, message);
     } else if (message->kind == SIM_MESSAGE_VOTE_RESPONSE &&
-               has(settings, SIM_FEATURE_PRE_VOTE)) {
+               has_feature(settings, SIM_FEATURE_PRE_VOTE)) {
         settings__check_response(settings, from, to, message);
     } else if (message->kind == SIM_MESSAGE_APPEND_REQUEST &&
                message->n_entries > 0 &&

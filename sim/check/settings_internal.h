@@ -74,13 +74,15 @@ static inline bool promises(const struct sim_settings *settings, uint32_t what)
     return (settings->type->promises & what) != 0;
 }
 
-static inline bool has(const struct sim_settings *settings, uint32_t feature)
+static inline bool has_feature(const struct sim_settings *settings,
+                               uint32_t feature)
 {
     return (settings->type->features & feature) != 0;
 }
 
 /* Counts an evaluation. Returns true for the first violation of the run. */
-static inline bool fails(struct sim_settings *settings, bool is_wrong)
+static inline bool is_first_violation(struct sim_settings *settings,
+                                      bool is_wrong)
 {
     checker__count(settings->checker, SIM_SETTINGS_OBEYED);
     return is_wrong && !settings->checker->violated;

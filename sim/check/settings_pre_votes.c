@@ -52,7 +52,8 @@ void settings__check_response(struct sim_settings *settings, uint32_t id,
             response->granted && asker->is_behind && asker->unanswered > 0 &&
             (asker->fair_term == 0 || response->term > asker->fair_term);
         asker->unanswered -= asker->unanswered > 0;
-    } else if (asker->campaigns && fails(settings, !response->granted)) {
+    } else if (asker->campaigns &&
+               is_first_violation(settings, !response->granted)) {
         struct sim_evidence *evidence = settings->evidence;
         sim_show_entry(evidence, "the candidate ends with", asker->last);
         sim_show_entry(evidence, "the voter ended with", asker->own);

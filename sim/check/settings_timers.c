@@ -20,7 +20,7 @@ void settings__check_deadline(struct sim_settings *settings,
     if (!leads && node->saw_priorities) {
         most_us += 2 * options->election_timeout_min_us;
     }
-    if (fails(settings, deadline_us > node->now_us + most_us)) {
+    if (is_first_violation(settings, deadline_us > node->now_us + most_us)) {
         sim_show_duration(settings->evidence, "it sets its timer to",
                           deadline_us - node->now_us);
         sim_show_duration(settings->evidence, "allowed", most_us);
@@ -41,7 +41,7 @@ void settings__check_waited(struct sim_settings *settings, enum sim_check check,
     const struct settings_node *node = &settings->nodes[id];
     uint64_t least_us = node->options->election_timeout_min_us;
     uint64_t waited_us = node->now_us - node->heard_leader_us;
-    if (fails(settings, has_leader && waited_us < least_us)) {
+    if (is_first_violation(settings, has_leader && waited_us < least_us)) {
         sim_show_duration(settings->evidence, "since it heard its leader",
                           waited_us);
         sim_show_duration(settings->evidence, "shortest election timeout",
@@ -67,8 +67,9 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
     for (uint32_t to = sim_set_next(&members, SIM_NONE);
          to != SIM_NONE && node->options->failed_allocations_ppm == 0;
          to = sim_set_next(&members, to)) {
-        if (to != id && fails(settings, node->peers[to].sent_us + interval_us <
-                                            node->timer_us)) {
+        if (to != id &&
+            is_first_violation(settings, node->peers[to].sent_us + interval_us <
+                                             node->timer_us)) {
             sim_show_duration(settings->evidence, "it sent nothing for",
                               node->timer_us - node->peers[to].sent_us);
             sim_show_duration(settings->evidence, "heartbeat interval",
@@ -100,8 +101,9 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
         node->heard = (struct sim_set){{0}};
         node->unheard_us = 0;
     }
-    if (fails(settings,
-              node->unheard_us > 3 * options->election_timeout_max_us)) {
+    if (is_first_violation(settings,
+                           node->unheard_us >
+                               3 * options->election_timeout_max_us)) {
         sim_show_tally(settings->evidence, "answered it", &node->heard,
                        &node->members);
         sim_show_duration(settings->evidence, "no majority for",
@@ -141,7 +143,7 @@ static void check_stepping_down(struct sim_settings *settings,
         }
     }
     if (seen->after->role == SIM_LEADER) {
-        if (fails(settings, hangs && !sim_set_is_empty(&others))) {
+        if (is_first_violation(settings, hangs && !sim_set_is_empty(&others))) {
             sim_show_duration(settings->evidence, "no finished write for",
                               waited_us);
             sim_show_duration(settings->evidence, "longest election timeout",
@@ -152,10 +154,10 @@ static void check_stepping_down(struct sim_settings *settings,
                 "%s, although \"check_quorum\" is on.",
                 id, sim_duration(waited_us).text);
         }
-    } else if (fails(settings, !hangs &&
-                                   sim_set_has(&node->members.voters, id) &&
-                                   sim_configuration_is_quorum(&node->members,
-                                                               &responders))) {
+    } else if (is_first_violation(
+                   settings, !hangs && sim_set_has(&node->members.voters, id) &&
+                                 sim_configuration_is_quorum(&node->members,
+                                                             &responders))) {
         sim_show_tally(settings->evidence, "answered it", &responders,
                        &node->members);
         checker__violate(
@@ -182,7 +184,7 @@ void settings__take_timer(struct sim_settings *settings,
                                    seen->node, SIM_NONE, true);
         }
     }
-    if (leads_on && has(settings, SIM_FEATURE_CHECK_QUORUM) &&
+    if (leads_on && has_feature(settings, SIM_FEATURE_CHECK_QUORUM) &&
         node->options->check_quorum &&
         (seen->kinds & sim_output_bit(SIM_OUTPUT_SEND)) != 0) {
         check_quorum(settings, seen->node);

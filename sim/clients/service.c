@@ -26,7 +26,7 @@ enum { WRITTEN, MAY_BE_EMPTY };
 
 /* A refusal that takes more than this part of the client's timeout may have
  * come after the server had logged the write. */
-#define PROMPT_PART 10u
+#define PROMPT_DIVISOR 10u
 
 void sim_clients_use_service(struct sim_clients *clients, bool reads)
 {
@@ -144,7 +144,7 @@ static void note_write(struct sim_clients *clients, struct client *client,
     bool is_refused =
         answer == SIM_ANSWER_NOT_LEADER || answer == SIM_ANSWER_LATER;
     bool is_prompt =
-        now_us - call->asked_us <= client->timeout_us / PROMPT_PART;
+        now_us - call->asked_us <= client->timeout_us / PROMPT_DIVISOR;
     if (answer == SIM_ANSWER_DONE) {
         *note = *note == MAY_BE_EMPTY ? MAY_BE_EMPTY : WRITTEN;
         if (call->writes_once) {

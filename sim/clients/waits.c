@@ -129,10 +129,11 @@ static uint64_t part_of(const struct client *client, const struct span *span,
 
 /* Keeps the client's wait in `*longest` if more of it lies in the window. A
  * wait that outlasts the window is judged again whole, so it has one reason. */
-SIM_RARE static void compare(const struct sim_clients *clients,
-                             const struct client *client,
-                             const struct span *span, uint64_t now_us,
-                             enum sim_wait_end end, struct sim_wait *longest)
+SIM_RARE static void keep_if_longest(const struct sim_clients *clients,
+                                     const struct client *client,
+                                     const struct span *span, uint64_t now_us,
+                                     enum sim_wait_end end,
+                                     struct sim_wait *longest)
 {
     uint64_t waited_us = part_of(client, span, now_us);
     bool is_same = longest->end == SIM_WAIT_GOES_ON && longest->waited_us > 0 &&
@@ -202,9 +203,10 @@ SIM_RARE static void compare_all(const struct sim_clients *clients,
             cursor->begun[kept++] = cursor->begun[i];
         }
         count(clients, client, span, now_us, end, &span->ended);
-        compare(clients, client, span, now_us, end, &span->longest);
+        keep_if_longest(clients, client, span, now_us, end, &span->longest);
         if (end != SIM_WAIT_ANSWERED) {
-            compare(clients, client, span, now_us, end, &span->unanswered);
+            keep_if_longest(clients, client, span, now_us, end,
+                            &span->unanswered);
         }
     }
     cursor->n_begun = kept;
@@ -334,8 +336,8 @@ const struct sim_wait *sim_clients_longest_wait(struct sim_clients *clients,
     struct span *span = &clients->waits->spans[watched];
     for (uint32_t i = 0; i < clients->count; i++) {
         if (clients->items[i].wait.waits) {
-            compare(clients, &clients->items[i], span, now_us, SIM_WAIT_GOES_ON,
-                    &span->longest);
+            keep_if_longest(clients, &clients->items[i], span, now_us,
+                            SIM_WAIT_GOES_ON, &span->longest);
         }
     }
     return &span->longest;

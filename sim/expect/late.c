@@ -71,7 +71,7 @@ struct sim_phrase expect__seconds(uint64_t time_us)
                : sim_phrase("%" PRIu64 " s", time_us / 1000000);
 }
 
-static struct sim_phrase what_came(const struct late *late)
+static struct sim_phrase describe_outcome(const struct late *late)
 {
     switch (late->kind) {
     case LATE_COUNT:
@@ -112,6 +112,6 @@ void expect__add_lateness(const struct late *late, char *text, size_t size)
         when = ", when the run was continued after its end";
     }
     snprintf(text + used, size - used, "; %s at %s, %s too late%s",
-             what_came(late).text, expect__seconds(late->came_us).text,
+             describe_outcome(late).text, expect__seconds(late->came_us).text,
              by_us > 0 ? expect__seconds(by_us).text : "just", when);
 }

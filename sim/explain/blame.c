@@ -66,8 +66,8 @@ static uint64_t step_before(const struct sim_recorder *rec, uint32_t record,
 /* --- what a step did ------------------------------------------------------ */
 
 /* Returns whether the step did such a thing, and sets the change's value. */
-static bool did(const struct sim_recorder *rec, uint32_t record,
-                struct sim_state_change *change)
+static bool made_change(const struct sim_recorder *rec, uint32_t record,
+                        struct sim_state_change *change)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct sim_view was = sim_rec_view_before(rec, record);
@@ -124,7 +124,7 @@ static void add_if_done(const struct sim_recorder *rec, uint32_t record,
                         struct sim_blame *blame)
 {
     struct sim_state_change change = {.kind = kind};
-    if (did(rec, record, &change)) {
+    if (made_change(rec, record, &change)) {
         blame->changes[blame->n_changes++] = change;
     }
 }
@@ -151,8 +151,8 @@ static const struct {
     {REC_FACT_VIOLATION, SIM_STATE_CHANGE_TERM},
 };
 
-static struct sim_state_change sending(const struct sim_recorder *rec,
-                                       uint32_t number)
+static struct sim_state_change send_change(const struct sim_recorder *rec,
+                                           uint32_t number)
 {
     uint32_t first = sim_rec_sent_from(rec, rec->messages[number].made);
     return (struct sim_state_change){SIM_STATE_CHANGE_SEND, number - first};
@@ -167,7 +167,7 @@ static void add_grant(const struct sim_recorder *rec, uint32_t record,
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.granted && sent->to == vote) {
-            blame->changes[blame->n_changes++] = sending(rec, i);
+            blame->changes[blame->n_changes++] = send_change(rec, i);
             return;
         }
     }
@@ -205,7 +205,7 @@ static void add_message(const struct sim_recorder *rec, uint32_t number,
                         struct sim_blame *blame)
 {
     locate_changes(rec, rec->messages[number].made, blame);
-    blame->changes[blame->n_changes++] = sending(rec, number);
+    blame->changes[blame->n_changes++] = send_change(rec, number);
 }
 
 static void set_reply(const struct sim_recorder *rec,
@@ -288,7 +288,7 @@ static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
          at = sim_rec_get(rec, at)->before) {
         struct sim_state_change change = {.kind = lost_of(rec, at, after)};
         if (at <= first && change.kind != SIM_STATE_CHANGE_KINDS &&
-            did(rec, at, &change)) {
+            made_change(rec, at, &change)) {
             *kind = change.kind;
             first = at;
         }
@@ -488,7 +488,7 @@ static void blame_entry(const struct sim_recorder *rec, uint32_t second,
                         struct sim_blame *blame)
 {
     struct sim_state_change change = {.kind = SIM_STATE_CHANGE_APPEND};
-    if (second == REC_NONE || !did(rec, second, &change)) {
+    if (second == REC_NONE || !made_change(rec, second, &change)) {
         return;
     }
     sim_tip twin = sim_log_tree_twin(

@@ -21,7 +21,7 @@ struct field {
     int length;
 };
 
-static bool is(struct field field, const char *name)
+static bool is_named(struct field field, const char *name)
 {
     return strlen(name) == (size_t)field.length &&
            memcmp(field.name, name, (size_t)field.length) == 0;
@@ -73,7 +73,7 @@ static struct metric find_metric(const struct sim_cause *cause,
         {"until", cause->time.until_us, AS_SECONDS},
     };
     for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++) {
-        if (is(field, metrics[i].name)) {
+        if (is_named(field, metrics[i].name)) {
             return metrics[i];
         }
     }
@@ -98,20 +98,20 @@ static void add_metric(struct sim_text *text, struct metric metric)
 static void add_recorded(struct sim_text *text, const struct sim_recorder *rec,
                          const struct sim_cause *cause, struct field field)
 {
-    if (is(field, "faults")) {
+    if (is_named(field, "faults")) {
         why__add_faults(text, rec, cause->time.from_us, &cause->nodes);
-    } else if (is(field, "voters")) {
+    } else if (is_named(field, "voters")) {
         sim_rec_add_voters(
             text,
             &sim_timeline_at(&rec->timeline, cause->time.until_us)->members);
-    } else if (is(field, "round")) {
+    } else if (is_named(field, "round")) {
         struct sim_round round = sim_round_of(rec, cause->record);
         why__add_round(text, rec, &round);
     } else {
         struct why_walk walk = {.rec = rec, .current = REC_NONE};
         struct why_fact fact = {.kind = REC_FACT_COMMIT,
                                 .record = cause->record};
-        assert(is(field, "commit"));
+        assert(is_named(field, "commit"));
         why__describe(&walk, &fact, text);
     }
 }
@@ -123,26 +123,26 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
     struct metric metric = find_metric(cause, field);
     const char *choice = field.name + field.length;
     if (*choice == '?') {
-        assert(metric.name != NULL || is(field, "nodes"));
+        assert(metric.name != NULL || is_named(field, "nodes"));
         uint64_t count =
             metric.name != NULL ? metric.value : sim_set_count(&cause->nodes);
         const char *word = count == 1 ? choice + 1 : strchr(choice, '|') + 1;
         sim_text_add(text, "%.*s", (int)strcspn(word, "|}"), word);
     } else if (metric.name != NULL) {
         add_metric(text, metric);
-    } else if (is(field, "nodes")) {
+    } else if (is_named(field, "nodes")) {
         sim_rec_add_set(text, &cause->nodes);
-    } else if (is(field, "log")) {
+    } else if (is_named(field, "log")) {
         sim_text_put(text, sim_phrase_end(cause->entry).text);
-    } else if (is(field, "entry")) {
+    } else if (is_named(field, "entry")) {
         sim_text_put(text, sim_phrase_entry(cause->entry).text);
-    } else if (is(field, "way")) {
+    } else if (is_named(field, "way")) {
         add_way(text, cause);
-    } else if (is(field, "message")) {
+    } else if (is_named(field, "message")) {
         sim_text_put(text, sim_message_kind_name(cause->message));
-    } else if (is(field, "vote")) {
+    } else if (is_named(field, "vote")) {
         sim_text_put(text, why__vote_texts[cause->vote].of_many);
-    } else if (is(field, "waits")) {
+    } else if (is_named(field, "waits")) {
         sim_text_put(text, sim_wait_describe_late(cause->waits, waits));
     } else {
         add_recorded(text, rec, cause, field);
@@ -160,7 +160,7 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
              brace = strchr(rest, '{')) {
             struct field field = {brace + 1, (int)strcspn(brace + 1, "?}")};
             sim_text_add(text, "%.*s", (int)(brace - rest), rest);
-            if (!is(field, "subject")) {
+            if (!is_named(field, "subject")) {
                 add_field(text, rec, cause, field);
             } else if (i > 0 || !in_line) {
                 sim_text_add(text, "at %s, node %u ",

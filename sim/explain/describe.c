@@ -90,8 +90,8 @@ static void add_loss(struct sim_text *text, const struct sim_recorder *rec,
     }
 }
 
-static void describe_start_or_crash(const struct sim_recorder *rec,
-                                    uint32_t record, struct sim_text *text)
+static void describe_start(const struct sim_recorder *rec, uint32_t record,
+                           struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     sim_text_add(text, "%s: term %" PRIu64,
@@ -338,7 +338,7 @@ void why__describe(const struct why_walk *walk, const struct why_fact *fact,
     char room[SIM_OPERATION_TEXT_SIZE];
     switch (fact->kind) {
     case REC_FACT_START:
-        describe_start_or_crash(rec, fact->record, text);
+        describe_start(rec, fact->record, text);
         break;
     case REC_FACT_CRASH:
         describe_crash(rec, fact->record, text);

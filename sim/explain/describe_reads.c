@@ -3,7 +3,8 @@
 
 #include "sim/explain/internal.h"
 
-static void add_standing(struct sim_text *text, const struct rec_record *r)
+static void add_role_and_indexes(struct sim_text *text,
+                                 const struct rec_record *r)
 {
     sim_text_add(text,
                  " as %s in term %" PRIu64 " (committed %" PRIu64
@@ -26,7 +27,7 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
     if (asked == REC_NONE) {
         return;
     }
-    add_standing(text, r);
+    add_role_and_indexes(text, r);
     if (asked == record) {
         sim_text_add(text, " at once");
     } else {
@@ -47,5 +48,5 @@ void why__describe_read(const struct sim_recorder *rec, uint32_t record,
     const struct rec_record *r = sim_rec_get(rec, record);
     sim_text_add(text, "receives a %sread from client %u",
                  r->lease ? "lease " : "", sim_clients_number(r->tag));
-    add_standing(text, r);
+    add_role_and_indexes(text, r);
 }

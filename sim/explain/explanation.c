@@ -8,8 +8,9 @@
 #include "sim/explain/internal.h"
 
 /* Facts that are further away get no line, even where there is room. */
-#define FAR 6u
-#define FAR_FROM_VIOLATION 3u /* It applies if the path has a violation. */
+#define MAX_COST 6u
+#define MAX_COST_NEAR_VIOLATION 3u /* It applies if the path has a violation.  \
+                                    */
 
 /* --- lines ---------------------------------------------------------------- */
 
@@ -196,7 +197,7 @@ static size_t count_lines(const struct why_walk *walk, uint32_t limit)
  */
 static struct choice choose(const struct why_walk *walk, size_t max)
 {
-    uint32_t cap = walk->has_violation ? FAR_FROM_VIOLATION : FAR;
+    uint32_t cap = walk->has_violation ? MAX_COST_NEAR_VIOLATION : MAX_COST;
     struct choice choice = {0, 0, 0};
     size_t n = count_lines(walk, 0);
     if (max == 0) {
@@ -245,7 +246,7 @@ static bool takes_blame(const struct why_walk *walk,
                         const struct why_fact *fact, uint32_t cost,
                         const struct sim_why_line *broken)
 {
-    if (!fact->breaks_rule || cost > FAR_FROM_VIOLATION) {
+    if (!fact->breaks_rule || cost > MAX_COST_NEAR_VIOLATION) {
         return false;
     }
     struct sim_why_line line = {.node = SIM_NONE};

@@ -15,7 +15,7 @@ static bool crash(struct sim_injector *injector,
 static void start_again(struct sim_injector *injector, uint32_t node)
 {
     if (injector__latest(injector, SETS_DOWN, node) == NULL) {
-        injector__stay(injector, node);
+        injector__cancel_stop(injector, node);
         sim_cluster_start(injector->cluster, node);
     }
 }
@@ -27,7 +27,7 @@ static bool restart(struct sim_injector *injector,
 {
     injector__release(injector, SETS_DOWN, node);
     injector__release(injector, SETS_PAUSED, node);
-    injector__stay(injector, node);
+    injector__cancel_stop(injector, node);
     bool was_up = crash(injector, action, node);
     return sim_cluster_start(injector->cluster, node) || was_up;
 }

@@ -41,7 +41,7 @@ static const char *why_step_was_idle(const struct sim_faults *faults,
                               : sim_injector_why_idle(faults->injector, action);
 }
 
-static void remark_step(struct sim_faults *faults, uint32_t i, bool whole,
+static void remark_step(struct sim_faults *faults, uint32_t i, bool run_ended,
                         struct sim_remarks *remarks)
 {
     const struct sim_fault *fault = faults__step(faults, i);
@@ -53,7 +53,7 @@ static void remark_step(struct sim_faults *faults, uint32_t i, bool whole,
             sim_remarks_add(remarks, kind_of(fault), pointer.text,
                             "the step \"%s\" had no effect: %s", name, idle);
         }
-    } else if (whole && fault->optional) {
+    } else if (run_ended && fault->optional) {
         sim_remarks_add(remarks, SIM_REMARK_OPTIONAL, pointer.text,
                         "the optional step \"%s\" %s: %s", name,
                         sim_action_missed(&fault->action),
@@ -105,15 +105,15 @@ static void remark_nemesis(const struct sim_faults *faults, uint32_t i,
     }
 }
 
-void sim_faults_remark(struct sim_faults *faults, bool whole,
+void sim_faults_remark(struct sim_faults *faults, bool run_ended,
                        struct sim_remarks *remarks)
 {
     const struct sim_scenario *scenario = faults->cluster->scenario;
     sim_injector_judge_effects(faults->injector);
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
-        remark_step(faults, i, whole, remarks);
+        remark_step(faults, i, run_ended, remarks);
     }
-    for (uint32_t i = 0; i < scenario->n_nemeses && whole; i++) {
+    for (uint32_t i = 0; i < scenario->n_nemeses && run_ended; i++) {
         remark_nemesis(faults, i, remarks);
     }
 }

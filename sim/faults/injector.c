@@ -363,7 +363,7 @@ void sim_injector_heal(struct sim_injector *injector)
         }
     }
     for (uint32_t node = 1; node <= injector->cluster->n; node++) {
-        injector__stay(injector, node);
+        injector__cancel_stop(injector, node);
         sim_cluster_start(injector->cluster, node);
         sim_cluster_resume(injector->cluster, node);
     }

@@ -117,7 +117,7 @@ bool injector__stop(struct sim_injector *injector,
                     const struct sim_action *action, uint32_t node);
 
 /* Calls off a stop that waits for a transfer. */
-void injector__stay(struct sim_injector *injector, uint32_t node);
+void injector__cancel_stop(struct sim_injector *injector, uint32_t node);
 
 /* Notes a fault that begins, before it has a slot or has changed anything. */
 void injector__note(struct sim_injector *injector, struct active_fault *fault);

@@ -6,7 +6,7 @@
 #define TAG UINT64_MAX
 
 /* Asks a leader to transfer its leadership, and returns whether it accepts. */
-static bool hands_over(struct sim_cluster *cluster, uint32_t node)
+static bool try_transfer(struct sim_cluster *cluster, uint32_t node)
 {
     if (!sim_cluster_runs(cluster, node) || !sim_seems_to_lead(cluster, node) ||
         !sim_cluster_can(cluster, SIM_FEATURE_TRANSFER)) {
@@ -26,7 +26,7 @@ bool injector__stop(struct sim_injector *injector,
     if (injector->leaving[node] > 0) {
         return false;
     }
-    if (!hands_over(cluster, node)) {
+    if (!try_transfer(cluster, node)) {
         return sim_cluster_stop(cluster, node);
     }
     uint64_t limit_us =
@@ -40,7 +40,7 @@ bool injector__stop(struct sim_injector *injector,
     return true;
 }
 
-void injector__stay(struct sim_injector *injector, uint32_t node)
+void injector__cancel_stop(struct sim_injector *injector, uint32_t node)
 {
     injector->n_leaving -= injector->leaving[node] > 0 ? 1 : 0;
     injector->leaving[node] = 0;
@@ -61,7 +61,7 @@ void sim_injector_look(struct sim_injector *injector)
         if (limit_us > 0 &&
             (cluster->now_us >= limit_us || !sim_cluster_runs(cluster, node) ||
              !sim_seems_to_lead(cluster, node))) {
-            injector__stay(injector, node);
+            injector__cancel_stop(injector, node);
             sim_cluster_stop(cluster, node);
         }
     }
