@@ -1,4 +1,4 @@
-/* This header has the binary search of all sorted arrays. */
+/* A binary search for sorted arrays of any type. */
 #ifndef SIM_BISECT_H
 #define SIM_BISECT_H
 

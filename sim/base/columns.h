@@ -9,11 +9,12 @@
 
 #define SIM_MAX_COLUMNS 20u
 
-/* A struct that is zero except for the names has no rows. */
+/* A table that is being written. Zero it and set `names` to begin with no
+ * rows. */
 struct sim_columns {
     const char *const *names; /* at most SIM_MAX_COLUMNS, ended by NULL; outlive
                                  the columns */
-    int64_t last[SIM_MAX_COLUMNS];
+    int64_t last[SIM_MAX_COLUMNS]; /* the latest row */
     struct sim_json_writer lists[SIM_MAX_COLUMNS];
 };
 

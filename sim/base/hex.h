@@ -1,13 +1,13 @@
-/* Reads the bytes of a system call, which travel as hexadecimal digits. */
+/* Decodes hexadecimal digits into bytes. */
 #ifndef SIM_HEX_H
 #define SIM_HEX_H
 
 #include <stddef.h>
 #include <stdint.h>
 
-/* Reads pairs of digits in lower case, as far as they go, and returns their
- * number. `bytes` may be `digits`. A table is faster here than comparisons,
- * whose results the processor cannot predict. */
+/* Decodes pairs of lower-case digits into `bytes` until a pair is invalid, and
+ * returns the number of bytes. `bytes` may be `digits`. A table is faster than
+ * comparisons, which the processor cannot predict. */
 static inline size_t sim_hex_read(const char *digits, uint8_t *bytes)
 {
     static const uint8_t one_more[256] = {

@@ -1,4 +1,4 @@
-/* Many modules need these small functions on numbers. */
+/* Small inline functions on integers. */
 #ifndef SIM_NUMBERS_H
 #define SIM_NUMBERS_H
 

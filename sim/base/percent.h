@@ -1,4 +1,4 @@
-/* Formats chances and rates for people. */
+/* Formats a number in parts per million as a percentage. */
 #ifndef SIM_PERCENT_H
 #define SIM_PERCENT_H
 

@@ -20,16 +20,15 @@ enum sim_remark_kind {
     /* One run is enough to show these: */
     SIM_REMARK_NO_EFFECT,   /* "no_effect": a step that changed nothing */
     SIM_REMARK_EACH_ALONE,  /* "each_alone": a partition into single nodes */
-    SIM_REMARK_TRUE_BEFORE, /* "true_before": an expectation that an older fact
-                               fulfils */
-    SIM_REMARK_NOT_HEARD,   /* "not_heard": clients that reached no server,
-                               of the workload or of a step */
+    SIM_REMARK_TRUE_BEFORE, /* "true_before": an expectation that was met too
+                               early */
+    SIM_REMARK_NOT_HEARD,   /* "not_heard": clients that reached no server */
     /* Other seeds may do better with these: */
     SIM_REMARK_NOT_NEEDED,   /* "not_needed": healing, or a request, that had
                                 nothing to do */
-    SIM_REMARK_NEVER_STRUCK, /* "never_struck": a random fault, a rule, or
-                                leases */
-    SIM_REMARK_LEFT_OUT,     /* "left_out": a nemesis, by its "chance" */
+    SIM_REMARK_NEVER_STRUCK, /* "never_struck": a random fault, a rule or leases
+                                never took effect */
+    SIM_REMARK_LEFT_OUT,     /* "left_out": a random fault was disabled */
     /* The scenario allows these: */
     SIM_REMARK_OPTIONAL, /* "optional": a step that never happened, or changed
                             nothing */
@@ -43,7 +42,7 @@ enum sim_remark_kind {
 struct sim_remark {
     enum sim_remark_kind kind;
     char *pointer; /* where in the scenario: "/faults/2" */
-    char *text;    /* a sentence for people, without an end or a newline */
+    char *text;    /* a sentence for people, without a full stop */
 };
 
 /* All zero is an empty list. There is one remark at most for each location. */
@@ -54,8 +53,8 @@ struct sim_remarks {
 
 #define SIM_MAX_REMARKS_OF_KIND 100u
 
-/* Adds a remark with a text as for printf(), unless its location has one. After
- * the maximum of a kind, a last remark says that the others are left out. */
+/* Adds a remark with a printf() text, unless its location has one. After
+ * SIM_MAX_REMARKS_OF_KIND, a last remark says that the rest are left out. */
 void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
                      const char *pointer, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
@@ -72,8 +71,8 @@ const char *sim_remark_name(enum sim_remark_kind kind);
 
 /* Whether a remark fails a run under `--strict`. */
 enum sim_remark_weight {
-    SIM_REMARK_FAILS,    /* if it is so in one seed */
-    SIM_REMARK_MAY_FAIL, /* if it is so in all seeds: another may do better */
+    SIM_REMARK_FAILS,    /* if any seed has the remark */
+    SIM_REMARK_MAY_FAIL, /* only if all seeds have it */
     SIM_REMARK_NEVER_FAILS,
 };
 

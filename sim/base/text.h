@@ -1,4 +1,4 @@
-/* Builds text for people, and has the forms in which times are written. */
+/* A string builder, and formatting of counts and times for messages. */
 #ifndef SIM_TEXT_H
 #define SIM_TEXT_H
 
@@ -12,7 +12,7 @@
 struct sim_text {
     char *bytes;
     size_t size, capacity;
-    bool is_fixed; /* sim_text_in() sets it. */
+    bool is_fixed; /* The buffer is the caller's, and cannot grow. */
 };
 
 /* Returns an empty text in the caller's buffer of at least 4 bytes. A text that
@@ -22,7 +22,7 @@ struct sim_text sim_text_in(char *buffer, size_t capacity);
 /* Appends a string as it is. */
 void sim_text_put(struct sim_text *text, const char *string);
 
-/* Appends what printf() would print. */
+/* Append what printf() or vprintf() would print. */
 void sim_text_add(struct sim_text *text, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void sim_text_add_list(struct sim_text *text, const char *format, va_list list)

@@ -18,16 +18,16 @@ struct sim_timetable {
 
 /* A zeroed struct is a cursor before the first item. */
 struct sim_timetable_cursor {
-    uint32_t *begun; /* their numbers, ascending */
+    uint32_t *begun; /* the numbers of the items that have begun, ascending */
     size_t n_begun, capacity;
-    size_t next;
+    size_t next; /* the first row that has not begun */
 };
 
-/* Adds an item; they count from 0. Do not call it after a cursor has moved. */
+/* Adds the next item, numbered from 0. Call it before any cursor has moved. */
 void sim_timetable_add(struct sim_timetable *table, uint64_t begins);
 
-/* Lists all items that begin by `now`. Returns when the next one begins, or
- * UINT64_MAX if none does. */
+/* Adds the items that begin by `now` to `cursor->begun`. Returns when the next
+ * one begins, or UINT64_MAX if none does. */
 uint64_t sim_timetable_advance(struct sim_timetable *table,
                                struct sim_timetable_cursor *cursor,
                                uint64_t now);

@@ -9,7 +9,8 @@
 #include "sim/check/checker.h"
 #include "sim/check/evidence.h"
 
-/* The released enum sim_property has no constants for these. */
+/* Pseudo-properties without a constant in the public enum: that nodes obey
+ * their settings, and that they keep the contract of sim/node.h. */
 #define SIM_SETTINGS_OBEYED SIM_PROPERTY_COUNT
 #define SIM_CONTRACT ((enum sim_property)SIM_MAX_PROPERTIES)
 
@@ -33,8 +34,9 @@ enum sim_check sim_check_named(const char *name);
 /* Returns the property that the check belongs to, or SIM_CONTRACT. */
 enum sim_property sim_check_property(enum sim_check check);
 
-/* Returns the text by which the first release recognised the failure, or the
- * identifier if the check is newer. Several checks can share their text. */
+/* Returns the message pattern that identifies the check in failures saved by
+ * the first release, or the identifier of a newer check. Checks can share
+ * one. */
 const char *sim_check_kind(enum sim_check check);
 
 /* Returns the headline with its placeholders, or NULL if it has none. */
@@ -48,8 +50,9 @@ struct sim_evidence *sim_checker_evidence(struct sim_checker *checker);
  * one was reported already. */
 struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
 
-/* Reports that clients were not served, or not well. `check` is one of the
- * checks of Progress, and `text` is the whole sentence. */
+/* Reports a violation of Progress because clients got no answers, or bad ones.
+ * `check` is one of that property's checks, and `text` is the whole
+ * sentence. */
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
 
@@ -58,11 +61,13 @@ void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
 void sim_checker_stall_is(struct sim_checker *checker, enum sim_stall_kind kind,
                           uint32_t node);
 
-/* Returns the check that failed first. Call it only after a violation. */
+/* Returns the identifier of the failed check. Call it only after a
+ * violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
 
-/* Checks a snapshot that fits no log, and returns false after a violation. If
- * the node received it, it did so in `term`, which is 0 at a start. */
+/* Checks a snapshot whose `last` entry is in no known log, and returns false
+ * after a violation. `term` is the node's term when it got it, or 0 at a
+ * start. */
 bool sim_checker_unknown_snapshot(struct sim_checker *checker, uint32_t node,
                                   struct sim_position last, uint64_t term);
 

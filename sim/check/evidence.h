@@ -1,11 +1,11 @@
-/* Evidence: the values that a failed check or a broken rule is about, as data,
- * for pictures. The first item is what is wrong, and the others contradict
- * it.
+/* Evidence is the list of labelled values that a failed check or a broken rule
+ * is about, from which reports draw pictures. The first item is the wrong
+ * value, and the others contradict it.
  *
- * Each function that adds an item returns true, so that it can follow a
- * condition after &&. It adds nothing to NULL, or to evidence that is full.
- * Labels are literals of a few words; "it" is the node that is to blame.
- */
+ * Each sim_show_...() but sim_show_headline() adds one item. All return true,
+ * so that they can follow a condition after &&. They add nothing to NULL, or to
+ * full evidence. A label is a short literal, in which "it" is the blamed
+ * node. */
 #ifndef SIM_CHECK_EVIDENCE_H
 #define SIM_CHECK_EVIDENCE_H
 
@@ -26,7 +26,7 @@ enum sim_evidence_kind {
     SIM_EVIDENCE_HARD_STATE, /* `hard_state` */
     SIM_EVIDENCE_NODES,      /* `nodes` */
     SIM_EVIDENCE_MEMBERS,    /* `members` */
-    SIM_EVIDENCE_TALLY,      /* `nodes` count, of `members` */
+    SIM_EVIDENCE_TALLY,      /* which `nodes` of `members` count to a quorum */
     SIM_EVIDENCE_OPERATION,  /* `operation` of a client */
 };
 
@@ -53,7 +53,7 @@ struct sim_evidence_item {
 
 struct sim_evidence {
     char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
-    enum sim_stall_kind stall;
+    enum sim_stall_kind stall;        /* set for a violation of Progress */
     uint32_t count;
     struct sim_evidence_item items[SIM_MAX_EVIDENCE];
 };
@@ -67,7 +67,7 @@ SIM_RARE bool sim_show_entry(struct sim_evidence *evidence, const char *label,
 SIM_RARE bool sim_show_index(struct sim_evidence *evidence, const char *label,
                              uint64_t index);
 
-/* Adds the last entry of the log `tip`, or nothing for SIM_NO_TIP. */
+/* Adds the last entry of the log that ends at `tip`; nothing for SIM_NO_TIP. */
 SIM_RARE bool sim_show_tip(struct sim_evidence *evidence, const char *label,
                            const struct sim_log_tree *tree, sim_tip tip);
 

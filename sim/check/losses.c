@@ -1,5 +1,5 @@
-/* Disks that lose what they had reported as durable. A host promises that they
- * do not (raft/raft.h); what follows is not the nodes' fault. */
+/* Records and reports disks that lose writes that they had reported as durable.
+ * Raft does not survive that, so a later violation is not the nodes' fault. */
 #include <inttypes.h>
 
 #include "sim/check/internal.h"

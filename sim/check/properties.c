@@ -1,11 +1,11 @@
-/* The properties, one row each. Summaries, JSON, scenarios, help and the manual
- * all take them from here. */
+/* The table of the properties that raftsim checks: their names and texts, and
+ * why one cannot be checked for a type of node. */
 #include <assert.h>
 
 #include "sim/check/internal.h"
 #include "sim/node/traits.h"
 
-/* --- why a type's nodes cannot be checked; NULL: they can ----------------- */
+/* --- each returns why a type's nodes cannot be checked, or NULL ----------- */
 
 /* Accepts a leader that is seen from its role, or from what it sends. */
 static const char *hides_leaders(const struct sim_node_type *type)

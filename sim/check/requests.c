@@ -1,5 +1,5 @@
-/* Compares what was requested with what the logs take: commands and sessions of
- * clients, and changes of the members.
+/* Checks that each command, session and change of members in a log was
+ * requested, and is logged as it was requested.
  *
  * A leader may write an entry later than it accepted the request, and send it
  * before that. The checker remembers the request until then. */

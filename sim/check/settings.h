@@ -12,7 +12,7 @@
 
 struct sim_settings;
 
-/* Returns checks that report to `checker`. It and `type` outlive them. */
+/* Returns checks that report to `checker`. Both arguments must outlive them. */
 struct sim_settings *sim_settings_new(struct sim_checker *checker,
                                       const struct sim_node_type *type);
 void sim_settings_free(struct sim_settings *settings);
@@ -21,7 +21,7 @@ void sim_settings_free(struct sim_settings *settings);
  * clock, as a slow one measures it (dissertation, 6.4.1). */
 uint64_t sim_settings_lease_us(const struct sim_node_options *options);
 
-/* Notes a node's start. The settings are valid until its next start. */
+/* Notes a node's start. `options` must stay valid until its next start. */
 void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_node_options *options,
                        const struct sim_view *view,

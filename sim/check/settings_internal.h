@@ -7,9 +7,9 @@
 
 /* What a leader has exchanged with another node in its term. */
 struct settings_peer {
-    uint64_t sent_us;  /* the last message, or else when it became a member */
-    uint64_t heard_us; /* its last answer of any kind; 0: none */
-    uint64_t asked_us; /* the latest request that it may have answered */
+    uint64_t sent_us;  /* time of the last message to it, or of its joining */
+    uint64_t heard_us; /* time of its last response; 0: none */
+    uint64_t asked_us; /* when the last request that it may answer was sent */
     bool is_opaque;    /* it has sent a message that cannot be read */
     bool has_acknowledged; /* it has acknowledged entries since it joined */
     uint64_t acknowledged_us, match_index;
@@ -21,38 +21,39 @@ struct settings_peer {
 /* What a node knows of another node that asks it for pre-votes. A request is
  * fair if the log that it names is at least as up-to-date as the node's own. */
 struct settings_asker {
-    uint64_t unanswered; /* requests, at a node that batches events */
-    uint64_t fair_term;  /* the highest of a fair one that may be unanswered */
-    struct sim_position last; /* the log that the latest request names, */
-    struct sim_position own;  /* and the node's own at that time */
-    bool is_behind;           /* the latest request was not fair, */
-    bool is_misled;           /* and was granted, */
-    bool campaigns;           /* and a vote is requested for the same log */
+    uint64_t unanswered;      /* requests, at a node that batches events */
+    uint64_t fair_term;       /* highest term of a fair, perhaps open request */
+    struct sim_position last; /* the log end in the latest request */
+    struct sim_position own;  /* the node's own log end at that time */
+    bool is_behind;           /* the latest request was not fair */
+    bool is_misled;           /* that unfair request was granted */
+    bool campaigns; /* the asker then requested a vote with that log */
 };
 
+/* What is known of one node since its start. Times are by its own clock. */
 struct settings_node {
     const struct sim_node_options *options;
     struct sim_configuration members;
-    bool saw_priorities; /* in this incarnation */
+    bool saw_priorities; /* a member had a priority since its start */
     sim_tip tip;
     uint64_t now_us;
     uint64_t pending_reads;
     uint64_t write_id;   /* its latest write */
-    uint64_t written_id; /* the latest that was reported as durable */
-    uint64_t disk_us;    /* since when it has waited for the next of them */
+    uint64_t written_id; /* its latest write that is durable */
+    uint64_t disk_us;    /* since when it has waited for a write to finish */
 
-    uint32_t leader;          /* that it knows, */
-    uint64_t heard_leader_us; /* and when it last heard from one */
-    struct sim_set pre_votes; /* since it last campaigned */
-    bool may_campaign;        /* those suffice, or a leader told it to */
+    uint32_t leader;          /* the leader that it knows, or SIM_NONE */
+    uint64_t heard_leader_us; /* when it last heard from a leader */
+    struct sim_set pre_votes; /* pre-votes got since its last campaign */
+    bool may_campaign;        /* a leader may have told it to campaign */
     uint64_t campaign_term;
     struct settings_asker *askers; /* indexed by node */
 
     /* As a leader: */
-    uint64_t timer_us;    /* its last timer, */
-    uint64_t beat_us;     /* and the last at which it sent something */
-    struct sim_set heard; /* since it last heard from a majority, */
-    uint64_t unheard_us;  /* and for how long its timers have run since */
+    uint64_t timer_us;    /* when its timer last fired */
+    uint64_t beat_us;     /* when a timer last made it send something */
+    struct sim_set heard; /* nodes heard since the last full majority */
+    uint64_t unheard_us;  /* the time without a majority, by its timers */
     uint32_t transfer_to; /* the target of the transfer that it accepted in this
                              step; SIM_NONE */
     struct settings_peer *peers; /* indexed by node */
@@ -62,9 +63,9 @@ struct sim_settings {
     struct sim_checker *checker;
     struct sim_evidence *evidence; /* the checker's */
     const struct sim_node_type *type;
-    uint32_t largest_command;    /* in bytes, so far */
-    uint64_t open_sessions;      /* once this entry, */
-    uint64_t last_session;       /* which opens one, is applied */
+    uint32_t largest_command; /* in bytes, so far */
+    uint64_t open_sessions;   /* sessions opened up to `last_session` */
+    uint64_t last_session;    /* the last applied index that opened a session */
     struct settings_node *nodes; /* indexed by node */
 };
 
@@ -80,7 +81,7 @@ static inline bool has_feature(const struct sim_settings *settings,
     return (settings->type->features & feature) != 0;
 }
 
-/* Counts an evaluation. Returns true for the first violation of the run. */
+/* Counts an evaluation. Returns `is_wrong`, or false after any violation. */
 static inline bool is_first_violation(struct sim_settings *settings,
                                       bool is_wrong)
 {
@@ -95,13 +96,13 @@ void settings__check_deadline(struct sim_settings *settings,
 void settings__take_timer(struct sim_settings *settings,
                           const struct sim_observation *seen);
 
-/* Checks that a node that `has_leader` has waited for an election timeout
- * before it campaigns, or grants a pre-vote `to` another node. */
+/* Checks that node `id`, if it `has_leader`, has not heard it for an election
+ * timeout when it campaigns (`to` is SIM_NONE) or grants `to` a pre-vote. */
 void settings__check_waited(struct sim_settings *settings, enum sim_check check,
                             uint32_t id, uint32_t to, bool has_leader);
 
-/* Follow a request for a vote or a pre-vote, a truncation of the node's log,
- * and the answer to such a request. */
+/* These check pre-votes. They are called for a received request for a vote or
+ * pre-vote, a truncation of the log, and a response to such a request. */
 void settings__take_candidate(struct sim_settings *settings,
                               const struct sim_observation *seen);
 void settings__forget_candidates(struct sim_settings *settings, uint32_t id);

@@ -1,8 +1,9 @@
 /* Checks that a pre-vote tells a node whether it could win (dissertation, 9.6).
  *
- * The harm is what fails: a node grants a pre-vote to an older log, the asker
- * raises the term, and the node refuses its vote to that same log. A node that
- * grants the vote too has a worse defect, which the run goes on to show. */
+ * The check fails only if harm is done: a node grants a pre-vote to an older
+ * log, the asker raises the term, and the node refuses its vote to that same
+ * log. A node that grants the vote too has a worse defect, which the run goes
+ * on to show. */
 
 #include "sim/check/settings_internal.h"
 

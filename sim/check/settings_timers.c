@@ -1,5 +1,5 @@
-/* The settings that a node's timer shows: election timeouts, heartbeats, and
- * when a leader steps down. */
+/* Checks that a node obeys its timer settings: election timeouts, heartbeats,
+ * and when a leader steps down. */
 
 #include "sim/base/numbers.h"
 #include "sim/check/settings_internal.h"

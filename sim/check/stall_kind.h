@@ -1,17 +1,18 @@
-/* The kind says what a cluster lacked when it violated Progress. One check
- * covers stalls of several kinds, and these count as different causes. */
+/* The kinds of stall. A stall is a violation of Progress, the liveness
+ * property, and its kind says what the cluster failed to do. Stalls of
+ * different kinds count as different causes, even if the same check failed. */
 #ifndef SIM_CHECK_STALL_KIND_H
 #define SIM_CHECK_STALL_KIND_H
 
 enum sim_stall_kind {
-    SIM_STALL_UNNAMED, /* It is not a stall, or its check says all. */
+    SIM_STALL_UNNAMED, /* Not a stall, or one that its check describes. */
     SIM_STALL_NO_LEADER,
     SIM_STALL_NO_COMMIT,
     SIM_STALL_FOLLOWER_BEHIND,
-    SIM_STALL_NEVER_CAUGHT_UP, /* The audit after the run has found that. */
-    SIM_STALL_NO_WRITE_SERVED, /* The nodes hide their commits. */
-    SIM_STALL_OLD_LEADER,
-    SIM_STALL_KEEPS_EXITING,
+    SIM_STALL_NEVER_CAUGHT_UP, /* A node still lagged after the run. */
+    SIM_STALL_NO_WRITE_SERVED, /* Used if nodes hide their commits. */
+    SIM_STALL_OLD_LEADER,      /* A node still leads an old term. */
+    SIM_STALL_KEEPS_EXITING,   /* A node exits after each start. */
     SIM_STALL_KINDS,
 };
 
@@ -22,8 +23,8 @@ const char *sim_stall_kind_name(enum sim_stall_kind kind);
  * leaves out that node, which is its subject. */
 const char *sim_stall_kind_headline(enum sim_stall_kind kind);
 
-/* Returns the kind of a stall in a report. A known headline decides, as in the
- * releases that wrote no name. `name` is NULL for their reports. */
+/* Returns the kind of stall in a saved report: by its headline if that is a
+ * known one, or else by `name`, which is NULL if the report has none. */
 enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline);
 
 #endif

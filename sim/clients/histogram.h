@@ -12,7 +12,7 @@
 struct sim_histogram {
     uint64_t *counts; /* indexed by bucket */
     size_t capacity, n;
-    uint64_t total;
+    uint64_t total;      /* the number of durations */
     uint64_t longest_us; /* exact */
 };
 
@@ -23,7 +23,7 @@ void sim_histogram_add(struct sim_histogram *histogram, uint64_t us);
 uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
                                 uint32_t per_thousand);
 
-/* Finds the next bucket that is not empty, from `*place` on (0 at first), and
+/* Finds the next bucket that is not empty, from `*cursor` on (0 at first), and
  * stores its count and its longest duration. Returns false after the last. */
 bool sim_histogram_next(const struct sim_histogram *histogram, size_t *cursor,
                         uint64_t *us, uint64_t *count);

@@ -1,4 +1,4 @@
-/* Chooses the writes to a service whose effect no later write hides.
+/* Chooses writes to a node's key-value service that no later write hides.
  *
  * Clients that overwrite a few keys heal a wrong state before they read it. So
  * some writes go to a key of their own, "c2n7" for client 2, and some of those

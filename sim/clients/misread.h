@@ -1,4 +1,5 @@
-/* Finds out from a read's value what a service did wrong with a write. */
+/* Classifies a wrong read from a node's key-value service by comparing its
+ * value with the writes in the clients' history. */
 #ifndef SIM_CLIENTS_MISREAD_H
 #define SIM_CLIENTS_MISREAD_H
 
@@ -19,7 +20,7 @@ struct sim_misread {
     uint32_t write; /* The operation of the history that did so. */
 };
 
-/* Looks at an operation that has its answer. */
+/* Classifies an answered operation. For a non-read, the kind is ..._NONE. */
 struct sim_misread sim_misread_of(const struct sim_clients *clients,
                                   const struct sim_history_operation *read);
 

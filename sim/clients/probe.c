@@ -1,4 +1,3 @@
-/* The requests of the probe, the simulator's own client, after the run. */
 #include <assert.h>
 
 #include "sim/clients/internal.h"

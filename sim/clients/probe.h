@@ -5,13 +5,13 @@
 
 #include "sim/clients/clients.h"
 
-/* Asks as sim_clients_probe_ask() does. From now on the probe waits for ever,
- * and any answer ends its request. */
+/* Sends the probe's request to `node`, as sim_clients_probe_ask() does. From
+ * now on the probe never times out, and any answer ends its request. */
 void sim_clients_probe_once(struct sim_clients *clients, uint64_t now_us,
                             enum sim_probe_request request, uint32_t node,
                             struct sim_client_action *action);
 
-/* Returns whether that answer was a refusal. */
+/* Returns whether the last request of sim_clients_probe_once() was refused. */
 bool sim_clients_probe_was_refused(const struct sim_clients *clients);
 
 #endif

@@ -24,8 +24,8 @@
  * a write to it is answered with OK, unless a client has asked to delete it. */
 enum { WRITTEN, MAY_BE_EMPTY };
 
-/* A refusal that takes more than this part of the client's timeout may have
- * come after the server had logged the write. */
+/* A refusal that takes longer than the client's timeout divided by this may
+ * have come after the server had logged the write. */
 #define PROMPT_DIVISOR 10u
 
 void sim_clients_use_service(struct sim_clients *clients, bool reads)

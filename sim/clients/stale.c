@@ -1,4 +1,4 @@
-/* Judges the reads of a service that declares that they may be stale.
+/* Checks the reads of a node's key-value service that declares them stale.
  *
  * Such a read may return any value that its key has had, so the history exempts
  * it. Two reads are not exempt, and fail the history: one of a value that no

@@ -1,5 +1,3 @@
-/* Notes how long clients wait. All of it is done when a server was asked, when
- * it has answered, or when a client stops waiting for it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,7 +29,7 @@ struct client_waits {
     struct sim_histogram by_kind[SIM_WAITS_FOR_COUNT];
     struct outage outages[SIM_WAITS_FOR_COUNT];
     struct sim_histogram *by_node; /* [1] to [n_nodes] */
-    uint64_t *silent;              /* the same */
+    uint64_t *silent;              /* unanswered attempts, by node */
     uint32_t n_nodes;
     struct span *spans; /* the first one is the whole run */
     size_t capacity;

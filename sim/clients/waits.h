@@ -19,10 +19,10 @@ extern "C" {
 #define SIM_WAITS_FOR_SESSION SIM_OPERATION_COUNT
 #define SIM_WAITS_FOR_COUNT (SIM_OPERATION_COUNT + 1)
 
-/* How long answers took. All is 0 where there was none. */
+/* How long answers took. All fields are 0 if there were no answers. */
 struct sim_latency {
     uint64_t count;
-    uint64_t median_us, p99_us; /* or less than 1/128 more than that */
+    uint64_t median_us, p99_us; /* less than 1/128 too high */
     uint64_t longest_us;        /* exact */
 };
 
@@ -31,7 +31,7 @@ struct sim_latency {
 enum sim_wait_reason {
     SIM_WAIT_NO_ANSWER,   /* the server did not answer; nothing was done to it
                            */
-    SIM_WAIT_NO_LEADER,   /* there was none */
+    SIM_WAIT_NO_LEADER,   /* there was no leader */
     SIM_WAIT_DOWN,        /* the server was down */
     SIM_WAIT_PAUSED,      /* it was paused */
     SIM_WAIT_CLIENTS_CUT, /* it was cut off from clients */
@@ -45,8 +45,8 @@ enum sim_wait_reason {
     SIM_WAIT_NOT_MEMBER,     /* the server was not a member of the cluster */
     SIM_WAIT_NO_MAJORITY,    /* no majority of the voters worked and was
                                 connected */
-    SIM_WAIT_OUT_OF_REACH,   /* one did, but clients reached none of its nodes
-                              */
+    /* a majority worked, but clients could not reach it */
+    SIM_WAIT_OUT_OF_REACH,
     SIM_WAIT_SESSION_CLOSED, /* the cluster had closed the client's session */
     SIM_WAIT_REASON_COUNT
 };
@@ -55,8 +55,7 @@ enum sim_wait_end {
     SIM_WAIT_GOES_ON,
     SIM_WAIT_ANSWERED,
     SIM_WAIT_GIVEN_UP,
-    SIM_WAIT_FORGOTTEN, /* the server answered that what became of it will never
-                           be known */
+    SIM_WAIT_FORGOTTEN, /* the server cannot know the outcome */
 };
 
 /* Returns a static name such as "no_leader". */
@@ -64,45 +63,46 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason);
 
 #define SIM_WAIT_KEY_SIZE 24u
 
-/* A server that keeps more reads waiting than this seldom refuses one. */
+/* A report mentions "max_pending_reads" only if it is at most this number. */
 #define SIM_FEW_READS 64u
 
 /* One client's wait. */
 struct sim_wait {
-    uint64_t waited_us; /* within the time that was looked at; 0: no wait */
+    uint64_t waited_us; /* the part within the window; 0: no wait */
     uint64_t from_us, until_us;
     uint32_t client;
     enum sim_wait_end end;
-    uint32_t given_up;           /* operations, in that time */
-    uint32_t asks_for;           /* the last one: SIM_WAITS_FOR_... */
+    uint32_t given_up;           /* operations abandoned during the wait */
+    uint32_t asks_for;           /* the last request: SIM_WAITS_FOR_... */
     char key[SIM_WAIT_KEY_SIZE]; /* its key, cut if it is long; "": none */
 
-    /* The server that it waited for longest, in one go. */
+    /* The server of its longest attempt, and that attempt's start and end. */
     uint32_t node;
     uint64_t asked_us, left_us;
 
-    /* The verdict of sim_wait_judge. */
+    /* struct sim_wait_judge fills in the rest. Capitals name the reasons. */
     enum sim_wait_reason reason;
-    uint64_t leaderless_us;  /* without a leader */
-    uint64_t led_until_us;   /* LEADER_CUT_OFF: then it stepped down, or the
-                                wait ended */
-    uint64_t entries_before; /* BACKLOG: not committed when it ended */
+    uint64_t leaderless_us; /* the time without a leader */
+    /* LEADER_CUT_OFF: when that leadership or the wait ended */
+    uint64_t led_until_us;
+    uint64_t entries_before; /* BACKLOG: entries uncommitted at its end */
     struct sim_set
         nodes;  /* DISK: their nodes; LINKS: their ends, or empty for those of
                    clients; NO_MAJORITY: the voters that did not work */
-    bool split; /* NO_MAJORITY: the others would have been one */
+    bool split; /* NO_MAJORITY: enough voters worked, but were partitioned */
     bool down, paused, hung; /* NO_MAJORITY: what was wrong with any of `nodes`;
                                 `hung` is about its disk */
-    uint32_t max_sessions;   /* SESSION_CLOSED: that the cluster keeps */
-    uint64_t timeout_us; /* it turned away from that server only after so long,
-                            as the scenario's clients do; 0: sooner */
-    uint32_t max_reads;  /* NO_ANSWER, to a read: that a server keeps waiting,
-                            if they are few; else 0 */
-    uint64_t takes_us;   /* DISK, LINKS: one write, or message, at most, by the
-                            scenario's settings; 0: a fault was the reason */
-    uint64_t bandwidth;  /* NO_ANSWER, BACKLOG: bytes a second that links carry
-                            by the scenario's settings; 0: unlimited */
-    bool lossy;          /* the same: its network loses messages */
+    uint32_t max_sessions;   /* SESSION_CLOSED: the cluster's limit */
+    /* the clients' timeout, if that attempt lasted so long; else 0 */
+    uint64_t timeout_us;
+    /* NO_ANSWER, to a read: "max_pending_reads" if it is small; else 0 */
+    uint32_t max_reads;
+    /* DISK, LINKS: the scenario's longest write or message; 0 if a fault was
+     * the reason */
+    uint64_t takes_us;
+    uint64_t bandwidth; /* NO_ANSWER, BACKLOG: bytes a second that links carry
+                           by the scenario's settings; 0: unlimited */
+    bool lossy; /* NO_ANSWER, BACKLOG: the scenario's network loses messages */
 };
 
 /* Returns a static name such as "set" or "session". */
@@ -116,8 +116,7 @@ const char *sim_waits_for_name(uint32_t asks_for);
 const char *sim_wait_describe(const struct sim_wait *wait,
                               char text[SIM_WAIT_TEXT_SIZE]);
 
-/* Finds the reason of a wait that has just ended, or still goes on: fills in
- * the last fields. */
+/* A callback that sets `reason` and the later fields of a wait. */
 struct sim_wait_judge {
     void (*judge)(struct sim_wait_judge *self, struct sim_wait *wait);
 };
@@ -129,16 +128,15 @@ struct sim_clients;
 void sim_clients_judge_waits(struct sim_clients *clients,
                              struct sim_wait_judge *judge);
 
-/* A client other than the probe has stopped waiting for something. */
+/* The end of a request of a client of the workload or of the script. */
 struct sim_request_end {
-    uint64_t since_us; /* its first attempt */
-    uint64_t asked_us; /* the attempt that was answered is no older */
-    bool is_session;   /* it is not an operation */
+    uint64_t since_us; /* the time of its first attempt */
+    uint64_t asked_us; /* the earliest time of the answered attempt */
+    bool is_session;   /* it asked to open a session */
     bool is_answered;
 };
 
-/* Is told of each end, even where waits are ignored. Embed it to add
- * context. */
+/* A callback for each such end. Embed it in a struct to add context. */
 struct sim_request_watcher {
     void (*note)(struct sim_request_watcher *self,
                  const struct sim_request_end *end);
@@ -161,12 +159,12 @@ bool sim_clients_ignore_waits(struct sim_clients *clients);
 uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,
                            uint64_t until_us, uint64_t limit_us);
 
-/* Operations that clients waited for in this time. */
+/* Counts of the operations that clients waited for in a window. */
 struct sim_wait_counts {
     uint64_t all;
-    uint64_t late; /* for longer than the limit, or never answered */
-    uint64_t late_by[SIM_WAIT_REASON_COUNT]; /* those, by the judge's reason;
-                                                all 0 without a judge */
+    uint64_t late; /* those that exceeded the limit or got no answer */
+    /* the late ones by reason; all 0 without a judge */
+    uint64_t late_by[SIM_WAIT_REASON_COUNT];
 };
 
 /* Writes "12 because there was no leader, 3 because disks were slow or failed",
@@ -174,8 +172,7 @@ struct sim_wait_counts {
 const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
                                    char text[SIM_WAIT_TEXT_SIZE]);
 
-/* Returns the counts of a window, with the clients that still wait at
- * `now_us`. */
+/* Returns the counts of the window `watched`, with waits open at `now_us`. */
 struct sim_wait_counts
 sim_clients_count_waits(const struct sim_clients *clients, uint32_t watched,
                         uint64_t now_us);

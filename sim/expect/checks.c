@@ -1,4 +1,4 @@
-/* The check of each key of a time window. */
+/* Checks what a scenario expects of a time window, such as "leader_within". */
 #include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -7,8 +7,6 @@
 
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
-
-/* --- words --------------------------------------------------------------- */
 
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct window_state *state, const char *key,
@@ -44,8 +42,6 @@ static struct sim_phrase leader_text(uint32_t leader)
     return leader == SIM_NONE ? sim_phrase("no leader")
                               : sim_phrase("leader %u", leader);
 }
-
-/* --- checks --------------------------------------------------------------- */
 
 struct sim_phrase expect__key_text(const char *name)
 {

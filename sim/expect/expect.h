@@ -1,4 +1,4 @@
-/* Checks whether a run did what its scenario expects (/expect).
+/* Checks whether a run did what its scenario file expects (key "expect").
  *
  * An expectation is about a time window [from, until). The tracker gets the
  * state of the run when a window begins or ends, and when a leader appears.
@@ -24,16 +24,16 @@ struct sim_expect_sample {
     uint64_t elections;    /* leaders elected since the start */
     uint64_t commits;      /* entries known to be committed */
     uint64_t highest_term; /* the highest in any node's memory */
-    uint32_t leader;       /* the live leader of the highest term; SIM_NONE */
-    const sim_tip *tips;   /* the logs in the nodes' memory, by node number
-                              ([0] is unused); SIM_NO_TIP: the node is down */
+    uint32_t leader;     /* the live leader of the highest term, or SIM_NONE */
+    const sim_tip *tips; /* the logs in the nodes' memory, by node number
+                            ([0] is unused); SIM_NO_TIP: the node is down */
     const struct sim_configuration
         *members;       /* in the log of `leader`; NULL: there is no leader */
-    uint64_t snapshots; /* made by nodes of their own state machine, so far */
-    uint64_t installs;  /* taken over from a leader */
-    uint64_t reads;     /* answered, other than through the log */
+    uint64_t snapshots; /* snapshots that nodes have taken */
+    uint64_t installs;  /* snapshots installed from a leader */
+    uint64_t reads;     /* reads answered, other than through the log */
     uint64_t write_errors;   /* writes that failed */
-    uint64_t torn_records;   /* found at a start, and dropped */
+    uint64_t torn_records;   /* torn disk records dropped at a start */
     uint64_t refused_starts; /* nodes that will not start any more */
     uint64_t answers;        /* operations of clients, answered so far */
 };
@@ -43,7 +43,7 @@ struct sim_expect_miss {
     char pointer[64];  /* into the scenario: "/expect/commits_at_least" */
     char text[320];    /* "expected at least 100 commits, saw 3" */
     bool is_cut_short; /* the run ended before the time window did */
-    struct sim_symptom symptom; /* its time may end after the run */
+    struct sim_symptom symptom; /* what to explain; may outlast the run */
 };
 
 #define SIM_EXPECT_MAX_MISSES 16u
@@ -60,12 +60,11 @@ void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
                               const struct sim_scenario *scenario,
                               struct sim_clients *clients);
 
-/* Leaves out what is expected of leaders, terms, logs and members. */
+/* Skips the checks of leaders, terms, logs and members, if nodes hide those. */
 void sim_expect_hide_state(struct sim_expect_tracker *tracker);
 
-/* Returns the next time at which a window begins or ends, 0 while a miss is
- * watched, or SIM_UNLIMITED. Only sim_expect_advance() and sim_expect_end()
- * change it. */
+/* Returns when a window next begins or ends, 0 while a miss is watched, or
+ * SIM_UNLIMITED. Only sim_expect_advance() and sim_expect_end() change it. */
 uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker);
 
 /* Passes a sample to the tracker. Call it
@@ -96,7 +95,8 @@ sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
 void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us);
 
-/* Adds a remark for each expectation that was met before it mattered. */
+/* Adds a remark (a note to the user) for each expectation that was met too
+ * early to test anything, or that could not be checked. */
 void sim_expect_remark(const struct sim_expect_tracker *tracker,
                        const struct sim_scenario *scenario,
                        struct sim_remarks *remarks);

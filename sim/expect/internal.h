@@ -1,5 +1,6 @@
-/* The state of the tracker of expectations (expect.h). expect.c opens and
- * closes the time windows, and the other files have a section below. */
+/* The state of the tracker that checks a scenario's expectations (expect.h).
+ * Each belongs to a time window, and a miss is one that was not met. expect.c
+ * opens and closes the windows, and the other files have a section below. */
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
 
@@ -27,14 +28,15 @@ struct late {
     uint64_t number;  /* The rise that the window expected. */
     uint32_t node, log;
     uint64_t led_until_us; /* End of the leadership of `node`, or 0. */
-    uint64_t due_us;
-    bool came;
+    uint64_t due_us;       /* When it had to be true. */
+    bool came;             /* It came true later, at `came_us`. */
     uint64_t came_us;
     uint32_t leader; /* The leader at `came_us`, or SIM_NONE. */
     bool healed;     /* It came after all faults had ended. */
     bool after_end;  /* It came after the scenario's duration. */
 };
 
+/* Whether a window has not begun, has begun, or is over. */
 enum phase { AHEAD, OPEN, CLOSED };
 
 struct window_state {
@@ -88,9 +90,9 @@ struct sim_expect_tracker {
 
 /* --- checks.c: the check of each key -------------------------------------- */
 
-/* Notes a miss of the window; `key` is appended to its pointer. The question is
- * about the whole window, unless it has an end. `late` says how the miss may
- * still come true, and is NULL if it cannot. */
+/* Notes a miss of the window, and appends `key` to its JSON pointer. The
+ * symptom's time is the window's, unless it has its own end. `late` says how
+ * the miss may still come true, and is NULL if it cannot. */
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct window_state *state, const char *key,
                   struct sim_symptom symptom, const struct late *late,
@@ -107,12 +109,12 @@ struct sim_phrase expect__key_text(const char *name);
 
 /* --- responses.c: the keys about clients' responses ----------------------- */
 
-/* Notes the longest wait if it was too long. */
+/* Checks "answered_within", and notes a miss if a client waited too long. */
 void expect__check_answered_within(struct sim_expect_tracker *tracker,
                                    const struct window_state *state,
                                    uint64_t end_us);
 
-/* Completes the text of such a note, once the wait is over or the run is. */
+/* Appends the description of the wait to the text of such a miss. */
 void expect__add_wait(struct missed *missed);
 
 /* --- late.c: misses that come true later ---------------------------------- */

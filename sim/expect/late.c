@@ -1,4 +1,4 @@
-/* Follows the misses that come true later. */
+/* Detects that a missed expectation has come true later, and reports when. */
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
 

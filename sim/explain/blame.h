@@ -1,6 +1,7 @@
-/* The step that is to blame for a failure, and the changes in it that a
- * statement of the node's source has made. A replay with tracing finds that
- * statement. */
+/* Finds the step of a node that is to blame for a failure, and the suspect
+ * state changes in it. A replay with tracing then finds the source statement
+ * that made them. A kit is the adapter that runs one language's Rafts as
+ * nodes. */
 #ifndef SIM_WHY_BLAME_H
 #define SIM_WHY_BLAME_H
 
@@ -17,8 +18,9 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_SNAPSHOT,
     SIM_STATE_CHANGE_APPLY,
     SIM_STATE_CHANGE_SEND,
-    SIM_STATE_CHANGE_RAISE,
-    /* A wrong answer only shows a failure. Its statement may be right. */
+    SIM_STATE_CHANGE_RAISE, /* The node's code raised an exception. */
+    /* An answer to a client. It only shows a failure, and may not be its
+     * cause. */
     SIM_STATE_CHANGE_RESPONSE,
     SIM_STATE_CHANGE_KINDS
 };
@@ -42,7 +44,7 @@ struct sim_stall_summary {
     char exchange[48];
 };
 
-/* A zeroed one blames nothing. */
+/* The step to blame, and which steps to trace. A zeroed one blames nothing. */
 struct sim_blame {
     const char *rule; /* The broken rule's name, or NULL. */
     char headline[sizeof((struct sim_evidence *)0)->headline];
@@ -59,17 +61,16 @@ struct sim_blame {
     uint64_t until_step;  /* The last step in which they may have been saved. */
     bool was_lost;   /* They were right, but the restart in `step` lost them. */
     bool kept_files; /* That crash has lost nothing that was written. */
-    /* The node applied an index too early, so if it did that twice, the first
-     * statement counts, and not the last one. */
+    /* The node applied an index too early, so the first statement that applied
+     * it is blamed, and not the last. */
     bool is_early;
     uint32_t client; /* The client that got the wrong response. */
     bool is_read;    /* Whether that was to a read. */
 
-    /* If the node has counted a majority that it did not have, and its last
-     * message was an unreadable one from a node that is not part of it: where
-     * that was sent. The mistake may be on either side. The fields also name
-     * the sender of a wrong snapshot, and the node's own reply if it came
-     * before the change that `was_lost` was durable. */
+    /* The sender, receiver and step of a message that may share the blame. It
+     * is an unreadable reply that the node wrongly counted to a majority, a
+     * wrong snapshot, or the node's own reply before the lost change was
+     * durable. */
     uint32_t reply_node; /* SIM_NONE if there is no such message. */
     uint32_t reply_to;
     uint64_t reply_step;
@@ -82,8 +83,8 @@ struct sim_blame {
     uint64_t vote_from_step;
     uint64_t vote_until_step;
 
-    /* After a stall or a node's end, each node's last steps begin here. Else,
-     * and for a node that is down, it is 0. */
+    /* By node, the first of its last steps to trace after a stall or a node's
+     * exit. It is 0 otherwise, and for a node that is down. */
     uint64_t last_steps[SIM_MAX_NODES + 1];
     /* The time since which a held lock counts as stuck. */
     uint64_t stuck_since_us;
@@ -91,7 +92,7 @@ struct sim_blame {
     struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */
 };
 
-/* Returns its name in the protocol of programs, such as "truncate". */
+/* Returns the kind's name in messages to child processes: "truncate". */
 const char *sim_state_change_name(enum sim_state_change_kind kind);
 
 /* Returns the kind with that name, or SIM_STATE_CHANGE_KINDS. */
@@ -104,8 +105,8 @@ void sim_why_blame(const struct sim_recorder *rec,
                    const struct sim_violation *violation,
                    struct sim_blame *blame);
 
-/* If that has traced the violation to no step, takes the step that did the
- * harm: it applied out of order, or its service gave the wrong answer. */
+/* Refines the result of sim_why_blame(). It blames a snapshot with a wrong term
+ * or, if no step is blamed yet, a wrong apply or a wrong answer to a client. */
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
                         const struct sim_clients *clients,

@@ -1,4 +1,3 @@
-/* Fills the fields of a cause into its sentence. */
 #include "sim/explain/cause_text.h"
 
 #include <assert.h>
@@ -47,7 +46,7 @@ struct metric {
     enum { AS_NUMBER, AS_SECONDS, AS_DURATION, AS_PERCENT } form;
 };
 
-/* Returns the figure that the field names, or one whose name is NULL. */
+/* Returns the metric that the field names, or one whose name is NULL. */
 static struct metric find_metric(const struct sim_cause *cause,
                                  struct field field)
 {

@@ -1,4 +1,6 @@
-/* Writes the causes that sim/stall/ finds as text. */
+/* Writes as text why a cluster stalled. sim/stall/ finds the causes: a
+ * diagnosis lists them, a round is one campaign for votes or pre-votes, and an
+ * epoch is a time in which the faults do not change. */
 #ifndef SIM_WHY_CAUSE_TEXT_H
 #define SIM_WHY_CAUSE_TEXT_H
 
@@ -14,7 +16,8 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
 /* Returns how many causes belong to the main one: itself and its details. */
 size_t why__count_main(const struct sim_diagnosis *diagnosis);
 
-/* Returns the rule of the paper or the dissertation behind them, or NULL. */
+/* Returns the rule of Raft that explains the causes, with its source, or
+ * NULL. */
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 
 /* --- stall_summary.c ------------------------------------------------------ */
@@ -27,9 +30,9 @@ why__summarize_stall(const struct sim_recorder *rec,
 /* --- votes.c -------------------------------------------------------------- */
 
 struct why_vote_text {
-    const char *of_voter; /* "down" */
-    const char *of_many;  /* "voters were down" */
-    const char *rule;     /* or NULL */
+    const char *of_voter; /* why one voter gave no vote: "down" */
+    const char *of_many;  /* the same for many: "voters were down" */
+    const char *rule;     /* the rule of Raft that explains it, or NULL */
 };
 
 extern const struct why_vote_text why__vote_texts[SIM_VOTE_OUTCOME_COUNT];

@@ -32,9 +32,9 @@
 #include "sim/explain/why.h"
 #include "sim/record/recorder.h"
 
-/* Writes these members into the object that is open. `clients` are those of the
- * recorded run. Records and messages are only those between two times, after
- * some that say how each node was at the first. */
+/* Writes these members into the open JSON object. `clients` are those of the
+ * recorded run. It writes only the records and messages between the two times,
+ * preceded by records with each node's state at `from_us`. */
 void sim_why_put_columns(const struct sim_recorder *rec,
                          const struct sim_clients *clients, uint64_t from_us,
                          uint64_t to_us, struct sim_json_writer *json);

@@ -1,4 +1,4 @@
-/* Describes a fact in the terms of Raft. */
+/* Describes a fact of a recorded run, such as a vote or a commit, as text. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"
@@ -318,8 +318,6 @@ static void describe_snapshot(const struct sim_recorder *rec, uint32_t record,
                      sim_phrase_entry(r->rare->restored).text);
     }
 }
-
-/* -------------------------------------------------------------------------- */
 
 void why__add_wait(struct sim_text *text, const struct sim_recorder *rec,
                    uint32_t record)

@@ -1,4 +1,4 @@
-/* Describes reads. */
+/* Describes as text the steps in which a node receives or answers a read. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

@@ -1,4 +1,4 @@
-/* What was wrong in an epoch of the timeline, as text. */
+/* Describes as text the faults of links and nodes at one time of a run. */
 
 #include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"

@@ -1,5 +1,6 @@
-/* The event log of a time span: a line for each fault, leader, change of the
- * members and lost election, and for what a leader waited for. */
+/* Builds the lines that explain a symptom, such as a stall, from a recorded
+ * run: the faults, leaders, changes of members and lost elections of its
+ * time. */
 #ifndef SIM_WHY_EVENT_LOG_H
 #define SIM_WHY_EVENT_LOG_H
 
@@ -20,7 +21,7 @@ struct why_event_log {
     const struct sim_recorder *rec;
     const struct sim_stall_observer *observer;
     struct sim_interval time;
-    bool brief;        /* leaves out what came before that time */
+    bool brief;        /* whether to omit faults that ended before `time` */
     uint64_t began_us; /* the time of the earliest line that matters */
     struct why_event_line *lines;
     size_t n, capacity;

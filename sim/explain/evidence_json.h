@@ -1,8 +1,6 @@
-/* An explanation and its evidence as data, for programs that draw it. It needs
- * nothing of sim/explain/columns.h but the entries and the members, so it is
- * complete even where those have only a part of a long run.
- *
- * The object has these members:
+/* Writes the explanation of a failure as JSON, for programs that draw it. It
+ * uses only the entries and members of sim/explain/columns.h, so it is complete
+ * even if the columns cover only a part of a long run. The object has:
  *
  *   steps    one for each line of the text. "about" names the kinds of fact
  *            that the line states. It has the node's state "before" and
@@ -18,8 +16,7 @@
  *            "nodes" at its end. A stall has "from_us" and "until_us"
  *
  * In a state, "log" and "disk" are numbers of entries. So is the "log" of a
- * message, which is that of its sender.
- */
+ * message, which is that of its sender. */
 #ifndef SIM_WHY_EVIDENCE_JSON_H
 #define SIM_WHY_EVIDENCE_JSON_H
 
@@ -27,15 +24,18 @@
 #include "sim/explain/why.h"
 #include "sim/stall/stall.h"
 
+/* A failure of a recorded run, and its explanation. */
 struct why_case {
     const struct sim_recorder *rec;
     const struct sim_clients *clients;
     const struct sim_why_story *story;
-    struct sim_evidence evidence;          /* the violation's, or empty */
-    const struct sim_symptom *symptom;     /* a stall's; else NULL */
+    struct sim_evidence evidence; /* the violation's, or empty */
+    /* what was observed in a stall; else NULL */
+    const struct sim_symptom *symptom;
     const struct sim_diagnosis *diagnosis; /* the causes of that symptom */
 };
 
+/* Writes the object that is described above, under the key `name`. */
 void why__put_case(const struct why_case *failure, struct sim_json_writer *json,
                    const char *name);
 

@@ -1,5 +1,3 @@
-/* Turns the facts of a path into an explanation: the nearest lines in their
- * order, what happened to the world meanwhile, and the first violation. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,8 +7,7 @@
 
 /* Facts that are further away get no line, even where there is room. */
 #define MAX_COST 6u
-#define MAX_COST_NEAR_VIOLATION 3u /* It applies if the path has a violation.  \
-                                    */
+#define MAX_COST_NEAR_VIOLATION 3u /* The limit if a fact breaks a rule. */
 
 /* --- lines ---------------------------------------------------------------- */
 
@@ -310,8 +307,6 @@ void why__explain_rule_violation(const struct sim_recorder *rec,
     free(walk.facts);
 }
 
-/* Looks beyond the path, because a violation may cause a violation in a way
- * that cannot be followed from outside. */
 void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
                              struct sim_why_story *story)
 {
@@ -388,8 +383,6 @@ void why__list_rule_violation(size_t max_lines, struct sim_why_story *story)
     free(story->lines);
     story->lines = lines;
 }
-
-/* -------------------------------------------------------------------------- */
 
 /* Adds the last step of the run, of any node. */
 static void add_last_step(struct why_walk *walk)

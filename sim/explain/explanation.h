@@ -6,23 +6,24 @@
 #include "sim/explain/why.h"
 #include "sim/rules/rules.h"
 
-/* Walks back from the violation. Call all of these after sim_recorder_end(). */
+/* Explains `violation`, or the last step if it is NULL, in about `max_lines`
+ * lines (0: no limit). Call all functions here after sim_recorder_end(). */
 void why__explain(const struct sim_recorder *rec,
                   const struct sim_violation *violation,
                   const struct sim_clients *clients, size_t max_lines,
                   struct sim_why_story *story);
 
-/* Walks back from the first step that breaks a safety rule. The run has one.
- */
+/* Explains the first step that breaks a safety rule. The run must have one. */
 void why__explain_first_violation(const struct sim_recorder *rec,
                                   size_t max_lines,
                                   struct sim_why_story *story);
 
+/* Blames the run's first step that breaks a rule (with `safety_only`, a safety
+ * rule), on the path or not, unless the explanation blames a step already. */
 void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
                              struct sim_why_story *story);
 
-/* Makes the step to blame one of the lines. Call this when the explanation has
- * all the others. */
+/* Inserts the step to blame into the finished lines, unless they have it. */
 void why__list_rule_violation(size_t max_lines, struct sim_why_story *story);
 
 /* Makes the line about the step, or the message, that breaks a rule. */

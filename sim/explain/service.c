@@ -1,7 +1,6 @@
-/* Explains the answers of a node's own service, as text and as a rule. No rule
- * of sim/rules/ is about them, because a service may answer rightly in ways
- * that raftsim cannot see. They are only looked at after the history has proved
- * one of them wrong. */
+/* Explains wrong answers of a node's own key-value service, and names the rule
+ * of Raft that they break. It runs only after the history has proved an answer
+ * wrong, because a service may be right in ways that raftsim cannot see. */
 #include <inttypes.h>
 #include <string.h>
 

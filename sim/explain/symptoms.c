@@ -1,4 +1,3 @@
-/* Explains what did not happen, from the event log of its time. */
 #include <stdlib.h>
 #include <string.h>
 

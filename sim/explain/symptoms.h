@@ -1,6 +1,5 @@
-/* Explains what did not happen, or happened too often, by the faults, leaders,
- * changes of the members and lost elections of that time. It needs a
- * recorder. */
+/* Explains a symptom (something that a recorded run failed to do, or did too
+ * often) by the faults, leaders, members and lost elections of its time. */
 #ifndef SIM_WHY_SYMPTOMS_H
 #define SIM_WHY_SYMPTOMS_H
 

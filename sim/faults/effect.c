@@ -21,7 +21,7 @@ static struct fault_use use_of(const struct sim_cluster *cluster,
     return use;
 }
 
-/* --- what is so without it ------------------------------------------------ */
+/* --- faults that set what was set already --------------------------------- */
 
 #define SET_BEFORE "what it sets was so before"
 

@@ -1,5 +1,5 @@
-/* What each action does, and what is left when it ends: see the table at the
- * end. Faults overlap freely, so an undo looks at those that remain. */
+/* Applies and undoes each action of a scenario, such as a crash: see the table
+ * at the end. Faults overlap freely, so an undo looks at those that remain. */
 #include "sim/clients/service.h"
 #include "sim/faults/injector_internal.h"
 

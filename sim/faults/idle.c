@@ -1,4 +1,5 @@
-/* Makes the remarks on steps and nemeses that had no effect in a run. */
+/* Notes for the user which scripted and random faults had no effect in a
+ * run. */
 #include "sim/faults/faults_internal.h"
 
 bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)

@@ -20,22 +20,22 @@ struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);
 
-/* Returns the state that it shares with the cluster. */
+/* Returns the state that the injector shares with the cluster. */
 struct sim_fault_context *sim_injector_context(struct sim_injector *injector);
 
 enum sim_fault_outcome {
     SIM_FAULT_NO_TARGET = 0, /* a target does not exist now: nothing was done */
-    SIM_FAULT_NO_EFFECT,     /* all is as it was: a crash of what is down, a
-                                 partition of one node */
-    SIM_FAULT_PROLONGED, /* all is as it was, but stays so for longer: what is
-                             down comes back later */
+    /* nothing changed: a crash of a node that is down, a partition of one
+     * node */
+    SIM_FAULT_NO_EFFECT,
+    /* nothing changed, but a node stays down or paused for longer */
+    SIM_FAULT_PROLONGED,
     SIM_FAULT_DONE,
 };
 
 /* Applies the action if its targets exist now, and returns the outcome. `prng`
  * makes its choices, and the target "it" means `trigger_node`. `action` must
- * outlive the fault. If that lasts, an event undoes it after `*duration_us`
- * (NULL: it stays). */
+ * outlive the fault, which is undone after `*duration_us` (NULL: never). */
 enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
                                           const struct sim_action *action,
                                           struct sim_prng *prng,
@@ -56,8 +56,7 @@ void sim_injector_heal(struct sim_injector *injector);
 struct sim_set sim_injector_faulty_disks(const struct sim_injector *injector);
 struct sim_set sim_injector_faulty_clocks(const struct sim_injector *injector);
 
-/* Returns whether the node is handing over its leadership, to go down after
- * that. */
+/* Returns whether the node is transferring its leadership before it stops. */
 bool sim_injector_is_stopping(const struct sim_injector *injector,
                               uint32_t node);
 
@@ -68,13 +67,12 @@ bool sim_injector_has_links(const struct sim_injector *injector);
  * after the run, because an effect that begins later is not noticed. */
 void sim_injector_judge_effects(const struct sim_injector *injector);
 
-/* Returns as a static text why this action of a step or a nemesis took effect
- * but made no difference to any node; else NULL. */
+/* Returns why the action was applied but affected no node (static), or NULL. */
 const char *sim_injector_why_idle(const struct sim_injector *injector,
                                   const struct sim_action *action);
 
-/* Returns the number of faults that last now, without machines that are down or
- * paused, which the cluster knows. One that is about to go down counts. */
+/* Returns the number of active faults. It counts a machine that is about to
+ * stop, but not one that is down or paused. */
 uint32_t sim_injector_count(const struct sim_injector *injector);
 
 #endif

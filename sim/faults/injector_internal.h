@@ -1,25 +1,23 @@
-/* The inside of the injector, shared by its files:
- *
- *   injector.c  the course of a fault: it is applied, lasts, and is undone
- *   handlers.c  what each action does, and what is left when it ends
- *   stop.c      machines that stop cleanly
- *   effect.c    whether a fault made a difference
- */
+/* The state of the fault injector (injector.h), and the calls between its
+ * files. An action is what a scenario asks for, such as a crash or a partition,
+ * and a fault is one application of it. injector.c applies and undoes faults,
+ * handlers.c implements each action, stop.c stops machines cleanly, and
+ * effect.c finds out whether a fault affected any node. */
 #ifndef SIM_INJECTOR_INTERNAL_H
 #define SIM_INJECTOR_INTERNAL_H
 
 #include "sim/faults/injector.h"
 #include "sim/faults/reach.h"
 
-/* The starts and writes of some nodes together. */
+/* The total numbers of starts and writes of a set of nodes. */
 struct fault_use {
     uint64_t starts, writes;
 };
 
 /* The effect of all faults of one action. */
 struct fault_note {
-    bool had_effect;  /* one made a difference */
-    const char *idle; /* why the latest did not, or NULL */
+    bool had_effect;  /* one of them affected a node */
+    const char *idle; /* why the latest one affected no node, or NULL */
 };
 
 struct active_fault {
@@ -28,9 +26,9 @@ struct active_fault {
     struct sim_world_event *event;
     uint64_t serial;
     uint64_t until_us;      /* SIM_UNLIMITED: until something heals it */
-    const char *idle;       /* why it made no difference so far; NULL: it did */
-    struct sim_set awaited; /* nodes whose start or write would make one */
-    struct fault_use used;  /* their counts when it began */
+    const char *idle;       /* why it has affected no node so far, or NULL */
+    struct sim_set awaited; /* nodes that it affects if they start or write */
+    struct fault_use used;  /* the counts of `awaited` when it began */
 };
 
 /* What a lasting fault can do to a node. The latest fault decides each. */
@@ -72,15 +70,16 @@ struct sim_injector {
     struct sim_set nodes[NODE_SETTINGS]; /* Those whose stack is not empty. */
     uint64_t last_serial;
     struct sim_reach reach; /* the targets of the fault being applied */
-    uint64_t leaving[SIM_MAX_NODES + 1]; /* when each node goes down, even if
-                                            it still leads; 0: it does not */
+    /* by node, the deadline of its pending stop, or 0 */
+    uint64_t leaving[SIM_MAX_NODES + 1];
     uint32_t n_leaving;
-    struct fault_note *notes; /* one per step, then one per nemesis */
+    /* one per script step, then one per random fault */
+    struct fault_note *notes;
 };
 
-/* How an action is carried out: at each of its nodes, or as a whole. `apply`
- * returns whether it changed something. In `undo` the fault has ended, and
- * others may still hold the node. */
+/* How an action is carried out: at each of its nodes (`..._at`), or as a whole.
+ * Applying returns whether something changed. Undoing comes after the fault has
+ * ended, and has to respect the faults that remain. */
 struct fault_handler {
     bool (*apply_at)(struct sim_injector *injector,
                      const struct sim_action *action, uint32_t node);
@@ -92,7 +91,7 @@ struct fault_handler {
     bool is_silent; /* the cluster reports an event of each node instead */
 };
 
-/* Returns the handler of an action that is not the operator's. */
+/* Returns the handler of an action other than a change of members or leader. */
 const struct fault_handler *injector__handler(const struct sim_action *action);
 
 /* Returns the action of the node's latest fault with the setting, or NULL. */
@@ -100,11 +99,11 @@ const struct sim_action *injector__latest(const struct sim_injector *injector,
                                           enum node_setting setting,
                                           uint32_t node);
 
-/* Takes a node that is brought back out of all such faults. */
+/* Removes the node from all faults with SETS_DOWN, or all with SETS_PAUSED. */
 void injector__release(struct sim_injector *injector, enum node_setting setting,
                        uint32_t node);
 
-/* Returns the rate of the node's clock by the faults, or else the scenario. */
+/* Returns the node's clock drift in ppm, by its faults or else the scenario. */
 int32_t injector__clock_rate(const struct sim_injector *injector,
                              uint32_t node);
 
@@ -119,7 +118,7 @@ bool injector__stop(struct sim_injector *injector,
 /* Calls off a stop that waits for a transfer. */
 void injector__cancel_stop(struct sim_injector *injector, uint32_t node);
 
-/* Notes a fault that begins, before it has a slot or has changed anything. */
+/* Records whether a new fault affects a node. Call it before it is applied. */
 void injector__note(struct sim_injector *injector, struct active_fault *fault);
 
 /* Decides whether the fault made a difference, before it is undone. */

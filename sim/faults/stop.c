@@ -1,5 +1,5 @@
-/* Clean stops: a leader hands over before its machine goes down (dissertation,
- * 3.10). */
+/* Stops machines cleanly. A leader first transfers its leadership
+ * (dissertation, 3.10). */
 #include "sim/faults/injector_internal.h"
 
 /* Clients and the operator use other tags. */
