@@ -4,7 +4,7 @@
 #include "sim/base/rare.h"
 #include "sim/rules/internal.h"
 
-static bool commits(const struct rule_step *s)
+static bool raises_commit(const struct rule_step *s)
 {
     return s->after->commit_index > s->before->commit_index;
 }
@@ -19,7 +19,7 @@ static bool commit_falls(const struct rule_step *s)
            sim_show_index(s->evidence, "it was", s->before->commit_index);
 }
 
-static bool is_uncommitted(const struct rule_step *s, uint64_t index)
+static bool exceeds_commit(const struct rule_step *s, uint64_t index)
 {
     return index > s->after->commit_index &&
            rules__report(s->how, ", though its commit index is only %" PRIu64,
@@ -32,7 +32,7 @@ static bool is_uncommitted(const struct rule_step *s, uint64_t index)
 static bool applies_uncommitted(const struct rule_step *s)
 {
     return s->r->n_applied > 0 &&
-           is_uncommitted(s, s->r->applied_from + s->r->n_applied - 1);
+           exceeds_commit(s, s->r->applied_from + s->r->n_applied - 1);
 }
 
 /* Returns whether the node shows a commit only when it applies the entry. */
@@ -52,7 +52,7 @@ static bool applies_late(const struct rule_step *s)
 /* Returns the commit index that the message of the step allows a follower. A
  * request that fails the consistency check allows 0, and a message that cannot
  * be read allows any. */
-static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
+static uint64_t allowed_commit(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
@@ -84,7 +84,7 @@ static bool learned_as_follower(const struct rule_step *s)
 {
     for (uint32_t at = s->record; at != REC_NONE;) {
         const struct rec_record *r = sim_rec_get(s->rec, at);
-        uint64_t end = r->kind == REC_START ? 0 : covered(s->rec, at);
+        uint64_t end = r->kind == REC_START ? 0 : allowed_commit(s->rec, at);
         if (end != UINT64_MAX && end >= s->after->commit_index) {
             return true;
         }
@@ -136,7 +136,7 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
 static bool commits_by_minority(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
-    if (!commits(s) || !sim_rec_leads(rec, s->record)) {
+    if (!raises_commit(s) || !sim_rec_leads(rec, s->record)) {
         return false;
     }
     struct sim_set set =
@@ -164,7 +164,7 @@ static bool commits_by_minority(const struct rule_step *s)
 
 static bool commits_old_term(const struct rule_step *s)
 {
-    if (!commits(s) || !sim_rec_leads(s->rec, s->record)) {
+    if (!raises_commit(s) || !sim_rec_leads(s->rec, s->record)) {
         return false;
     }
     uint64_t term = sim_rec_last_committed(s->rec, s->record).term;
@@ -207,7 +207,7 @@ static bool commits_beyond_request(const struct rule_step *s)
                sim_show_index(s->evidence, "it commits", index) &&
                sim_show_entry(s->evidence, "its log ends with", s->after->last);
     }
-    if (!commits(s) || sim_rec_leads(rec, s->record)) {
+    if (!raises_commit(s) || sim_rec_leads(rec, s->record)) {
         return false;
     }
     /* All members of a new cluster begin with the entry that names them. */
@@ -219,7 +219,7 @@ static bool commits_beyond_request(const struct rule_step *s)
         bool led = hides_commits(s) && (sim_rec_leads(rec, at) || rec->n == 1);
         uint64_t end = r->view.commit_index;
         if (!starts) {
-            end = led ? r->view.last.index : covered(rec, at);
+            end = led ? r->view.last.index : allowed_commit(rec, at);
         }
         best = end > best ? end : best;
         at = starts ? REC_NONE : r->before;
@@ -242,7 +242,7 @@ static bool snapshots_uncommitted(const struct rule_step *s)
     bool is_sent = rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST) &&
                    s->input->message.place.index == index;
     return !is_sent && !s->machine->traits.exempt.late_outputs &&
-           is_uncommitted(s, index);
+           exceeds_commit(s, index);
 }
 
 static bool snapshot_falls(const struct rule_step *s)
@@ -285,8 +285,8 @@ static bool installs_by_index(const struct rule_step *s)
 
 /* Returns whether the entries after `from` up to `to` have no commands. A
  * snapshot that ends at `to` then holds the state at `from`. */
-SIM_RARE static bool are_skipped(const struct rule_step *s, uint64_t from,
-                                 uint64_t to)
+SIM_RARE static bool have_no_commands(const struct rule_step *s, uint64_t from,
+                                      uint64_t to)
 {
     const struct sim_log_tree *tree = s->rec->tree;
     for (; s->machine->traits.exempt.skipped_entries && to > from; to--) {
@@ -303,7 +303,8 @@ static bool begins_with_other_state(const struct rule_step *s)
 {
     uint64_t had = s->before->snapshot.index;
     if (s->r->input != SIM_INPUT_START ||
-        are_skipped(s, s->r->rare->restored.index, had) || s->r->exempt.ended) {
+        have_no_commands(s, s->r->rare->restored.index, had) ||
+        s->r->exempt.ended) {
         return false;
     }
     sim_show_index(s->evidence, "it starts from the state at",

@@ -11,14 +11,14 @@ static bool is_asked_for_vote(const struct rule_step *s)
 
 /* --- while a leader is heard --------------------------------------------- */
 
-static bool is_request(const struct rec_message *sent, uint64_t term)
+static bool is_from_leader(const struct rec_message *sent, uint64_t term)
 {
     return sent != NULL && sent->message.term == term &&
            sim_rec_is_replication(&sent->message);
 }
 
-static bool was_notified(const struct sim_recorder *rec, uint32_t node,
-                         uint64_t term, uint32_t record)
+static bool got_timeout_now(const struct sim_recorder *rec, uint32_t node,
+                            uint64_t term, uint32_t record)
 {
     uint32_t at = sim_rec_find_campaign(rec, node, term, record);
     const struct rec_message *sent =
@@ -28,7 +28,7 @@ static bool was_notified(const struct sim_recorder *rec, uint32_t node,
 
 /* Returns whether the node must not forget the leader: it knows it in its term,
  * or leases rely on it, also after a crash (dissertation, 6.4.1). */
-static bool is_bound(const struct rule_step *s)
+static bool must_heed_leader(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;
     return options->lease_reads ||
@@ -48,7 +48,8 @@ static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
         if (step->kind == REC_START && step->disk.term == 0) {
             break;
         }
-        if (is_request(sim_rec_input(rec, at), step->view.hard_state.term)) {
+        if (is_from_leader(sim_rec_input(rec, at),
+                           step->view.hard_state.term)) {
             return sim_rec_get(rec, record)->local_us - step->local_us;
         }
     }
@@ -57,7 +58,7 @@ static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 
 /* Returns whether the request is a duplicate: its sender has the vote
  * already. */
-static bool is_repeated(const struct rule_step *s)
+static bool is_duplicate(const struct rule_step *s)
 {
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
            s->before->hard_state.term == s->input->message.term &&
@@ -71,9 +72,9 @@ static bool ignores_leader(const struct rule_step *s)
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0 ||
         !(rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||
           rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)) ||
-        !is_bound(s) || s->input->message.granted || is_repeated(s) ||
-        was_notified(s->rec, s->input->from, s->input->message.term,
-                     s->record)) {
+        !must_heed_leader(s) || s->input->message.granted || is_duplicate(s) ||
+        got_timeout_now(s->rec, s->input->from, s->input->message.term,
+                        s->record)) {
         return false;
     }
     uint64_t since_us = since_leader_us(s->rec, s->record);
@@ -198,8 +199,8 @@ static bool ignores_transfer(const struct rule_step *s)
 /* Returns the next part of the snapshot that the leader sends after the answer,
  * or NULL. That is the first part again if the node said that it has
  * nothing. */
-static const struct rec_message *next_part(const struct sim_recorder *rec,
-                                           const struct rec_message *response)
+static const struct rec_message *next_chunk(const struct sim_recorder *rec,
+                                            const struct rec_message *response)
 {
     for (uint32_t i = sim_rec_sent_from(rec, response->arrived);
          i < rec->n_messages; i++) {
@@ -225,7 +226,7 @@ static bool ignores_snapshot(const struct rule_step *s)
         response->message.granted || response->arrived == REC_NONE) {
         return false;
     }
-    const struct rec_message *next = next_part(s->rec, response);
+    const struct rec_message *next = next_chunk(s->rec, response);
     return next != NULL && next->message.offset == 0 &&
            next->message.term == request->term &&
            next->message.place.index == request->place.index &&

@@ -71,9 +71,9 @@ bool rules__report_disk(const struct rule_message *m);
 /* --- states.c ------------------------------------------------------------ */
 
 /* Returns whether the record's node may have had a majority of the votes of
- * `term` by then, seen or not, without the vote of the node `without`. */
+ * `term` by then, seen or not, without the vote of the node `excluded`. */
 bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
-                         uint64_t term, uint32_t without);
+                         uint64_t term, uint32_t excluded);
 
 /* These are checks for `by_states`. */
 bool rules__carries_vote(const struct rule_step *s);

@@ -18,22 +18,23 @@ static uint64_t limit_us(const struct rule_step *s)
     return options->election_timeout_max_us + options->heartbeat_interval_us;
 }
 
-static bool leads(const struct sim_recorder *rec, uint32_t record,
-                  uint64_t term)
+static bool leads_term(const struct sim_recorder *rec, uint32_t record,
+                       uint64_t term)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     return r->kind == REC_STEP && sim_rec_has_role(&r->view, SIM_LEADER, term);
 }
 
 /* Returns whether the step tells another server to campaign. */
-static bool hands_over(const struct sim_recorder *rec, uint32_t record)
+static bool sends_transfer(const struct sim_recorder *rec, uint32_t record)
 {
     return sim_rec_first_sent(rec, record, SIM_MESSAGE_TIMEOUT_NOW) != NULL;
 }
 
 /* --- commands ------------------------------------------------------------ */
 
-static bool is_alike(const struct rec_record *a, const struct rec_record *b)
+static bool is_same_input(const struct rec_record *a,
+                          const struct rec_record *b)
 {
     return a->input == b->input && a->in_session == b->in_session;
 }
@@ -56,7 +57,7 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
     uint64_t found_us = 0;
     *transfers = false;
     for (uint32_t at = r->before;
-         at != REC_NONE && leads(rec, at, r->view.hard_state.term);
+         at != REC_NONE && leads_term(rec, at, r->view.hard_state.term);
          at = sim_rec_get(rec, at)->before) {
         const struct rec_record *step = sim_rec_get(rec, at);
         uint64_t ago_us = r->local_us - step->local_us;
@@ -64,8 +65,8 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
         if (asked && ago_us <= limit_us(s)) {
             return 0;
         }
-        *transfers = *transfers || asked || hands_over(rec, at);
-        if (is_alike(step, r)) {
+        *transfers = *transfers || asked || sends_transfer(rec, at);
+        if (is_same_input(step, r)) {
             if (!puts_off(step)) {
                 return found_us;
             }
@@ -134,7 +135,8 @@ static bool never_transfers(const struct rule_step *s)
         if (step->node != r->node || step->kind == REC_DURABLE) {
             continue;
         }
-        if (!leads(rec, at, r->view.hard_state.term) || hands_over(rec, at)) {
+        if (!leads_term(rec, at, r->view.hard_state.term) ||
+            sends_transfer(rec, at)) {
             return false;
         }
         if (step->local_us - r->local_us > limit_us(s)) {
@@ -155,8 +157,8 @@ static bool never_transfers(const struct rule_step *s)
 }
 
 /* Says which nodes have answered since a majority last did. Returns true. */
-static bool say_unheard(const struct rule_step *s,
-                        const struct sim_configuration *members)
+static bool report_lost_quorum(const struct rule_step *s,
+                               const struct sim_configuration *members)
 {
     struct sim_set heard;
     const struct rec_record *since =
@@ -186,7 +188,7 @@ static bool say_unheard(const struct rule_step *s,
 
 /* Returns whether two timers in a row found no majority. An answer right after
  * one timer counts at the next. */
-static bool leads_unheard(const struct rule_step *s)
+static bool leads_without_quorum(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
@@ -202,7 +204,7 @@ static bool leads_unheard(const struct rule_step *s)
     sim_set_add(&heard, r->node);
     uint64_t between_us = 0; /* A timer fired then, far from both ends. */
     for (uint32_t at = s->record;
-         at != REC_NONE && leads(rec, at, r->view.hard_state.term);
+         at != REC_NONE && leads_term(rec, at, r->view.hard_state.term);
          at = sim_rec_get(rec, at)->before) {
         const struct rec_record *step = sim_rec_get(rec, at);
         const struct rec_message *sent = sim_rec_input(rec, at);
@@ -219,7 +221,7 @@ static bool leads_unheard(const struct rule_step *s)
         }
         uint64_t looked_us = step->local_us;
         if (between_us > looked_us + limit) {
-            return say_unheard(s, members);
+            return report_lost_quorum(s, members);
         }
     }
     return false;
@@ -227,7 +229,7 @@ static bool leads_unheard(const struct rule_step *s)
 
 /* Returns whether a removed leader leads on for longer than a transfer
  * takes. */
-static bool leads_removed(const struct rule_step *s)
+static bool leads_after_removal(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
@@ -242,7 +244,7 @@ static bool leads_removed(const struct rule_step *s)
         return false;
     }
     uint32_t at = sim_rec_find_commit(rec, r->node, index, s->record);
-    if (at == REC_NONE || !leads(rec, at, r->view.hard_state.term) ||
+    if (at == REC_NONE || !leads_term(rec, at, r->view.hard_state.term) ||
         r->local_us - sim_rec_get(rec, at)->local_us <= 2 * limit_us(s)) {
         return false;
     }
@@ -273,12 +275,12 @@ static const struct sim_rule rules[] = {
     {"steps_down_unheard", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader steps down if an election timeout passes without answers from a "
      "majority (dissertation, 6.2).",
-     .fault = "leads on without hearing a majority", .step = leads_unheard,
-     .off_with = SIM_OFF_LATE_MESSAGES},
+     .fault = "leads on without hearing a majority",
+     .step = leads_without_quorum, .off_with = SIM_OFF_LATE_MESSAGES},
     {"removed_leader_steps_down", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader that is not among the new voters steps down once that "
      "configuration is committed (dissertation, 4.2.2).",
-     .fault = "leads on after its removal", .step = leads_removed,
+     .fault = "leads on after its removal", .step = leads_after_removal,
      .off_with = SIM_OFF_LATE_MESSAGES},
 };
 

@@ -7,8 +7,8 @@
 /* --- by a leader's request ----------------------------------------------- */
 
 /* Returns whether the last `n` entries of two logs are the same. */
-static bool are_alike(const struct sim_recorder *rec, sim_tip a, sim_tip b,
-                      uint64_t n)
+static bool have_same_suffix(const struct sim_recorder *rec, sim_tip a,
+                             sim_tip b, uint64_t n)
 {
     for (uint64_t i = 0; i < n; i++) {
         if (a == SIM_ROOT || b == SIM_ROOT) {
@@ -48,7 +48,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
     kept = kept > message->place.index ? kept : message->place.index;
     for (; kept < end && source != SIM_ROOT;
          source = sim_log_tree_parent(rec->tree, source)) {
-        if (are_alike(rec, source, after, end - kept)) {
+        if (have_same_suffix(rec, source, after, end - kept)) {
             return sim_log_tree_position(rec->tree, source).index != end;
         }
     }
@@ -127,7 +127,7 @@ static bool takes_request(const struct rule_step *s)
            rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE);
 }
 
-static void say_match(const struct rule_step *s, uint64_t index)
+static void report_match(const struct rule_step *s, uint64_t index)
 {
     sim_text_add(
         s->how,
@@ -151,7 +151,7 @@ static bool skips_consistency_check(const struct rule_step *s)
             sim_phrase_entry(prev).text,
             sim_phrase_entry_at(s->rec->tree, s->tip_before, prev.index).text);
     } else {
-        say_match(s, prev.index);
+        report_match(s, prev.index);
         sim_text_add(s->how, "%s", sim_phrase_entry(prev).text);
     }
     return true;
@@ -181,13 +181,13 @@ static bool keeps_conflict(const struct rule_step *s)
         }
         sim_text_add(s->how, "the leader has %s", alike ? "another " : "");
     } else {
-        say_match(s, index);
+        report_match(s, index);
     }
     return rules__report(s->how, "%s",
                          sim_phrase_entry_at(rec->tree, expected, index).text);
 }
 
-static bool appends_more(const struct rule_step *s)
+static bool appends_beyond_request(const struct rule_step *s)
 {
     if (s->request.expected == SIM_NO_TIP || !changes_log(s)) {
         return false;
@@ -204,7 +204,7 @@ static bool appends_more(const struct rule_step *s)
 }
 
 /* Returns whether the node only takes back what its disk has refused. */
-static bool takes_back(const struct rule_step *s)
+static bool undoes_failed_write(const struct rule_step *s)
 {
     return s->r->exempt.failed_write &&
            sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip);
@@ -392,14 +392,15 @@ static const struct sim_rule rules[] = {
     {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
-     .fault = "appends more than it was sent", .step = appends_more,
+     .fault = "appends more than it was sent", .step = appends_beyond_request,
      .by_states = rules__appends_as_follower,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"no_match_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
      .fault = "deletes entries that do not conflict", .step = deletes_match,
-     .by_states = rules__deletes_leaders_entry, .is_exempt = takes_back},
+     .by_states = rules__deletes_leaders_entry,
+     .is_exempt = undoes_failed_write},
     {"committed_stays", SIM_SAFETY, REC_FACT_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "
      "(paper, 5.4; dissertation, 5.1).",

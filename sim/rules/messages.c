@@ -98,7 +98,7 @@ static bool leaves_too_early(const struct rule_message *m)
 /* Returns whether an acknowledgement, even a late one, is made in its own term,
  * and with the log that it leaves with. No other leader can have replaced the
  * entries then. */
-static bool is_of_same_term(const struct rule_message *m)
+static bool is_current_ack(const struct rule_message *m)
 {
     const struct sim_message *message = &m->sent->message;
     return sim_rec_is_acknowledgement(message) && message->match_index > 0 &&
@@ -109,7 +109,7 @@ static bool is_of_same_term(const struct rule_message *m)
 static bool acknowledges_other_entry(const struct rule_message *m)
 {
     const struct rec_message *sent = m->sent;
-    uint32_t at = promises_entries(m) || is_of_same_term(m)
+    uint32_t at = promises_entries(m) || is_current_ack(m)
                       ? sim_rec_at(m->rec, sent->to, sent->left)
                       : REC_NONE;
     if (at == REC_NONE) {
@@ -263,8 +263,8 @@ static const struct rec_message *response_to(const struct sim_recorder *rec,
 
 /* Returns the index up to which the other node is to get the log. A witness
  * gets only what is committed. */
-static uint64_t end_for(const struct sim_recorder *rec, uint32_t record,
-                        uint32_t to)
+static uint64_t last_index_for(const struct sim_recorder *rec, uint32_t record,
+                               uint32_t to)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct sim_configuration *members = sim_rec_members_of(rec, record);
@@ -275,7 +275,7 @@ static uint64_t end_for(const struct sim_recorder *rec, uint32_t record,
 
 /* Returns whether the leader has long sent only requests after the same entry:
  * heartbeats that the follower accepted, or anything that it rejected. */
-static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
+static bool repeats_request(const struct rule_step *s, uint32_t number)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_message *last = &rec->messages[number];
@@ -295,7 +295,8 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
             sent->message.place.index != last->message.place.index ||
             (sent->message.n_entries > 0 && (response == NULL || accepts)) ||
             (granted > 0 && rejected > 0) ||
-            end_for(rec, sent->made, sent->to) <= sent->message.place.index) {
+            last_index_for(rec, sent->made, sent->to) <=
+                sent->message.place.index) {
             break;
         }
         uint64_t since_us =
@@ -338,8 +339,9 @@ static bool withholds_entries(const struct rule_step *s)
         if (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
             sent->message.n_entries == 0 &&
             !sim_rec_is_bare_heartbeat(rec, sent) &&
-            sent->message.place.index < end_for(rec, s->record, sent->to) &&
-            repeats_in_vain(s, i)) {
+            sent->message.place.index <
+                last_index_for(rec, s->record, sent->to) &&
+            repeats_request(s, i)) {
             return true;
         }
     }

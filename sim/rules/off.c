@@ -32,16 +32,16 @@ const struct sim_off_reason *sim_off_reason(size_t number)
     return number < sizeof rows / sizeof *rows ? &rows[number] : NULL;
 }
 
-static uint32_t when(bool condition, uint32_t reasons)
+static uint32_t bits_if(bool condition, uint32_t reasons)
 {
     return condition ? reasons : 0u;
 }
 
 /* Adds the reason that follows from two others. */
-static uint32_t complete(uint32_t reasons)
+static uint32_t add_implied(uint32_t reasons)
 {
     const uint32_t both = SIM_OFF_LATE_MESSAGES | SIM_OFF_NO_MESSAGE_READ;
-    return reasons | when((reasons & both) == both, SIM_OFF_LATE_AND_OPAQUE);
+    return reasons | bits_if((reasons & both) == both, SIM_OFF_LATE_AND_OPAQUE);
 }
 
 static uint32_t reasons_of(const struct sim_node_type *type)
@@ -49,24 +49,24 @@ static uint32_t reasons_of(const struct sim_node_type *type)
     struct sim_traits traits = sim_traits_of(type);
     bool hides_commit = traits.exempt.hidden_commit_index;
     bool hides_members = (type->shows & SIM_SHOWS_CONFIGURATION) == 0;
-    return when(traits.hides_log, SIM_OFF_HIDES_LOG) |
-           when(traits.exempt.late_outputs, SIM_OFF_LATE_MESSAGES) |
-           when((type->assumes & SIM_ASSUMES_TICKS) != 0, SIM_OFF_TICKS) |
-           when(traits.exempt.members_at_commit, SIM_OFF_MEMBERS_AT_COMMIT) |
-           when(hides_commit, SIM_OFF_HIDES_COMMIT) |
-           when(hides_commit && traits.exempt.late_outputs,
-                SIM_OFF_LATE_COMMITS) |
-           when(hides_members && (type->features & SIM_FEATURE_MEMBERS) != 0,
-                SIM_OFF_HIDES_MEMBERS) |
-           when(traits.hides_images &&
-                    (type->features & SIM_FEATURE_SNAPSHOTS) != 0,
-                SIM_OFF_HIDES_IMAGES) |
-           when(traits.hides_messages, SIM_OFF_NO_MESSAGE_READ);
+    return bits_if(traits.hides_log, SIM_OFF_HIDES_LOG) |
+           bits_if(traits.exempt.late_outputs, SIM_OFF_LATE_MESSAGES) |
+           bits_if((type->assumes & SIM_ASSUMES_TICKS) != 0, SIM_OFF_TICKS) |
+           bits_if(traits.exempt.members_at_commit, SIM_OFF_MEMBERS_AT_COMMIT) |
+           bits_if(hides_commit, SIM_OFF_HIDES_COMMIT) |
+           bits_if(hides_commit && traits.exempt.late_outputs,
+                   SIM_OFF_LATE_COMMITS) |
+           bits_if(hides_members && (type->features & SIM_FEATURE_MEMBERS) != 0,
+                   SIM_OFF_HIDES_MEMBERS) |
+           bits_if(traits.hides_images &&
+                       (type->features & SIM_FEATURE_SNAPSHOTS) != 0,
+                   SIM_OFF_HIDES_IMAGES) |
+           bits_if(traits.hides_messages, SIM_OFF_NO_MESSAGE_READ);
 }
 
 uint32_t sim_off_for_type(const struct sim_node_type *type)
 {
-    return complete(reasons_of(type));
+    return add_implied(reasons_of(type));
 }
 
 uint32_t sim_off_in_run(const struct sim_recorder *rec,
@@ -77,18 +77,19 @@ uint32_t sim_off_in_run(const struct sim_recorder *rec,
         /* What was seen counts for more than what was declared. */
         reasons &= ~(uint32_t)SIM_OFF_NO_MESSAGE_READ;
     }
-    return complete(reasons | when(rec->has_opaque_messages,
-                                   rec->has_readable_messages
-                                       ? SIM_OFF_SOME_MESSAGES_UNREAD
-                                       : SIM_OFF_NO_MESSAGE_READ));
+    return add_implied(reasons | bits_if(rec->has_opaque_messages,
+                                         rec->has_readable_messages
+                                             ? SIM_OFF_SOME_MESSAGES_UNREAD
+                                             : SIM_OFF_NO_MESSAGE_READ));
 }
 
 const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
                                          uint32_t reasons)
 {
-    uint32_t fatal = rule->off_with | SIM_OFF_HIDES_LOG |
-                     when((rule->off_with & SIM_OFF_SOME_MESSAGES_UNREAD) != 0,
-                          SIM_OFF_NO_MESSAGE_READ);
+    uint32_t fatal =
+        rule->off_with | SIM_OFF_HIDES_LOG |
+        bits_if((rule->off_with & SIM_OFF_SOME_MESSAGES_UNREAD) != 0,
+                SIM_OFF_NO_MESSAGE_READ);
     const struct sim_off_reason *reason;
     for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
         if ((reason->bit & fatal & reasons) != 0) {

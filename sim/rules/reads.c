@@ -83,7 +83,8 @@ static void find_responses(const struct sim_recorder *rec, uint32_t record,
 /* Returns the latest step such that a majority, the leader included, has
  * answered what it sent in that step or later. No lease can begin later.
  * Returns REC_NONE if that is not known. */
-static uint32_t find_basis(const struct sim_recorder *rec, uint32_t record)
+static uint32_t find_lease_start(const struct sim_recorder *rec,
+                                 uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct sim_configuration *members = sim_rec_members_of(rec, record);
@@ -108,12 +109,12 @@ static uint32_t find_basis(const struct sim_recorder *rec, uint32_t record)
     return found;
 }
 
-static void add_basis(const struct rule_step *s)
+static void report_lease_age(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
     uint32_t record = s->record;
-    uint32_t basis = find_basis(rec, record);
+    uint32_t basis = find_lease_start(rec, record);
     char clock[128];
     struct sim_text phrase = sim_text_in(clock, sizeof clock);
     if (basis == REC_NONE) {
@@ -137,7 +138,7 @@ static void add_basis(const struct rule_step *s)
         phrase.size > 0 ? ", which " : "", clock);
 }
 
-static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)
+static bool breaks_lease_rule(const struct sim_recorder *rec, uint32_t record)
 {
     const struct sim_rule *rule = sim_rules_check_record(rec, record, NULL);
     return rule != NULL && rule->leases_rely;
@@ -153,10 +154,10 @@ static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
             sim_rec_get(rec, elected)->view.hard_state.term) {
             break;
         }
-        if (spoils_leases(rec, at) ||
+        if (breaks_lease_rule(rec, at) ||
             (vote != NULL && vote->message.granted &&
              vote->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-             spoils_leases(rec, vote->made))) {
+             breaks_lease_rule(rec, vote->made))) {
             return true;
         }
     }
@@ -197,7 +198,7 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
     sim_show_term(s->evidence, "its lease is of", s->after->hard_state.term);
     sim_show_term(s->evidence, "another node leads", term);
     show_transfer(s);
-    add_basis(s);
+    report_lease_age(s);
     return true;
 }
 
@@ -250,8 +251,8 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
 
 /* Returns the lowest term of the leaders that confirmed a read of the node
  * meanwhile, or UINT64_MAX if none did. */
-static uint64_t allowing_term(const struct sim_recorder *rec, uint32_t record,
-                              uint32_t asked)
+static uint64_t confirm_term(const struct sim_recorder *rec, uint32_t record,
+                             uint32_t asked)
 {
     uint64_t least = UINT64_MAX;
     for (uint32_t at = record; at != REC_NONE && at > asked;
@@ -277,7 +278,7 @@ static bool is_behind_term(const struct sim_recorder *rec,
 }
 
 /* Returns whether a leader has wrongly confirmed a read since it arrived. */
-static bool is_misled(const struct rule_step *s, uint32_t asked)
+static bool was_wrongly_confirmed(const struct rule_step *s, uint32_t asked)
 {
     for (uint32_t at = s->record; at != REC_NONE && at > asked;
          at = sim_rec_get(s->rec, at)->before) {
@@ -301,10 +302,10 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
     if (!is_forwarded(s, asked)) {
         return still_leads(s, asked) && rules__lacks_own_commit(s);
     }
-    uint64_t term = allowing_term(rec, s->record, asked);
+    uint64_t term = confirm_term(rec, s->record, asked);
     return term != UINT64_MAX && is_behind_term(rec, s->r, term) &&
            s->after->last_applied >= least_committed(rec, s->record, asked) &&
-           !is_misled(s, asked) &&
+           !was_wrongly_confirmed(s, asked) &&
            rules__report(s->how,
                          ", though it has applied no entry of term %" PRIu64
                          ", whose leader confirmed the read",
@@ -316,8 +317,8 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
 
 /* Returns the step in which the leader got the request, which is when it looks
  * at its commit index. */
-static uint32_t asked_by(const struct sim_recorder *rec,
-                         const struct rec_message *response)
+static uint32_t request_step(const struct sim_recorder *rec,
+                             const struct rec_message *response)
 {
     SIM_REC_FOR_EACH_BACK (at, rec, response->made) {
         const struct rec_message *sent = sim_rec_input(rec, at);
@@ -346,7 +347,7 @@ static bool is_used_too_early(const struct sim_recorder *rec,
         for (size_t i = 0; i < r->n_ready; i++) {
             uint32_t asked = sim_rec_find_read(rec, at, i);
             if (at == sent->arrived ||
-                (asked < sent->made && allowing_term(rec, at, asked) == term)) {
+                (asked < sent->made && confirm_term(rec, at, asked) == term)) {
                 return true;
             }
         }
@@ -364,7 +365,7 @@ static bool confirms_before_own_entry(const struct rule_message *m)
         return false;
     }
     struct sim_position committed =
-        sim_rec_last_committed(m->rec, asked_by(m->rec, sent));
+        sim_rec_last_committed(m->rec, request_step(m->rec, sent));
     if (committed.term == term || !is_used_too_early(m->rec, sent)) {
         return false;
     }
@@ -379,22 +380,22 @@ static bool confirms_before_own_entry(const struct rule_message *m)
 /* --- which nodes have to be heard ---------------------------------------- */
 
 /* Returns all nodes that may have answered a message sent after the read. */
-static struct sim_set heard_at_most(const struct sim_recorder *rec,
-                                    uint32_t asked, uint32_t record)
+static struct sim_set all_responders(const struct sim_recorder *rec,
+                                     uint32_t asked, uint32_t record)
 {
     struct sim_set unmatched;
     struct sim_set heard = sim_rec_heard_from(rec, asked, record, &unmatched);
     return sim_set_union(&heard, &unmatched);
 }
 
-static bool reads_alone(const struct rule_step *s, uint32_t asked)
+static bool reads_locally(const struct rule_step *s, uint32_t asked)
 {
     if (!is_forwarded(s, asked) || s->after->role == SIM_LEADER ||
         sim_rec_get(s->rec, asked)->view.hard_state.term !=
             s->after->hard_state.term) {
         return false;
     }
-    struct sim_set heard = heard_at_most(s->rec, asked, s->record);
+    struct sim_set heard = all_responders(s->rec, asked, s->record);
     return sim_set_count(&heard) == 1 &&
            rules__report(s->how, ", though it has heard from no other server "
                                  "since the read arrived") &&
@@ -412,13 +413,13 @@ static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
     }
     for (uint32_t at = s->record; at != REC_NONE && at >= asked;
          at = sim_rec_get(rec, at)->before) {
-        struct sim_set heard = heard_at_most(rec, asked, at);
+        struct sim_set heard = all_responders(rec, asked, at);
         const struct sim_configuration *members = sim_rec_members_of(rec, at);
         if (members == NULL || sim_configuration_is_quorum(members, &heard)) {
             return false;
         }
     }
-    struct sim_set heard = heard_at_most(rec, asked, s->record);
+    struct sim_set heard = all_responders(rec, asked, s->record);
     sim_show_tally(s->evidence, "answered a message sent after the read",
                    &heard, sim_rec_members_of(rec, s->record));
     show_lag(s);
@@ -440,8 +441,8 @@ static bool witness_reads(const struct rule_step *s)
 
 /* Returns whether the read could have been answered by the record. A leader
  * still leads and has applied its log; another node has sent no request. */
-static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
-                         uint32_t record)
+static bool was_answerable(const struct sim_recorder *rec, uint32_t asked,
+                           uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, asked);
     const struct rec_record *last = sim_rec_get(rec, record);
@@ -469,7 +470,7 @@ static bool never_answers(const struct rule_step *s)
                s->r->local_us + 4 * options->election_timeout_max_us &&
            sim_rec_crash_between(s->rec, s->r->node, s->record, last) ==
                REC_NONE &&
-           was_possible(s->rec, s->record, last) &&
+           was_answerable(s->rec, s->record, last) &&
            rules__report(s->how, ", and never answers it") &&
            sim_show_duration(s->evidence, "no answer for",
                              sim_rec_get(s->rec, last)->local_us -
@@ -497,7 +498,7 @@ static const struct sim_rule rules[] = {
     {"follower_asks", SIM_SAFETY, REC_FACT_READ_READY,
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
-     .fault = "answers a read without asking the leader", .read = reads_alone,
+     .fault = "answers a read without asking the leader", .read = reads_locally,
      .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
     {"read_after_own_entry", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader serves reads only once an entry of its own term is committed "

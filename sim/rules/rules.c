@@ -347,7 +347,7 @@ static bool message_passes(const struct sim_recorder *rec, uint32_t number,
     return true;
 }
 
-static bool counts(const struct sim_rule *rule, bool safety_only)
+static bool is_selected(const struct sim_rule *rule, bool safety_only)
 {
     return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY);
 }
@@ -368,29 +368,29 @@ static size_t add_violation(struct sim_rule_violation *violations, size_t count,
 size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  bool safety_only,
                                  struct sim_rule_violation *violations,
-                                 size_t room)
+                                 size_t capacity)
 {
     char buffer[HOW_SIZE];
     struct safety_filter filter = {.how = sim_text_in(buffer, sizeof buffer)};
     size_t count = 0;
     fill_filter(&filter);
-    for (uint32_t at = 0; at < rec->n_records && count < room; at++) {
+    for (uint32_t at = 0; at < rec->n_records && count < capacity; at++) {
         const struct sim_rule *rule =
             safety_only && record_passes(rec, at, &filter)
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
-        if (counts(rule, safety_only)) {
+        if (is_selected(rule, safety_only)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, at, REC_NONE});
         }
     }
-    for (uint32_t i = 0; i < rec->n_messages && count < room; i++) {
+    for (uint32_t i = 0; i < rec->n_messages && count < capacity; i++) {
         const struct sim_rule *rule =
             safety_only && message_passes(rec, i, &filter)
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
-        if (counts(rule, safety_only)) {
+        if (is_selected(rule, safety_only)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, REC_NONE, i});

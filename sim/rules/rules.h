@@ -112,11 +112,11 @@ struct sim_rule_violation sim_rules_check_run(const struct sim_recorder *rec,
                                               bool safety_only);
 
 /* Finds the first violation of each rule, among records and then messages, up
- * to `room` of them. Returns their number. */
+ * to `capacity` of them. Returns their number. */
 size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  bool safety_only,
                                  struct sim_rule_violation *violations,
-                                 size_t room);
+                                 size_t capacity);
 
 /* Returns whether a follower stored a request's entries exactly where the
  * request says, while the leader has the same entries elsewhere. */

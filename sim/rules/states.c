@@ -116,7 +116,7 @@ static bool may_hide_vote(const struct sim_recorder *rec, uint32_t voter,
 }
 
 bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
-                         uint64_t term, uint32_t without)
+                         uint64_t term, uint32_t excluded)
 {
     uint32_t node = sim_rec_get(rec, record)->node;
     const struct sim_configuration *members =
@@ -130,7 +130,7 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
     for (uint32_t at = record; at != REC_NONE && rec->has_readable_messages;
          at = sim_rec_get(rec, at)->before) {
         const struct rec_message *sent = sim_rec_input(rec, at);
-        if (sent != NULL && sent->from != without && sent->message.granted &&
+        if (sent != NULL && sent->from != excluded && sent->message.granted &&
             sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.term >= term) {
             sim_set_add(&votes, sent->from);
@@ -142,24 +142,24 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
     struct sim_hard_state vote = {.term = term, .vote = node};
     for (uint32_t voter = 1; voter <= rec->n && rec->has_opaque_messages;
          voter++) {
-        if (voter != without && (may_have_voted(rec, voter, vote, record) ||
-                                 may_hide_vote(rec, voter, term, record))) {
+        if (voter != excluded && (may_have_voted(rec, voter, vote, record) ||
+                                  may_hide_vote(rec, voter, term, record))) {
             sim_set_add(&votes, voter);
         }
     }
     return sim_configuration_is_quorum(members, &votes);
 }
 
-/* Returns the most up-to-date end (with `most`, or else the least) that the
- * node's log had from just before it entered `term` until the record. */
+/* Returns the most up-to-date end (with `wants_newest`, or else the least) that
+ * the node's log had from just before it entered `term` until the record. */
 static struct sim_position extreme_end(const struct sim_recorder *rec,
                                        uint32_t record, uint64_t term,
-                                       bool most)
+                                       bool wants_newest)
 {
     struct sim_position found = sim_rec_get(rec, record)->view.last;
     SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct sim_view *view = &sim_rec_get(rec, at)->view;
-        if ((sim_position_compare(view->last, found) > 0) == most) {
+        if ((sim_position_compare(view->last, found) > 0) == wants_newest) {
             found = view->last;
         }
         if (view->hard_state.term < term) {

@@ -252,9 +252,9 @@ static bool claims_transfer(const struct rule_step *s)
            sim_show_text(s->evidence, "told by a leader", "no");
 }
 
-/* Returns whether the votes are a majority, and then says so after `string`. */
-static bool suffice(const struct rule_step *s, const struct sim_set *votes,
-                    const char *string)
+/* Returns whether the votes are a majority, and then says so after `prefix`. */
+static bool report_if_majority(const struct rule_step *s,
+                               const struct sim_set *votes, const char *prefix)
 {
     const struct sim_configuration *members =
         sim_rec_members_of(s->rec, s->record);
@@ -262,7 +262,7 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
         return false;
     }
     sim_show_tally(s->evidence, "voted for it", votes, members);
-    sim_text_put(s->how, string);
+    sim_text_put(s->how, prefix);
     sim_rec_add_set(s->how, votes);
     sim_text_put(s->how, " (");
     sim_rec_add_share(s->how, votes, members);
@@ -284,7 +284,7 @@ static bool stays_candidate(const struct rule_step *s)
     }
     struct sim_set votes = sim_rec_votes(s->rec, s->record, NULL);
     return (gets_vote || sim_set_count(&votes) > 1) &&
-           suffice(
+           report_if_majority(
                s, &votes,
                ", and does not become leader, though it has the votes of ") &&
            sim_show_headline(s->evidence,
@@ -314,7 +314,7 @@ static void show_pre_votes(const struct rule_step *s,
 
 /* Names a vote that has arrived twice, which the node may have counted
  * twice. */
-static void say_copies(const struct rule_step *s)
+static void report_duplicate_vote(const struct rule_step *s)
 {
     uint32_t first;
     uint32_t at = sim_rec_find_repeated_vote(s->rec, s->record, &first);
@@ -355,7 +355,7 @@ static bool miscounts_votes(const struct rule_step *s)
     }
     sim_text_put(s->how, ", which is not a majority of ");
     sim_rec_add_voters(s->how, members);
-    say_copies(s);
+    report_duplicate_vote(s);
     if (!sim_set_is_empty(&stale)) {
         sim_show_headline(s->evidence, "Node %u counts votes of an older term",
                           s->r->node);
@@ -405,8 +405,8 @@ static bool stays_pre_candidate(const struct rule_step *s)
             sim_set_add(&votes, sent->from);
         }
     }
-    return suffice(s, &votes,
-                   ", and does not campaign, though it has the pre-votes of ");
+    return report_if_majority(
+        s, &votes, ", and does not campaign, though it has the pre-votes of ");
 }
 
 static bool may_violate(const struct rule_step *s)

@@ -7,7 +7,7 @@
 static void remark_clients(const struct sim_simulation *simulation,
                            struct sim_remarks *remarks)
 {
-    if (simulation->scenario->workload.clients > 0 && !simulation->heard) {
+    if (simulation->scenario->workload.clients > 0 && !simulation->got_reply) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/workload",
                         "no client was ever answered by a server; for a run "
                         "without clients, write \"clients\": 0");
@@ -118,8 +118,8 @@ static void remark_storage(const struct sim_cluster *cluster,
 }
 
 /* Adds the remarks on the scenario's text, unless the run has better ones. */
-static void remark_text(const struct sim_scenario *scenario,
-                        struct sim_remarks *remarks)
+static void remark_scenario(const struct sim_scenario *scenario,
+                            struct sim_remarks *remarks)
 {
     struct sim_remarks shown = {0};
     sim_scenario_remark(scenario, &shown);
@@ -136,7 +136,7 @@ static void remark_text(const struct sim_scenario *scenario,
 void sim_simulation_remark(struct sim_simulation *simulation,
                            struct sim_remarks *remarks)
 {
-    remark_text(simulation->scenario, remarks);
+    remark_scenario(simulation->scenario, remarks);
     sim_faults_remark(simulation->faults, simulation->ended, remarks);
     sim_expect_remark(simulation->expect, simulation->scenario, remarks);
     if (simulation->ended) {

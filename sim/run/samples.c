@@ -48,8 +48,8 @@ void sim_samples_clear(struct sim_samples *samples)
 }
 
 /* Adds a wait from `since_us` until now. */
-static void add(struct sim_sampler *sampler, enum sim_sampled what,
-                uint64_t since_us, bool is_censored)
+static void add_wait(struct sim_sampler *sampler, enum sim_sampled what,
+                     uint64_t since_us, bool is_censored)
 {
     sim_sample_list_add(&sampler->samples->waits[what],
                         (struct sim_sample){sampler->cluster->now_us - since_us,
@@ -71,7 +71,8 @@ static void close_faults(struct sim_sampler *sampler, uint64_t asked_us)
 {
     size_t n = 0;
     for (; n < sampler->n_faults && sampler->faults_us[n] <= asked_us; n++) {
-        add(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[n], false);
+        add_wait(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[n],
+                 false);
     }
     sampler->n_faults -= n;
     memmove(sampler->faults_us, sampler->faults_us + n,
@@ -86,7 +87,7 @@ static void note_request(struct sim_request_watcher *self,
     struct sim_sampler *sampler = (struct sim_sampler *)self;
     uint64_t now_us = sampler->cluster->now_us;
     if (!end->is_answered) {
-        add(sampler, SIM_SAMPLED_LATENCY, end->since_us, true);
+        add_wait(sampler, SIM_SAMPLED_LATENCY, end->since_us, true);
         sampler->unanswered_us = now_us;
         return;
     }
@@ -101,14 +102,14 @@ static void note_request(struct sim_request_watcher *self,
 
 /* --- leaders -------------------------------------------------------------- */
 
-static bool runs(const struct sim_cluster *cluster, uint32_t node)
+static bool is_working(const struct sim_cluster *cluster, uint32_t node)
 {
     return sim_cluster_runs(cluster, node) &&
            !sim_disk_is_hung(cluster->machines[node].disk);
 }
 
-static bool passes(const struct sim_network *network, uint32_t from,
-                   uint32_t to, enum sim_message_kind kind)
+static bool link_passes(const struct sim_network *network, uint32_t from,
+                        uint32_t to, enum sim_message_kind kind)
 {
     return !sim_network_is_blocked(network, from, to) &&
            !sim_network_is_held(network, from, to) &&
@@ -124,7 +125,7 @@ static bool leader_reaches_majority(const struct sim_sampler *sampler)
     const struct leadership *leadership = &sampler->leadership;
     uint32_t leader = leadership->node;
     struct sim_set reached = {0};
-    if (!runs(cluster, leader) ||
+    if (!is_working(cluster, leader) ||
         cluster->machines[leader].incarnation != leadership->incarnation ||
         sim_injector_is_stopping(sampler->injector, leader)) {
         return false;
@@ -134,11 +135,11 @@ static bool leader_reaches_majority(const struct sim_sampler *sampler)
         bool has_left =
             leadership->struck_us != SIM_NEVER &&
             cluster->machines[node].view.hard_state.term > leadership->term;
-        if (node != leader && runs(cluster, node) && !has_left &&
-            passes(cluster->network, leader, node,
-                   SIM_MESSAGE_APPEND_REQUEST) &&
-            passes(cluster->network, node, leader,
-                   SIM_MESSAGE_APPEND_RESPONSE)) {
+        if (node != leader && is_working(cluster, node) && !has_left &&
+            link_passes(cluster->network, leader, node,
+                        SIM_MESSAGE_APPEND_REQUEST) &&
+            link_passes(cluster->network, node, leader,
+                        SIM_MESSAGE_APPEND_RESPONSE)) {
             sim_set_add(&reached, node);
         }
     }
@@ -152,7 +153,7 @@ static uint64_t term_of_leader(const struct sim_cluster *cluster)
                : 0;
 }
 
-static void strike(struct sim_sampler *sampler)
+static void note_outage(struct sim_sampler *sampler)
 {
     if (sampler->leadership.struck_us == SIM_NEVER) {
         sampler->leadership.struck_us = sampler->cluster->now_us;
@@ -169,7 +170,7 @@ static void look_at_leadership(struct sim_sampler *sampler)
         if (leadership->struck_us == SIM_NEVER) {
             leadership->last_index = machine->view.last.index;
         }
-        strike(sampler);
+        note_outage(sampler);
     } else if (stays) {
         leadership->struck_us = SIM_NEVER;
     }
@@ -189,7 +190,7 @@ static void note_election(struct sim_sampler *sampler)
     struct leadership *leadership = &sampler->leadership;
     begin(sampler);
     if (leadership->struck_us != SIM_NEVER) {
-        add(sampler, SIM_SAMPLED_TO_LEADER, leadership->struck_us, false);
+        add_wait(sampler, SIM_SAMPLED_TO_LEADER, leadership->struck_us, false);
     }
     sampler->samples->needless_elections += leadership->was_needless ? 1 : 0;
     *leadership = (struct leadership){
@@ -213,13 +214,13 @@ static void note_fault(struct sim_sampler *sampler)
         sampler->faults_us[sampler->n_faults++] = now_us;
     }
     if (sampler->leadership.node == SIM_NONE) {
-        strike(sampler);
+        note_outage(sampler);
     } else {
         sampler->leadership.saw_fault = true;
     }
 }
 
-SIM_RARE static void look_closely(struct sim_sampler *sampler)
+SIM_RARE static void take_samples(struct sim_sampler *sampler)
 {
     uint64_t disruptions = sim_faults_disruptions(sampler->faults);
     if (sampler->leadership.node != SIM_NONE) {
@@ -234,14 +235,14 @@ SIM_RARE static void look_closely(struct sim_sampler *sampler)
     }
 }
 
-void sim_sampler_update(struct sim_sampler *sampler, bool undone)
+void sim_sampler_update(struct sim_sampler *sampler, bool fault_ended)
 {
     uint64_t changes = sampler->cluster->counts.role_changes +
                        sampler->cluster->counts.view_changes +
                        sim_faults_count(sampler->faults);
-    if (undone || changes != sampler->seen_changes) {
+    if (fault_ended || changes != sampler->seen_changes) {
         sampler->seen_changes = changes;
-        look_closely(sampler);
+        take_samples(sampler);
     }
 }
 
@@ -260,7 +261,7 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
                                     .samples = samples,
                                     .leadership.struck_us = SIM_NEVER};
     sim_clients_watch_requests(clients, &sampler->watcher);
-    look_closely(sampler);
+    take_samples(sampler);
     return sampler;
 }
 
@@ -275,10 +276,10 @@ static void end_leadership(struct sim_sampler *sampler)
     bool commits = leadership->node != SIM_NONE &&
                    sampler->cluster->committed > leadership->last_index;
     if ((is_struck && !commits) || leadership->term == 0) {
-        add(sampler, SIM_SAMPLED_TO_LEADER,
-            is_struck ? leadership->struck_us : 0, true);
+        add_wait(sampler, SIM_SAMPLED_TO_LEADER,
+                 is_struck ? leadership->struck_us : 0, true);
     } else if (leadership->node == SIM_NONE && leadership->saw_fault) {
-        add(sampler, SIM_SAMPLED_TO_LEADER, leadership->lost_us, true);
+        add_wait(sampler, SIM_SAMPLED_TO_LEADER, leadership->lost_us, true);
     }
 }
 
@@ -299,7 +300,8 @@ void sim_sampler_end(struct sim_sampler *sampler)
     /* Where no client has asked since a fault, no answer is missing. */
     for (size_t i = 0; i < sampler->n_faults; i++) {
         if (sampler->faults_us[i] < sampler->unanswered_us) {
-            add(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[i], true);
+            add_wait(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[i],
+                     true);
         }
     }
     for (size_t index = 0; sim_histogram_next(&sampler->latencies, &index,

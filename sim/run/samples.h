@@ -80,8 +80,8 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
                                     const struct sim_faults *faults,
                                     struct sim_samples *samples);
 
-/* Takes samples after an event; `undone` says that a fault ended in it. */
-void sim_sampler_update(struct sim_sampler *sampler, bool undone);
+/* Takes samples after an event; `fault_ended` says that a fault ended in it. */
+void sim_sampler_update(struct sim_sampler *sampler, bool fault_ended);
 
 /* Censors what is still open, and frees the sampler, which may be NULL. */
 void sim_sampler_end(struct sim_sampler *sampler);

@@ -83,7 +83,7 @@ bool sim_scenario_changes_settings(const struct sim_scenario *scenario)
     return any;
 }
 
-static bool loses(const struct sim_action *action)
+static bool is_crash_losing_writes(const struct sim_action *action)
 {
     return action->kind == SIM_ACTION_CRASH && action->lost_us > 0;
 }
@@ -95,10 +95,10 @@ bool sim_scenario_loses_writes(const struct sim_scenario *scenario)
         any = any || sim_scenario_disk(scenario, node).fsync_lie_ppm > 0;
     }
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
-        any = any || loses(&scenario->faults[i].action);
+        any = any || is_crash_losing_writes(&scenario->faults[i].action);
     }
     for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
-        any = any || loses(&scenario->nemeses[i].action);
+        any = any || is_crash_losing_writes(&scenario->nemeses[i].action);
     }
     return any;
 }

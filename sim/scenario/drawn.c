@@ -33,9 +33,9 @@ bool scenario__draws_time(struct scenario_reader *reader,
     return false;
 }
 
-static void note(struct scenario_reader *reader,
-                 const struct sim_json_value *value, const char *json,
-                 size_t size)
+static void add_drawn(struct scenario_reader *reader,
+                      const struct sim_json_value *value, const char *json,
+                      size_t size)
 {
     struct sim_scenario *scenario = reader->scenario;
     char *pointer = sim_json_pointer(&reader->json, value);
@@ -57,7 +57,8 @@ static void note_choice(struct scenario_reader *reader,
     while (one->place != index) {
         one = sim_json_next(&reader->json, one);
     }
-    note(reader, value, reader->json.text + one->begin, one->end - one->begin);
+    add_drawn(reader, value, reader->json.text + one->begin,
+              one->end - one->begin);
 }
 
 void scenario__note_drawn(struct scenario_reader *reader)
@@ -79,7 +80,7 @@ void scenario__note_drawn(struct scenario_reader *reader)
         } else if (scenario__draws_time(reader, value, &number)) {
             struct sim_phrase time =
                 sim_phrase("\"%s\"", sim_duration(number).text);
-            note(reader, value, time.text, strlen(time.text));
+            add_drawn(reader, value, time.text, strlen(time.text));
         } else {
             i = (size_t)(value - json->values) + 1;
         }

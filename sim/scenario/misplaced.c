@@ -32,7 +32,7 @@ static const struct sim_key *last_of(const struct location *location)
 }
 
 /* Prefers a place near the unknown key, and then one near the top. */
-static void consider(struct search *search, struct location location)
+static void keep_nearest(struct search *search, struct location location)
 {
     const struct location *first = search->first;
     const struct location *best = &search->best;
@@ -62,7 +62,7 @@ static void walk(struct search *search, const struct sim_key *key,
     for (size_t i = 0; i < keys.count && location.count <= MAX_LEVELS; i++) {
         location.rows[location.count - 1] = keys.rows[i];
         if (sim_json_same_key(keys.names[i], search->name)) {
-            consider(search, location);
+            keep_nearest(search, location);
         }
         walk(search, keys.rows[i], location);
     }

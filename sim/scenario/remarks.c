@@ -8,8 +8,8 @@
 
 /* Returns whether a partition is like [1, 2] among five nodes, which is often
  * meant as [[1, 2], "rest"]. A user that means it writes [[1], [2]]. */
-static bool is_each_alone(const struct sim_scenario *scenario,
-                          const struct sim_action *action)
+static bool isolates_each_node(const struct sim_scenario *scenario,
+                               const struct sim_action *action)
 {
     if (action->kind != SIM_ACTION_PARTITION || action->has_lists ||
         action->n_groups < 2 || action->n_groups >= scenario->nodes) {
@@ -27,7 +27,7 @@ static void remark_partition(const struct sim_scenario *scenario,
                              const struct sim_action *action,
                              struct sim_remarks *remarks)
 {
-    if (is_each_alone(scenario, action)) {
+    if (isolates_each_node(scenario, action)) {
         struct sim_phrase pointer =
             sim_phrase("%s/%u", action->list, (unsigned)action->place);
         sim_remarks_add(remarks, SIM_REMARK_EACH_ALONE, pointer.text,
@@ -77,21 +77,21 @@ static bool may_have_snapshots(const struct sim_scenario *scenario)
 
 /* --- nemeses -------------------------------------------------------------- */
 
-static uint64_t least_of(const struct sim_distribution *distribution)
+static uint64_t shortest_us(const struct sim_distribution *distribution)
 {
     return distribution->kind == SIM_PERCENTILES
                ? distribution->points[0].value_us
                : distribution->low_us;
 }
 
-static bool has_no_turn(const struct sim_scenario *scenario,
+static bool never_fires(const struct sim_scenario *scenario,
                         const struct sim_nemesis *nemesis)
 {
     uint64_t end_us = nemesis->until_us < scenario->duration_us
                           ? nemesis->until_us
                           : scenario->duration_us;
     return !nemesis->has_trigger &&
-           nemesis->from_us + least_of(&nemesis->every) >= end_us;
+           nemesis->from_us + shortest_us(&nemesis->every) >= end_us;
 }
 
 /* Returns whether "to" draws a node outside "from", which names all nodes. */
@@ -113,7 +113,7 @@ static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
 {
     const struct sim_nemesis *nemesis = &scenario->nemeses[i];
     const char *why = NULL;
-    if (has_no_turn(scenario, nemesis)) {
+    if (never_fires(scenario, nemesis)) {
         why = "its first turn comes after its end; shorten \"every\"";
     } else if (has_no_node_to_draw(&nemesis->action)) {
         why = "\"to\" draws a node that \"from\" does not name, but that names "
@@ -131,7 +131,7 @@ static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
 
 /* --- clocks --------------------------------------------------------------- */
 
-static bool is_usual_clock(const struct sim_scenario *scenario, uint32_t i)
+static bool is_exact_clock(const struct sim_scenario *scenario, uint32_t i)
 {
     return scenario->clocks[i].rate_ppm == 0 &&
            scenario->clocks[i].offset_us == 0 && !scenario->drawn_clocks[i];
@@ -141,11 +141,11 @@ static bool is_usual_clock(const struct sim_scenario *scenario, uint32_t i)
 static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
                          struct sim_remarks *remarks)
 {
-    bool changes = !is_usual_clock(scenario, i);
+    bool changes = !is_exact_clock(scenario, i);
     for (uint32_t j = 0; j < i; j++) {
         for (uint32_t node = 1; node <= scenario->nodes; node++) {
             changes = changes ||
-                      (!is_usual_clock(scenario, j) &&
+                      (!is_exact_clock(scenario, j) &&
                        sim_targets_cover(&scenario->clocks[i].nodes, node) &&
                        sim_targets_cover(&scenario->clocks[j].nodes, node));
         }

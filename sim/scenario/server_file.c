@@ -520,7 +520,7 @@ static bool shows_no_state(const struct scenario_reader *reader)
                          : state->kind == SIM_JSON_BOOLEAN && !is_true(state);
 }
 
-static bool speaks(const struct scenario_reader *reader, const char *name)
+static bool has_protocol(const struct scenario_reader *reader, const char *name)
 {
     return is_word(get(reader, get_top(reader, "client"), "protocol"), name);
 }
@@ -528,7 +528,7 @@ static bool speaks(const struct scenario_reader *reader, const char *name)
 /* Returns whether the protocol leaves it to the file which replies are good. */
 static bool needs_ok(const struct scenario_reader *reader)
 {
-    return speaks(reader, "lines") || speaks(reader, "raw");
+    return has_protocol(reader, "lines") || has_protocol(reader, "raw");
 }
 
 /* Returns whether it is a string with the placeholder, or holds one. */
@@ -551,7 +551,7 @@ static void check_call(struct scenario_reader *reader,
     const struct sim_json_value *call = get(reader, client, name);
     const char *keys =
         needs_ok(reader) ? "\"request\" and \"ok\"" : "\"request\"";
-    bool needs_request = needs_ok(reader) || speaks(reader, "http");
+    bool needs_request = needs_ok(reader) || has_protocol(reader, "http");
     if (call == NULL && needs_request &&
         lacks(reader, client, client_keys, name)) {
         sim_json_refuse(&reader->json, client,
@@ -580,7 +580,7 @@ static void check_protocol(struct scenario_reader *reader,
     for (const struct sim_keyword *other = protocol.keywords;
          other->name != NULL; other++) {
         if (setting != NULL && strcmp(other->name, name) != 0 &&
-            speaks(reader, other->name)) {
+            has_protocol(reader, other->name)) {
             sim_json_refuse_key(&reader->json, setting,
                                 "this needs the protocol \"%s\"", name);
         }
@@ -796,7 +796,7 @@ static bool is_digit(char byte)
 }
 
 /* Returns whether it is the 0 of "01", or the point of "1.". */
-static bool is_spare(const char *text, size_t at)
+static bool is_extra_char(const char *text, size_t at)
 {
     bool is_first = at > 0 && strchr(" \t\r\n[,:", text[at - 1]) != NULL;
     return is_digit(text[at + 1])
@@ -818,7 +818,7 @@ static char *clean(const char *text, size_t size)
         } else if (is_inside && copy[at] == '\\') {
             at++;
         } else if ((unsigned char)copy[at] < ' ' ||
-                   (is_inside ? bytes == 0 : is_spare(copy, at))) {
+                   (is_inside ? bytes == 0 : is_extra_char(copy, at))) {
             copy[at] = ' ';
         } else if (bytes > 1) {
             at += bytes - 1;
@@ -841,7 +841,7 @@ static bool open_leniently(struct sim_json *json, const char *text, size_t size,
 }
 
 /* Returns how many more top-level keys are a server's than a scenario's. */
-static int64_t lead_of(const struct sim_json *json)
+static int64_t server_key_lead(const struct sim_json *json)
 {
     const struct sim_json_value *each =
         sim_json_first(json, sim_json_top(json));
@@ -858,7 +858,7 @@ bool sim_is_server_file(const char *text, size_t size)
     struct sim_json json;
     char *copy = NULL;
     bool is_one =
-        open_leniently(&json, text, size, &copy) && lead_of(&json) > 0;
+        open_leniently(&json, text, size, &copy) && server_key_lead(&json) > 0;
     sim_json_close(&json, NULL);
     free(copy);
     return is_one;
@@ -880,7 +880,7 @@ bool sim_server_file_read(const char *text, size_t size,
     scenario__set_defaults(top_keys, &values);
     if (open_leniently(&reader->json, text, size, &copy)) {
         const struct sim_json_value *value = sim_json_top(&reader->json);
-        if (lead_of(&reader->json) < 0 &&
+        if (server_key_lead(&reader->json) < 0 &&
             !scenario__has(reader, value, "command")) {
             sim_json_refuse(&reader->json, value,
                             "this is a scenario, not a server's file; give it "

@@ -1,7 +1,7 @@
 #include "sim/stall/baseline.h"
 
 /* A part explains a wait that is at most this many times as long. */
-#define PARTS 4u
+#define MAX_WAIT_RATIO 4u
 
 /* No message with a small command has more. */
 #define SMALL_BYTES 256u
@@ -67,8 +67,8 @@ static uint64_t time_of_majority(const uint64_t *us,
 
 /* Adds the time for `node`, and for the majority; names those that take half of
  * the longer one or more. */
-static void measure(struct part *part, const uint64_t *us, uint32_t node,
-                    const struct sim_set *voters)
+static void measure_part(struct part *part, const uint64_t *us, uint32_t node,
+                         const struct sim_set *voters)
 {
     part->us = time_of_majority(us, voters);
     part->us = us[node] > part->us ? us[node] : part->us;
@@ -118,7 +118,7 @@ uint64_t sim_baseline_round_trip_us(const struct sim_cluster *cluster)
 
 static struct part part_of_disks(const struct sim_cluster *cluster,
                                  const struct sim_set *faulty,
-                                 const struct sim_set *absent,
+                                 const struct sim_set *down_nodes,
                                  const struct sim_wait *wait, bool at_most)
 {
     struct part part = {.reason = SIM_WAIT_DISK};
@@ -131,7 +131,7 @@ static struct part part_of_disks(const struct sim_cluster *cluster,
     }
     for (uint32_t node = 1; node <= cluster->n; node++) {
         bool is_faulty = sim_set_has(faulty, node);
-        bool is_down = sim_set_has(absent, node) && !is_faulty;
+        bool is_down = sim_set_has(down_nodes, node) && !is_faulty;
         us[node] = is_faulty || is_down
                        ? wait->until_us - wait->from_us
                        : length_of_write(cluster, node, at_most);
@@ -139,7 +139,7 @@ static struct part part_of_disks(const struct sim_cluster *cluster,
             sim_set_add(&down, node); /* the others have to do */
         }
     }
-    measure(&part, us, cluster->leader, &cluster->members->voters);
+    measure_part(&part, us, cluster->leader, &cluster->members->voters);
     part.nodes = sim_set_without(&part.nodes, &down);
     SIM_SET_FOR_EACH (node, &part.nodes) {
         uint64_t takes_us = length_of_write(cluster, node, true);
@@ -156,7 +156,7 @@ static struct part part_of_links(const struct sim_cluster *cluster,
 {
     struct part part = {.reason = SIM_WAIT_LINKS};
     uint64_t us[SIM_MAX_NODES + 1] = {0};
-    uint64_t most_us[SIM_MAX_NODES + 1] = {0};
+    uint64_t max_us[SIM_MAX_NODES + 1] = {0};
     uint32_t leader = cluster->leader;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         if (node != leader) {
@@ -166,15 +166,15 @@ static struct part part_of_links(const struct sim_cluster *cluster,
                 sim_network_usual_delay(cluster->network, node, leader);
             uint64_t back_us = length_of(back, true);
             us[node] = length_of(there, at_most) + length_of(back, at_most);
-            most_us[node] = length_of(there, true);
-            most_us[node] = back_us > most_us[node] ? back_us : most_us[node];
+            max_us[node] = length_of(there, true);
+            max_us[node] = back_us > max_us[node] ? back_us : max_us[node];
         }
     }
-    measure(&part, us, wait->node, &cluster->members->voters);
+    measure_part(&part, us, wait->node, &cluster->members->voters);
     part.us += us[wait->node]; /* a follower asks first */
     SIM_SET_FOR_EACH (node, &part.nodes) {
         part.takes_us =
-            most_us[node] > part.takes_us ? most_us[node] : part.takes_us;
+            max_us[node] > part.takes_us ? max_us[node] : part.takes_us;
     }
     sim_set_add(&part.nodes, leader);
     return part;
@@ -191,12 +191,13 @@ static struct part part_of_clients(const struct sim_cluster *cluster,
 
 /* -------------------------------------------------------------------------- */
 
-static bool explains(const struct sim_cluster *cluster,
-                     const struct sim_set *faulty, const struct sim_set *absent,
-                     struct sim_wait *wait, bool at_most)
+static bool find_slow_part(const struct sim_cluster *cluster,
+                           const struct sim_set *faulty,
+                           const struct sim_set *down_nodes,
+                           struct sim_wait *wait, bool at_most)
 {
     const struct part parts[] = {
-        part_of_disks(cluster, faulty, absent, wait, at_most),
+        part_of_disks(cluster, faulty, down_nodes, wait, at_most),
         part_of_links(cluster, wait, at_most),
         part_of_clients(cluster, at_most),
     };
@@ -204,7 +205,7 @@ static bool explains(const struct sim_cluster *cluster,
     for (size_t i = 1; i < sizeof parts / sizeof *parts; i++) {
         slowest = parts[i].us > slowest->us ? &parts[i] : slowest;
     }
-    if (slowest->us < (wait->until_us - wait->from_us) / PARTS) {
+    if (slowest->us < (wait->until_us - wait->from_us) / MAX_WAIT_RATIO) {
         return false;
     }
     wait->reason = slowest->reason;
@@ -216,9 +217,10 @@ static bool explains(const struct sim_cluster *cluster,
 /* Tries the usual times first, because they say more than the longest ones. */
 bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
-                           const struct sim_set *absent, struct sim_wait *wait)
+                           const struct sim_set *down_nodes,
+                           struct sim_wait *wait)
 {
     return cluster->leader != SIM_NONE &&
-           (explains(cluster, faulty, absent, wait, false) ||
-            explains(cluster, faulty, absent, wait, true));
+           (find_slow_part(cluster, faulty, down_nodes, wait, false) ||
+            find_slow_part(cluster, faulty, down_nodes, wait, true));
 }

@@ -14,10 +14,11 @@
 
 /* Returns true, and fills in `reason`, `nodes` and `takes_us`, if the slowest
  * part makes up half of the wait or more. A fault disturbed the disks of
- * `faulty` for most of the wait; `absent` were down for a part of it. */
+ * `faulty` for most of the wait; `down_nodes` were down for a part of it. */
 bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
-                           const struct sim_set *absent, struct sim_wait *wait);
+                           const struct sim_set *down_nodes,
+                           struct sim_wait *wait);
 
 /* Returns the approximate median of the distribution. */
 uint64_t sim_baseline_median_us(const struct sim_distribution *distribution);

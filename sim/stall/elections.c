@@ -38,9 +38,10 @@ static const struct rec_message *find_lost(const struct stall *stall,
                                 round.end_us};
     struct stall_traffic there =
         stall__traffic(stall, round.node, SIM_NONE, time);
-    return there.all.sample != NULL
-               ? there.all.sample
-               : stall__traffic(stall, SIM_NONE, round.node, time).all.sample;
+    return there.all.last_lost != NULL
+               ? there.all.last_lost
+               : stall__traffic(stall, SIM_NONE, round.node, time)
+                     .all.last_lost;
 }
 
 bool stall__lost_rounds(struct stall *stall, uint32_t node,

@@ -139,8 +139,9 @@ static void take_effects(const struct sim_recorder *rec, uint32_t at,
     }
 }
 
-static void follow(const struct sim_recorder *rec, struct sim_interval time,
-                   uint32_t node, struct receiver *receiver)
+static void collect_series(const struct sim_recorder *rec,
+                           struct sim_interval time, uint32_t node,
+                           struct receiver *receiver)
 {
     uint32_t first = sim_rec_count_before(rec, time.from_us);
     uint32_t end = sim_rec_count_before(rec, time.until_us);
@@ -166,8 +167,9 @@ static void follow(const struct sim_recorder *rec, struct sim_interval time,
 /* Returns whether the series went on for long and until late, and holds the
  * cluster back. A node that asks for votes while another leads does not, and
  * messages that were long in flight only show a queue. */
-static bool matters(const struct stall *stall, const struct series *series,
-                    struct sim_interval time)
+static bool blocks_cluster(const struct stall *stall,
+                           const struct series *series,
+                           struct sim_interval time)
 {
     bool campaigns =
         series->purpose == FOR_PRE_VOTE || series->purpose == FOR_VOTE;
@@ -182,8 +184,8 @@ static bool matters(const struct stall *stall, const struct series *series,
 /* Returns whether `a` says more than `b`. In this order: it involves the node,
  * it is not accepted, it has the later purpose, its receiver is further
  * behind. */
-static bool says_more(const struct stall *stall, uint32_t node,
-                      const struct series *a, const struct series *b)
+static bool ranks_higher(const struct stall *stall, uint32_t node,
+                         const struct series *a, const struct series *b)
 {
     uint64_t ranks[2][5];
     for (size_t i = 0; i < 2; i++) {
@@ -256,13 +258,13 @@ bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom)
     struct series best = {0};
     struct series snapshots = {0};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        follow(stall->rec, symptom->time, node, receiver);
+        collect_series(stall->rec, symptom->time, node, receiver);
         for (uint32_t from = 1; from <= stall->rec->n; from++) {
             for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
                 const struct series *series = &receiver->from[from][purpose];
-                if (matters(stall, series, symptom->time) &&
+                if (blocks_cluster(stall, series, symptom->time) &&
                     (best.count == 0 ||
-                     says_more(stall, symptom->node, series, &best))) {
+                     ranks_higher(stall, symptom->node, series, &best))) {
                     best = *series;
                     snapshots = receiver->from[from][FOR_SNAPSHOT];
                 }

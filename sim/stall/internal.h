@@ -84,8 +84,8 @@ struct stall_traffic {
     uint32_t from, to;
     struct stall_counts {
         uint64_t sent, arrived;
-        uint64_t lost;                    /* lost by chance or by a rule, */
-        const struct rec_message *sample; /* and the last of those */
+        uint64_t lost;                       /* lost by chance or by a rule, */
+        const struct rec_message *last_lost; /* and the last of those */
     } all, by_kind[SIM_MESSAGE_KIND_COUNT];
     uint64_t in_flight; /* at the end */
     uint64_t mean_us;   /* the arrived ones' delay; 0: none did */

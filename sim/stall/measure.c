@@ -12,7 +12,7 @@ static void count(struct stall_counts *counts, const struct rec_message *sent)
     counts->arrived += sent->arrived != REC_NONE;
     if (sent->outcome == REC_LOST_BY_CHANCE) {
         counts->lost++;
-        counts->sample = sent;
+        counts->last_lost = sent;
     }
 }
 
@@ -91,8 +91,8 @@ void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
     *last_us = now_us;
 }
 
-static void count_step(struct stall_activity *activity,
-                       const struct rec_record *r)
+static void count_requests(struct stall_activity *activity,
+                           const struct rec_record *r)
 {
     bool refused = r->put_off && r->view.role == SIM_LEADER;
     activity->commands.asked += r->accepted && r->accepted_index > 0;
@@ -121,7 +121,7 @@ static void measure_steps(const struct sim_recorder *rec,
             continue;
         }
         if (r->time_us >= time.from_us) {
-            count_step(activity, r);
+            count_requests(activity, r);
             if (appended > committed) {
                 waited_us += (appended - committed) * (r->time_us - step_us);
             }

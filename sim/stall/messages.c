@@ -56,7 +56,7 @@ bool stall__losses(struct stall *stall, const struct stall_traffic *traffic)
             cause.message = (enum sim_message_kind)kind;
             cause.count = own->sent;
             stall__add(stall, SIM_CAUSE_KIND_LOST, cause);
-            stall__add_origin(stall, own->sample);
+            stall__add_origin(stall, own->last_lost);
             return true;
         }
     }
@@ -65,7 +65,7 @@ bool stall__losses(struct stall *stall, const struct stall_traffic *traffic)
     cause.ppm = percent * 10000;
     if (percent > 0) {
         stall__add(stall, SIM_CAUSE_MESSAGES_LOST, cause);
-        stall__add_origin(stall, all->sample);
+        stall__add_origin(stall, all->last_lost);
     }
     return percent > 0;
 }
@@ -121,6 +121,6 @@ void stall__no_message(struct stall *stall, const struct sim_symptom *symptom)
                   .time = symptom->time, .other = trigger->from,
                   .node = trigger->to, .message = trigger->message,
                   .count = counts->sent);
-        stall__add_origin(stall, counts->sample);
+        stall__add_origin(stall, counts->last_lost);
     }
 }

@@ -4,7 +4,7 @@
 #include "sim/stall/internal.h"
 #include "sim/world/host.h"
 
-static uint32_t when(bool is_so, enum sim_state state)
+static uint32_t state_if(bool is_so, enum sim_state state)
 {
     return is_so ? (uint32_t)state : 0;
 }
@@ -21,18 +21,18 @@ static void note_machines(const struct sim_stall_observer *observer,
                     machine->host->state.stalled_until_us > epoch->from_us;
         epoch->of[node].rate_ppm = sim_clock_rate_ppm(&machine->clock);
         epoch->of[node].states =
-            when(!up, SIM_STATE_DOWN) |
-            when(machine->refused, SIM_STATE_REFUSING) |
-            when(up && (machine->paused || busy), SIM_STATE_PAUSED) |
-            when(busy, SIM_STATE_BUSY) |
-            when(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |
-            when(sim_disk_is_hung(machine->disk), SIM_STATE_DISK_HUNG) |
-            when(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |
-            when(machine->requests_cut + machine->responses_cut > 0,
-                 SIM_STATE_NO_CLIENTS) |
-            when(up && sim_configuration_is_empty(&machine->members),
-                 SIM_STATE_NO_MEMBERS) |
-            when(up && machine->view.role == SIM_LEADER, SIM_STATE_LEADING);
+            state_if(!up, SIM_STATE_DOWN) |
+            state_if(machine->refused, SIM_STATE_REFUSING) |
+            state_if(up && (machine->paused || busy), SIM_STATE_PAUSED) |
+            state_if(busy, SIM_STATE_BUSY) |
+            state_if(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |
+            state_if(sim_disk_is_hung(machine->disk), SIM_STATE_DISK_HUNG) |
+            state_if(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |
+            state_if(machine->requests_cut + machine->responses_cut > 0,
+                     SIM_STATE_NO_CLIENTS) |
+            state_if(up && sim_configuration_is_empty(&machine->members),
+                     SIM_STATE_NO_MEMBERS) |
+            state_if(up && machine->view.role == SIM_LEADER, SIM_STATE_LEADING);
     }
     epoch->of[epoch->leader].states |= SIM_STATE_LEADER;
 }
@@ -43,16 +43,16 @@ static uint32_t state_of_links(const struct sim_epoch *epoch, uint32_t node,
                                const struct sim_set *others)
 {
     struct sim_set open = stall__linked(epoch, node, others);
-    struct sim_set usual = sim_set_without(&open, &epoch->of[node].degraded);
+    struct sim_set intact = sim_set_without(&open, &epoch->of[node].degraded);
     for (uint32_t other = 1; other <= epoch->n; other++) {
         if (sim_set_has(&epoch->of[other].degraded, node)) {
-            sim_set_remove(&usual, other);
+            sim_set_remove(&intact, other);
         }
     }
     return !sim_set_has_majority(&open, others)
                ? SIM_STATE_CUT_OFF
-               : when(!sim_set_has_majority(&usual, others),
-                      SIM_STATE_LINKS_FAULTY);
+               : state_if(!sim_set_has_majority(&intact, others),
+                          SIM_STATE_LINKS_FAULTY);
 }
 
 static void note_links(const struct sim_cluster *cluster,
@@ -80,7 +80,7 @@ static void note_links(const struct sim_cluster *cluster,
     }
 }
 
-SIM_RARE static void note(struct sim_stall_observer *observer)
+SIM_RARE static void record_epoch(struct sim_stall_observer *observer)
 {
     const struct sim_cluster *cluster = observer->cluster;
     struct sim_epoch *epoch =
@@ -92,13 +92,16 @@ SIM_RARE static void note(struct sim_stall_observer *observer)
     }
     stall__note_possible_majority(cluster, epoch);
     sim_timeline_commit(observer->timeline);
-    sim_timeline_draft(&observer->led, cluster->now_us)->of[SIM_NONE].states =
-        when(cluster->leader == SIM_NONE && !cluster->traits.hides_role,
-             SIM_STATE_LEADER);
-    sim_timeline_commit(&observer->led);
+    sim_timeline_draft(&observer->leaderless, cluster->now_us)
+        ->of[SIM_NONE]
+        .states =
+        state_if(cluster->leader == SIM_NONE && !cluster->traits.hides_role,
+                 SIM_STATE_LEADER);
+    sim_timeline_commit(&observer->leaderless);
 }
 
-void sim_stall_observer_update(struct sim_stall_observer *observer, bool undone)
+void sim_stall_observer_update(struct sim_stall_observer *observer,
+                               bool fault_ended)
 {
     if (observer->is_off) {
         return;
@@ -106,9 +109,9 @@ void sim_stall_observer_update(struct sim_stall_observer *observer, bool undone)
     uint64_t seen = sim_faults_count(observer->faults) +
                     observer->cluster->counts.role_changes +
                     observer->cluster->counts.view_changes;
-    if (seen != observer->seen || undone) {
+    if (seen != observer->seen || fault_ended) {
         observer->seen = seen;
-        note(observer);
+        record_epoch(observer);
     }
 }
 
@@ -125,7 +128,7 @@ void sim_stall_observer_init(struct sim_stall_observer *observer,
         .injector = injector,
         .faults = faults,
         .own = sim_timeline_new(cluster->n, true),
-        .led = sim_timeline_new(0, true),
+        .leaderless = sim_timeline_new(0, true),
     };
     observer->timeline = cluster->recorder != NULL
                              ? &cluster->recorder->timeline
@@ -136,5 +139,5 @@ void sim_stall_observer_init(struct sim_stall_observer *observer,
 void sim_stall_observer_free(struct sim_stall_observer *observer)
 {
     sim_timeline_free(&observer->own);
-    sim_timeline_free(&observer->led);
+    sim_timeline_free(&observer->leaderless);
 }

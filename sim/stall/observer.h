@@ -16,7 +16,7 @@ struct sim_stall_observer {
     struct sim_timeline own;
     /* Only whether any node leads. It reaches back further than `own` if there
      * are many faults. */
-    struct sim_timeline led;
+    struct sim_timeline leaderless;
     bool is_off; /* the timeline is not needed */
     uint64_t
         /* The count of faults and changes of roles and members at the last
@@ -33,8 +33,9 @@ void sim_stall_observer_init(struct sim_stall_observer *observer,
                              const struct sim_faults *faults);
 void sim_stall_observer_free(struct sim_stall_observer *observer);
 
-/* Updates the timeline after an event, in which a fault was `undone` or not. */
+/* Updates the timeline after an event, in which a fault was `fault_ended` or
+ * not. */
 void sim_stall_observer_update(struct sim_stall_observer *observer,
-                               bool undone);
+                               bool fault_ended);
 
 #endif

@@ -25,8 +25,9 @@ static struct sim_interval gap_of(enum sim_symptom_kind kind,
 
 /* Returns whether that part of the time is why too few came: at the pace of the
  * rest, there would have been enough. Half of the time always is. */
-static bool explains(const struct sim_symptom *symptom,
-                     const struct stall_activity *activity, uint64_t part_us)
+static bool explains_shortfall(const struct sim_symptom *symptom,
+                               const struct stall_activity *activity,
+                               uint64_t part_us)
 {
     uint64_t all_us = sim_length_us(symptom->time);
     if (part_us >= all_us / 2) {
@@ -91,9 +92,9 @@ void stall__service(struct stall *stall, const struct sim_symptom *symptom)
                   .us
             : 0;
     struct sim_cause leaderless = {.took_us = leaderless_us};
-    bool by_gap = explains(symptom, &activity, sim_length_us(gap));
+    bool by_gap = explains_shortfall(symptom, &activity, sim_length_us(gap));
     if (!by_gap && leaderless_us > 0 &&
-        explains(symptom, &activity, leaderless_us)) {
+        explains_shortfall(symptom, &activity, leaderless_us)) {
         stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL, leaderless);
         by_gap = true;
     }
@@ -125,7 +126,7 @@ void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
     struct sim_extent led;
     uint32_t leader = stall__main_leader(&stall, gap, &led);
     if (leader != SIM_NONE && led.us >= sim_length_us(gap) / 8 &&
-        explains(symptom, &activity, sim_length_us(gap))) {
+        explains_shortfall(symptom, &activity, sim_length_us(gap))) {
         stall__stuck_leader(&stall, symptom->kind, leader, led.longest);
     }
 }

@@ -104,7 +104,7 @@ const struct sim_node_options *stall__options(const struct stall *stall,
 }
 
 /* Names the slowest host, unless it was late by much less than a heartbeat. */
-static void late_host(struct stall *stall, struct sim_interval time)
+static void add_late_host(struct stall *stall, struct sim_interval time)
 {
     struct sim_cause cause = {
         .took_us = stall->scenario->raft.heartbeat_interval_us / 10};
@@ -221,11 +221,11 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
         break;
     case SIM_SYMPTOM_FEW_ELECTIONS:
         stall__few_elections(&stall, time);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_MANY_ELECTIONS:
         stall__many_elections(&stall, time);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_OTHER_LEADER:
         stall__other_leader(&stall, node, time);
@@ -234,14 +234,14 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
     case SIM_SYMPTOM_FEW_READS:
     case SIM_SYMPTOM_FEW_RESPONSES:
         stall__service(&stall, symptom);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_MANY_COMMITS:
         stall__many_commits(&stall, symptom);
         break;
     case SIM_SYMPTOM_SLOW_RESPONSE:
         stall__slow_response(&stall, symptom);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_MEMBERS:
         stall__other_members(&stall, time);
@@ -254,14 +254,14 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
         break;
     case SIM_SYMPTOM_STRAGGLER:
         stall__straggler(&stall, node, time);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_NO_MESSAGE:
         stall__no_message(&stall, symptom);
         break;
     case SIM_SYMPTOM_FEW_SNAPSHOTS:
         few_snapshots(&stall, time);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_FEW_INSTALLS:
         few_installs(&stall, time);
@@ -270,7 +270,7 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
         STALL_ADD(&stall, SIM_CAUSE_SNAPSHOT_NEEDED, 0);
         STALL_ADD(&stall, SIM_CAUSE_ENTRIES_KEPT,
                   .limit = stall.scenario->snapshots.keep);
-        late_host(&stall, time);
+        add_late_host(&stall, time);
         break;
     case SIM_SYMPTOM_FEW_WRITE_ERRORS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_WRITE_ERRORS,

@@ -8,7 +8,7 @@
 static const struct {
     uint32_t states;
     enum sim_wait_reason reason;
-} troubles[] = {
+} reasons_by_state[] = {
     {SIM_STATE_DOWN, SIM_WAIT_DOWN},
     {SIM_STATE_PAUSED, SIM_WAIT_PAUSED},
     {SIM_STATE_NO_CLIENTS, SIM_WAIT_CLIENTS_CUT},
@@ -32,7 +32,7 @@ static struct sim_interval time_of(const struct sim_timeline *timeline,
     return time;
 }
 
-static void take_no_majority(const struct stall *stall, struct sim_wait *wait)
+static void blame_no_majority(const struct stall *stall, struct sim_wait *wait)
 {
     const struct sim_cause *cause = &stall->diagnosis->causes[0];
     const struct sim_epoch *epoch =
@@ -57,8 +57,8 @@ static void take_no_majority(const struct stall *stall, struct sim_wait *wait)
 }
 
 /* Sets the reason to what lasted longest, and returns for how long. */
-static uint64_t take_longest(const struct stall *stall,
-                             struct sim_interval time, struct sim_wait *wait)
+static uint64_t blame_longest(const struct stall *stall,
+                              struct sim_interval time, struct sim_wait *wait)
 {
     bool hides_role = stall->cluster->traits.hides_role;
     uint64_t leaderless_us =
@@ -66,14 +66,15 @@ static uint64_t take_longest(const struct stall *stall,
             .us;
     uint64_t longest_us = hides_role ? 0 : leaderless_us;
     wait->reason = longest_us > 0 ? SIM_WAIT_NO_LEADER : SIM_WAIT_NO_ANSWER;
-    for (size_t i = 0; i < sizeof troubles / sizeof *troubles; i++) {
+    for (size_t i = 0; i < sizeof reasons_by_state / sizeof *reasons_by_state;
+         i++) {
         uint64_t us = sim_timeline_extent(stall->timeline, time, wait->node,
-                                          troubles[i].states)
+                                          reasons_by_state[i].states)
                           .us;
-        bool names_leader = troubles[i].reason == SIM_WAIT_CUT_OFF;
+        bool names_leader = reasons_by_state[i].reason == SIM_WAIT_CUT_OFF;
         if (us > longest_us && !(hides_role && names_leader)) {
             longest_us = us;
-            wait->reason = troubles[i].reason;
+            wait->reason = reasons_by_state[i].reason;
         }
     }
     if (wait->reason == SIM_WAIT_CUT_OFF && wait->led_until_us > 0) {
@@ -84,8 +85,8 @@ static uint64_t take_longest(const struct stall *stall,
 
 /* Looks for another reason if nothing was wrong with the server for long.
  * Without one, the reason so far stays: a request was lost meanwhile. */
-static void take_other(const struct stall *stall, struct sim_interval time,
-                       struct sim_wait *wait)
+static void blame_other(const struct stall *stall, struct sim_interval time,
+                        struct sim_wait *wait)
 {
     const struct sim_cluster *cluster = stall->cluster;
     struct sim_set members = sim_configuration_members(cluster->members);
@@ -104,7 +105,7 @@ static void take_other(const struct stall *stall, struct sim_interval time,
     }
 }
 
-static void take_settings(const struct sim_scenario *scenario,
+static void copy_settings(const struct sim_scenario *scenario,
                           struct sim_wait *wait)
 {
     if (wait->left_us - wait->asked_us >= scenario->workload.timeout_us) {
@@ -128,9 +129,9 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
     uint64_t all_us = sim_length_us(time);
     uint64_t backlog = sim_backlog_size(stall.cluster);
     struct sim_interval whole = {wait->from_us, wait->until_us};
-    wait->leaderless_us =
-        sim_timeline_extent(&observer->led, whole, SIM_NONE, SIM_STATE_LEADER)
-            .us;
+    wait->leaderless_us = sim_timeline_extent(&observer->leaderless, whole,
+                                              SIM_NONE, SIM_STATE_LEADER)
+                              .us;
     wait->led_until_us =
         sim_timeline_extent(timeline, time, wait->node,
                             SIM_STATE_LEADING | SIM_STATE_CUT_OFF)
@@ -142,7 +143,7 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
         wait->reason = SIM_WAIT_SESSION_CLOSED;
         wait->max_sessions = stall.scenario->raft.max_sessions;
     } else if (stall__no_majority(&stall, time)) {
-        take_no_majority(&stall, wait);
+        blame_no_majority(&stall, wait);
     } else if (2 * sim_timeline_extent(timeline, time, SIM_NONE,
                                        SIM_STATE_OUT_OF_REACH)
                        .us >=
@@ -152,13 +153,13 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
         wait->reason = stall.cluster->traits.hides_role ? SIM_WAIT_NO_ANSWER
                                                         : SIM_WAIT_NO_LEADER;
     } else {
-        take_settings(stall.scenario, wait);
+        copy_settings(stall.scenario, wait);
         sim_set_add(&wait->nodes, wait->node);
-        uint64_t longest_us = take_longest(&stall, time, wait);
+        uint64_t longest_us = blame_longest(&stall, time, wait);
         if (wait->reason != SIM_WAIT_LEADER_CUT_OFF &&
             longest_us * (wait->reason == SIM_WAIT_NO_LEADER ? 3 : 2) <
                 all_us) {
-            take_other(&stall, time, wait);
+            blame_other(&stall, time, wait);
         }
     }
 }
