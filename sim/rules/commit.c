@@ -1,4 +1,4 @@
-/* These rules are about commits, applied entries and snapshots. */
+/* Checks Raft's rules on commits, applies and snapshots in a recorded run. */
 #include <inttypes.h>
 
 #include "sim/base/rare.h"
@@ -192,8 +192,7 @@ bool rules__lacks_own_commit(const struct rule_step *s)
 /* --- followers ----------------------------------------------------------- */
 
 /* Returns whether the node commits more than any message since its start has
- * allowed. One that hides its commits may have made them as leader, and a
- * single node leads unseen. */
+ * allowed. A node that hides commits may have made them as an unseen leader. */
 static bool commits_beyond_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -317,6 +316,7 @@ static bool begins_with_other_state(const struct rule_step *s)
     return true;
 }
 
+/* A fast filter: false if the step cannot break a safety rule of this file. */
 static bool may_violate(const struct rule_step *s)
 {
     return s->after->commit_index != s->before->commit_index ||

@@ -1,4 +1,5 @@
-/* These rules say what followers owe a leader that they hear, and others. */
+/* Checks recorded followers: leader stickiness, pre-votes, timers,
+ * snapshots. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -56,8 +57,7 @@ static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
     return UINT64_MAX;
 }
 
-/* Returns whether the request is a duplicate: its sender has the vote
- * already. */
+/* Returns whether the sender of the request has the node's vote already. */
 static bool is_duplicate(const struct rule_step *s)
 {
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
@@ -65,6 +65,7 @@ static bool is_duplicate(const struct rule_step *s)
            s->before->hard_state.vote == s->input->from;
 }
 
+/* Returns whether the node grants a vote too soon after hearing a leader. */
 static bool ignores_leader(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;
@@ -196,9 +197,8 @@ static bool ignores_transfer(const struct rule_step *s)
 
 /* --- snapshots ----------------------------------------------------------- */
 
-/* Returns the next part of the snapshot that the leader sends after the answer,
- * or NULL. That is the first part again if the node said that it has
- * nothing. */
+/* Returns the snapshot chunk that the leader sends after the answer, or NULL.
+ * That is the first chunk again if the node said that it has nothing. */
 static const struct rec_message *next_chunk(const struct sim_recorder *rec,
                                             const struct rec_message *response)
 {

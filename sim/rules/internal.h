@@ -1,4 +1,6 @@
-/* The groups of rules, and the arguments that a rule's checks get. */
+/* Internal interface of the checks of Raft's rules against a recorded run. A
+ * check returns true on a violation. A tip identifies a log by its last
+ * entry. */
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
@@ -13,18 +15,18 @@ struct rule_request {
     sim_tip expected;
 };
 
-/* The step, or start, of a node that a rule checks. */
+/* The step (one input and its effects), or start, of a node under check. */
 struct rule_step {
     const struct sim_recorder *rec;
     uint32_t record;
-    const struct rec_record *r; /* The record with that number. */
-    const struct sim_view *before, *after;
-    sim_tip tip_before;
-    const struct rec_message *input; /* The received message, or NULL. */
+    const struct rec_record *r;            /* The record with that number. */
+    const struct sim_view *before, *after; /* The node's state. */
+    sim_tip tip_before;                    /* Its log before the step. */
+    const struct rec_message *input;       /* The received message, or NULL. */
     struct rule_request request;
     const struct rec_machine *machine;
-    bool is_indirect; /* Whether it may react to other messages than `input`. */
-    struct sim_text *how;          /* See sim_rules_check_record(). */
+    bool is_indirect;     /* Whether the cause may be other than `input`. */
+    struct sim_text *how; /* See sim_rules_check_record(). */
     struct sim_evidence *evidence; /* Filled by a violation. May be NULL. */
 };
 
@@ -38,6 +40,7 @@ struct rule_message {
     struct sim_evidence *evidence;
 };
 
+/* The groups of rules, each in the file of its name. */
 extern const struct sim_rule_group rules__votes, rules__log, rules__commit,
     rules__reads, rules__followers, rules__leaders, rules__messages,
     rules__storage;
@@ -55,10 +58,10 @@ static inline bool rules__receives(const struct rule_step *s,
 /* Returns whether the step sends a positive response of this kind. */
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
 
-/* Returns whether a leader has committed no entry of its term, and then reports
- * that. */
+/* Returns and reports whether the leader has committed no entry of its term. */
 bool rules__lacks_own_commit(const struct rule_step *s);
 
+/* Returns the append_request that the step handles, for `s->request`. */
 struct rule_request rules__find_request(const struct rule_step *s);
 
 /* Returns whether the message carries a vote that the disk does not have: a
@@ -71,17 +74,25 @@ bool rules__report_disk(const struct rule_message *m);
 /* --- states.c ------------------------------------------------------------ */
 
 /* Returns whether the record's node may have had a majority of the votes of
- * `term` by then, seen or not, without the vote of the node `excluded`. */
+ * `term` by then, seen or not, not counting `excluded` (or SIM_NONE). */
 bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
                          uint64_t term, uint32_t excluded);
 
-/* These are checks for `by_states`. */
+/* These checks, for `by_states`, use the nodes' states in place of messages. */
+
+/* The node keeps an old vote in a new term, and refuses a candidate for it. */
 bool rules__carries_vote(const struct rule_step *s);
+/* The node votes for a candidate whose log is less up-to-date. */
 bool rules__elects_older_log(const struct rule_step *s);
+/* A follower stores entries, but keeps one that conflicts with the leader's. */
 bool rules__keeps_other_entry(const struct rule_step *s);
+/* A node appends a command in a term that it has not won. */
 bool rules__appends_as_follower(const struct rule_step *s);
+/* A follower deletes an entry that its leader has. */
 bool rules__deletes_leaders_entry(const struct rule_step *s);
+/* The node keeps entries after a snapshot that conflicts with its log. */
 bool rules__keeps_log_after_snapshot(const struct rule_step *s);
+/* A follower commits, or snapshots, an entry that only a minority has had. */
 bool rules__commits_without_leader(const struct rule_step *s);
 bool rules__compacts_without_leader(const struct rule_step *s);
 

@@ -1,6 +1,5 @@
-/* These rules say what leaders owe their clients and followers. Most have a
- * time limit, which is an election timeout; a leader looks at it with each
- * heartbeat at the latest. */
+/* Checks that recorded leaders take commands, transfer and step down in time.
+ * The limit is an election timeout, plus a heartbeat for noticing it. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -227,8 +226,7 @@ static bool leads_without_quorum(const struct rule_step *s)
     return false;
 }
 
-/* Returns whether a removed leader leads on for longer than a transfer
- * takes. */
+/* Returns whether a removed leader leads for longer than a transfer takes. */
 static bool leads_after_removal(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;

@@ -1,4 +1,4 @@
-/* These rules are about changes of a log, and of the members that it names. */
+/* Checks Raft's rules on changes of logs and of members in a recorded run. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -67,9 +67,8 @@ static int count_responses(const struct sim_recorder *rec, uint32_t record)
     return count;
 }
 
-/* Returns whether an earlier request is unanswered. A program with threads may
- * finish it in this step, whose effects are then not those of its own
- * request. */
+/* Returns whether an earlier request is unanswered. A node with threads may
+ * finish it in this step, whose effects then belong to that request. */
 static bool has_open_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -203,7 +202,6 @@ static bool appends_beyond_request(const struct rule_step *s)
            sim_show_index(s->evidence, "the request ends at", s->request.end);
 }
 
-/* Returns whether the node only takes back what its disk has refused. */
 static bool undoes_failed_write(const struct rule_step *s)
 {
     return s->r->exempt.failed_write &&
@@ -293,6 +291,7 @@ static bool begins_change(const struct rule_step *s, struct change *change)
            latest != SIM_ROOT && changes_voters(s->rec, latest, change);
 }
 
+/* Returns whether a leader begins an unsafe change of the voters. */
 static bool changes_too_much(const struct rule_step *s)
 {
     struct change change;
@@ -360,6 +359,7 @@ static bool uses_other_members(const struct rule_step *s)
            sim_show_entry(s->evidence, "the latest in its log", latest);
 }
 
+/* A fast filter: false if the step cannot break a safety rule of this file. */
 static bool may_violate(const struct rule_step *s)
 {
     return changes_log(s) ||

@@ -1,4 +1,4 @@
-/* These rules are about what a message promises, and what a leader sends. */
+/* Checks recorded messages: what they promise, and what a leader sends. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -26,8 +26,7 @@ bool rules__report_disk(const struct rule_message *m)
                : rules__report(m->how, " and a vote for %u", disk.vote);
 }
 
-/* Counts a vote that leaves in a later term for the term in which it was
- * given. */
+/* A vote that leaves in a later term counts for the term of its grant. */
 bool rules__lacks_vote(const struct rule_message *m)
 {
     const struct rec_message *sent = m->sent;
@@ -75,6 +74,7 @@ static bool has_match(const struct rule_message *m, sim_tip tip)
            sim_log_tree_contains(m->rec->tree, tip, entry);
 }
 
+/* Returns whether a message promises a term, vote or entry not yet on disk. */
 static bool leaves_too_early(const struct rule_message *m)
 {
     const struct sim_message *message = &m->sent->message;

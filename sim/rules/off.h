@@ -6,41 +6,39 @@
 #include "sim/record/queries.h"
 
 enum {
-    SIM_OFF_HIDES_LOG = 1, /* turns every rule off */
-    SIM_OFF_LATE_MESSAGES = 2,
-    SIM_OFF_TICKS = 4,
-    SIM_OFF_MEMBERS_AT_COMMIT = 8,
+    SIM_OFF_HIDES_LOG = 1,     /* turns every rule off */
+    SIM_OFF_LATE_MESSAGES = 2, /* a step may hold several events */
+    SIM_OFF_TICKS = 4,         /* a deadline need not be an election timeout */
+    SIM_OFF_MEMBERS_AT_COMMIT = 8, /* changes take effect only at commit */
     SIM_OFF_HIDES_COMMIT = 16,
-    SIM_OFF_LATE_COMMITS = 32,
+    SIM_OFF_LATE_COMMITS = 32, /* HIDES_COMMIT and LATE_MESSAGES */
     SIM_OFF_HIDES_MEMBERS = 64,
-    SIM_OFF_HIDES_IMAGES = 128,
+    SIM_OFF_HIDES_IMAGES = 128, /* snapshots are opaque */
     SIM_OFF_NO_MESSAGE_READ = 256,
     SIM_OFF_SOME_MESSAGES_UNREAD = 512,
-    SIM_OFF_LATE_AND_OPAQUE = 1024,
+    SIM_OFF_LATE_AND_OPAQUE = 1024, /* LATE_MESSAGES and NO_MESSAGE_READ */
 };
 
 struct sim_off_reason {
     uint32_t bit;     /* one SIM_OFF_... */
     const char *name; /* stored in reports, so it never changes */
-    const char *text; /* continues "because" */
+    const char *text; /* the reason, to follow "because" */
 };
 
 struct sim_rule;
 
-/* Returns the reasons from 0 on, and NULL after the last. */
+/* Returns the reason at this position of the table, or NULL after the last. */
 const struct sim_off_reason *sim_off_reason(size_t number);
 
-/* Returns the reasons that hold in every run of a type, as a sum of
- * SIM_OFF_... */
+/* Returns the SIM_OFF_... bits that hold in every run of this node type. */
 uint32_t sim_off_for_type(const struct sim_node_type *type);
 
-/* Returns those that hold in a recorded run, whose messages may add to those of
- * the type. NULL stands for a type of which nothing is known. */
+/* Returns the bits that hold in a recorded run, whose messages may add to those
+ * of the node type. `type` is NULL if nothing is known about it. */
 uint32_t sim_off_in_run(const struct sim_recorder *rec,
                         const struct sim_node_type *type);
 
-/* Returns the first of `reasons` that turns the rule off, or NULL if it is on.
- */
+/* Returns the first of `reasons` that turns the rule off, or NULL if none. */
 const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
                                          uint32_t reasons);
 

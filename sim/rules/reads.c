@@ -1,4 +1,4 @@
-/* These rules are about reads. */
+/* Checks Raft's rules on reads (ReadIndex and leases) in a recorded run. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -9,7 +9,7 @@ static bool is_forwarded(const struct rule_step *s, uint32_t asked)
     return sim_rec_get(s->rec, asked)->view.role != SIM_LEADER;
 }
 
-/* Returns whether it was the leader then, and still leads that term. */
+/* Returns whether the node led when the read arrived, and still does. */
 static bool still_leads(const struct rule_step *s, uint32_t asked)
 {
     return s->after->role == SIM_LEADER &&
@@ -54,8 +54,7 @@ static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
 }
 
 /* Finds for each node the leader's step, in its term and before `record`, that
- * sent the latest message that the node answered; REC_NONE without an
- * answer. */
+ * sent the latest message which the node answered, or REC_NONE. */
 static void find_responses(const struct sim_recorder *rec, uint32_t record,
                            uint32_t *asked)
 {
@@ -315,8 +314,7 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
            sim_show_term(s->evidence, "confirmed by the leader of", term);
 }
 
-/* Returns the step in which the leader got the request, which is when it looks
- * at its commit index. */
+/* Returns the step in which the leader got the request and read its commit. */
 static uint32_t request_step(const struct sim_recorder *rec,
                              const struct rec_message *response)
 {
@@ -479,6 +477,7 @@ static bool never_answers(const struct rule_step *s)
                              options->election_timeout_max_us);
 }
 
+/* A fast filter: false if the step cannot break a safety rule of this file. */
 static bool may_violate(const struct rule_step *s)
 {
     return s->r->n_ready > 0;

@@ -40,14 +40,14 @@ struct sim_rule {
 
     /* Each of these checks may be NULL. It returns whether the rule is broken,
      * and if so has reported how (see sim/rules/internal.h). */
-    bool (*start)(const struct rule_step *);
+    bool (*start)(const struct rule_step *); /* Checks a node's start. */
     bool (*step)(const struct rule_step *);
     /* This runs besides `step` for a node that batches events or has unreadable
      * messages (see states.c). */
     bool (*by_states)(const struct rule_step *);
-    /* This checks a step whose writes do not fit the log, and end the run. */
+    /* This checks a step whose writes do not fit the log and so end the run. */
     bool (*refused)(const struct rule_step *);
-    /* This checks each read that the step answers. It arrived in `asked`. */
+    /* This checks each read answered; `asked` is the record of its arrival. */
     bool (*read)(const struct rule_step *, uint32_t asked);
     /* This checks a message as it leaves. */
     bool (*message)(const struct rule_message *);
@@ -66,7 +66,7 @@ struct sim_rule {
     void (*show)(const struct rule_step *);
 
     uint32_t off_with;    /* The SIM_OFF_... bits that turn the rule off. */
-    bool counts_majority; /* Another node's response may be the cause. */
+    bool counts_majority; /* A wrong response may be to blame. */
     /* Leases rely on the rule: after a violation, a leader is not at fault for
      * a stale lease. */
     bool leases_rely;
@@ -81,7 +81,7 @@ struct sim_rule_group {
     bool (*may_violate)(const struct rule_step *);
 };
 
-/* Returns the groups from 0 on, and NULL after the last. */
+/* Returns the group at this position, or NULL after the last. */
 const struct sim_rule_group *sim_rule_group(size_t number);
 
 /* These return the rule that the record, or the message as it left, breaks, or
@@ -94,8 +94,8 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
                                                uint32_t number,
                                                struct sim_text *how);
 
-/* Returns the broken rule too, and fills in a headline and evidence. It checks
- * the message `number`, or `record` if `number` is REC_NONE. */
+/* Returns the broken rule or NULL, and fills in a headline and evidence. It
+ * checks the message `number`, or `record` if `number` is REC_NONE. */
 const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
                                       uint32_t record, uint32_t number,
                                       struct sim_evidence *evidence);

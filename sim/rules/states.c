@@ -150,7 +150,7 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
     return sim_configuration_is_quorum(members, &votes);
 }
 
-/* Returns the most up-to-date end (with `wants_newest`, or else the least) that
+/* Returns the most (`wants_newest`) or least up-to-date end that
  * the node's log had from just before it entered `term` until the record. */
 static struct sim_position extreme_end(const struct sim_recorder *rec,
                                        uint32_t record, uint64_t term,
@@ -170,8 +170,7 @@ static struct sim_position extreme_end(const struct sim_recorder *rec,
 }
 
 /* Returns whether the node gave the vote that it shows. A vote for the same
- * node as in an older term may be left over, unless that node needs it to
- * win. */
+ * node as in an older term may be left over, unless the win needed it. */
 static bool is_vote_given(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -397,8 +396,7 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
 
 /* --- commits and snapshots ----------------------------------------------- */
 
-/* By Log Matching, two logs that differ at an index cannot share the next
- * entry. */
+/* By Log Matching, logs that differ at an index cannot share the next entry. */
 bool rules__keeps_log_after_snapshot(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -470,7 +468,7 @@ static bool relies_on_minority(const struct rule_step *s, uint64_t index)
     return true;
 }
 
-/* A program's commit index covers its snapshot, which the next rule checks. */
+/* A shown commit index covers the snapshot, which the next check handles. */
 bool rules__commits_without_leader(const struct rule_step *s)
 {
     return s->r->rare->snapshot.index != s->after->commit_index &&

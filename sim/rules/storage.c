@@ -1,4 +1,4 @@
-/* Rules about stable storage. */
+/* Checks in a recorded run that a node's log and state match its disk. */
 #include "sim/rules/internal.h"
 
 /* Returns whether the node shows a log that it did not write. A leader may
@@ -23,8 +23,7 @@ static bool shows_other_log(const struct rule_step *s)
            sim_show_entry(s->evidence, "the last that it wrote", end);
 }
 
-/* Returns the same at a start, and shows entries that snapshot and log
- * share. */
+/* Like shows_other_log(); also reports entries in both snapshot and log. */
 static bool starts_with_other_log(const struct rule_step *s)
 {
     if (!shows_other_log(s)) {

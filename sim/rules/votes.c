@@ -1,4 +1,4 @@
-/* These rules are about terms, votes and elections. */
+/* Checks Raft's rules on terms, votes and elections in a recorded run. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -42,8 +42,7 @@ static bool may_ignore_candidates(const struct rule_step *s)
 
 /* Returns whether the message makes the node adopt its newer term. A pre-vote
  * is about a term that no node is in yet, and its refusal may name the same
- * term. An order to campaign counts only from the leader that the node
- * knows. */
+ * term. TimeoutNow counts only from the leader that the node knows. */
 static bool reveals_term(const struct rule_step *s)
 {
     const struct sim_message *message = &s->input->message;
@@ -73,7 +72,7 @@ static bool reveals_term(const struct rule_step *s)
 /* Returns whether the leader of the step's request got more answers from the
  * node than it sent requests in terms that the node has reached. The node has
  * then seen a newer term, whenever its threads ran. One more answer is allowed,
- * because a kit may show the term only when it gets the lock. */
+ * because an adapter may show the term only when it gets the lock. */
 static bool answers_newer_leader(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -252,7 +251,7 @@ static bool claims_transfer(const struct rule_step *s)
            sim_show_text(s->evidence, "told by a leader", "no");
 }
 
-/* Returns whether the votes are a majority, and then says so after `prefix`. */
+/* Returns whether the votes are a majority, and reports them after `prefix`. */
 static bool report_if_majority(const struct rule_step *s,
                                const struct sim_set *votes, const char *prefix)
 {
@@ -292,8 +291,7 @@ static bool stays_candidate(const struct rule_step *s)
                              s->r->node);
 }
 
-/* Shows the nodes that gave the new leader a pre-vote for its term, but no
- * vote. */
+/* Shows the nodes that gave the new leader a pre-vote, but no vote. */
 static void show_pre_votes(const struct rule_step *s,
                            const struct sim_set *votes)
 {
@@ -312,8 +310,7 @@ static void show_pre_votes(const struct rule_step *s,
     sim_show_nodes(s->evidence, "granted only a pre-vote", &granted);
 }
 
-/* Names a vote that has arrived twice, which the node may have counted
- * twice. */
+/* Names a vote that arrived twice, and so may have been counted twice. */
 static void report_duplicate_vote(const struct rule_step *s)
 {
     uint32_t first;
@@ -329,6 +326,7 @@ static void report_duplicate_vote(const struct rule_step *s)
                  sim_seconds(sim_rec_get(s->rec, at)->time_us).text);
 }
 
+/* Returns whether a node wins without a majority, or does not lead with one. */
 static bool miscounts_votes(const struct rule_step *s)
 {
     bool is_late = s->machine->traits.exempt.late_outputs;
@@ -409,6 +407,7 @@ static bool stays_pre_candidate(const struct rule_step *s)
         s, &votes, ", and does not campaign, though it has the pre-votes of ");
 }
 
+/* A fast filter: false if the step cannot break a safety rule of this file. */
 static bool may_violate(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;

@@ -17,9 +17,9 @@
 
 struct sim_availability {
     uint64_t leaderless_us;
-    uint64_t recoveries;
-    uint64_t recovery_us; /* their sum */
-    uint64_t longest_us;  /* the longest of them */
+    uint64_t recoveries;  /* the number of faults recovered from */
+    uint64_t recovery_us; /* the sum of their recovery times */
+    uint64_t longest_us;  /* the longest recovery time */
 
     /* Private: */
     uint64_t seen_us, seen_disruptions, seen_commits;
@@ -30,7 +30,7 @@ struct sim_availability {
 /* Frees the open faults. The initial state is all zero. */
 void sim_availability_free(struct sim_availability *availability);
 
-/* Accounts for the time until `time_us`, in which the leader stays the same. */
+/* Adds the time up to the instant `time_us`; the leader must be unchanged. */
 void sim_availability_advance(struct sim_availability *availability,
                               const struct sim_cluster *cluster,
                               uint64_t time_us);

@@ -7,8 +7,8 @@
 #include "sim/clients/clients.h"
 #include "sim/world/cluster.h"
 
-/* Checks the history so far, and reports to the checker unless that is NULL.
- * Returns the number of operations checked, or 0 if the search gave up. */
+/* Checks the history so far, and reports to `checker`. Returns the number of
+ * operations checked, or 0 if the search gave up or `checker` is NULL. */
 uint64_t sim_run_check_history(const struct sim_cluster *cluster,
                                const struct sim_clients *clients,
                                struct sim_checker *checker);

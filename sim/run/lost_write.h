@@ -27,13 +27,13 @@ struct sim_lost_write {
     uint64_t waited_us; /* How long stale reads were repeated, or 0. */
 };
 
-/* Looks at a read that has missed the newer `value` of its key. */
+/* Finds whether `read` missed the newer `value` because its write was lost. */
 struct sim_lost_write
 sim_lost_write_find(const struct sim_cluster *cluster,
                     const struct sim_history *history,
                     const struct sim_history_operation *read, uint64_t value);
 
-/* Adds the write, the crash and the read, without a full stop. */
+/* Appends a description of write, crash and read, without a full stop. */
 void sim_lost_write_describe(const struct sim_lost_write *lost,
                              const struct sim_history_words *words,
                              struct sim_text *text);

@@ -1,4 +1,5 @@
-/* A whole run as data, for programs that draw it. */
+/* Exports a recorded run (option `explain`) as JSON, for viewers. Each put
+ * function writes one value under the key `name`. */
 #ifndef SIM_RUN_RECORDS_H
 #define SIM_RUN_RECORDS_H
 
@@ -6,8 +7,8 @@
 #include "sim/explain/blame.h"
 #include "sim/simulation.h"
 
-/* Writes what a run with `explain` has done so far as an object: its virtual
- * time, "end_us", and what sim/explain/columns.h says. */
+/* Writes the run so far as an object: its virtual time, "end_us", and the
+ * records in the columns of sim/explain/columns.h. */
 void sim_simulation_put_records(const struct sim_simulation *simulation,
                                 struct sim_json_writer *json, const char *name);
 
@@ -21,8 +22,7 @@ void sim_simulation_put_part(const struct sim_simulation *simulation,
 void sim_simulation_put_timers(const struct sim_simulation *simulation,
                                struct sim_json_writer *json, const char *name);
 
-/* Writes the explanation of a failed run with its evidence: see
- * sim/explain/evidence_json.h. */
+/* Writes a failure's explanation and evidence (sim/explain/evidence_json.h). */
 void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  const struct sim_why_story *story,
                                  struct sim_json_writer *json,

@@ -1,5 +1,5 @@
-/* Finds the parts of a scenario that a finished run did not test
- * (sim/base/remarks.h). */
+/* Finds the parts of a scenario that a finished run did not test, such as a
+ * fault that never happened. Each becomes a remark: a note to the user. */
 #include <string.h>
 
 #include "sim/run/internal.h"
@@ -14,8 +14,7 @@ static void remark_clients(const struct sim_simulation *simulation,
     }
 }
 
-/* Remarks on clients of the script that asked only servers which were down or
- * cut off. */
+/* Remarks on scripted clients that asked only unreachable servers. */
 static void remark_script(const struct sim_simulation *simulation,
                           struct sim_remarks *remarks)
 {
@@ -89,7 +88,7 @@ static void remark_host(const struct sim_cluster *cluster,
     }
 }
 
-/* Remarks on disks that a program with data of its own does not get. */
+/* Remarks on settings that a child process with its own storage ignores. */
 static void remark_storage(const struct sim_cluster *cluster,
                            struct sim_remarks *remarks)
 {

@@ -42,13 +42,13 @@ struct sim_sample_list {
 };
 
 enum sim_sampled {
-    SIM_SAMPLED_TO_LEADER,
-    SIM_SAMPLED_TO_RESPONSE,
+    SIM_SAMPLED_TO_LEADER,   /* The wait for the next leader. */
+    SIM_SAMPLED_TO_RESPONSE, /* The wait for the next answer. */
     SIM_SAMPLED_LATENCY, /* Latencies are as exact as histogram.h makes them. */
     SIM_SAMPLED_COUNT,
 };
 
-/* All zero: none. */
+/* The samples of one run. All zero is the empty set. */
 struct sim_samples {
     struct sim_sample_list waits[SIM_SAMPLED_COUNT];
     bool shows_commits; /* If it is false, `commits` means nothing. */
@@ -60,6 +60,7 @@ struct sim_samples {
 void sim_sample_list_add(struct sim_sample_list *list,
                          struct sim_sample sample);
 
+/* Frees the lists, and zeroes `samples`. */
 void sim_samples_clear(struct sim_samples *samples);
 
 struct sim_simulation;
@@ -80,10 +81,10 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
                                     const struct sim_faults *faults,
                                     struct sim_samples *samples);
 
-/* Takes samples after an event; `fault_ended` says that a fault ended in it. */
+/* Takes samples after an event; `fault_ended` says that it ended a fault. */
 void sim_sampler_update(struct sim_sampler *sampler, bool fault_ended);
 
-/* Censors what is still open, and frees the sampler, which may be NULL. */
+/* Records open waits as censored, and frees the sampler, which may be NULL. */
 void sim_sampler_end(struct sim_sampler *sampler);
 
 #endif

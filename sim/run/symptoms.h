@@ -6,9 +6,9 @@
 #include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
-/* Finds the symptom and its causes. `number` is as for that function. A run
- * without `explain` has no causes. They point into `symptom`, and that points
- * into the run. */
+/* Finds the symptom and causes of the result's `unmet[number]`, or of missing
+ * progress for SIM_OBSTACLE_TO_PROGRESS. A run without the option `explain` has
+ * no causes. Causes point into `symptom`, which points into the run. */
 void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              uint32_t number, struct sim_symptom *symptom,
                              struct sim_diagnosis *diagnosis);

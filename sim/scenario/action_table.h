@@ -1,9 +1,9 @@
-/* What is known of each kind of action: one row of the table in actions.c.
+/* The table of actions: the faults and requests that a scenario can cause.
  *
- * A new fault also needs an enumerator at the end of enum sim_action_kind, and
- * a row in sim/faults/handlers.c, which says how it is applied and undone. The
- * diagnosis of stalls knows only the states of sim/record/timeline.h, so a
- * fault that takes a node out of the working majority needs one there too. */
+ * A new fault needs a row in actions.c, an enumerator at the end of enum
+ * sim_action_kind, and a row in sim/faults/handlers.c, which applies and undoes
+ * it. If it takes a node out of the working majority, it also needs a state in
+ * sim/record/timeline.h, or the diagnosis of stalls misses it. */
 #ifndef SIM_SCENARIO_ACTION_TABLE_H
 #define SIM_SCENARIO_ACTION_TABLE_H
 
@@ -38,7 +38,7 @@ enum sim_effect {
     SIM_EFFECT_LEADER,  /* or another leader */
 };
 
-/* The nodes that "a node" draws from. */
+/* The nodes from which the selector "a node" picks one at random. */
 enum sim_eligible {
     SIM_ELIGIBLE_UP,
     SIM_ELIGIBLE_RUNNING, /* up, and not paused */
@@ -54,12 +54,12 @@ struct sim_action_type {
     enum sim_operands operands;
     enum sim_effect effect;
     enum sim_eligible eligible;
-    bool breaks; /* it is a fault for the nodes */
+    bool breaks; /* whether it counts as a fault */
     bool lasts;  /* until "for" or healing undoes it; see sim_action_lasts() */
     const char *lasts_with; /* but only if its value has this key; or NULL */
-    uint32_t needs;   /* SIM_FEATURE_...: it cannot happen without these, */
-    uint32_t uses;    /* and it makes use of these */
-    const char *idle; /* the reason to print if it changed nothing */
+    uint32_t needs;         /* SIM_FEATURE_...: the features that it requires */
+    uint32_t uses;          /* the features that it uses if present */
+    const char *idle;       /* the reason to print if it changed nothing */
     struct {
         const char *before, *after;
     } phrase; /* around its nodes, in the description of a shrunk scenario */
@@ -89,14 +89,14 @@ static inline bool sim_action_is_on_links(const struct sim_action *action)
            effect == SIM_EFFECT_LINK;
 }
 
-/* Returns the features without which it cannot happen. */
+/* Returns the SIM_FEATURE_... bits that the action requires of the nodes. */
 static inline uint32_t sim_action_needs(const struct sim_action *action)
 {
     return sim_action_type(action)->needs |
            (action->as == SIM_AS_WITNESS ? SIM_FEATURE_WITNESSES : 0u);
 }
 
-/* Returns whether the operator carries it out (sim/faults/operator.h). */
+/* Returns whether it requests a change of the members or of the leader. */
 static inline bool sim_action_is_request(const struct sim_action *action)
 {
     enum sim_effect effect = sim_action_effect(action);

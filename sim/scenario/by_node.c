@@ -1,5 +1,6 @@
-/* The settings of one node, given the exceptions in "by_node". If several name
- * the node, only the last one counts. */
+/* Queries on a parsed scenario: a node's Raft, disk and host settings (the last
+ * "by_node" item that names it wins), and whether a scripted fault or a nemesis
+ * (a random, recurring fault) changes settings or loses durable writes. */
 #include "sim/scenario/scenario.h"
 
 bool sim_targets_cover(const struct sim_targets *targets, uint32_t node)
@@ -70,6 +71,7 @@ const struct sim_node_options *sim_action_raft(const struct sim_action *action,
                : &action->raft[node];
 }
 
+/* An action gives settings for all nodes or none, so node 1 stands for all. */
 bool sim_scenario_changes_settings(const struct sim_scenario *scenario)
 {
     bool any = false;
@@ -88,6 +90,8 @@ static bool is_crash_losing_writes(const struct sim_action *action)
     return action->kind == SIM_ACTION_CRASH && action->lost_us > 0;
 }
 
+/* A nemesis counts even if this seed has not enabled it, unless the reader has
+ * skipped its action, as it does when it reads a validated text again. */
 bool sim_scenario_loses_writes(const struct sim_scenario *scenario)
 {
     bool any = false;

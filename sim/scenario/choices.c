@@ -1,4 +1,4 @@
-/* What a scenario leaves to the seed: "one_of". */
+/* Reads a scenario's {"one_of": [...]}, of which the seed picks one value. */
 #include <stdlib.h>
 
 #include "sim/base/text.h"

@@ -1,4 +1,4 @@
-/* What the seed drew, noted for the summary of a run. */
+/* Lists the scenario values that the seed picked, for the run's summary. */
 #include <stdlib.h>
 #include <string.h>
 

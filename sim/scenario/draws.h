@@ -1,8 +1,8 @@
 /* A scenario whose random choices come from several seeds, for a search that
  * mutates and crosses scenarios. The choices are its "one_of" and the "chance"
- * of its nemeses. A hash of its JSON pointer assigns each choice to one of the
- * seeds, so that changing one seed redraws only some choices. What happens in
- * the run comes from the run's own seed. */
+ * of its random faults. A hash of its JSON pointer assigns each choice to one
+ * of the seeds, so that changing one seed redraws only some choices. What
+ * happens in the run comes from the run's own seed. */
 #ifndef SIM_DRAWS_H
 #define SIM_DRAWS_H
 
@@ -15,14 +15,14 @@
 extern "C" {
 #endif
 
-#define SIM_DRAWS 16u
+#define SIM_DRAWS 16u /* The number of seeds. */
 
 struct sim_draws {
     uint64_t seeds[SIM_DRAWS];
 };
 
-/* Reads as sim_scenario_text_read() does, but `draws` decide what is drawn.
- * `seed` replaces the scenario's own. */
+/* Reads as sim_scenario_text_read() does, but `draws` make the choices. `seed`,
+ * unless NULL, replaces the scenario's own. */
 struct sim_scenario *
 sim_scenario_text_read_drawn(struct sim_scenario_text *text,
                              const uint64_t *seed,

@@ -1,4 +1,4 @@
-/* /network, /disk and /clocks: what lies between the nodes, and below them. */
+/* Defines and reads the scenario keys "network", "disk" and "clocks". */
 #include "sim/scenario/reader.h"
 
 /* --- /network ------------------------------------------------------------- */

@@ -1,4 +1,5 @@
-/* /host: how late the program around a node is. */
+/* Defines and reads the scenario key "host": the delays that the code around a
+ * Raft node adds to its timers, writes, messages and applies. */
 #include "sim/scenario/reader.h"
 
 #define AT(field) SIM_FIELD(struct sim_host_settings, field)

@@ -1,4 +1,4 @@
-/* /initial: what is on the disks before the start. */
+/* Reads and checks the scenario key "initial": the disks before the start. */
 #include <inttypes.h>
 
 #include "sim/scenario/reader.h"
@@ -81,7 +81,7 @@ static void check_logs(struct scenario_reader *reader,
             &reader->json, log,
             "this log contradicts that of node %u: both have entry %u of term "
             "%" PRIu64 ", so they must be the same up to it, but entry %u is "
-                       "of term %" PRIu64 " there and %" PRIu64 " at node %u",
+            "of term %" PRIu64 " there and %" PRIu64 " at node %u",
             before->node, common, before->terms[common - 1], i,
             before->terms[i - 1], initial->terms[i - 1], initial->node);
     }

@@ -11,9 +11,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A form says how a value is written, and gives the unit of a row's numbers. */
+/* A form is the JSON syntax of a value, and gives the unit of its numbers. */
 enum sim_form {
-    SIM_FORM_FLAG,
+    SIM_FORM_FLAG, /* A boolean. */
     SIM_FORM_COUNT,
     SIM_FORM_SEED,
     SIM_FORM_TEXT,         /* A string of `min` to `max` bytes. */
@@ -48,7 +48,7 @@ struct sim_field {
     {offsetof(type, field), sizeof(((type *)NULL)->field)}
 /* clang-format on */
 
-/* A list is read into a pointer `field` and a uint32_t `n_field`. */
+/* Where a list is stored: a pointer `field` and a uint32_t `n_field`. */
 struct sim_array {
     size_t offset, count_offset, item_size;
 };
@@ -77,8 +77,8 @@ struct sim_key {
     bool required;
     bool is_upper_bound; /* A run that does less meets this expectation. */
     bool changes;        /* Its object needs at least one key with this flag. */
-    bool drawn;          /* "one_of" may stand here and below. */
-    /* "one_of" may not. Without either flag, the key above decides. */
+    bool drawn;          /* "one_of" (a random choice) is allowed within. */
+    /* "one_of" is forbidden. With neither flag, the parent key decides. */
     bool fixed;
     const struct sim_key *with; /* The keys that stand beside a variant. */
     const char *example;        /* A variant's value, as JSON. */
@@ -94,7 +94,7 @@ struct sim_keyword {
 struct scenario_reader;
 struct sim_json_value;
 
-/* The reader takes a value with these; see reader.h. */
+/* The callbacks that parse, store and validate a value; see reader.h. */
 typedef bool scenario_parse(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_key *key, uint64_t *number);
@@ -108,15 +108,14 @@ struct sim_key_type {
     enum sim_form form;
     const char *name; /* Its name in the manual; NULL: the form's. */
 
-    /* The keywords that may stand in place of what the form allows, in this
-     * order. */
+    /* Three sources of keywords that may replace the form's values. */
     const char *(*name_of)(size_t value); /* NULL follows the last. */
     const struct sim_keyword *keywords;   /* An empty one ends them. */
-    struct sim_keyword extra;
+    struct sim_keyword extra;             /* One more, such as "never". */
     bool is_single; /* Only keywords that select one node are allowed. */
 
     const struct sim_key *keys;
-    bool is_whole; /* Its keys' defaults hold only if it is left out itself. */
+    bool is_whole; /* Its keys' defaults hold only if it is absent. */
     bool inherits; /* Its keys' defaults are what the object above has. */
     const struct sim_key *(*variant)(size_t index); /* NULL follows the last. */
     const struct sim_key_type *item;
@@ -141,7 +140,7 @@ struct sim_key_type {
 /* This row stands for the whole file (top.c). */
 extern const struct sim_key sim_key_top;
 
-/* A step and a nemesis include the actions, as variants (script.c). */
+/* The row of all actions, which scripted and random faults include. */
 extern const struct sim_key sim_key_actions;
 
 /* Every object takes this key, beside those of its table (values.c). */
@@ -154,7 +153,7 @@ const struct sim_key *sim_key_find(const char *path);
 
 #define SIM_MAX_KEYS 96u
 
-/* The keys of one object are listed in their order, each name once. */
+/* The keys of one object, in their order, each name once. */
 struct sim_keys {
     size_t count;
     const struct sim_key *rows[SIM_MAX_KEYS];
@@ -170,7 +169,7 @@ void sim_keys_changes(const struct sim_key *table, struct sim_keys *keys);
 /* Lists the keys in the value of `key`, or in its items. */
 void sim_keys_below(const struct sim_key *key, struct sim_keys *keys);
 
-/* Returns the one of these keys that has this name, or NULL. */
+/* Returns the key called `name` in the value of `key`, or NULL. */
 const struct sim_key *sim_key_below(const struct sim_key *key,
                                     const char *name);
 
@@ -178,7 +177,7 @@ const struct sim_key *sim_key_below(const struct sim_key *key,
 void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
                      struct sim_keys *keys);
 
-/* Return whether a key of this name is among them, and whether this row is. */
+/* Return whether `keys` has a key of this name, or this very row. */
 bool sim_keys_have(const struct sim_keys *keys, const char *name);
 bool sim_keys_have_row(const struct sim_keys *keys, const struct sim_key *key);
 
@@ -186,6 +185,7 @@ bool sim_keys_have_row(const struct sim_keys *keys, const struct sim_key *key);
 size_t sim_key_keywords(const struct sim_key_type *type,
                         struct sim_keyword words[SIM_MAX_KEYS]);
 
+/* Returns whether `key` is NULL or the empty row that ends a table. */
 static inline bool sim_key_is_end(const struct sim_key *key)
 {
     return key == NULL || (key->type == NULL && key->with == NULL);
@@ -201,8 +201,8 @@ static inline struct sim_key sim_key_item(const struct sim_key *key)
                             .max = key->max};
 }
 
-/* Returns whether "one_of" may stand within the value of `key`. `above` says so
- * of the value around it, and is false for the top. */
+/* Returns whether "one_of" may stand within the value of `key`. `above` is the
+ * result for the enclosing value, and false at the top level. */
 static inline bool sim_key_is_open(const struct sim_key *key, bool above)
 {
     return key->drawn || (above && !key->fixed);

@@ -1,4 +1,4 @@
-/* Finds where a key belongs that is unknown in its object. */
+/* Suggests, for an error message, where a misplaced scenario key belongs. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +10,7 @@
 /* Each search walks all keys, so it is made only for the first problems. */
 #define MAX_SEARCHES 100u
 
-/* A place is the rows from the top down to a key. */
+/* The path of a key: the rows from the top level down to it. */
 struct location {
     const struct sim_key *rows[MAX_LEVELS];
     size_t count;
@@ -21,8 +21,7 @@ struct search {
     const char *name;
     const char *above[SIM_JSON_MAX_DEPTH]; /* the keys that lead to it */
     size_t n_above;
-    const struct location
-        *first; /* a place that the result is unlike, or NULL */
+    const struct location *first; /* an earlier result to avoid, or NULL */
     struct location best;
 };
 
@@ -81,7 +80,7 @@ static void list_above(const struct sim_json *json,
     }
 }
 
-/* Returns a search whose best place has no rows if there is none. */
+/* Searches for the member's key. `best.count` is 0 if it is found nowhere. */
 static struct search find(const struct scenario_reader *reader,
                           const struct sim_json_value *member,
                           const struct location *first)

@@ -7,8 +7,8 @@
 
 #include <stddef.h>
 
-/* Returns the same scenario with those two forms, to be freed, and updates
- * `*size`. Returns NULL if the text is not JSON. */
+/* Returns the JSON with each range in one of those two forms, to be freed, and
+ * updates `*size`. Returns NULL if the text is not JSON. */
 char *sim_scenario_spell_ranges(const char *text, size_t *size);
 
 #endif

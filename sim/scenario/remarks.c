@@ -1,4 +1,5 @@
-/* Finds the parts of a scenario that test nothing, from its text alone. */
+/* Warns of the parts of a scenario that test nothing, without running it. A
+ * remark is such a warning; a nemesis is a random, recurring fault. */
 
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
@@ -53,8 +54,7 @@ static bool is_about_snapshots(const struct sim_trigger *trigger)
 }
 
 /* Returns whether the action can cause a snapshot. A new member, or one whose
- * disk has lost the beginning, may get the snapshot that a cluster begins
- * with. */
+ * disk has lost its start, may get the cluster's initial snapshot. */
 static bool may_need_snapshots(const struct sim_action *action)
 {
     return action->kind == SIM_ACTION_COMPACT ||

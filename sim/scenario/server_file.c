@@ -83,8 +83,7 @@ static void read_string(struct scenario_reader *reader,
     }
 }
 
-/* Parses a number without regard to its fraction, and cuts it to what an int
- * holds, as releases did. */
+/* Parses a number, drops its fraction, and limits it to INT32_MAX. */
 static bool parse_number(struct scenario_reader *reader,
                          const struct sim_json_value *value,
                          const struct sim_key *key, uint64_t *number)
@@ -531,7 +530,7 @@ static bool needs_ok(const struct scenario_reader *reader)
     return has_protocol(reader, "lines") || has_protocol(reader, "raw");
 }
 
-/* Returns whether it is a string with the placeholder, or holds one. */
+/* Returns whether `word` occurs in a string at or below `value`. */
 static bool mentions(const struct scenario_reader *reader,
                      const struct sim_json_value *value, const char *word)
 {

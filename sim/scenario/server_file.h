@@ -1,11 +1,9 @@
-/* A server's file says how the native kit runs a server; see
- * tools/manual/native.md. The reader of scenarios reads it, so that both get
- * the same messages. This header is not installed.
+/* Parses a server's file: the JSON that says how to start a native Raft server
+ * under raftsim and talk to it (tools/manual/native.md). It shares the parser
+ * of scenarios, for the same error messages. This header is not installed.
  *
  * Each field has the name of its key, whose row in server_file.c describes it.
- * A key that the file lacks leaves its field zero, unless the row has a
- * default.
- */
+ * An absent key leaves its field zero, unless the row has a default. */
 #ifndef SIM_SCENARIO_SERVER_FILE_H
 #define SIM_SCENARIO_SERVER_FILE_H
 
@@ -17,7 +15,7 @@ struct sim_server_strings {
     uint32_t n_items;
 };
 
-/* The variables or the files. */
+/* Environment variables (name and value), or files (path and content). */
 struct sim_server_pairs {
     struct sim_server_pair {
         const char *name, *text;
@@ -39,36 +37,38 @@ enum sim_server_call {
 };
 enum sim_server_protocol {
     SIM_SERVER_REDIS, SIM_SERVER_HTTP, SIM_SERVER_LINES, SIM_SERVER_RAW,
-    SIM_SERVER_GLUE
+    SIM_SERVER_GLUE /* Code added to the server takes the requests. */
 };
 /* clang-format on */
 
 struct sim_server_frame {
-    const char *length; /* Name of a placeholder for numbers, such as "be32". */
-    uint32_t before;
-    int32_t extra;
+    const char *length; /* The format of a frame's length, such as "be32". */
+    uint32_t before;    /* Bytes before the length. */
+    int32_t extra;      /* Bytes that the length does not count. */
     bool counts_itself;
 };
 
+/* How raftsim's clients talk to the server. */
 struct sim_server_client {
     bool is_given, pipelines, stale_reads;
     enum sim_server_protocol protocol;
     const char *port;
     struct sim_server_request calls[SIM_SERVER_CALLS];
-    const char *encoding; /* Name of a placeholder, from the request "read". */
-    struct sim_server_strings until;
+    const char *encoding; /* "base64" or "hex" for read values, or NULL. */
+    struct sim_server_strings until; /* Patterns of a complete raw reply. */
     struct sim_server_frame frame;
     /* The key that says where a reply ends, and its JSON, for errors. */
     const char *framing_key, *framing_json;
 };
 
 struct sim_server_admin_request {
-    struct sim_server_request main, find;
+    struct sim_server_request main, find; /* `find` is first, and gets an id. */
 };
 
-/* What a node does in its turn, while the cluster forms. */
+/* How one node joins, while the cluster is formed one node at a time. */
 struct sim_server_turn {
     const char *command;
+    /* Requests to the joining node, and then to node 1. */
     struct sim_server_request ask_itself, ask_first;
 };
 
@@ -96,10 +96,10 @@ struct sim_server_file {
         bool is_given;
         struct sim_server_turn first, others;
         uint32_t turn_ms;
-    } form;
+    } form; /* How the cluster is formed; `first` is for node 1. */
     struct {
         const char *first, *others;
-    } setup;
+    } setup; /* The commands that prepare the disks of node 1 and the others. */
 };
 
 /* The row that stands for the whole file. */
@@ -109,9 +109,9 @@ extern const struct sim_key sim_key_server_file;
  * those of a scenario. It need not be valid. */
 bool sim_is_server_file(const char *text, size_t size);
 
-/* Returns whether the file is valid. `problems` gets all of them, to be freed.
- * Unless `file` is NULL, it gets the values, whose memory is never freed. The
- * kit checks placeholders, addresses and programs when it needs them. */
+/* Returns whether the file is valid. `problems` gets all errors, to be freed.
+ * Unless `file` is NULL, it gets the values, whose memory is never freed.
+ * Placeholders, addresses and programs are checked only when they are used. */
 bool sim_server_file_read(const char *text, size_t size,
                           struct sim_server_file *file,
                           struct sim_scenario_problems *problems);

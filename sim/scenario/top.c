@@ -1,5 +1,5 @@
-/* The top of the file. Its keys are read in the order of their rows, so those
- * on which others depend come first. */
+/* Defines and reads the top-level keys of a scenario file. They are read in the
+ * order of their rows, so those on which others depend come first. */
 #include <string.h>
 
 #include "sim/scenario/reader.h"
@@ -126,7 +126,7 @@ static void finalize(struct scenario_reader *reader,
     scenario__finalize_workload(whole);
 }
 
-/* The command replaces a file that has nothing else, before it is read here. */
+/* Refuses "compose": true. A valid use is expanded before it is read here. */
 static void read_compose(struct scenario_reader *reader,
                          const struct sim_json_value *value,
                          const struct sim_key *key, void *out)

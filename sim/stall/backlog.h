@@ -14,11 +14,11 @@ struct sim_backlog {
 /* Returns the backlog of a request that is made now. */
 struct sim_backlog sim_backlog_mark(const struct sim_cluster *cluster);
 
-/* Counts only the commits from now on. */
+/* Notes the current commit count, for sim_backlog_is_draining(). */
 void sim_backlog_update(struct sim_backlog *backlog,
                         const struct sim_cluster *cluster);
 
-/* Returns whether entries before it were committed since the last update. */
+/* Returns whether backlog entries were committed since the last update. */
 bool sim_backlog_is_draining(const struct sim_backlog *backlog,
                              const struct sim_cluster *cluster);
 

@@ -3,10 +3,10 @@
 /* A part explains a wait that is at most this many times as long. */
 #define MAX_WAIT_RATIO 4u
 
-/* No message with a small command has more. */
+/* An upper bound on the size of a message with a small command. */
 #define SMALL_BYTES 256u
 
-/* One part of the way. */
+/* One part of a request's latency: disks, links, or the client's link. */
 struct part {
     enum sim_wait_reason reason;
     uint64_t us;          /* what it adds to an answer */
@@ -214,7 +214,7 @@ static bool find_slow_part(const struct sim_cluster *cluster,
     return true;
 }
 
-/* Tries the usual times first, because they say more than the longest ones. */
+/* Tries the median times first, because they say more than the longest. */
 bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
                            const struct sim_set *down_nodes,

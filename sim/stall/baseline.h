@@ -12,9 +12,9 @@
 #include "sim/clients/waits.h"
 #include "sim/world/cluster.h"
 
-/* Returns true, and fills in `reason`, `nodes` and `takes_us`, if the slowest
- * part makes up half of the wait or more. A fault disturbed the disks of
- * `faulty` for most of the wait; `down_nodes` were down for a part of it. */
+/* Returns true, and sets `reason`, `nodes` and `takes_us` of `wait`, if the
+ * slowest part makes up half of the wait or more. A fault disturbed the disks
+ * of `faulty` for most of the wait; `down_nodes` were down for a part of it. */
 bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
                            const struct sim_set *down_nodes,
@@ -23,8 +23,8 @@ bool sim_baseline_explains(const struct sim_cluster *cluster,
 /* Returns the approximate median of the distribution. */
 uint64_t sim_baseline_median_us(const struct sim_distribution *distribution);
 
-/* Returns what a small command takes in about half of all cases, from a client
- * and back, over the slowest link and with the slowest disk. */
+/* Returns the approximate median latency of a small command, from a client and
+ * back, over the slowest link and with the slowest disk. */
 uint64_t sim_baseline_round_trip_us(const struct sim_cluster *cluster);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "sim/stall/rounds.h"
 
+/* One constant for each row of causes.def. */
 enum sim_cause_kind {
     SIM_CAUSE_NONE,
 #define CAUSE(constant, sentence) constant,

@@ -1,4 +1,4 @@
-/* Finds why no node was elected. */
+/* Diagnoses why a recorded run elected no leader, or too few. */
 #include "sim/stall/internal.h"
 
 /* A tally counts an interval's rounds, and the failed votes for each reason. */

@@ -1,5 +1,5 @@
-/* Finds what the nodes of a stalled cluster do all the time: the request that
- * one sends to another again and again, without achieving its purpose. */
+/* Diagnoses a stalled cluster: finds the request that one node sends to another
+ * again and again without achieving its purpose. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,7 +42,7 @@ struct series {
     uint64_t offset; /* the furthest in a snapshot */
 };
 
-/* All that one node got. */
+/* The series of requests that one node received, by sender and purpose. */
 struct receiver {
     struct series from[SIM_MAX_NODES + 1][N_PURPOSES];
     enum purpose asked[SIM_MAX_NODES + 1]; /* the last append_request's */
@@ -181,9 +181,8 @@ static bool blocks_cluster(const struct stall *stall,
            !(campaigns && stall__at_end(stall, time)->leader != SIM_NONE);
 }
 
-/* Returns whether `a` says more than `b`. In this order: it involves the node,
- * it is not accepted, it has the later purpose, its receiver is further
- * behind. */
+/* Compares two series. In this order, one wins if it involves the node, is not
+ * accepted, has the later purpose, or has a receiver further behind. */
 static bool ranks_higher(const struct stall *stall, uint32_t node,
                          const struct series *a, const struct series *b)
 {

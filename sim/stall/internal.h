@@ -1,10 +1,13 @@
-/* Functions that the files of the diagnosis share. One that returns bool has
- * added causes if it returns true, and otherwise none. */
+/* Internal interface of the diagnosis of why a run missed an expectation. To
+ * "add" is to append a cause to the diagnosis; an adding function that returns
+ * bool says whether it found one. An epoch is a time without changes of faults,
+ * leader or members; the timeline is the list of a run's epochs. */
 #ifndef SIM_STALL_INTERNAL_H
 #define SIM_STALL_INTERNAL_H
 
 #include "sim/stall/stall.h"
 
+/* The inputs of one diagnosis, and the list of causes that it fills. */
 struct stall {
     const struct sim_cluster *cluster;
     const struct sim_scenario *scenario;
@@ -13,8 +16,8 @@ struct stall {
     const struct sim_recorder *rec; /* NULL: only waits are classified */
     struct sim_diagnosis *diagnosis;
     uint64_t until_us;         /* the end of the symptom's time */
-    bool stalls;               /* as in the symptom */
-    struct sim_set exchangers; /* the nodes of the named exchange, if any */
+    bool stalls;               /* whether progress was violated */
+    struct sim_set exchangers; /* the nodes that stall__exchange() found */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -23,8 +26,7 @@ struct stall {
 struct stall stall__begin(const struct sim_stall_observer *observer,
                           struct sim_diagnosis *diagnosis);
 
-/* Returns false if neither the nodes nor their messages show roles. Then it
- * only seems that none leads or campaigns. */
+/* Returns whether the nodes or their messages show which node leads. */
 bool stall__knows_leaders(const struct stall *stall);
 
 /* Adds a cause, unless there are SIM_MAX_CAUSES already. Returns true, so that
@@ -36,8 +38,8 @@ bool stall__add(struct stall *stall, enum sim_cause_kind kind,
 #define STALL_ADD(stall, kind, ...)                                            \
     stall__add(stall, kind, (struct sim_cause){__VA_ARGS__})
 
-/* Adds a cause of this kind if anything was wrong among the nodes then (NULL:
- * among all), unless it is there already. */
+/* Adds a cause of this kind if a fault affected `among` (NULL: all nodes) at
+ * `time_us`, unless the diagnosis has it already. */
 bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
                        uint64_t time_us, const struct sim_set *among);
 
@@ -60,20 +62,21 @@ const struct sim_node_options *stall__options(const struct stall *stall,
 
 /* --- majority.c, waits.c: from the timeline and the settings -------------- */
 
-/* Returns those of `among` that exchange messages with the node, and itself. */
+/* Returns the nodes of `among` whose links with `node` are open both ways. */
 struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
                              const struct sim_set *among);
 
-/* Completes the current epoch with its members and its majority. */
+/* Stores in `epoch` the members, and whether a majority can work. */
 void stall__note_possible_majority(const struct sim_cluster *cluster,
                                    struct sim_epoch *epoch);
 
 /* Adds that no majority worked, if that lasted a third of the time or more. */
 bool stall__no_majority(struct stall *stall, struct sim_interval time);
 
+/* Sets the reason of a client's wait. `judge` is a sim_stall_observer. */
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait);
 
-/* Adds details of the reason that stall__judge_wait() gave. */
+/* Adds why a response was slow, in more detail than stall__judge_wait(). */
 void stall__slow_response(struct stall *stall,
                           const struct sim_symptom *symptom);
 
@@ -84,15 +87,16 @@ struct stall_traffic {
     uint32_t from, to;
     struct stall_counts {
         uint64_t sent, arrived;
-        uint64_t lost;                       /* lost by chance or by a rule, */
-        const struct rec_message *last_lost; /* and the last of those */
+        uint64_t lost;                       /* lost by chance or by a rule */
+        const struct rec_message *last_lost; /* NULL if none was lost */
     } all, by_kind[SIM_MESSAGE_KIND_COUNT];
-    uint64_t in_flight; /* at the end */
+    uint64_t in_flight; /* not arrived by the interval's end */
     uint64_t mean_us;   /* the arrived ones' delay; 0: none did */
-    uint64_t snapshots; /* the number of transfers begun, */
-    const struct rec_message *snapshot; /* and the first message of the last */
+    uint64_t snapshots; /* the snapshot transfers begun */
+    const struct rec_message *snapshot; /* the last one's first chunk */
 };
 
+/* Counts the messages that were sent from `from` to `to` in the interval. */
 struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
                                     uint32_t to, struct sim_interval time);
 
@@ -101,6 +105,7 @@ struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
 void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
                       uint64_t now_us);
 
+/* The requests that the cluster got and served in an interval. */
 struct stall_activity {
     struct stall_requests {
         uint64_t asked, served;
@@ -122,8 +127,7 @@ struct stall_activity stall__activity(const struct stall *stall,
  * nothing follows from the absence of a kind. */
 bool stall__knows_kinds(const struct stall *stall);
 
-/* Adds the fault, rule or link of the scenario that lost the message, which may
- * be NULL. */
+/* Adds the fault, rule or link that dropped the message, unless it is NULL. */
 void stall__add_origin(struct stall *stall, const struct rec_message *lost);
 
 /* Adds how many messages were lost, or that all of one kind were, and why. */
@@ -133,10 +137,10 @@ bool stall__losses(struct stall *stall, const struct stall_traffic *traffic);
 void stall__add_message_time(struct stall *stall,
                              const struct stall_traffic *traffic);
 
-/* Adds the snapshots that `node` was sent by that time and has not
- * installed. */
+/* Adds the snapshots sent to `node` by `until_us` that it has not installed. */
 bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us);
 
+/* Adds that the message for the symptom's trigger never left or arrived. */
 void stall__no_message(struct stall *stall, const struct sim_symptom *symptom);
 
 /* --- exchange.c ----------------------------------------------------------- */
@@ -146,9 +150,10 @@ bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom);
 
 /* --- elections.c, leadership.c -------------------------------------------- */
 
-/* Adds the rounds that `node` lost, or that any node lost for SIM_NONE. */
+/* Adds the election rounds that `node` (SIM_NONE: any node) lost. */
 bool stall__lost_rounds(struct stall *stall, uint32_t node,
                         struct sim_interval time);
+/* These add the causes of the SIM_SYMPTOM_... of the same name. */
 void stall__few_elections(struct stall *stall, struct sim_interval time);
 void stall__many_elections(struct stall *stall, struct sim_interval time);
 void stall__other_leader(struct stall *stall, uint32_t node,
@@ -172,6 +177,7 @@ void stall__slow_service(struct stall *stall, const struct sim_symptom *symptom,
 /* Adds what was wrong with the node, and with its links to the leader. */
 void stall__faults_around(struct stall *stall, uint32_t node,
                           struct sim_interval time);
+/* These add why `node` lags, or why members, log or commits are unexpected. */
 void stall__straggler(struct stall *stall, uint32_t node,
                       struct sim_interval time);
 void stall__other_members(struct stall *stall, struct sim_interval time);

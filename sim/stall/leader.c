@@ -1,5 +1,4 @@
-/* Finds since when a leader has served nothing, and for which nodes it
- * waits. */
+/* Diagnoses a leader that serves nothing: since when, and what it waits for. */
 #include "sim/stall/internal.h"
 
 /* --- its followers -------------------------------------------------------- */
@@ -99,7 +98,7 @@ static void add_voters(struct stall *stall, uint32_t leader,
 
 /* --- its clients ---------------------------------------------------------- */
 
-/* This work reached the leader. SIM_NEVER and REC_NONE mean that none did. */
+/* The requests that reached the leader. SIM_NEVER and REC_NONE mean none. */
 struct work {
     uint64_t entry_us; /* It first had an entry to commit then. */
     uint64_t read_us;  /* It was first asked for a read then. */

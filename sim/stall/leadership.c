@@ -1,4 +1,4 @@
-/* Finds why the leader changed, and why it is not the one that was expected. */
+/* Diagnoses why a run had too many elections, or an unexpected leader. */
 #include "sim/stall/internal.h"
 
 static struct sim_interval instant(uint64_t time_us)
@@ -6,8 +6,7 @@ static struct sim_interval instant(uint64_t time_us)
     return (struct sim_interval){time_us, time_us};
 }
 
-/* Returns the last entries, heartbeat or snapshot that the node got before the
- * record, or NULL. */
+/* Returns the node's last message from a leader before the record, or NULL. */
 static const struct rec_message *
 last_from_leader(const struct sim_recorder *rec, uint32_t record)
 {
@@ -20,8 +19,7 @@ last_from_leader(const struct sim_recorder *rec, uint32_t record)
     return NULL;
 }
 
-/* Returns the last record up to `record` in which the node stopped leading, or
- * REC_NONE. */
+/* Returns the node's last step-down up to `record`, or REC_NONE. */
 static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
 {
     SIM_REC_FOR_EACH_BACK (at, rec, record) {

@@ -1,4 +1,4 @@
-/* Finds why a log, or the members, are not as expected. */
+/* Diagnoses why a run's logs, commits or members are not as expected. */
 #include "sim/stall/internal.h"
 
 /* A leader usually has fewer messages in flight to a follower. */
@@ -51,8 +51,7 @@ void stall__straggler(struct stall *stall, uint32_t node,
     stall__snapshots(stall, node, time.until_us);
 }
 
-/* Returns whether the node's log lacks what the leader knows to be
- * committed. */
+/* Returns whether the node's log lacks entries that the leader committed. */
 static bool is_behind(const struct stall *stall, uint32_t node, uint32_t leader,
                       uint64_t until_us)
 {

@@ -1,6 +1,6 @@
-/* Whether a majority of the voters works and is connected. Each node counts by
- * the members in its own log, and a node with other members and a newer log
- * refuses to follow it.
+/* Diagnoses whether a majority of the voters works and is connected. Each node
+ * counts by the members in its own log, and a node with other members and a
+ * newer log refuses to follow it.
  *
  * This says what Raft cannot do without. sim/liveness/majority.h is stricter,
  * because it says when Raft has to work. */

@@ -1,5 +1,4 @@
-/* Measures an interval from the records: messages, writes, commits, and the
- * waits of clients. */
+/* Measures the messages, writes, commits and waits of a recorded interval. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -102,8 +101,7 @@ static void count_requests(struct stall_activity *activity,
     activity->reads.served += r->n_ready;
 }
 
-/* Derives the mean time of a commit from how many entries wait (Little's
- * law). */
+/* Derives the mean commit time from how many entries wait (Little's law). */
 static void measure_steps(const struct sim_recorder *rec,
                           struct sim_interval time,
                           struct stall_activity *activity)

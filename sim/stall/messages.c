@@ -1,4 +1,4 @@
-/* Finds messages that were lost, slow, or never sent. */
+/* Diagnoses which messages of a stalled run were lost, slow, or never sent. */
 #include "sim/stall/internal.h"
 
 bool stall__knows_kinds(const struct stall *stall)

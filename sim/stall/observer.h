@@ -1,4 +1,5 @@
-/* Keeps the timeline of a run, and finds out from it why a client waited. */
+/* Keeps a run's timeline (its faults, leaders and members over time), and finds
+ * out from it why a client waited. */
 #ifndef SIM_STALL_OBSERVER_H
 #define SIM_STALL_OBSERVER_H
 
@@ -7,21 +8,18 @@
 #include "sim/record/timeline.h"
 
 struct sim_stall_observer {
-    struct sim_wait_judge base;
+    struct sim_wait_judge base; /* the callback that classifies a wait */
     const struct sim_cluster *cluster;
     const struct sim_clients *clients;
     const struct sim_injector *injector;
     const struct sim_faults *faults;
     struct sim_timeline *timeline; /* the recorder's, or else `own` */
     struct sim_timeline own;
-    /* Only whether any node leads. It reaches back further than `own` if there
-     * are many faults. */
+    /* When no node led. It reaches further back than `own`. */
     struct sim_timeline leaderless;
     bool is_off; /* the timeline is not needed */
-    uint64_t
-        /* The count of faults and changes of roles and members at the last
-         * update. */
-        seen;
+    /* The count of faults, role and member changes at the last update. */
+    uint64_t seen;
 };
 
 /* Lets the observer classify the clients' waits. The other arguments outlive
@@ -33,8 +31,7 @@ void sim_stall_observer_init(struct sim_stall_observer *observer,
                              const struct sim_faults *faults);
 void sim_stall_observer_free(struct sim_stall_observer *observer);
 
-/* Updates the timeline after an event, in which a fault was `fault_ended` or
- * not. */
+/* Updates the timeline after an event, which may have ended a fault. */
 void sim_stall_observer_update(struct sim_stall_observer *observer,
                                bool fault_ended);
 

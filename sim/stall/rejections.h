@@ -6,7 +6,7 @@
 
 #include "sim/record/queries.h"
 
-#define SIM_RULE_OF_REJECTIONS "sends_what_is_missing"
+#define SIM_RULE_OF_REJECTIONS "sends_what_is_missing" /* that rule's name */
 
 /* Returns the first step in which a leader got a rejection of its latest
  * request and did not go further back, or 0 unless leaders have repeated

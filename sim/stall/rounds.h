@@ -15,18 +15,18 @@ enum sim_vote_outcome {
     SIM_VOTE_LOST,   /* or is lost by chance. */
     SIM_VOTE_RESPONSE_CUT,
     SIM_VOTE_RESPONSE_LOST,
-    SIM_VOTE_DISK,    /* It waits for a disk until the round is over, */
+    SIM_VOTE_DISK,    /* The vote waits for a disk too long, */
     SIM_VOTE_LATE,    /* or for the network. */
-    SIM_VOTE_OVER,    /* Another message had already ended the round. */
-    SIM_VOTE_PENDING, /* The run ended before it came. */
+    SIM_VOTE_OVER,    /* Another message had ended the round. */
+    SIM_VOTE_PENDING, /* The run ended before the answer came. */
     SIM_VOTE_SPLIT,   /* The voter voted for another node, */
     SIM_VOTE_STALE,   /* or has kept a vote of an older term. */
     SIM_VOTE_LOG,     /* The voter's log is more up-to-date. */
     SIM_VOTE_LEADER,  /* The voter hears a leader. */
     /* The voter is in a newer term, or in the one that a pre-vote is about. */
     SIM_VOTE_TERM,
-    SIM_VOTE_REFUSED,
-    SIM_VOTE_SILENT, /* The voter got the request, and sent no answer. */
+    SIM_VOTE_REFUSED, /* The voter refused for no known reason. */
+    SIM_VOTE_SILENT,  /* The voter got the request, and sent no answer. */
     SIM_VOTE_OUTCOME_COUNT
 };
 

@@ -1,5 +1,5 @@
-/* Why there were too few commits, reads or answers: for a long time there were
- * none, or they were slow all along. */
+/* Diagnoses why a run had too few commits, reads or answers: for a long time
+ * there were none, or they were slow all along. */
 #include "sim/stall/internal.h"
 
 static bool is_about_service(enum sim_symptom_kind kind)

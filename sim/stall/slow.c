@@ -1,5 +1,5 @@
-/* Why a cluster that works all the time serves too little: a setting holds it
- * back, clients wait for slow answers, or they ask for no more. */
+/* Diagnoses why a cluster that works all the time serves too little: a setting
+ * holds it back, clients wait for slow answers, or they ask for no more. */
 #include "sim/check/settings.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
@@ -9,8 +9,7 @@
 /* A leader that takes so little may refuse commands of ordinary size. */
 #define FEW_BYTES (UINT64_C(1) << 20)
 
-/* Where more are in flight to a follower, entries hardly wait for each other.
- */
+/* With more messages in flight, entries hardly wait for each other. */
 #define FEW_MESSAGES 4u
 
 /* What was measured of the time in question. */
@@ -117,8 +116,7 @@ static bool leaders_refuse(struct stall *stall, const struct pace *pace)
                      .limit = pace->options->max_pending_reads);
 }
 
-/* Returns whether entries wait for each other far longer than for the
- * network. */
+/* Returns whether entries wait far longer in the queue than on the network. */
 static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 {
     if (pace->options->max_inflight_messages > FEW_MESSAGES ||
@@ -135,8 +133,7 @@ static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 
 /* --- clients -------------------------------------------------------------- */
 
-/* Adds that clients spent a quarter of the run with servers that were
- * silent. */
+/* Adds that clients spent a quarter of the time on silent servers. */
 static void add_timeouts(struct stall *stall, const struct pace *pace)
 {
     uint64_t timeout_us = stall->scenario->workload.timeout_us;

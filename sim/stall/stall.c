@@ -1,5 +1,5 @@
-/* Which diagnosis answers which symptom; and the symptoms that the settings
- * and the counts of a run answer alone. */
+/* Dispatches each symptom (an unmet expectation) to its diagnosis, and explains
+ * those that follow from a run's settings and counts alone. */
 #include "sim/stall/internal.h"
 #include "sim/world/host.h"
 

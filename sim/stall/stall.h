@@ -17,21 +17,19 @@ enum sim_symptom_kind {
     SIM_SYMPTOM_NONE, /* nothing can be said, unless `node` refuses to start */
     SIM_SYMPTOM_FEW_ELECTIONS,  /* no leader was elected, or too few were */
     SIM_SYMPTOM_MANY_ELECTIONS, /* or too many terms began */
-    SIM_SYMPTOM_OTHER_LEADER, /* `node` does not lead at the end; SIM_NONE: one
-                               does */
-    SIM_SYMPTOM_FEW_COMMITS,  /* fewer than `count`, */
+    SIM_SYMPTOM_OTHER_LEADER,   /* `node` is not the final leader */
+    SIM_SYMPTOM_FEW_COMMITS,    /* fewer than `count` */
     SIM_SYMPTOM_FEW_READS,
     SIM_SYMPTOM_FEW_RESPONSES,
-    SIM_SYMPTOM_MANY_COMMITS,  /* or more */
-    SIM_SYMPTOM_SLOW_RESPONSE, /* `wait`, the longest of `waits`, was too long
-                                */
-    SIM_SYMPTOM_MEMBERS,       /* they are other ones at the end */
-    SIM_SYMPTOM_NOT_JOINT,     /* no change of them was joint */
-    SIM_SYMPTOM_LOG,        /* that of `node` differs from index `count` on */
-    SIM_SYMPTOM_STRAGGLER,  /* `node` is behind the others */
-    SIM_SYMPTOM_NO_MESSAGE, /* such as `trigger` waits for */
+    SIM_SYMPTOM_MANY_COMMITS,  /* more than `count` */
+    SIM_SYMPTOM_SLOW_RESPONSE, /* `wait` was too long */
+    SIM_SYMPTOM_MEMBERS,       /* the final members are unexpected */
+    SIM_SYMPTOM_NOT_JOINT,     /* no membership change was joint */
+    SIM_SYMPTOM_LOG,           /* `node`'s log differs from index `count` on */
+    SIM_SYMPTOM_STRAGGLER,     /* `node` is behind the others */
+    SIM_SYMPTOM_NO_MESSAGE,    /* no message that `trigger` waits for */
     SIM_SYMPTOM_FEW_SNAPSHOTS,
-    SIM_SYMPTOM_FEW_INSTALLS,
+    SIM_SYMPTOM_FEW_INSTALLS, /* too few snapshots from a leader */
     SIM_SYMPTOM_MANY_INSTALLS,
     SIM_SYMPTOM_FEW_WRITE_ERRORS,
     SIM_SYMPTOM_FEW_TORN_RECORDS,
@@ -44,10 +42,10 @@ struct sim_symptom {
     enum sim_symptom_kind kind;
     struct sim_interval time;
     uint64_t count;
-    uint32_t node;
+    uint32_t node; /* SIM_NONE if no node is meant, or no leader was expected */
     const struct sim_trigger *trigger;
-    const struct sim_wait *wait;
-    struct sim_wait_counts waits;
+    const struct sim_wait *wait;  /* the longest wait of a client */
+    struct sim_wait_counts waits; /* the late waits, counted by reason */
     bool stalls;        /* Progress was violated, and no fault explains that. */
     uint64_t waited_us; /* earlier waits, before the deadline was extended */
 };
@@ -63,9 +61,9 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
 struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
                                     const struct sim_symptom *symptom);
 
-/* Finds what a leader waited for in that part, whatever the main cause is. The
- * first cause has the leader and the time. There is none if no node led, or the
- * symptom is not about commits, reads or answers. */
+/* Finds what a leader waited for during sim_stall_focus(), whatever the main
+ * cause is. The first cause has the leader and the time. There is none if no
+ * node led, or the symptom is not about commits, reads or answers. */
 void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
                                const struct sim_symptom *symptom,
                                struct sim_diagnosis *diagnosis);

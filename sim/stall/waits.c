@@ -1,5 +1,5 @@
-/* Why a client waited: what the timeline says of most of its wait, or else what
- * the scenario's settings make an answer take. */
+/* Diagnoses why a client waited: from the faults during most of its wait, or
+ * else from the latency that the scenario's settings imply. */
 #include "sim/stall/backlog.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
