@@ -41,36 +41,36 @@ static struct {
     const struct criterion_test_extra_data *suite; /* NULL: without one */
     unsigned *failures; /* shared with the process that waits for the test */
     jmp_buf aborted;
-} now;
+} current_test;
 
-static void run(void (*function)(void))
+static void run_abortable(void (*function)(void))
 {
-    if (function != NULL && setjmp(now.aborted) == 0) {
+    if (function != NULL && setjmp(current_test.aborted) == 0) {
         function();
     }
 }
 
 void criterion_internal_test_setup(void)
 {
-    run(now.suite != NULL ? now.suite->init : NULL);
-    run(now.test->init);
+    run_abortable(current_test.suite != NULL ? current_test.suite->init : NULL);
+    run_abortable(current_test.test->init);
 }
 
 void criterion_internal_test_main(void (*function)(void))
 {
-    run(function);
+    run_abortable(function);
 }
 
 void criterion_internal_test_teardown(void)
 {
-    run(now.test->fini);
-    run(now.suite != NULL ? now.suite->fini : NULL);
+    run_abortable(current_test.test->fini);
+    run_abortable(current_test.suite != NULL ? current_test.suite->fini : NULL);
 }
 
 void criterion_send_assert(struct criterion_assert_stats *assertion)
 {
     if (!assertion->passed) {
-        (*now.failures)++;
+        (*current_test.failures)++;
         printf("[----] %s:%u: Assertion Failed\n[----]   %s\n", assertion->file,
                assertion->line, assertion->message);
         fflush(stdout); /* a signal may come next */
@@ -79,7 +79,7 @@ void criterion_send_assert(struct criterion_assert_stats *assertion)
 
 void criterion_abort_test(void)
 {
-    longjmp(now.aborted, 1);
+    longjmp(current_test.aborted, 1);
 }
 
 void criterion_continue_test(void)
@@ -114,20 +114,21 @@ static const struct criterion_test_extra_data *suite_of(const char *name)
 static bool ended_as_expected(int status)
 {
     if (WIFSIGNALED(status)) {
-        return WTERMSIG(status) == now.test->signal;
+        return WTERMSIG(status) == current_test.test->signal;
     }
-    return now.test->signal == 0 && WEXITSTATUS(status) == now.test->exit_code;
+    return current_test.test->signal == 0 &&
+           WEXITSTATUS(status) == current_test.test->exit_code;
 }
 
-static bool passes(const struct criterion_test *test)
+static bool run_test(const struct criterion_test *test)
 {
-    now.test = test->data;
-    now.suite = suite_of(test->category);
-    *now.failures = 0;
+    current_test.test = test->data;
+    current_test.suite = suite_of(test->category);
+    *current_test.failures = 0;
     fflush(NULL);
     const pid_t child = fork();
     if (child == 0) {
-        alarm((unsigned)now.test->timeout); /* 0: none */
+        alarm((unsigned)current_test.test->timeout); /* 0: none */
         test->test();
         exit(0);
     }
@@ -136,11 +137,11 @@ static bool passes(const struct criterion_test *test)
         perror("fork_runner");
         exit(2);
     }
-    if (*now.failures == 0 && ended_as_expected(status)) {
+    if (*current_test.failures == 0 && ended_as_expected(status)) {
         return true;
     }
     printf("[FAIL] %s/%s: %u assertions failed, %s %d\n", test->category,
-           test->name, *now.failures,
+           test->name, *current_test.failures,
            WIFSIGNALED(status) ? "ended by signal" : "exit code",
            WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
     return false;
@@ -169,9 +170,10 @@ int main(int argc, char **argv)
         fprintf(stderr, "usage: %s [--filter PATTERN]\n", argv[0]);
         return 2;
     }
-    now.failures = mmap(NULL, sizeof(*now.failures), PROT_READ | PROT_WRITE,
-                        MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (now.failures == MAP_FAILED) {
+    current_test.failures =
+        mmap(NULL, sizeof(*current_test.failures), PROT_READ | PROT_WRITE,
+             MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (current_test.failures == MAP_FAILED) {
         perror("fork_runner");
         return 2;
     }
@@ -189,7 +191,7 @@ int main(int argc, char **argv)
             return 2;
         }
         tested++;
-        passing += passes(*test);
+        passing += run_test(*test);
     }
     printf("[====] Synthesis: Tested: %u | Passing: %u | Failing: %u | "
            "Crashing: 0\n",

@@ -8,14 +8,14 @@
 
 /* The compiler must not foresee this value. */
 static volatile int zero;
-static void *volatile kept;
+static void *volatile escaped_pointer;
 
 static void leak(void)
 {
     for (int i = 0; i < 10; i++) {
-        kept = malloc(10);
+        escaped_pointer = malloc(10);
     }
-    kept = NULL;
+    escaped_pointer = NULL;
 }
 
 static void fail(void)
@@ -88,10 +88,10 @@ Test(fails, leak_in_fini, .fini = leak)
 Test(fails, use_after_free)
 {
     char *byte = malloc(1);
-    kept = byte;
+    escaped_pointer = byte;
     free(byte);
     /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): this is the defect. */
-    cr_assert_eq(*(char *)kept, zero);
+    cr_assert_eq(*(char *)escaped_pointer, zero);
 }
 
 Test(fails, overflow)

@@ -43,7 +43,7 @@ TITLE = b"## "
 NOT_QUICK = (b" (all)\n", b" (long)\n")
 INDENT = b"  "
 COMMAND = (b"  $ ", b"  > ")
-LAST = [b"  $ echo finished\n", b"  finished\n"]
+END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
 TIMEOUT_S = 900  # for one case, under sanitizers
@@ -99,7 +99,7 @@ def is_output(line: bytes) -> bool:
     return line.startswith(INDENT) and not line.startswith(COMMAND)
 
 
-def split(lines: list[bytes]) -> list[tuple[bytes, list[bytes]]]:
+def split_at_commands(lines: list[bytes]) -> list[tuple[bytes, list[bytes]]]:
     """Each line that is not output, with the output below it."""
     parts: list[tuple[bytes, list[bytes]]] = [(b"", [])]
     for line in lines:
@@ -142,14 +142,15 @@ def run(case: Case, build: Path) -> Outcome | None:
         (scratch / "case").mkdir()
         os.chdir(scratch / "case")
         variables = environment(build, scratch)
-        _, came, _ = cram.test(written + LAST, shell=SHELL, env=variables)
+        _, came, _ = cram.test(written + END_MARKER, shell=SHELL, env=variables)
         os.chdir(TOP)
     if came is None:
         return None
-    if came[-len(LAST) :] != LAST:
+    if came[-len(END_MARKER) :] != END_MARKER:
         return Outcome(came, False)
     lines = []
-    for (line, patterns), (_, output) in zip(split(written), split(came)):
+    pairs = zip(split_at_commands(written), split_at_commands(came))
+    for (line, patterns), (_, output) in pairs:
         lines += [line, *keep_patterns(patterns, output)]
     return Outcome(lines[1:], True)
 
@@ -165,7 +166,8 @@ def run_timed(case: Case, build: Path) -> tuple[Outcome | None, float]:
 def warnings(case: Case, outcome: Outcome) -> str:
     """The changes that a new wording does not explain."""
     found = set()
-    for (_, old), (_, new) in zip(split(case.prelude + case.lines), split(outcome.lines)):
+    written = split_at_commands(case.prelude + case.lines)
+    for (_, old), (_, new) in zip(written, split_at_commands(outcome.lines)):
         if list(filter(EXIT_CODE.match, old)) != list(filter(EXIT_CODE.match, new)):
             found.add(", OTHER EXIT CODES")
         elif len(new) < len(old):

@@ -15,7 +15,7 @@ START = {"input": "start", "node": 1, "nodes": 3, "life": 1, "seed": 3,
          "election_timeout_min_us": 150000}
 
 
-def live(program, steps):
+def run_steps(program, steps):
     with subprocess.Popen([program], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                           stderr=subprocess.DEVNULL, text=True) as process:
         def ask(line):
@@ -35,7 +35,7 @@ def live(program, steps):
         return answers
 
 
-def show(item):
+def print_event(item):
     place = item["stack"][0]
     line = Path(place["file"]).read_text().splitlines()[place["line"] - 1].strip()
     words = [item["what"], item["value"], item.get("text"),
@@ -47,13 +47,13 @@ def show(item):
 
 def main():
     program, *steps = sys.argv[1:]
-    answers = live(program, steps)
+    answers = run_steps(program, steps)
     for step, answer in zip(steps, answers):
         if step.startswith("+") and "watched" not in answer:
             print("no report")
         for item in answer.pop("watched", []):
-            show(item)
-    if answers != live(program, [step.lstrip("+") for step in steps]):
+            print_event(item)
+    if answers != run_steps(program, [step.lstrip("+") for step in steps]):
         sys.exit("watching has changed the answers")
 
 

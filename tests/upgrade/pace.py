@@ -22,7 +22,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
-NEAR = 0.9
+MIN_RATIO_TO_RELEASE = 0.9
 CLIENTS = 16
 OVERHEAD_BYTES = 128  # a message with one entry adds this, its key included
 DELAY_S = 0.003  # between servers, one way: 1 to 5 ms
@@ -52,7 +52,7 @@ class Cell(NamedTuple):
     def least_share(self):
         """A follower drops what comes after a gap, so each message that is lost or
         overtaken costs those behind it. On a narrow link only heartbeats overtake."""
-        if self.values_per_s == NARROW:
+        if self.values_per_s == NARROW_VALUES_PER_S:
             return {0: 0.9, 1: 0.75, 5: 0.5}[self.loss_percent]
         if self.fifo:
             return {0: 0.5, 1: 0.4, 5: 0.25}[self.loss_percent]
@@ -85,7 +85,7 @@ class Cell(NamedTuple):
         }
 
 
-NARROW = 50
+NARROW_VALUES_PER_S = 50
 START_MS = 4000  # a leader is elected by then, also over a lossy link
 SIZES = (
     (256, 256), (256, 65536), (4096, 1024), (4096, 4096), (4096, 65536),
@@ -94,7 +94,9 @@ SIZES = (
 GRID = [
     Cell(*sizes, *rest)
     for sizes in SIZES
-    for rest in itertools.product((NARROW, 500, 0), (True, False), (0, 1, 5), (1, 20))
+    for rest in itertools.product(
+        (NARROW_VALUES_PER_S, 500, 0), (True, False), (0, 1, 5), (1, 20)
+    )
 ]
 
 
@@ -115,7 +117,7 @@ def share_of(raftsim, node, cell, seeds):
     return commits / seeds / COMMITS, failed
 
 
-def judge(raftsim, nodes, cell):
+def check_cell(raftsim, nodes, cell):
     """Returns the shares of all nodes, and what is wrong with the first."""
     for seeds in SEEDS, MORE_SEEDS:
         results = [share_of(raftsim, node, cell, seeds) for node in nodes]
@@ -125,7 +127,7 @@ def judge(raftsim, nodes, cell):
         problem = ""
         if shares[0] < cell.least_share():
             problem = f"below its share of {cell.least_share()}"
-        elif shares[0] < NEAR * max(shares):
+        elif shares[0] < MIN_RATIO_TO_RELEASE * max(shares):
             problem = "below a release"
         if not problem:
             break
@@ -142,7 +144,9 @@ def main():
     cells = GRID if options.whole else GRID[::19]
     bad = 0
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        verdicts = pool.map(lambda c: judge(options.raftsim, options.nodes, c), cells)
+        verdicts = pool.map(
+            lambda cell: check_cell(options.raftsim, options.nodes, cell), cells
+        )
         for cell, (shares, problem) in zip(cells, verdicts):
             bad += bool(problem)
             if problem or options.table:

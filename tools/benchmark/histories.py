@@ -14,13 +14,13 @@ from .table import number, size, spread, table, whole
 CLIENTS = 10
 
 # What is written: a name, keys, and how many values there are (0: each is new).
-KINDS = [
+WORKLOADS = [
     ("1,000 keys, each value written once", 1000, 0),
     ("1 key, each value written once", 1, 0),
     ("1 key, 5 values", 1, 5),
 ]
 
-STALE = "1 key, a stale read at the end"
+STALE_TITLE = "1 key, a stale read at the end"
 
 
 @dataclasses.dataclass
@@ -30,7 +30,7 @@ class Operation:
     kind: str
     key: int
     new: int
-    asked: str
+    argument: str
     reported: tuple[str, str] | None = None  # how it will end, once it has happened
 
 
@@ -52,9 +52,9 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
             kind = chance.choice(["read", "write", "cas"])
             new = 1 + chance.randrange(values) if values else begun
             change = f"[{stored.get(key, 'nil')} {new}]"
-            asked = {"read": "nil", "write": str(new), "cas": change}[kind]
-            pending[client] = Operation(kind, key, new, asked)
-            yield event(client, "invoke", kind, key, asked)
+            argument = {"read": "nil", "write": str(new), "cas": change}[kind]
+            pending[client] = Operation(kind, key, new, argument)
+            yield event(client, "invoke", kind, key, argument)
         elif operation.reported is None:
             operation.reported = take_effect(stored, operation)
         else:
@@ -63,7 +63,7 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
             yield event(client, end, operation.kind, operation.key, value)
 
 
-def stale(amount: int) -> Iterator[str]:
+def stale_read_history(amount: int) -> Iterator[str]:
     """Yields JSON Lines of one key: writes and reads by turns, three at once. The last
     read gives an old value."""
     for i in range(amount):
@@ -80,10 +80,10 @@ def take_effect(stored: dict[int, int], operation: Operation) -> tuple[str, str]
     before = stored.get(operation.key, "nil")
     if operation.kind == "read":
         return "ok", str(before)
-    if operation.kind == "cas" and operation.asked != f"[{before} {operation.new}]":
-        return "fail", operation.asked
+    if operation.kind == "cas" and operation.argument != f"[{before} {operation.new}]":
+        return "fail", operation.argument
     stored[operation.key] = operation.new
-    return "ok", operation.asked
+    return "ok", operation.argument
 
 
 def event(client: int, kind: str, function: str, key: int, value: str) -> str:
@@ -94,7 +94,7 @@ def event(client: int, kind: str, function: str, key: int, value: str) -> str:
     )
 
 
-def check(job: Job, name: str, path: str) -> runs.Case:
+def check_case(job: Job, name: str, path: str) -> runs.Case:
     """Runs the check, which may find that the history is not linearizable."""
     script = '"$@" >/dev/null; test $? -le 1'
     raftsim = job.bench.program("raftsim")
@@ -102,7 +102,7 @@ def check(job: Job, name: str, path: str) -> runs.Case:
     return runs.Case(name, command, None, True)
 
 
-def count(path: str) -> int:
+def count_operations(path: str) -> int:
     """Returns how many operations it has."""
     with open(path, encoding="utf-8") as file:
         text = file.read()
@@ -113,19 +113,19 @@ def histories(job: Job) -> Section:
     """Measures this group of benchmarks."""
     amount = job.amount(300000)
     files = {}
-    for i, (name, keys, values) in enumerate(KINDS):
+    for i, (name, keys, values) in enumerate(WORKLOADS):
         path = os.path.join(job.bench.folder, f"history-{i}.edn")
         with open(path, "w", encoding="utf-8") as file:
             file.writelines(events(amount, keys, values))
         files[name] = path
-    files[STALE] = os.path.join(job.bench.folder, "stale.jsonl")
-    with open(files[STALE], "w", encoding="utf-8") as file:
-        file.writelines(stale(job.amount(1000000)))
-    cases = [check(job, name, path) for name, path in files.items()]
+    files[STALE_TITLE] = os.path.join(job.bench.folder, "stale.jsonl")
+    with open(files[STALE_TITLE], "w", encoding="utf-8") as file:
+        file.writelines(stale_read_history(job.amount(1000000)))
+    cases = [check_case(job, name, path) for name, path in files.items()]
     reported, _ = job.run("histories", cases)
     rows = []
     for name, path in files.items():
-        operations = count(path)
+        operations = count_operations(path)
         ns = runs.figure(run["processor_ns"] / operations for run in reported[name])
         in_bytes = os.path.getsize(path) / operations
         rows.append(

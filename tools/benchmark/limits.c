@@ -21,7 +21,7 @@
 #include "raft/raft.h"
 #include "tools/benchmark/meter.h"
 
-enum { SERVERS = 3, AWAY = 3, COMMANDS = 10, FURTHER = 10 };
+enum { SERVERS = 3, ABSENT = 3, COMMANDS = 10, CATCH_UP_COMMANDS = 10 };
 
 #define SMALL_BYTES 4096u
 #define DELAY_US 200u
@@ -65,7 +65,7 @@ struct world {
     uint64_t now_us;
     uint64_t mbit_per_s, fsync_us;
     uint64_t sent_bytes;
-    bool is_away;
+    bool is_absent;
 };
 
 static void *resize(struct raft_allocator *self, void *block, size_t old_size,
@@ -87,8 +87,8 @@ static void *resize(struct raft_allocator *self, void *block, size_t old_size,
 }
 
 /* Queues an event after all that come at the same time. */
-static void add(struct world *world, const struct event *event,
-                const uint8_t *bytes)
+static void add_event(struct world *world, const struct event *event,
+                      const uint8_t *bytes)
 {
     struct event *copy = malloc(sizeof *copy + event->size);
     assert(copy != NULL);
@@ -104,11 +104,11 @@ static void add(struct world *world, const struct event *event,
     *at = copy;
 }
 
-static void post(struct world *world, raft_id from, raft_id to,
-                 const uint8_t *bytes, size_t size)
+static void transmit(struct world *world, raft_id from, raft_id to,
+                     const uint8_t *bytes, size_t size)
 {
     uint64_t at_us = world->now_us;
-    if (world->is_away && (from == AWAY || to == AWAY)) {
+    if (world->is_absent && (from == ABSENT || to == ABSENT)) {
         return;
     }
     world->sent_bytes += size;
@@ -125,10 +125,11 @@ static void post(struct world *world, raft_id from, raft_id to,
                           .to = to,
                           .from = from,
                           .size = size};
-    add(world, &event, bytes);
+    add_event(world, &event, bytes);
 }
 
-static void hold(struct server *server, const struct raft_output *output)
+static void hold_message(struct server *server,
+                         const struct raft_output *output)
 {
     struct held *held = malloc(sizeof *held + output->send.size);
     assert(held != NULL);
@@ -154,8 +155,8 @@ static void apply(struct server *server, const struct raft_output *output)
     server->applied = output->apply.first_index + output->apply.n_entries - 1;
 }
 
-static void take(struct world *world, raft_id id,
-                 const struct raft_output *output)
+static void handle_output(struct world *world, raft_id id,
+                          const struct raft_output *output)
 {
     struct server *server = &world->servers[id];
     struct event event = {.to = id};
@@ -164,14 +165,14 @@ static void take(struct world *world, raft_id id,
         event.kind = RAFT_INPUT_WRITTEN;
         event.at_us = world->now_us + world->fsync_us;
         event.write_id = output->write.id;
-        add(world, &event, NULL);
+        add_event(world, &event, NULL);
         break;
     case RAFT_OUTPUT_SEND:
         if (output->send.after_write > server->durable_write) {
-            hold(server, output);
+            hold_message(server, output);
         } else {
-            post(world, id, output->send.to, output->send.bytes,
-                 output->send.size);
+            transmit(world, id, output->send.to, output->send.bytes,
+                     output->send.size);
         }
         break;
     case RAFT_OUTPUT_TIMER:
@@ -180,7 +181,7 @@ static void take(struct world *world, raft_id id,
         event.deadline_us = server->deadline_us;
         event.at_us = server->deadline_us > world->now_us ? server->deadline_us
                                                           : world->now_us;
-        add(world, &event, NULL);
+        add_event(world, &event, NULL);
         break;
     case RAFT_OUTPUT_APPLY:
         apply(server, output);
@@ -208,19 +209,19 @@ static void step(struct world *world, raft_id id, struct raft_input *input)
         server->longest_step_ns = took_ns;
     }
     for (size_t i = 0; i < outputs.count; i++) {
-        take(world, id, &outputs.items[i]);
+        handle_output(world, id, &outputs.items[i]);
     }
 }
 
 /* Ends a write. What waited for it leaves before the node hears of it. */
-static void written(struct world *world, raft_id id, uint64_t write_id)
+static void complete_write(struct world *world, raft_id id, uint64_t write_id)
 {
     struct server *server = &world->servers[id];
     server->durable_write = write_id;
     while (server->held != NULL && server->held->write_id <= write_id) {
         struct held *held = server->held;
         server->held = held->next;
-        post(world, id, held->to, held->bytes, held->size);
+        transmit(world, id, held->to, held->bytes, held->size);
         free(held);
     }
     struct raft_input input = {.kind = RAFT_INPUT_WRITTEN};
@@ -228,14 +229,14 @@ static void written(struct world *world, raft_id id, uint64_t write_id)
     step(world, id, &input);
 }
 
-static void next(struct world *world)
+static void run_next_event(struct world *world)
 {
     struct event *event = world->events;
     assert(event != NULL);
     world->events = event->next;
     world->now_us = event->at_us;
     if (event->kind == RAFT_INPUT_WRITTEN) {
-        written(world, event->to, event->write_id);
+        complete_write(world, event->to, event->write_id);
     } else if (event->kind == RAFT_INPUT_MESSAGE) {
         struct raft_input input = {.kind = RAFT_INPUT_MESSAGE};
         input.message.from = event->from;
@@ -258,7 +259,7 @@ static struct raft_view view(const struct world *world, raft_id id)
 /* Returns the leader among the servers that are there, or RAFT_NONE. */
 static raft_id leader(const struct world *world)
 {
-    for (raft_id id = 1; id < AWAY; id++) {
+    for (raft_id id = 1; id < ABSENT; id++) {
         if (view(world, id).role == RAFT_LEADER) {
             return id;
         }
@@ -269,7 +270,7 @@ static raft_id leader(const struct world *world)
 static raft_id await_leader(struct world *world)
 {
     while (leader(world) == RAFT_NONE) {
-        next(world);
+        run_next_event(world);
     }
     return leader(world);
 }
@@ -296,13 +297,13 @@ static void commit(struct world *world, const uint8_t *command, size_t size)
         if (asked != RAFT_NONE && world->servers[asked].commands > before) {
             return;
         }
-        next(world);
+        run_next_event(world);
     }
 }
 
 /* --- the beginning and the end -------------------------------------------- */
 
-static void begin(struct world *world)
+static void start_servers(struct world *world)
 {
     struct raft_member members[SERVERS];
     for (raft_id id = 1; id <= SERVERS; id++) {
@@ -366,7 +367,7 @@ static void compact(struct world *world, raft_id id, size_t image_size)
     free(meta);
 }
 
-static void end(struct world *world)
+static void free_world(struct world *world)
 {
     while (world->events != NULL) {
         struct event *event = world->events;
@@ -401,8 +402,8 @@ int main(int count, char **arguments)
     }
     uint8_t *command = calloc(1, command_size);
     assert(command != NULL);
-    world.is_away = true;
-    begin(&world);
+    world.is_absent = true;
+    start_servers(&world);
     uint64_t term = view(&world, await_leader(&world)).hard_state.current_term;
     world.fsync_us = given[3];
     uint64_t begin_us = world.now_us;
@@ -411,18 +412,18 @@ int main(int count, char **arguments)
     }
     uint64_t committed_us = world.now_us - begin_us;
     compact(&world, await_leader(&world), image_size);
-    world.is_away = false;
+    world.is_absent = false;
     world.sent_bytes = 0;
     begin_us = world.now_us;
-    for (int i = 0; i < FURTHER; i++) {
+    for (int i = 0; i < CATCH_UP_COMMANDS; i++) {
         commit(&world, command, command_size);
     }
     uint64_t further_us = world.now_us - begin_us;
-    while (
-        world.now_us < GIVE_UP_US &&
-        (leader(&world) == RAFT_NONE ||
-         world.servers[AWAY].applied < world.servers[leader(&world)].applied)) {
-        next(&world);
+    while (world.now_us < GIVE_UP_US &&
+           (leader(&world) == RAFT_NONE ||
+            world.servers[ABSENT].applied <
+                world.servers[leader(&world)].applied)) {
+        run_next_event(&world);
     }
     uint64_t longest_ns = 0;
     size_t most_bytes = 0;
@@ -439,9 +440,9 @@ int main(int count, char **arguments)
            ", \"caught_up_us\": %" PRIu64 ", \"sent_bytes\": %" PRIu64
            ", \"terms\": %" PRIu64 "}\n",
            longest_ns, most_bytes, committed_us / COMMANDS,
-           further_us / FURTHER, world.now_us - begin_us, world.sent_bytes,
-           view(&world, 1).hard_state.current_term - term);
-    end(&world);
+           further_us / CATCH_UP_COMMANDS, world.now_us - begin_us,
+           world.sent_bytes, view(&world, 1).hard_state.current_term - term);
+    free_world(&world);
     free(command);
     return 0;
 }

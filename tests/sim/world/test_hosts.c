@@ -58,7 +58,7 @@ Test(hosts, the_previous_leader_is_another_node_than_the_leader)
 
 /* --- stops ---------------------------------------------------------------- */
 
-#define STOPS                                                                  \
+#define STOP_SCENARIO                                                          \
     "{'description': 'x', 'nodes': 3, 'duration': '100s', 'faults': ["         \
     "{'at': '100s', 'stop': 'leader', 'for': '2s'},"                           \
     "{'at': '100s', 'stop': 'a follower', 'for': '2s'},"                       \
@@ -68,7 +68,7 @@ Test(hosts, the_previous_leader_is_another_node_than_the_leader)
 Test(hosts, a_leader_hands_over_before_it_stops)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
-        struct rig *rig = rig_new(STOPS, seed, NULL);
+        struct rig *rig = rig_new(STOP_SCENARIO, seed, NULL);
         uint32_t leader = rig_find_leader(rig);
         rig_run_until(rig, rig->cluster->now_us + 500 * MS);
         uint64_t begun_us = rig->cluster->now_us;
@@ -88,7 +88,7 @@ Test(hosts, a_leader_hands_over_before_it_stops)
 
 Test(hosts, a_follower_stops_at_once_and_so_does_a_leader_that_waited)
 {
-    struct rig *rig = rig_new(STOPS, 1, NULL);
+    struct rig *rig = rig_new(STOP_SCENARIO, 1, NULL);
     uint32_t leader = rig_find_leader(rig);
     rig_run_until(rig, rig->cluster->now_us + 500 * MS);
     cr_assert(rig_do(rig, 1));
@@ -106,7 +106,7 @@ Test(hosts, a_follower_stops_at_once_and_so_does_a_leader_that_waited)
 
 Test(hosts, a_stop_that_ends_before_the_leader_handed_over_is_none)
 {
-    struct rig *rig = rig_new(STOPS, 1, NULL);
+    struct rig *rig = rig_new(STOP_SCENARIO, 1, NULL);
     uint32_t leader = rig_find_leader(rig);
     rig_run_until(rig, rig->cluster->now_us + 500 * MS);
     cr_assert(rig_do(rig, 2));
@@ -158,13 +158,13 @@ Test(hosts, a_nemesis_from_all_to_a_drawn_node_still_does_nothing)
 
 /* --- clients -------------------------------------------------------------- */
 
-static void ask(struct rig *rig, uint32_t node)
+static void propose_and_wait(struct rig *rig, uint32_t node)
 {
     rig_ask(rig, node, SIM_REQUEST_COMMAND, "k", "v");
     rig_run_until(rig, rig->cluster->now_us + 50 * MS);
 }
 
-static uint64_t proposals(const struct rig *rig, uint32_t node)
+static uint64_t count_proposals(const struct rig *rig, uint32_t node)
 {
     const struct echo_node *echo = rig_echo(rig, node);
     uint64_t count = 0;
@@ -183,17 +183,17 @@ Test(hosts, clients_reach_nodes_that_are_cut_off_unless_they_are_on_a_side)
                            "'heal': 'network'}"),
                 1, &echo_node_type);
     cr_assert(rig_do(rig, 0));
-    ask(rig, 1);
-    cr_expect_eq(proposals(rig, 1), 1);
+    propose_and_wait(rig, 1);
+    cr_expect_eq(count_proposals(rig, 1), 1);
     cr_assert(rig_do(rig, 1));
     cr_assert(rig_do(rig, 2));
-    ask(rig, 1);
-    ask(rig, 2);
-    cr_expect_eq(proposals(rig, 1), 1);
-    cr_expect_eq(proposals(rig, 2), 1);
+    propose_and_wait(rig, 1);
+    propose_and_wait(rig, 2);
+    cr_expect_eq(count_proposals(rig, 1), 1);
+    cr_expect_eq(count_proposals(rig, 2), 1);
     cr_assert(rig_do(rig, 3));
-    ask(rig, 1);
-    cr_expect_eq(proposals(rig, 1), 2);
+    propose_and_wait(rig, 1);
+    cr_expect_eq(count_proposals(rig, 1), 2);
     rig_free(rig);
 }
 
@@ -210,10 +210,10 @@ Test(hosts, requests_and_answers_are_cut_apart_and_for_a_time)
     cr_expect_eq(rig->cluster->machines[1].responses_cut, 0);
     cr_expect_eq(rig->cluster->machines[2].requests_cut, 0);
     cr_expect_eq(rig->cluster->machines[2].responses_cut, 1);
-    ask(rig, 1);
-    ask(rig, 2);
-    cr_expect_eq(proposals(rig, 1), 0);
-    cr_expect_eq(proposals(rig, 2), 1);
+    propose_and_wait(rig, 1);
+    propose_and_wait(rig, 2);
+    cr_expect_eq(count_proposals(rig, 1), 0);
+    cr_expect_eq(count_proposals(rig, 2), 1);
     rig_run_until(rig, 1001 * MS);
     cr_expect_eq(rig->cluster->machines[1].requests_cut, 0);
     cr_expect_eq(rig->cluster->machines[2].responses_cut, 0);
@@ -228,13 +228,13 @@ Test(hosts, a_disk_that_hangs_finishes_its_writes_when_it_works_again)
         rig_new(CLUSTER(1, DISK,
                         AT "'disk': {'nodes': 1, 'hangs': true}, 'for': '1s'}"),
                 1, &echo_node_type);
-    ask(rig, 1);
+    propose_and_wait(rig, 1);
     uint64_t before = rig->cluster->machines[1].durable_write_id;
     cr_assert_gt(before, 0);
     cr_assert(rig_do(rig, 0));
     uint64_t begun_us = rig->cluster->now_us;
-    ask(rig, 1);
-    ask(rig, 1);
+    propose_and_wait(rig, 1);
+    propose_and_wait(rig, 1);
     rig_run_until(rig, begun_us + 999 * MS);
     cr_expect_eq(rig->cluster->machines[1].durable_write_id, before);
     rig_run_until(rig, begun_us + 1002 * MS);
@@ -259,7 +259,7 @@ Test(hosts, a_disk_may_begin_to_hang_in_the_middle_of_a_write_and_in_a_crash)
     cr_assert(rig_do(rig, 1));
     cr_assert(rig_do(rig, 2));
     cr_expect_eq(rig_echo(rig, 1)->n_entries, 0);
-    ask(rig, 1);
+    propose_and_wait(rig, 1);
     cr_expect_eq(rig->cluster->machines[1].durable_write_id, 0);
     cr_assert(rig_do(rig, 3));
     rig_run_until(rig, rig->cluster->now_us + 10 * MS);
@@ -269,7 +269,7 @@ Test(hosts, a_disk_may_begin_to_hang_in_the_middle_of_a_write_and_in_a_crash)
 
 /* --- disks that lose what was durable ------------------------------------- */
 
-static uint64_t last_of(const struct rig *rig, uint32_t node)
+static uint64_t last_index_on_disk(const struct rig *rig, uint32_t node)
 {
     const struct sim_cluster *cluster = rig->cluster;
     return sim_log_tree_position(cluster->tree,
@@ -284,23 +284,23 @@ Test(hosts, a_disk_goes_back_to_what_it_was_or_to_nothing)
                 AT "'crash': 1, 'lost_writes': '60ms'}, " AT
                    "'restart': 1}, " AT "'crash': 1, 'lost_writes': 'all'}"),
         1, &echo_node_type);
-    ask(rig, 1);
-    ask(rig, 1);
-    cr_assert_eq(last_of(rig, 1), 2);
+    propose_and_wait(rig, 1);
+    propose_and_wait(rig, 1);
+    cr_assert_eq(last_index_on_disk(rig, 1), 2);
     cr_assert(rig_do(rig, 0));
-    cr_expect_eq(last_of(rig, 1), 1);
+    cr_expect_eq(last_index_on_disk(rig, 1), 1);
     cr_assert(rig_do(rig, 1));
     cr_expect_eq(rig_echo(rig, 1)->n_entries, 1);
-    ask(rig, 1);
-    cr_assert_eq(last_of(rig, 1), 2);
+    propose_and_wait(rig, 1);
+    cr_assert_eq(last_index_on_disk(rig, 1), 2);
     cr_assert(rig_do(rig, 2));
-    cr_expect_eq(last_of(rig, 1), 0);
+    cr_expect_eq(last_index_on_disk(rig, 1), 0);
     cr_assert(rig_do(rig, 1));
     cr_expect_eq(rig_echo(rig, 1)->n_entries, 0);
     rig_free(rig);
 }
 
-#define LIES(chance, left)                                                     \
+#define LYING_DISK(chance, left)                                               \
     CLUSTER(1,                                                                 \
             "'disk': {'write': '0us', 'fsync': '2ms', 'fsync_lies': '" chance  \
             "'},",                                                             \
@@ -309,20 +309,20 @@ Test(hosts, a_disk_goes_back_to_what_it_was_or_to_nothing)
 
 Test(hosts, a_crash_takes_back_what_a_disk_lied_about)
 {
-    struct rig *rig = rig_new(LIES("100%", "lost"), 1, &echo_node_type);
-    ask(rig, 1);
-    ask(rig, 1);
-    cr_assert_eq(last_of(rig, 1), 2);
+    struct rig *rig = rig_new(LYING_DISK("100%", "lost"), 1, &echo_node_type);
+    propose_and_wait(rig, 1);
+    propose_and_wait(rig, 1);
+    cr_assert_eq(last_index_on_disk(rig, 1), 2);
     cr_assert(rig_do(rig, 1)); /* a clean stop loses nothing */
-    cr_expect_eq(last_of(rig, 1), 2);
+    cr_expect_eq(last_index_on_disk(rig, 1), 2);
     cr_assert(rig_do(rig, 2));
     cr_assert(rig_do(rig, 0));
-    cr_expect_eq(last_of(rig, 1), 0);
+    cr_expect_eq(last_index_on_disk(rig, 1), 0);
     rig_free(rig);
-    rig = rig_new(LIES("100%", "kept"), 1, &echo_node_type);
-    ask(rig, 1);
+    rig = rig_new(LYING_DISK("100%", "kept"), 1, &echo_node_type);
+    propose_and_wait(rig, 1);
     cr_assert(rig_do(rig, 0));
-    cr_expect_eq(last_of(rig, 1), 1);
+    cr_expect_eq(last_index_on_disk(rig, 1), 1);
     rig_free(rig);
 }
 
@@ -331,13 +331,14 @@ Test(hosts, a_disk_that_lies_at_times_loses_the_latest_writes)
 {
     uint32_t lost = 0;
     for (uint64_t seed = 1; seed <= 40; seed++) {
-        struct rig *rig = rig_new(LIES("50%", "lost"), seed, &echo_node_type);
+        struct rig *rig =
+            rig_new(LYING_DISK("50%", "lost"), seed, &echo_node_type);
         for (uint32_t i = 0; i < 8; i++) {
-            ask(rig, 1);
+            propose_and_wait(rig, 1);
         }
         cr_assert(rig_do(rig, 0));
-        cr_expect_leq(last_of(rig, 1), 8);
-        lost += 8 - (uint32_t)last_of(rig, 1);
+        cr_expect_leq(last_index_on_disk(rig, 1), 8);
+        lost += 8 - (uint32_t)last_index_on_disk(rig, 1);
         rig_free(rig);
     }
     cr_expect_gt(lost, 20); /* 40 are to be expected */

@@ -70,11 +70,11 @@ Test(packets, no_copy_at_all_is_a_mistake, .signal = SIGABRT)
     sim_packets_put(sim_packets_new(), 1, 2, hello, 5, 0);
 }
 
-#define N_LETTERS 64u
+#define N_PACKETS 64u
 
 struct model {
     uint32_t slot, size, copies;
-    uint8_t first;
+    uint8_t first_byte;
 };
 
 static void check_packet(struct sim_packets *pool, const struct model *model)
@@ -83,7 +83,7 @@ static void check_packet(struct sim_packets *pool, const struct model *model)
     cr_assert_eq(packet->size, model->size);
     cr_assert_eq(packet->copies, model->copies);
     for (uint32_t i = 0; i < model->size; i++) {
-        cr_assert_eq(packet->bytes[i], (uint8_t)(model->first + i));
+        cr_assert_eq(packet->bytes[i], (uint8_t)(model->first_byte + i));
     }
 }
 
@@ -92,11 +92,11 @@ static void check_packet(struct sim_packets *pool, const struct model *model)
 Test(packets, agrees_with_a_model)
 {
     struct sim_prng prng = sim_prng_stream(1, SIM_STREAM_LINK, 0, 0);
-    struct model model[N_LETTERS] = {{0}};
+    struct model model[N_PACKETS] = {{0}};
     struct sim_packets *pool = sim_packets_new();
     uint32_t in_use = 0;
     for (uint32_t round = 0; round < 20000; round++) {
-        struct model *one = &model[sim_prng_below(&prng, N_LETTERS)];
+        struct model *one = &model[sim_prng_below(&prng, N_PACKETS)];
         if (one->copies > 0) {
             check_packet(pool, one);
             sim_packets_drop(pool, one->slot);
@@ -106,13 +106,13 @@ Test(packets, agrees_with_a_model)
             uint8_t bytes[200];
             one->size = (uint32_t)sim_prng_below(&prng, sizeof bytes);
             one->copies = (uint32_t)sim_prng_between(&prng, 1, 3);
-            one->first = (uint8_t)sim_prng_below(&prng, 256);
+            one->first_byte = (uint8_t)sim_prng_below(&prng, 256);
             for (uint32_t i = 0; i < one->size; i++) {
-                bytes[i] = (uint8_t)(one->first + i);
+                bytes[i] = (uint8_t)(one->first_byte + i);
             }
             one->slot =
                 sim_packets_put(pool, 1, 2, bytes, one->size, one->copies);
-            cr_assert_lt(one->slot, N_LETTERS);
+            cr_assert_lt(one->slot, N_PACKETS);
             in_use++;
         }
         cr_assert_eq(sim_packets_count(pool), in_use);

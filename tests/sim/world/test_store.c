@@ -16,7 +16,7 @@ static void change(struct sim_store *store, enum sim_data_kind kind,
 }
 
 /* Returns "key=bytes " for each durable key. */
-static const char *durable(const struct sim_store *store, char text[64])
+static const char *format_durable(const struct sim_store *store, char text[64])
 {
     size_t count;
     const struct sim_data *keys = sim_store_read(store, &count);
@@ -41,14 +41,14 @@ Test(store, changes_become_durable_in_their_order)
     change(store, SIM_DATA_ADD, "b", "4", 3);
     change(store, SIM_DATA_SET, "b", "5", 0);
     sim_store_sync(store, 1);
-    cr_assert_str_eq(durable(store, text), "b=1 ");
+    cr_assert_str_eq(format_durable(store, text), "b=1 ");
     sim_store_sync(store, 2);
-    cr_assert_str_eq(durable(store, text), "a=2 b=13 ");
+    cr_assert_str_eq(format_durable(store, text), "a=2 b=13 ");
     sim_store_sync(store, 3);
-    cr_assert_str_eq(durable(store, text), "b=134 ");
+    cr_assert_str_eq(format_durable(store, text), "b=134 ");
     sim_store_crash(store, SIM_UNFINISHED_LOST, NULL);
     sim_store_sync(store, UINT64_MAX);
-    cr_assert_str_eq(durable(store, text), "b=134 ");
+    cr_assert_str_eq(format_durable(store, text), "b=134 ");
     sim_store_free(store);
 }
 
@@ -61,7 +61,7 @@ Test(store, a_crash_keeps_the_changes_after_the_durable_ones)
     change(store, SIM_DATA_ADD, "log", "3", 0);
     sim_store_sync(store, 1);
     sim_store_crash(store, SIM_UNFINISHED_KEPT, NULL);
-    cr_assert_str_eq(durable(store, text), "log=123 ");
+    cr_assert_str_eq(format_durable(store, text), "log=123 ");
     sim_store_free(store);
 }
 

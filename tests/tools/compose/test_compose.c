@@ -10,7 +10,7 @@
 #include "tools/command/compose/tables.h"
 
 /* A node without snapshots ignores the setting that asks for them. */
-#define OPTIONAL ((uint64_t)SIM_FEATURE_MEMBERS | SIM_FEATURE_UPGRADE)
+#define CHECKED_FEATURES ((uint64_t)SIM_FEATURE_MEMBERS | SIM_FEATURE_UPGRADE)
 
 /* These have even and odd numbers of kinds. */
 static const uint64_t supports[] = {
@@ -62,7 +62,7 @@ static void expect_valid(uint64_t support, uint64_t seed)
     cr_expect_not(sim_scenario_loses_writes(scenario), "%s", text);
     cr_expect((support & COMPOSE_FIVE_NODES) != 0 || scenario->nodes == 3);
     uint32_t uses = sim_scenario_asks(scenario) | sim_scenario_uses(scenario);
-    cr_expect_eq(uses & OPTIONAL & ~support, 0, "%s", text);
+    cr_expect_eq(uses & CHECKED_FEATURES & ~support, 0, "%s", text);
     cr_expect((support & COMPOSE_LARGE) != 0 ||
               scenario->workload.value_bytes == 16);
     for (uint32_t i = 0; i < composition.n_parts; i++) {

@@ -20,9 +20,10 @@
     "{'what':'" what "'," members "'stack':[" frames "]},"
 #define DID(what, value, line)                                                 \
     ITEM(what, "'value':" #value ",", FRAME("f", line))
-#define USES(what, path, line)                                                 \
+#define ACCESSES(what, path, line)                                             \
     ITEM(what, "'text':'" path "',", FRAME("f", line))
-#define NAMES(what, path, to) ITEM(what, "'text':'" path "','to':'" to "',", "")
+#define GIVES_PATH(what, path, to)                                             \
+    ITEM(what, "'text':'" path "','to':'" to "',", "")
 #define REPORTS(what, text, value, line)                                       \
     ITEM(what, "'text':'" text "','value':" #value ",", FRAME("f", line))
 #define SENDS(to, message, line)                                               \
@@ -315,34 +316,35 @@ Test(diagnosis, what_the_statement_relied_on)
 }
 
 /* Node 1 votes in step 5, and restarts in step 20 without the vote. */
-#define LOSES                                                                  \
+#define LOST_VOTE                                                              \
     BLAMES(1, {SIM_STATE_CHANGE_VOTE, 2}), .was_lost = true, .step = 20
 #define VOTES DID("vote", 2, 10)
 #define RESTART                                                                \
     {                                                                          \
-        20, .items = USES("read", "data/state", 30)                            \
+        20, .items = ACCESSES("read", "data/state", 30)                        \
     }
 
 Test(diagnosis, a_reply_before_the_sync_is_shown_with_the_write)
 {
-    static const struct sim_blame early = {LOSES, .until_step = 10,
+    static const struct sim_blame early = {LOST_VOTE, .until_step = 10,
                                            .reply_node = 1, .reply_to = 2,
                                            .reply_step = 5};
     static const struct row rows[] = {
         {"the write follows the reply",
          &early,
-         {{5, .items = VOTES SENDS(2, 0, 15) USES("write", "data/state", 20)},
+         {{5,
+           .items = VOTES SENDS(2, 0, 15) ACCESSES("write", "data/state", 20)},
           RESTART},
          "send 15, write 20"},
         {"the write is in a later step",
          &early,
          {{5, .items = SENDS(2, 0, 15)},
-          {6, .items = USES("write", "data/state", 20)},
+          {6, .items = ACCESSES("write", "data/state", 20)},
           RESTART},
          "send 15, write 20"},
         {"a log for people is not that write",
          &early,
-         {{5, .items = SENDS(2, 0, 15) USES("write", "debug.log", 20)},
+         {{5, .items = SENDS(2, 0, 15) ACCESSES("write", "debug.log", 20)},
           RESTART},
          "send 15"},
         {"a message to another node is not the reply",
@@ -355,80 +357,82 @@ Test(diagnosis, a_reply_before_the_sync_is_shown_with_the_write)
 
 Test(diagnosis, a_lost_change_is_followed_through_renames)
 {
-    static const struct sim_blame keeps_files = {LOSES, .kept_files = true};
-    static const struct sim_blame lost = {LOSES};
+    static const struct sim_blame keeps_files = {LOST_VOTE, .kept_files = true};
+    static const struct sim_blame lost = {LOST_VOTE};
     static const struct row rows[] = {
         {"in place",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "data/state", 20)}, RESTART},
+         {{5, .items = VOTES ACCESSES("write", "data/state", 20)}, RESTART},
          "vote 10, write 20, read 30"},
         {"the crash has lost writes",
          &lost,
-         {{5, .items = VOTES USES("write", "data/state", 20)}, RESTART},
+         {{5, .items = VOTES ACCESSES("write", "data/state", 20)}, RESTART},
          "vote 10, write 20"},
         {"a write before the change",
          &keeps_files,
-         {{5, .items = USES("write", "data/state", 20) VOTES}, RESTART},
+         {{5, .items = ACCESSES("write", "data/state", 20) VOTES}, RESTART},
          "vote 10"},
         {"only a sync",
          &keeps_files,
-         {{5, .items = VOTES USES("sync", "data/state", 21)}, RESTART},
+         {{5, .items = VOTES ACCESSES("sync", "data/state", 21)}, RESTART},
          "vote 10, write 21"},
         {"a rename, whatever the name",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "log", 19) USES("write", "x", 20)},
-          {7, .items = NAMES("rename", "x", "data/state")},
+         {{5, .items = VOTES ACCESSES("write", "log", 19)
+                  ACCESSES("write", "x", 20)},
+          {7, .items = GIVES_PATH("rename", "x", "data/state")},
           RESTART},
          "vote 10, write 20, read 30"},
         {"a temporary name that is never renamed",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "data/state.tmp", 20)}, RESTART},
+         {{5, .items = VOTES ACCESSES("write", "data/state.tmp", 20)}, RESTART},
          "vote 10"},
         {"a rename before the write",
          &keeps_files,
-         {{5, .items = VOTES NAMES("rename", "x", "data/state")
-                  USES("write", "x", 20)},
+         {{5, .items = VOTES GIVES_PATH("rename", "x", "data/state")
+                  ACCESSES("write", "x", 20)},
           RESTART},
          "vote 10"},
         {"a rename on another node",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "x", 20)},
-          {7, .items = NAMES("rename", "x", "data/state"), 2},
+         {{5, .items = VOTES ACCESSES("write", "x", 20)},
+          {7, .items = GIVES_PATH("rename", "x", "data/state"), 2},
           RESTART},
          "vote 10"},
         {"two renames",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "x", 20) NAMES("rename", "x", "y")
-                  NAMES("rename", "y", "data/state")},
+         {{5, .items = VOTES ACCESSES("write", "x", 20) GIVES_PATH(
+                  "rename", "x", "y") GIVES_PATH("rename", "y", "data/state")},
           RESTART},
          "vote 10, write 20, read 30"},
         {"another file has taken its name",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "x", 20) NAMES("rename", "x", "y")
-                  NAMES("rename", "x", "data/state")},
+         {{5, .items = VOTES ACCESSES("write", "x", 20) GIVES_PATH(
+                  "rename", "x", "y") GIVES_PATH("rename", "x", "data/state")},
           RESTART},
          "vote 10"},
         {"a link leaves it its name",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "x", 20) NAMES("link", "x", "y")
-                  NAMES("link", "x", "data/state")},
+         {{5, .items = VOTES ACCESSES("write", "x", 20) GIVES_PATH(
+                  "link", "x", "y") GIVES_PATH("link", "x", "data/state")},
           RESTART},
          "vote 10, write 20, read 30"},
         {"its folder is renamed",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "d/state", 20)
-                  NAMES("rename", "d", "data")},
+         {{5, .items = VOTES ACCESSES("write", "d/state", 20)
+                  GIVES_PATH("rename", "d", "data")},
           RESTART},
          "vote 10, write 20, read 30"},
         {"a folder whose name begins alike",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "da/state", 20)
-                  NAMES("rename", "d", "dat")},
+         {{5, .items = VOTES ACCESSES("write", "da/state", 20)
+                  GIVES_PATH("rename", "d", "dat")},
           RESTART},
          "vote 10"},
         {"it is read before the restart only",
          &keeps_files,
-         {{5, .items = VOTES USES("write", "x", 20) USES("read", "x", 21)},
+         {{5,
+           .items = VOTES ACCESSES("write", "x", 20) ACCESSES("read", "x", 21)},
           RESTART},
          "vote 10"},
     };
@@ -445,7 +449,7 @@ Test(diagnosis, a_vote_that_was_cleared)
     }
     static const struct sim_blame twice = {
         BLAMES(1, {SIM_STATE_CHANGE_VOTE, 3}), VOTED};
-    static const struct sim_blame lost = {LOSES, VOTED};
+    static const struct sim_blame lost = {LOST_VOTE, VOTED};
     static const struct row rows[] = {
         {"within its term",
          &twice,
@@ -477,13 +481,13 @@ Test(diagnosis, a_vote_that_was_cleared)
         {"it is saved",
          &lost,
          {{5, .items = VOTES},
-          {6, .items = CLEARS USES("write", "data/state", 20)},
+          {6, .items = CLEARS ACCESSES("write", "data/state", 20)},
           RESTART},
          "vote 11"},
         {"only a log for people follows",
          &lost,
          {{5, .items = VOTES},
-          {6, .items = CLEARS USES("write", "log", 20)},
+          {6, .items = CLEARS ACCESSES("write", "log", 20)},
           RESTART},
          "vote 10"},
     };

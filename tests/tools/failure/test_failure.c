@@ -5,7 +5,7 @@
 #include "sim/scenario/keys.h"
 #include "tools/command/failure/failure.h"
 
-static struct failure missing(const char *pointers)
+static struct failure unmet_expectations(const char *pointers)
 {
     struct failure failure;
     failure_read(&failure, "expectation", "", pointers, "");
@@ -14,9 +14,9 @@ static struct failure missing(const char *pointers)
 
 Test(failure, pointers_are_read_into_a_list_and_written_back)
 {
-    struct failure failure =
-        missing("/faults/2, /expect/during/10/log/1, /expect/during/1/leader, "
-                "/expect/keeps_rules");
+    struct failure failure = unmet_expectations(
+        "/faults/2, /expect/during/10/log/1, /expect/during/1/leader, "
+        "/expect/keeps_rules");
     cr_assert_eq(failure.n_unmet, 4);
     cr_expect_eq(failure.unmet[0].demand, DEMAND_STEP);
     cr_expect_eq(failure.unmet[1].window, 10);
@@ -24,9 +24,9 @@ Test(failure, pointers_are_read_into_a_list_and_written_back)
     cr_expect_eq(failure.unmet[3].demand, DEMAND_RULES);
     failure_move_window(&failure, 1, 0);
     failure_move_window(&failure, 10, 1);
-    struct failure moved =
-        missing("/faults/2, /expect/during/1/log/1, /expect/during/0/leader, "
-                "/expect/keeps_rules");
+    struct failure moved = unmet_expectations(
+        "/faults/2, /expect/during/1/log/1, /expect/during/0/leader, "
+        "/expect/keeps_rules");
     cr_expect(failure_equal(&failure, &moved));
 }
 
@@ -35,18 +35,19 @@ Test(failure, only_upper_bounds_are_shrunk_without_a_control)
     struct sim_keys keys;
     sim_keys_below(sim_key_find("expect.during"), &keys);
     for (size_t i = 0; i < keys.count; i++) {
-        struct failure failure =
-            missing(sim_phrase("/expect/during/0/%s", keys.names[i]).text);
+        struct failure failure = unmet_expectations(
+            sim_phrase("/expect/during/0/%s", keys.names[i]).text);
         cr_expect_eq(failure_unshrinkable(&failure, false) == NULL,
                      strstr(keys.names[i], "_at_most") != NULL, "%s",
                      keys.names[i]);
         cr_expect_null(failure_unshrinkable(&failure, true));
     }
-    struct failure step = missing("/expect/terms_at_most, /faults/0");
+    struct failure step =
+        unmet_expectations("/expect/terms_at_most, /faults/0");
     cr_expect_not_null(failure_unshrinkable(&step, true));
 }
 
-static struct failure crash(const char *name, const char *how)
+static struct failure saved_crash(const char *name, const char *how)
 {
     struct failure failure;
     failure_read(&failure, "contract",
@@ -58,10 +59,11 @@ static struct failure crash(const char *name, const char *how)
 
 Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
 {
-    struct failure mirror =
-        crash("using the mirror", "ended with exit code 1: using the mirror");
-    struct failure key = crash("KeyError", "ended with exit code 1: KeyError");
-    struct failure bad = crash("bad index", "crashed: bad index 7");
+    struct failure mirror = saved_crash(
+        "using the mirror", "ended with exit code 1: using the mirror");
+    struct failure key =
+        saved_crash("KeyError", "ended with exit code 1: KeyError");
+    struct failure bad = saved_crash("bad index", "crashed: bad index 7");
     struct failure unnamed;
     failure_read(&unnamed, "contract", "contract.step_refused_input", "", "");
     failure_read_old_message(&unnamed, "");

@@ -13,7 +13,7 @@
 
 /* A run takes as many steps as --max-steps allows. The scenario "slow" sleeps,
  * and seed 27 of "dies" ends the process. A job is "SEEDS/N SCENARIO". */
-static const char worker[] =
+static const char worker_script[] =
     "#!/usr/bin/env bash\n"
     "steps=0\n"
     "for word; do case $word in\n"
@@ -30,25 +30,25 @@ static const char worker[] =
 
 struct listener {
     struct plan plan;
-    struct sim_text heard; /* "ITEM: SEED=STEPS SEED=died", a line a batch */
+    struct sim_text batches; /* "ITEM: SEED=STEPS SEED=died", a line a batch */
 };
 
-static void take(struct plan *self, const struct plan_batch *batch,
-                 struct driver *driver)
+static void record_batch(struct plan *self, const struct plan_batch *batch,
+                         struct driver *driver)
 {
-    struct sim_text *heard = &((struct listener *)self)->heard;
+    struct sim_text *batches = &((struct listener *)self)->batches;
     (void)driver;
-    sim_text_add(heard, "%zu:", batch->item);
+    sim_text_add(batches, "%zu:", batch->item);
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         const struct outcome *outcome = &batch->outcomes[i];
-        sim_text_add(heard, " %" PRIu64 "=", outcome->seed);
+        sim_text_add(batches, " %" PRIu64 "=", outcome->seed);
         if (outcome->failure != NULL) {
-            sim_text_put(heard, outcome->failure->id.what);
+            sim_text_put(batches, outcome->failure->id.what);
         } else {
-            sim_text_add(heard, "%" PRIu64, outcome->steps);
+            sim_text_add(batches, "%" PRIu64, outcome->steps);
         }
     }
-    sim_text_put(heard, "\n");
+    sim_text_put(batches, "\n");
 }
 
 static struct plan_item item(const char *path, uint64_t first, uint64_t last,
@@ -68,21 +68,22 @@ Test(plan, gives_each_item_its_own_request_and_turns)
                                       item("good", 50, 51, 8)};
     char path[] = "/tmp/raftsim-plan-XXXXXX";
     int file = mkstemp(path);
-    cr_assert_eq(write(file, worker, sizeof worker - 1), sizeof worker - 1);
+    cr_assert_eq(write(file, worker_script, sizeof worker_script - 1),
+                 sizeof worker_script - 1);
     cr_assert_eq(fchmod(file, S_IRWXU), 0);
     close(file);
     for (uint32_t n_workers = 1; n_workers <= 4; n_workers++) {
         struct listener listener = {.plan = {.items = items,
                                              .n_items = 3,
-                                             .take = take,
+                                             .take = record_batch,
                                              .executable = path,
                                              .n_workers = n_workers}};
         cr_expect_eq(plan_run(&listener.plan), DRIVER_DONE);
-        cr_expect_str_eq(listener.heard.bytes,
+        cr_expect_str_eq(listener.batches.bytes,
                          "0: 24=7 25=7\n1: 25=8\n2: 50=8\n"
                          "1: 26=8 27=died 28=8\n2: 51=8\n",
-                         "%s", listener.heard.bytes);
-        free(listener.heard.bytes);
+                         "%s", listener.batches.bytes);
+        free(listener.batches.bytes);
     }
     unlink(path);
 }

@@ -10,27 +10,27 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/process/child.h"
 
-#define LONG_US UINT64_C(30000000)
+#define WAIT_LIMIT_US UINT64_C(30000000)
 
-enum way { RETURNS, EXITS, IS_KILLED, HANGS };
+enum ending { RETURNS, EXITS, IS_KILLED, HANGS };
 
 struct ending_work {
     struct child_work base;
-    enum way way;
+    enum ending ending;
     int *shared;
 };
 
-static int end_that_way(struct child_work *self)
+static int end_as_requested(struct child_work *self)
 {
     struct ending_work *work = (struct ending_work *)self;
     *work->shared = 42;
-    if (work->way == EXITS) {
+    if (work->ending == EXITS) {
         _exit(3);
     }
-    if (work->way == IS_KILLED) {
+    if (work->ending == IS_KILLED) {
         raise(SIGKILL);
     }
-    while (work->way == HANGS) {
+    while (work->ending == HANGS) {
         pause();
     }
     return 3;
@@ -44,17 +44,18 @@ Test(child, distinguishes_work_that_returned_from_work_that_did_not)
         [EXITS] = {CHILD_EXITED, 3, .returned = false},
         [IS_KILLED] = {CHILD_KILLED, SIGKILL, .returned = false},
     };
-    for (int way = RETURNS; way <= IS_KILLED; way++) {
+    for (int ending = RETURNS; ending <= IS_KILLED; ending++) {
         struct ending_work work = {
-            {end_that_way}, (enum way)way, child_share(sizeof(int))};
+            {end_as_requested}, (enum ending)ending, child_share(sizeof(int))};
         struct child child;
         cr_assert(
             child_start(&child, &(struct child_options){.work = &work.base}));
-        cr_assert(child_wait(&child, LONG_US));
+        cr_assert(child_wait(&child, WAIT_LIMIT_US));
         child_finish(&child, CHILD_STOPPED);
-        cr_expect_eq(child.end.kind, ends[way].kind, "way %d", way);
-        cr_expect_eq(child.end.code, ends[way].code, "way %d", way);
-        cr_expect_eq(child.end.returned, ends[way].returned, "way %d", way);
+        cr_expect_eq(child.end.kind, ends[ending].kind, "way %d", ending);
+        cr_expect_eq(child.end.code, ends[ending].code, "way %d", ending);
+        cr_expect_eq(child.end.returned, ends[ending].returned, "way %d",
+                     ending);
         cr_expect_eq(*work.shared, 42);
         child_unshare(work.shared, sizeof(int));
     }
@@ -63,7 +64,7 @@ Test(child, distinguishes_work_that_returned_from_work_that_did_not)
 Test(child, ends_for_the_first_reason_to_kill_it)
 {
     int own = 0;
-    struct ending_work work = {{end_that_way}, HANGS, &own};
+    struct ending_work work = {{end_as_requested}, HANGS, &own};
     struct child child;
     cr_assert(child_start(&child, &(struct child_options){.work = &work.base}));
     cr_expect_not(child_wait(&child, 20000));
@@ -119,7 +120,7 @@ Test(child, looks_along_the_path_only_if_asked)
     cr_assert(child_start(&child, &options));
     cr_expect_eq(child_write(&child, "echo", 4, true), 4);
     child_close(&child.in);
-    cr_assert(child_wait(&child, LONG_US));
+    cr_assert(child_wait(&child, WAIT_LIMIT_US));
     child_read(&child.out, text, sizeof text - 1);
     child_finish(&child, CHILD_STOPPED);
     cr_expect_str_eq(text, "echo");

@@ -43,7 +43,7 @@ static struct echo echo_of(const char *text)
 }
 
 /* Does one task, and checks its reply. */
-static struct echo echoed(struct task_pool *pool, const char *text)
+static struct echo run_echo_task(struct task_pool *pool, const char *text)
 {
     struct echo echo = echo_of(text);
     task_pool_add(pool, &echo.base);
@@ -54,7 +54,7 @@ static struct echo echoed(struct task_pool *pool, const char *text)
     return echo;
 }
 
-static void end(struct task_pool *pool)
+static void free_pool(struct task_pool *pool)
 {
     task_pool_free(pool);
     cr_expect_eq(waitpid(-1, NULL, WNOHANG), -1, "a worker is left");
@@ -66,38 +66,38 @@ Test(task_pool, keeps_a_worker_only_if_asked)
     memset(long_text, 'x', sizeof long_text - 1);
     for (int keeps = 0; keeps <= 1; keeps++) {
         struct task_pool *pool = task_pool_of(2, keeps);
-        pid_t first = echoed(pool, long_text).pid;
-        cr_expect_eq(echoed(pool, "short").pid == first, keeps);
-        end(pool);
+        pid_t first = run_echo_task(pool, long_text).pid;
+        cr_expect_eq(run_echo_task(pool, "short").pid == first, keeps);
+        free_pool(pool);
     }
 }
 
 Test(task_pool, replaces_a_worker_that_has_died)
 {
     struct task_pool *pool = task_pool_of(1, true);
-    struct echo dead = echoed(pool, "die");
+    struct echo dead = run_echo_task(pool, "die");
     cr_expect_not(dead.base.end.returned);
     cr_expect_eq(dead.base.end.kind, CHILD_KILLED);
     cr_expect_gt(dead.pid, 0, "what it had done is lost");
-    struct echo next = echoed(pool, "next");
+    struct echo next = run_echo_task(pool, "next");
     cr_expect(next.base.end.returned);
     cr_expect_neq(next.pid, dead.pid);
-    end(pool);
+    free_pool(pool);
 }
 
 Test(task_pool, gives_nothing_of_a_dropped_task_to_the_next)
 {
     struct task_pool *pool = task_pool_of(1, true);
-    pid_t first = echoed(pool, "first").pid;
+    pid_t first = run_echo_task(pool, "first").pid;
     struct echo running = echo_of("spin");
     struct echo waiting = echo_of("die");
     task_pool_add(pool, &running.base);
     task_pool_add(pool, &waiting.base);
     cr_expect_not(task_pool_wait(pool, &running.base));
     task_pool_drop(pool);
-    cr_expect_eq(echoed(pool, "next").pid, first);
+    cr_expect_eq(run_echo_task(pool, "next").pid, first);
     cr_expect_not(running.base.has_ended || waiting.base.has_ended);
-    end(pool);
+    free_pool(pool);
 }
 
 Test(task_pool, does_not_wait_for_a_dropped_task_that_hangs)
@@ -108,7 +108,7 @@ Test(task_pool, does_not_wait_for_a_dropped_task_that_hangs)
         task_pool_add(pool, &hanging.base);
         cr_expect_not(task_pool_wait(pool, &hanging.base));
         task_pool_drop(pool);
-        cr_expect(echoed(pool, "next").base.end.returned);
-        end(pool);
+        cr_expect(run_echo_task(pool, "next").base.end.returned);
+        free_pool(pool);
     }
 }

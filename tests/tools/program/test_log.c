@@ -13,7 +13,7 @@
 #define B "{'term': 1, 'command': '62'}"
 #define NO_OP "{'term': 2}"
 #define C "{'term': 2, 'command': '63'}"
-#define ALL "'append': [" A "," B "," NO_OP "," C "]"
+#define APPEND_ALL "'append': [" A "," B "," NO_OP "," C "]"
 
 #define OWN_DISK "'storage': 'immediate'"
 #define NO_LOG OWN_DISK ", 'shows': ['role']"
@@ -88,12 +88,12 @@ static void destroy(struct sim_state_machine *machine)
     free(machine);
 }
 
-static const struct sim_state_machine_functions letters = {.create = create,
-                                                           .apply = apply,
-                                                           .image_size =
-                                                               image_size,
-                                                           .image = image,
-                                                           .destroy = destroy};
+static const struct sim_state_machine_functions letter_machine = {
+    .create = create,
+    .apply = apply,
+    .image_size = image_size,
+    .image = image,
+    .destroy = destroy};
 
 /* --- outputs as text ------------------------------------------------------ */
 
@@ -197,7 +197,7 @@ static void expect_steps(const char *declared, const struct step *steps)
     struct program_node node = {
         .base = {.type = &program.type},
         .program = &program,
-        .options = {.id = 1, .n_nodes = 3, .state_machine = &letters},
+        .options = {.id = 1, .n_nodes = 3, .state_machine = &letter_machine},
         .first_members = sim_configuration_of(1),
         .logs = {.read = read_log},
         .applies = &applies,
@@ -220,14 +220,14 @@ static void expect_steps(const char *declared, const struct step *steps)
     expect_steps(declared, (const struct step[]){__VA_ARGS__, {NULL, NULL}})
 
 /* clang-format off */
-#define FILLED {ALL, "write 1a1 2b1 3-2 4c2"}
+#define FILL_LOG_STEP {APPEND_ALL, "write 1a1 2b1 3-2 4c2"}
 /* clang-format on */
 
 /* --- entries -------------------------------------------------------------- */
 
 Test(program_log, appends_and_truncates)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED, {"'truncate': 5", ""},
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP, {"'truncate': 5", ""},
                  {"'truncate': 4", "truncate 4"},
                  {"'truncate': 2, 'append': [" C "]", "truncate 2 write 2c2"});
 }
@@ -236,7 +236,8 @@ Test(program_log, refuses_a_truncation_outside_the_log)
 {
     EXPECT_STEPS(OWN_DISK,
                  {"'truncate': 0", "the first entry has the index 1"});
-    EXPECT_STEPS(OWN_DISK, FILLED, {"'truncate': 6", "the log ends at 4"});
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP,
+                 {"'truncate': 6", "the log ends at 4"});
     EXPECT_STEPS(
         OWN_DISK
         ", 'shows_variables': true, 'shows': ['role', 'log', 'commit']",
@@ -253,20 +254,20 @@ Test(program_log, lets_the_first_protocol_truncate_behind_the_end)
 
 Test(program_log, applies_up_to_a_counter_within_the_log)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED, {"'applied': 1", "apply 1a1"},
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP, {"'applied': 1", "apply 1a1"},
                  {"'applied': 0", ""}, {"'applied': 9", "apply 2b1 3-2 4c2"});
 }
 
 Test(program_log, applies_the_command_that_is_listed_with_the_term_of_the_log)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED,
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP,
                  {"'apply': [{'command': '7a'}]", "apply 1z1"},
                  {"'apply': [{'command': '62', 'term': 7}]", "apply 2b7"});
 }
 
 Test(program_log, applies_a_skipped_entry_that_is_not_a_command)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED, {"'applied': 2", "apply 1a1 2b1"},
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP, {"'applied': 2", "apply 1a1 2b1"},
                  {"'apply': [{'index': 4, 'command': '63'}]", "apply 3-2 4c2"});
 }
 
@@ -280,9 +281,9 @@ Test(program_log, takes_the_members_of_an_applied_entry_from_the_log)
 
 Test(program_log, passes_a_wrong_index_on_for_the_checker)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED,
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP,
                  {"'apply': [{'index': 2, 'command': '62'}]", "apply 2-0"});
-    EXPECT_STEPS(OWN_DISK, FILLED,
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP,
                  {"'apply': [" A ", {'index': 1, 'command': '61'}, " B "]",
                   "apply 1a1 apply 1-0"});
 }
@@ -290,15 +291,15 @@ Test(program_log, passes_a_wrong_index_on_for_the_checker)
 Test(program_log, ignores_the_index_in_an_entry_of_the_first_protocol)
 {
     EXPECT_STEPS(
-        NULL, FILLED, {WRITTEN, ""},
+        NULL, FILL_LOG_STEP, {WRITTEN, ""},
         {"'apply': [{'index': 0, 'term': 1, 'command': '61'}]", "apply 1a1"});
 }
 
 Test(program_log, shows_commit_and_apply_when_the_writes_are_durable)
 {
-    EXPECT_STEPS("",
-                 {ALL ", 'commit': 2, 'applied': 1", "write 1a1 2b1 3-2 4c2"},
-                 {WRITTEN, "apply 1a1 commit 2"});
+    EXPECT_STEPS(
+        "", {APPEND_ALL ", 'commit': 2, 'applied': 1", "write 1a1 2b1 3-2 4c2"},
+        {WRITTEN, "apply 1a1 commit 2"});
 }
 
 /* --- snapshots ------------------------------------------------------------ */
@@ -306,7 +307,7 @@ Test(program_log, shows_commit_and_apply_when_the_writes_are_durable)
 Test(program_log, computes_the_image_of_its_own_snapshot)
 {
     EXPECT_STEPS(
-        OWN_DISK, FILLED,
+        OWN_DISK, FILL_LOG_STEP,
         {"'applied': 2, 'snapshot': {'index': 2, 'term': 1, 'data': [7]}",
          "snapshot ab[7] keep 3 apply 1a1 2b1 commit 2"},
         {"'snapshot': {'index': 2, 'term': 1}", ""},
@@ -317,7 +318,7 @@ Test(program_log, computes_the_image_of_its_own_snapshot)
 Test(program_log, computes_an_image_anew_after_a_truncation)
 {
     EXPECT_STEPS(
-        OWN_DISK, FILLED,
+        OWN_DISK, FILL_LOG_STEP,
         {"'apply': [{'restore': 2}], 'commit': 2", "restore 2ab commit 2"},
         {"'truncate': 2, 'append': [" C "," C "]", "truncate 2 write 2c2 3c2"},
         {"'snapshot': {'index': 3, 'term': 2}",
@@ -356,7 +357,7 @@ Test(program_log, installs_the_log_of_another_node_with_its_snapshot)
 Test(program_log, keeps_the_entries_that_a_snapshot_covers)
 {
     EXPECT_STEPS(
-        OWN_DISK, FILLED,
+        OWN_DISK, FILL_LOG_STEP,
         {"'snapshot': {'index': 2, 'term': 1}", "snapshot ab keep 3 commit 2"},
         {"'truncate': 2, 'append': [" C "," C "]", "truncate 3 write 3c2"});
 }
@@ -372,7 +373,7 @@ Test(program_log, refuses_a_snapshot_that_fits_no_log)
 
 Test(program_log, refuses_a_snapshot_with_another_term_than_its_entry)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED, {"'commit': 2", "commit 2"},
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP, {"'commit': 2", "commit 2"},
                  {"'snapshot': {'index': 2, 'term': 2}",
                   "ends with entry 2 of term 2, which does not fit"});
 }
@@ -387,10 +388,10 @@ Test(program_log, restores_only_when_the_log_has_the_right_entry)
 
 Test(program_log, passes_a_wrong_restore_on_for_the_checker)
 {
-    EXPECT_STEPS(OWN_DISK, FILLED, {"'applied': 2", "apply 1a1 2b1"},
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP, {"'applied': 2", "apply 1a1 2b1"},
                  {"'apply': [{'restore': 2}]", ""},
                  {"'apply': [{'restore': 1}]", "restore 1"});
-    EXPECT_STEPS(OWN_DISK, FILLED,
+    EXPECT_STEPS(OWN_DISK, FILL_LOG_STEP,
                  {"'apply': [{'restore': 5}, {'command': '61'}]", "restore 5"});
 }
 

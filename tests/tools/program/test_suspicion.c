@@ -7,22 +7,22 @@
 
 #define SERVER "'storage': 'files', 'service': ['write', 'read'], 'shows': []"
 #define CLOSED_PORT "'misfit': true"
-#define ODD_REPLY "'mismatch': 'done ?', 'reason': 'done 10'"
+#define UNMATCHED_REPLY "'mismatch': 'done ?', 'reason': 'done 10'"
 #define NO_REPLY "'reason': 'timed out'"
 
 static struct node_harness harness;
 
-static void begin(void)
+static void set_up(void)
 {
     cr_assert(harness_begin(&harness, SERVER));
 }
 
-static void end(void)
+static void tear_down(void)
 {
     harness_end(&harness);
 }
 
-TestSuite(program_suspicion, .init = begin, .fini = end);
+TestSuite(program_suspicion, .init = set_up, .fini = tear_down);
 
 static void fail_write(uint64_t n_timeouts, const char *members)
 {
@@ -34,13 +34,13 @@ static void fail_write(uint64_t n_timeouts, const char *members)
     cr_assert_str_empty(problem);
 }
 
-static void stall(void)
+static void report_stall(void)
 {
     program__review_replies(&harness.node.base, false);
 }
 
 /* Returns the next suspicion. Its part is PROGRAM_PARTS if there is none. */
-static struct program_suspicion next(void)
+static struct program_suspicion next_suspicion(void)
 {
     struct program_suspicion suspicion = {.part = PROGRAM_PARTS};
     program_take_suspicion(&harness.program.type, &suspicion);
@@ -55,30 +55,30 @@ static void begin_smoke_run(enum program_part part)
 
 Test(program_suspicion, does_not_arise_from_a_single_slow_call)
 {
-    fail_write(100, ODD_REPLY);
-    cr_expect_eq(next().part, PROGRAM_PARTS);
+    fail_write(100, UNMATCHED_REPLY);
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
 }
 
 Test(program_suspicion, arises_once_after_a_long_wait)
 {
     for (unsigned i = 0; i < 3; i++) {
-        fail_write(29, ODD_REPLY);
+        fail_write(29, UNMATCHED_REPLY);
     }
-    cr_expect_eq(next().part, PROGRAM_PARTS);
-    fail_write(30, ODD_REPLY);
-    fail_write(31, ODD_REPLY);
-    struct program_suspicion suspicion = next();
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
+    fail_write(30, UNMATCHED_REPLY);
+    fail_write(31, UNMATCHED_REPLY);
+    struct program_suspicion suspicion = next_suspicion();
     cr_expect_eq(suspicion.part, PROGRAM_WRITES);
     cr_expect_eq(suspicion.n_nodes, 3);
     cr_expect_null(suspicion.problem);
-    cr_expect_eq(next().part, PROGRAM_PARTS);
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
 }
 
 Test(program_suspicion, does_not_arise_from_a_server_that_is_silent)
 {
     fail_write(100, NO_REPLY);
-    stall();
-    cr_expect_eq(next().part, PROGRAM_PARTS);
+    report_stall();
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
 }
 
 Test(program_suspicion, needs_a_server_that_listens_to_blame_the_port)
@@ -87,22 +87,22 @@ Test(program_suspicion, needs_a_server_that_listens_to_blame_the_port)
     harness.node.kernel = sim_kernel_of(kernels, 1);
     sim_kernel_start(harness.node.kernel, 0);
     fail_write(100, CLOSED_PORT);
-    stall();
-    cr_expect_eq(next().part, PROGRAM_PARTS);
+    report_stall();
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
     harness.node.has_listened = true;
     fail_write(1, CLOSED_PORT);
-    stall();
-    cr_expect_eq(next().part, PROGRAM_WRITES);
+    report_stall();
+    cr_expect_eq(next_suspicion().part, PROGRAM_WRITES);
     sim_kernels_free(kernels);
 }
 
 Test(program_suspicion, quotes_the_replies_at_the_end_of_a_smoke_run)
 {
     begin_smoke_run(PROGRAM_WRITES);
-    fail_write(69, ODD_REPLY);
-    cr_expect_eq(next().part, PROGRAM_PARTS);
-    fail_write(70, ODD_REPLY);
-    const char *problem = next().problem;
+    fail_write(69, UNMATCHED_REPLY);
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
+    fail_write(70, UNMATCHED_REPLY);
+    const char *problem = next_suspicion().problem;
     cr_assert_not_null(problem);
     cr_expect_not_null(strstr(problem, "node 1: done 10\n  done ?"));
     harness.served.writes = 1;
@@ -123,10 +123,10 @@ Test(program_suspicion, is_cleared_by_the_first_write_of_a_smoke_run)
 Test(program_suspicion, arises_at_a_stall_if_replies_stop_fitting)
 {
     harness.served.writes = 9;
-    fail_write(100, ODD_REPLY);
-    cr_expect_eq(next().part, PROGRAM_PARTS);
-    stall();
-    cr_expect_eq(next().part, PROGRAM_LATE_REPLIES);
+    fail_write(100, UNMATCHED_REPLY);
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
+    report_stall();
+    cr_expect_eq(next_suspicion().part, PROGRAM_LATE_REPLIES);
 }
 
 /* Followers also reply in ways that fit no pattern while their leader hangs. */
@@ -137,13 +137,13 @@ Test(program_suspicion, leaves_a_stall_with_a_silent_node_to_the_server)
     harness.node.options.id = 2;
     fail_write(10, NO_REPLY);
     harness.node.options.id = 1;
-    fail_write(11, ODD_REPLY);
-    stall();
-    cr_expect_eq(next().part, PROGRAM_PARTS);
+    fail_write(11, UNMATCHED_REPLY);
+    report_stall();
+    cr_expect_eq(next_suspicion().part, PROGRAM_PARTS);
     harness.node.options.id = 2;
-    fail_write(12, ODD_REPLY);
-    stall();
-    cr_expect_not_null(next().problem);
+    fail_write(12, UNMATCHED_REPLY);
+    report_stall();
+    cr_expect_not_null(next_suspicion().problem);
 }
 
 Test(program_suspicion, of_a_kit_counts_only_for_a_part_that_has_not_worked)
@@ -151,7 +151,7 @@ Test(program_suspicion, of_a_kit_counts_only_for_a_part_that_has_not_worked)
     harness.served.writes = 1;
     harness_print(&harness, "'doubt': {'about': 'writes', 'text': 'first'}");
     harness_print(&harness, "'doubt': {'about': 'reads', 'text': '100%%'}");
-    struct program_suspicion suspicion = next();
+    struct program_suspicion suspicion = next_suspicion();
     cr_assert_eq(suspicion.part, PROGRAM_READS);
     cr_expect_str_eq(suspicion.problem, "100%");
 }

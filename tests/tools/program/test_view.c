@@ -13,7 +13,7 @@
 /* A look is "ROLE TERM VOTE", and perhaps " LOG COMMIT SNAPSHOT", where capital
  * letters are entries that the Raft's list has dropped. A '*' says that a
  * thread is unfinished, and ">N" that the node has written to node N. */
-static void look(struct view_harness *view, const char *text)
+static void report_state(struct view_harness *view, const char *text)
 {
     struct variables now = {.role = text[0] == 'L'   ? SIM_LEADER
                                     : text[0] == 'C' ? SIM_CANDIDATE
@@ -38,7 +38,7 @@ static void look(struct view_harness *view, const char *text)
 
 /* The last text is what has to count: "ROLE TERM VOTE", then the log and the
  * commit index if there is a log, and "+N" for an unshown vote. */
-static void expect(const char *const *texts)
+static void expect_view(const char *const *texts)
 {
     static struct view_harness view;
     const struct program_node *node = &view.node;
@@ -49,7 +49,7 @@ static void expect(const char *const *texts)
     view_add_log(&view, "aabbb");
     strcpy(view.committed, "aabb");
     for (; texts[1] != NULL; texts++) {
-        look(&view, *texts);
+        report_state(&view, *texts);
     }
     view_log(&view, log);
     sim_text_add(&got, "%c %" PRIu64 " %" PRIu32, "FPCL"[node->role],
@@ -66,84 +66,86 @@ static void expect(const char *const *texts)
     view_end(&view);
 }
 
-#define COUNTS(...) expect((const char *const[]){__VA_ARGS__, NULL})
+#define EXPECT_VIEW(...) expect_view((const char *const[]){__VA_ARGS__, NULL})
 
 Test(program_view, a_vote_stands_that_is_cleared_or_never_noted)
 {
-    COUNTS("F 1 1", "F 1 0", "F 1 1");
-    COUNTS("F 1 1", "F 2 0", "F 2 0");
-    COUNTS("L 2 0", "L 2 2");
-    COUNTS("F 1 1", "C 2 1", "C 2 0");
-    COUNTS("F 1 1", "C 2 1", "L 2 1", "L 2 2");
-    COUNTS("F 1 1", "F 2 1", "C 2 2 *", "L 2 2 *", "L 2 2");
+    EXPECT_VIEW("F 1 1", "F 1 0", "F 1 1");
+    EXPECT_VIEW("F 1 1", "F 2 0", "F 2 0");
+    EXPECT_VIEW("L 2 0", "L 2 2");
+    EXPECT_VIEW("F 1 1", "C 2 1", "C 2 0");
+    EXPECT_VIEW("F 1 1", "C 2 1", "L 2 1", "L 2 2");
+    EXPECT_VIEW("F 1 1", "F 2 1", "C 2 2 *", "L 2 2 *", "L 2 2");
 }
 
 Test(program_view, a_leader_in_a_new_term_counts_at_rest)
 {
-    COUNTS("L 2 2", "L 3 2 *", "F 3 0");
-    COUNTS("L 2 2", "L 3 2 *", "L 3 2 * >1", "F 3 0");
-    COUNTS("C 2 2", "L 3 0 *", "F 3 0");
-    COUNTS("L 2 2", "L 3 2 *", "L 3 2", "L 3 2");
-    COUNTS("C 2 2 * >1", "L 2 2 *", "L 2 2");
+    EXPECT_VIEW("L 2 2", "L 3 2 *", "F 3 0");
+    EXPECT_VIEW("L 2 2", "L 3 2 *", "L 3 2 * >1", "F 3 0");
+    EXPECT_VIEW("C 2 2", "L 3 0 *", "F 3 0");
+    EXPECT_VIEW("L 2 2", "L 3 2 *", "L 3 2", "L 3 2");
+    EXPECT_VIEW("C 2 2 * >1", "L 2 2 *", "L 2 2");
 }
 
 Test(program_view, a_candidate_in_a_new_term_has_to_name_itself)
 {
-    COUNTS("C 2 2", "C 3 0 *", "F 3 0");
-    COUNTS("C 2 2", "C 3 2 *", "C 3 0");
-    COUNTS("C 2 2", "C 3 2 *", "F 3 1 *", "F 3 1", "F 3 1");
-    COUNTS("C 2 2", "C 3 2 *", "C 3 2", "C 3 2");
+    EXPECT_VIEW("C 2 2", "C 3 0 *", "F 3 0");
+    EXPECT_VIEW("C 2 2", "C 3 2 *", "C 3 0");
+    EXPECT_VIEW("C 2 2", "C 3 2 *", "F 3 1 *", "F 3 1", "F 3 1");
+    EXPECT_VIEW("C 2 2", "C 3 2 *", "C 3 2", "C 3 2");
 }
 
 Test(program_view, a_vote_that_may_be_left_over_counts_only_for_its_candidate)
 {
-    COUNTS("F 1 1", "F 2 1 *", "F 2 0");
-    COUNTS("F 1 1", "F 2 1 * >1", "F 2 0 +1");
-    COUNTS("F 1 1", "F 2 1 * >1", "F 2 3", "F 2 3");
-    COUNTS("F 1 1", "F 2 1 *", "F 3 0 * >1", "F 3 0 +1");
-    COUNTS("F 1 0", "F 2 1 * >1", "F 2 0 +1");
-    COUNTS("F 1 3", "F 2 1 *", "F 2 1");
+    EXPECT_VIEW("F 1 1", "F 2 1 *", "F 2 0");
+    EXPECT_VIEW("F 1 1", "F 2 1 * >1", "F 2 0 +1");
+    EXPECT_VIEW("F 1 1", "F 2 1 * >1", "F 2 3", "F 2 3");
+    EXPECT_VIEW("F 1 1", "F 2 1 *", "F 3 0 * >1", "F 3 0 +1");
+    EXPECT_VIEW("F 1 0", "F 2 1 * >1", "F 2 0 +1");
+    EXPECT_VIEW("F 1 3", "F 2 1 *", "F 2 1");
 }
 
 Test(program_view, a_second_vote_counts_at_rest_or_once_it_has_been_sent)
 {
-    COUNTS("F 1 1", "F 1 3 *", "F 1 3 *", "F 1 1");
-    COUNTS("F 1 1", "F 1 3 * >3", "F 1 1 +3");
-    COUNTS("F 1 1", "F 1 3 * >3", "F 2 3 *", "F 2 0");
-    COUNTS("F 1 1", "F 1 3 * >3", "F 1 3 *", "F 1 3");
-    COUNTS("F 1 1", "F 1 3", "F 1 3");
+    EXPECT_VIEW("F 1 1", "F 1 3 *", "F 1 3 *", "F 1 1");
+    EXPECT_VIEW("F 1 1", "F 1 3 * >3", "F 1 1 +3");
+    EXPECT_VIEW("F 1 1", "F 1 3 * >3", "F 2 3 *", "F 2 0");
+    EXPECT_VIEW("F 1 1", "F 1 3 * >3", "F 1 3 *", "F 1 3");
+    EXPECT_VIEW("F 1 1", "F 1 3", "F 1 3");
 }
 
 Test(program_view, a_loss_of_entries_counts_at_rest)
 {
-    COUNTS("F 1 0 aaaa 2", "F 1 0 a 2 *", "F 1 0 aaaa 2");
-    COUNTS("F 1 0 aaaa 2", "F 1 0 a 2 *", "F 1 0 aaaa 2 *", "F 1 0 aaaa 2");
-    COUNTS("F 1 0 aaaa 2", "F 1 0 a 2 *", "F 1 0 a 2", "F 1 0 a 1");
-    COUNTS("L 1 2 aaaa 2", "L 1 2 aab 2 *", "L 1 2 aaaa 2");
-    COUNTS("L 1 2 aaaa 2", "L 1 2 aab 2", "L 1 2 aab 2");
+    EXPECT_VIEW("F 1 0 aaaa 2", "F 1 0 a 2 *", "F 1 0 aaaa 2");
+    EXPECT_VIEW("F 1 0 aaaa 2", "F 1 0 a 2 *", "F 1 0 aaaa 2 *",
+                "F 1 0 aaaa 2");
+    EXPECT_VIEW("F 1 0 aaaa 2", "F 1 0 a 2 *", "F 1 0 a 2", "F 1 0 a 1");
+    EXPECT_VIEW("L 1 2 aaaa 2", "L 1 2 aab 2 *", "L 1 2 aaaa 2");
+    EXPECT_VIEW("L 1 2 aaaa 2", "L 1 2 aab 2", "L 1 2 aab 2");
 }
 
 Test(program_view, entries_wait_for_their_term)
 {
-    COUNTS("F 1 0 aa 0", "F 1 0 aab 0 *", "F 1 0 aa 0");
-    COUNTS("F 1 0 aa 0", "F 1 0 aab 0 *", "F 2 0 aab 0 *", "F 2 0 aab 0");
-    COUNTS("F 1 0 aa 0", "F 1 0 aab 0", "F 1 0 aab 0");
+    EXPECT_VIEW("F 1 0 aa 0", "F 1 0 aab 0 *", "F 1 0 aa 0");
+    EXPECT_VIEW("F 1 0 aa 0", "F 1 0 aab 0 *", "F 2 0 aab 0 *", "F 2 0 aab 0");
+    EXPECT_VIEW("F 1 0 aa 0", "F 1 0 aab 0", "F 1 0 aab 0");
 }
 
 Test(program_view, a_log_that_no_node_has_counts_when_the_node_builds_on_it)
 {
-    COUNTS("F 2 0 aaa 0", "F 2 0 aaab 0 *", "F 2 0 aaa 0");
-    COUNTS("F 2 0 aaa 0", "F 2 0 aaab 0 *", "F 2 0 aaabb 0 *", "F 2 0 aaabb 0");
-    COUNTS("F 2 0 aaa 0", "F 2 0 aaab 0", "F 2 0 aaab 0");
+    EXPECT_VIEW("F 2 0 aaa 0", "F 2 0 aaab 0 *", "F 2 0 aaa 0");
+    EXPECT_VIEW("F 2 0 aaa 0", "F 2 0 aaab 0 *", "F 2 0 aaabb 0 *",
+                "F 2 0 aaabb 0");
+    EXPECT_VIEW("F 2 0 aaa 0", "F 2 0 aaab 0", "F 2 0 aaab 0");
 }
 
 Test(program_view, half_a_compaction_counts_at_rest)
 {
-    COUNTS("L 2 2 aabb 4", "L 2 2 AAbb 4 0 *", "L 2 2 aabb 4");
-    COUNTS("L 2 2 aabb 4", "L 2 2 aabb 4 4 *", "L 2 2 aabb 4");
-    COUNTS("L 2 2 aabb 4", "L 2 2 aabb 4 4 *", "L 2 2 AABBb 4 4 *",
-           "L 2 2 aabbb 4");
-    COUNTS("L 2 2 aabb 4", "L 2 2 aabb 4 4", "L 2 2 aabb???? 4");
+    EXPECT_VIEW("L 2 2 aabb 4", "L 2 2 AAbb 4 0 *", "L 2 2 aabb 4");
+    EXPECT_VIEW("L 2 2 aabb 4", "L 2 2 aabb 4 4 *", "L 2 2 aabb 4");
+    EXPECT_VIEW("L 2 2 aabb 4", "L 2 2 aabb 4 4 *", "L 2 2 AABBb 4 4 *",
+                "L 2 2 aabbb 4");
+    EXPECT_VIEW("L 2 2 aabb 4", "L 2 2 aabb 4 4", "L 2 2 aabb???? 4");
 }
 
 Test(program_view, a_leader_has_to_commit_the_entry_of_its_snapshot)
@@ -151,7 +153,7 @@ Test(program_view, a_leader_has_to_commit_the_entry_of_its_snapshot)
     static struct view_harness view;
     for (uint64_t commit = 2; commit <= 3; commit++) {
         view_begin(&view);
-        look(&view, "L 1 2 aaa 2");
+        report_state(&view, "L 1 2 aaa 2");
         view_look(&view,
                   &(struct variables){.role = SIM_LEADER,
                                       .term = 1,
@@ -168,21 +170,21 @@ Test(program_view, a_leader_has_to_commit_the_entry_of_its_snapshot)
 
 Test(program_view, entries_that_conflict_with_a_snapshot_count_at_rest)
 {
-    COUNTS("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 aaaa 2");
-    COUNTS("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 AAB 2 3 *",
-           "F 2 0 aab 3");
-    COUNTS("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 AAAa 2 3",
-           "F 2 0 aaba 3");
+    EXPECT_VIEW("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 aaaa 2");
+    EXPECT_VIEW("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 AAB 2 3 *",
+                "F 2 0 aab 3");
+    EXPECT_VIEW("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 AAAa 2 3",
+                "F 2 0 aaba 3");
 }
 
 Test(program_view, a_commit_index_waits_for_its_entries)
 {
-    COUNTS("F 2 0 aaaa 2", "F 2 0 aaaa 4 *", "F 2 0 aaaa 2");
-    COUNTS("F 2 0 aaaa 2", "F 2 0 aaaa 4", "F 2 0 aaaa 4");
-    COUNTS("F 2 0 aabb 2", "F 2 0 aabb 4 *", "F 2 0 aabb 4");
-    COUNTS("F 2 0 aa 1", "F 2 0 aa 4 *", "F 2 0 aa 1");
-    COUNTS("F 2 0 aa 1", "F 2 0 aa 4", "F 2 0 aa 2");
-    COUNTS("F 2 0 aa 1", "F 2 0 aa 0", "F 2 0 aa 0");
+    EXPECT_VIEW("F 2 0 aaaa 2", "F 2 0 aaaa 4 *", "F 2 0 aaaa 2");
+    EXPECT_VIEW("F 2 0 aaaa 2", "F 2 0 aaaa 4", "F 2 0 aaaa 4");
+    EXPECT_VIEW("F 2 0 aabb 2", "F 2 0 aabb 4 *", "F 2 0 aabb 4");
+    EXPECT_VIEW("F 2 0 aa 1", "F 2 0 aa 4 *", "F 2 0 aa 1");
+    EXPECT_VIEW("F 2 0 aa 1", "F 2 0 aa 4", "F 2 0 aa 2");
+    EXPECT_VIEW("F 2 0 aa 1", "F 2 0 aa 0", "F 2 0 aa 0");
 }
 
 Test(program_view, names_the_role_of_a_raft)

@@ -38,7 +38,7 @@ struct raft {
     char shown_log[VIEW_LOG_SIZE];
 };
 
-static uint64_t below(struct raft *raft, uint64_t end)
+static uint64_t random_below(struct raft *raft, uint64_t end)
 {
     return sim_prng_below(&raft->prng, end);
 }
@@ -93,7 +93,8 @@ static void check_log(struct raft *raft)
     memcpy(raft->shown_log, log, sizeof log);
 }
 
-static void look(struct raft *raft, bool is_unfinished, uint32_t sent_to)
+static void report_and_check(struct raft *raft, bool is_unfinished,
+                             uint32_t sent_to)
 {
     view_look(&raft->view, &raft->now, is_unfinished, sent_to);
     check_vote_and_role(raft);
@@ -105,16 +106,16 @@ static void look(struct raft *raft, bool is_unfinished, uint32_t sent_to)
 /* Ends steps in the middle of a change. A vote that is ahead of its term lasts
  * for more than one only while the thread waits for the disk under its lock,
  * because other threads must not act on it. */
-static void hold_up(struct raft *raft)
+static void end_steps_midway(struct raft *raft)
 {
     struct program_node *node = &raft->view.node;
     uint32_t given = raft->votes[raft->now.term];
-    for (uint64_t n = below(raft, 3); n > 0; n--) {
+    for (uint64_t n = random_below(raft, 3); n > 0; n--) {
         const uint32_t peers[] = {SIM_NONE, 1, 3};
         bool was_ahead = given != SIM_NONE && raft->now.vote != given &&
                          raft->view.reported.vote == raft->now.vote;
-        node->n_tickets += was_ahead || below(raft, 2) == 0;
-        look(raft, true, peers[below(raft, 3)]);
+        node->n_tickets += was_ahead || random_below(raft, 2) == 0;
+        report_and_check(raft, true, peers[random_below(raft, 3)]);
         node->n_tickets_done = node->n_tickets;
     }
 }
@@ -140,26 +141,27 @@ static void assign(struct raft *raft, enum variable variable,
      * may be filled entry by entry. */
     size_t size = to->n_dropped;
     while (now->n_dropped == to->n_dropped && now->log[size] != '\0' &&
-           now->log[size] == to->log[size] && below(raft, 8) > 0) {
+           now->log[size] == to->log[size] && random_below(raft, 8) > 0) {
         size++;
     }
     now->n_dropped = to->n_dropped;
     for (; now->snapshot.index == to->n_dropped && size < strlen(to->log) &&
-           below(raft, 2) == 0;
+           random_below(raft, 2) == 0;
          size++) {
         memset(now->log, 0, sizeof now->log);
         memcpy(now->log, to->log, size);
-        hold_up(raft);
+        end_steps_midway(raft);
     }
     memcpy(now->log, to->log, sizeof now->log);
 }
 
 /* A node raises its commit index only by a message of a term that it has. */
-static void change(struct raft *raft, const struct variables *to)
+static void assign_in_random_order(struct raft *raft,
+                                   const struct variables *to)
 {
     enum variable order[VARIABLES];
     for (size_t i = 0; i < VARIABLES; i++) {
-        size_t other = below(raft, i + 1);
+        size_t other = random_below(raft, i + 1);
         order[i] = other < i ? order[other] : (enum variable)i;
         order[other] = (enum variable)i;
     }
@@ -169,7 +171,7 @@ static void change(struct raft *raft, const struct variables *to)
             has_unshown_commit = true;
         } else {
             assign(raft, order[i], to);
-            hold_up(raft);
+            end_steps_midway(raft);
         }
     }
     assign(raft, has_unshown_commit ? COMMIT : ROLE, to);
@@ -178,7 +180,7 @@ static void change(struct raft *raft, const struct variables *to)
 static void add_entries(struct raft *raft, char *log, uint64_t term)
 {
     size_t size = strlen(log);
-    size_t count = 1 + below(raft, 3);
+    size_t count = 1 + random_below(raft, 3);
     memset(log + size, (int)('a' + term - 1), count);
     log[size + count] = '\0';
     view_add_log(&raft->view, log);
@@ -187,7 +189,7 @@ static void add_entries(struct raft *raft, char *log, uint64_t term)
 static void commit_some(struct raft *raft, struct variables *to)
 {
     size_t known = strlen(raft->view.committed);
-    size_t index = known + below(raft, strlen(to->log) - known + 1);
+    size_t index = known + random_below(raft, strlen(to->log) - known + 1);
     memcpy(raft->view.committed, to->log, index);
     to->commit = index;
 }
@@ -203,22 +205,23 @@ static void compact(struct variables *to, uint64_t index)
 
 static void give_vote(struct raft *raft, struct variables to)
 {
-    to.role = below(raft, 2) == 0 ? SIM_CANDIDATE : SIM_FOLLOWER;
-    to.vote =
-        to.role == SIM_CANDIDATE ? VIEW_SELF : 1 + 2 * (uint32_t)below(raft, 2);
+    to.role = random_below(raft, 2) == 0 ? SIM_CANDIDATE : SIM_FOLLOWER;
+    to.vote = to.role == SIM_CANDIDATE
+                  ? VIEW_SELF
+                  : 1 + 2 * (uint32_t)random_below(raft, 2);
     if (to.role == SIM_CANDIDATE || raft->votes[to.term] != SIM_NONE ||
         to.term == 0) {
-        to.term += to.role == SIM_CANDIDATE ? 1 : 1 + below(raft, 2);
+        to.term += to.role == SIM_CANDIDATE ? 1 : 1 + random_below(raft, 2);
     }
     raft->votes[to.term] = to.vote;
-    change(raft, &to);
+    assign_in_random_order(raft, &to);
     /* The step ends while the vote is saved. The thread that sends it may be so
      * late that the next change comes first. */
-    look(raft, true, SIM_NONE);
+    report_and_check(raft, true, SIM_NONE);
     if (to.role == SIM_CANDIDATE) {
-        look(raft, true, 1);
-    } else if (below(raft, 3) > 0) {
-        look(raft, true, to.vote);
+        report_and_check(raft, true, 1);
+    } else if (random_below(raft, 3) > 0) {
+        report_and_check(raft, true, to.vote);
         REQUIRE(raft, view_has_vote(&raft->view, to.term, to.vote));
     }
 }
@@ -230,14 +233,14 @@ static void follow(struct raft *raft, struct variables to)
     to.term++;
     to.vote = SIM_NONE;
     size_t least = strlen(raft->view.committed);
-    to.log[least + below(raft, strlen(to.log) - least + 1)] = '\0';
+    to.log[least + random_below(raft, strlen(to.log) - least + 1)] = '\0';
     add_entries(raft, to.log, to.term);
     commit_some(raft, &to);
-    if (below(raft, 3) == 0) {
+    if (random_below(raft, 3) == 0) {
         compact(&to, to.commit);
     }
-    change(raft, &to);
-    look(raft, true, 1);
+    assign_in_random_order(raft, &to);
+    report_and_check(raft, true, 1);
     REQUIRE(raft, strcmp(raft->shown_log, to.log) == 0);
 }
 
@@ -245,12 +248,12 @@ static void lead(struct raft *raft, struct variables to)
 {
     to.role = SIM_LEADER;
     raft->has_won[to.term] = true;
-    change(raft, &to);
+    assign_in_random_order(raft, &to);
     add_entries(raft, to.log, to.term);
-    change(raft, &to);
+    assign_in_random_order(raft, &to);
     commit_some(raft, &to);
-    change(raft, &to);
-    look(raft, true, 1);
+    assign_in_random_order(raft, &to);
+    report_and_check(raft, true, 1);
     REQUIRE(raft, raft->view.node.role == SIM_LEADER);
     REQUIRE(raft, strcmp(raft->shown_log, to.log) == 0);
 }
@@ -258,13 +261,13 @@ static void lead(struct raft *raft, struct variables to)
 static void make_change(struct raft *raft)
 {
     struct variables to = raft->now;
-    uint64_t kind = below(raft, 5);
+    uint64_t kind = random_below(raft, 5);
     if (kind < 2 && to.role != SIM_FOLLOWER) {
         lead(raft, to);
     } else if (kind == 2) {
-        compact(&to, below(raft, to.commit + 1));
-        change(raft, &to);
-        look(raft, true, SIM_NONE); /* the snapshot is saved */
+        compact(&to, random_below(raft, to.commit + 1));
+        assign_in_random_order(raft, &to);
+        report_and_check(raft, true, SIM_NONE); /* the snapshot is saved */
     } else if (kind == 3) {
         follow(raft, to);
     } else {
@@ -279,12 +282,12 @@ Test(program_view_assignments, no_order_of_a_correct_raft_is_held_against_it)
         raft = (struct raft){
             .seed = seed, .prng = sim_prng_stream(seed, SIM_STREAM_NODE, 1, 1)};
         view_begin(&raft.view);
-        raft.view.n_commands = seed % 2 == 0 ? 0 : 1 + below(&raft, 3);
+        raft.view.n_commands = seed % 2 == 0 ? 0 : 1 + random_below(&raft, 3);
         for (uint32_t i = 0; i < CHANGES_PER_SEED; i++) {
             make_change(&raft);
-            if (below(&raft, 2) == 0) {
+            if (random_below(&raft, 2) == 0) {
                 const struct program_node *node = &raft.view.node;
-                look(&raft, false, SIM_NONE);
+                report_and_check(&raft, false, SIM_NONE);
                 REQUIRE(&raft, node->role == raft.now.role);
                 REQUIRE(&raft, node->commit == raft.now.commit);
                 REQUIRE(&raft, strcmp(raft.shown_log, raft.now.log) == 0);

@@ -5,7 +5,7 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/help/pages.h"
 
-static bool takes(const struct help_page *command, const char *name)
+static bool takes_option(const struct help_page *command, const char *name)
 {
     struct option_table table;
     options_list(&table, command->options, command->name);
@@ -27,8 +27,8 @@ Test(request, is_taken_by_the_commands_that_its_rows_name)
             size_t size = strcspn(at, " ");
             snprintf(name, sizeof name, "%.*s", (int)size, at);
             const struct help_page *command = help_find(help_pages, name);
-            cr_expect(command != NULL && takes(command, row->name), "--%s: %s",
-                      row->name, name);
+            cr_expect(command != NULL && takes_option(command, row->name),
+                      "--%s: %s", row->name, name);
             at += size + (at[size] == ' ');
         }
     }
@@ -43,10 +43,10 @@ Test(request, can_pass_on_each_option_that_has_a_reach)
         if (row->forwarding != FORWARD_NEVER) {
             bool is_of_replay =
                 row->commands != NULL && strcmp(row->commands, "replay") == 0;
-            cr_expect(
-                takes(help_find(help_pages, is_of_replay ? "replay" : "run"),
-                      row->name),
-                "--%s", row->name);
+            cr_expect(takes_option(help_find(help_pages,
+                                             is_of_replay ? "replay" : "run"),
+                                   row->name),
+                      "--%s", row->name);
             cr_expect(row->type->write != NULL, "--%s", row->name);
         }
     }

@@ -195,7 +195,7 @@ Test(shrink, the_result_is_never_longer_than_the_input)
 }
 
 /* A shrinker whose control accepts a script if it has certain steps. */
-struct choosy_shrink {
+struct shrink_with_required_steps {
     struct shrink base;
     uint32_t required; /* Bit N stands for the step at N + 1 milliseconds. */
 };
@@ -215,7 +215,8 @@ static enum control_result has_required_steps(const struct shrink *self,
                                               const cJSON *scenario,
                                               uint64_t first, uint64_t last)
 {
-    uint32_t required = ((const struct choosy_shrink *)self)->required;
+    uint32_t required =
+        ((const struct shrink_with_required_steps *)self)->required;
     (void)first;
     (void)last;
     return (steps_of(scenario) & required) == required ? CONTROL_PASSES
@@ -236,7 +237,7 @@ Test(shrink, delta_debugging_leaves_exactly_the_required_steps)
             cJSON_AddItemToArray(get(scenario, "faults"), step);
             required |= sim_prng_chance(&prng, 250000) ? 1u << i : 0;
         }
-        struct choosy_shrink choosy = {
+        struct shrink_with_required_steps choosy = {
             shrinker_of(scenario, 1, &sim_raft_node_type), required};
         struct shrink *shrink = &choosy.base;
         shrink->run_control = has_required_steps;

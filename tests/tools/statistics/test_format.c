@@ -7,7 +7,7 @@
 #include "tools/command/statistics/format.h"
 
 /* Returns the thousandths of a text such as ">1,234" or "0.25". */
-static uint64_t parse(const char *text)
+static uint64_t parse_thousandths(const char *text)
 {
     char digits[32] = "";
     for (size_t n = 0; *text != '\0'; text++) {
@@ -44,11 +44,11 @@ Test(format, three_digits_are_right_and_a_lower_bound_remains_one)
     for (unsigned i = 0; i < effort(4000); i++) {
         uint64_t value =
             sim_prng_below(&prng, UINT64_C(2) << sim_prng_below(&prng, 40));
-        uint64_t rounded = parse(
+        uint64_t rounded = parse_thousandths(
             format_rounded((struct estimate){ESTIMATE_EXACT, value}).text);
-        uint64_t bound = parse(
+        uint64_t bound = parse_thousandths(
             format_rounded((struct estimate){ESTIMATE_ABOVE, value}).text);
-        cr_assert_eq(parse(format_exact(value).text), value);
+        cr_assert_eq(parse_thousandths(format_exact(value).text), value);
         cr_assert_leq(rounded > value ? rounded - value : value - rounded,
                       value / 200);
         cr_assert(bound <= value && value - bound <= value / 100);

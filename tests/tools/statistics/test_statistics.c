@@ -5,8 +5,8 @@
 #include "sim/random/prng.h"
 #include "tools/command/statistics/statistics.h"
 
-static void add(struct sample_set *samples, uint32_t run, uint64_t value,
-                bool is_censored)
+static void add_sample(struct sample_set *samples, uint32_t run, uint64_t value,
+                       bool is_censored)
 {
     sample_set_add(samples, (struct sample_origin){run, run + 1}, value, 1,
                    is_censored);
@@ -21,8 +21,9 @@ static struct summary summarize(struct sample_set *samples)
     return summary;
 }
 
-static bool is(const struct summary *summary, enum statistic statistic,
-               unsigned kind, uint64_t value)
+static bool has_estimate(const struct summary *summary,
+                         enum statistic statistic, unsigned kind,
+                         uint64_t value)
 {
     return summary->estimates[statistic].kind == kind &&
            summary->estimates[statistic].value == value;
@@ -32,13 +33,13 @@ Test(statistics, a_percentile_is_a_sample)
 {
     struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 200; i++) {
-        add(&samples, i, UINT64_C(10) * (200 - i), false);
+        add_sample(&samples, i, UINT64_C(10) * (200 - i), false);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 1000));
-    cr_expect(is(&summary, STATISTIC_P99, ESTIMATE_EXACT, 1980));
-    cr_expect(is(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 2000));
-    cr_expect(is(&summary, STATISTIC_MEAN, ESTIMATE_EXACT, 1005));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 1000));
+    cr_expect(has_estimate(&summary, STATISTIC_P99, ESTIMATE_EXACT, 1980));
+    cr_expect(has_estimate(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 2000));
+    cr_expect(has_estimate(&summary, STATISTIC_MEAN, ESTIMATE_EXACT, 1005));
     cr_expect_eq(summary.worst_seed, 1);
 }
 
@@ -46,13 +47,14 @@ Test(statistics, the_worst_may_be_the_lowest)
 {
     struct sample_set samples = {.lower_is_worse = true};
     for (uint32_t i = 0; i < 100; i++) {
-        add(&samples, i, i + 1, false);
+        add_sample(&samples, i, i + 1, false);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_P99, ESTIMATE_EXACT, 2));
-    cr_expect(is(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 1));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_EXACT, 61));
+    cr_expect(has_estimate(&summary, STATISTIC_P99, ESTIMATE_EXACT, 2));
+    cr_expect(has_estimate(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 1));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
+    cr_expect(
+        has_estimate(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_EXACT, 61));
 }
 
 /* The ranks of the exact sign test, from the binomial distribution. */
@@ -66,12 +68,13 @@ Test(statistics, one_sample_a_run_gives_the_interval_of_the_textbooks)
         unsigned kind = low > 0 ? ESTIMATE_EXACT : ESTIMATE_NONE;
         struct sample_set samples = {.lower_is_worse = false};
         for (uint32_t i = 0; i < n; i++) {
-            add(&samples, i, i + 1, false);
+            add_sample(&samples, i, i + 1, false);
         }
         struct summary summary = summarize(&samples);
-        cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, kind, low), "%u", n);
-        cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, kind,
-                     low > 0 ? n + 1 - low : 0),
+        cr_expect(has_estimate(&summary, STATISTIC_MEDIAN_LOW, kind, low), "%u",
+                  n);
+        cr_expect(has_estimate(&summary, STATISTIC_MEDIAN_HIGH, kind,
+                               low > 0 ? n + 1 - low : 0),
                   "%u", n);
     }
 }
@@ -85,34 +88,36 @@ Test(statistics, copies_within_a_run_make_the_interval_no_narrower)
     }
     struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_samples, 100000);
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_EXACT, 61));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
+    cr_expect(
+        has_estimate(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_EXACT, 61));
 }
 
 Test(statistics, the_interval_spans_a_tie_that_is_nearly_the_median)
 {
     struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 100; i++) {
-        add(&samples, i, i < 45 ? 0 : 1, false);
+        add_sample(&samples, i, i < 45 ? 0 : 1, false);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 0));
-    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 1));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 0));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 1));
 }
 
 Test(statistics, runs_that_never_recover_move_the_median_up)
 {
     struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 100; i++) {
-        add(&samples, i, i < 55 ? i + 1 : 5000, i >= 55);
+        add_sample(&samples, i, i < 55 ? i + 1 : 5000, i >= 55);
     }
     struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_censored, 45);
-    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 50));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_ABOVE, 5000));
-    cr_expect(is(&summary, STATISTIC_P99, ESTIMATE_ABOVE, 5000));
-    cr_expect(is(&summary, STATISTIC_MEAN, ESTIMATE_ABOVE, 2265));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 50));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
+    cr_expect(
+        has_estimate(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_ABOVE, 5000));
+    cr_expect(has_estimate(&summary, STATISTIC_P99, ESTIMATE_ABOVE, 5000));
+    cr_expect(has_estimate(&summary, STATISTIC_MEAN, ESTIMATE_ABOVE, 2265));
     cr_expect_eq(summary.worst_seed, 56);
 }
 
@@ -121,12 +126,12 @@ Test(statistics, a_wait_that_is_censored_early_counts_as_a_longer_one)
 {
     struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 4; i++) {
-        add(&samples, i, UINT64_C(10) * (i + 1), i == 1);
+        add_sample(&samples, i, UINT64_C(10) * (i + 1), i == 1);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 30));
-    cr_expect(is(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEAN, ESTIMATE_EXACT, 29));
+    cr_expect(has_estimate(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 30));
+    cr_expect(has_estimate(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 40));
+    cr_expect(has_estimate(&summary, STATISTIC_MEAN, ESTIMATE_EXACT, 29));
 }
 
 /* A sample is its run's level, from 0 to 1000, and up to 200 more: the median
@@ -143,7 +148,8 @@ Test(statistics, the_interval_covers_the_true_median_19_times_in_20)
             for (uint64_t n = 1 + sim_prng_below(&prng, 20); n > 0; n--) {
                 uint64_t value = level + sim_prng_below(&prng, 201);
                 uint64_t end = sim_prng_below(&prng, 1800);
-                add(&samples, run, value < end ? value : end, value > end);
+                add_sample(&samples, run, value < end ? value : end,
+                           value > end);
             }
         }
         struct summary summary = summarize(&samples);

@@ -15,7 +15,7 @@
 #define LEAVES_BEHIND SIM_CHECK_FOLLOWER_LEFT_BEHIND
 #define UNSERVED SIM_CHECK_CLIENTS_NOT_SERVED
 
-struct sketch {
+struct finding_spec {
     enum sim_check check;
     char *rule;
     uint64_t line, caller; /* of its statement; 0: none */
@@ -26,7 +26,7 @@ struct sketch {
 
 struct row {
     const char *name;
-    struct sketch findings[MAX_FINDINGS];
+    struct finding_spec findings[MAX_FINDINGS];
     const char *causes; /* for each finding, the first one with its cause */
 };
 
@@ -37,24 +37,25 @@ static void expect_row(const struct row *row)
     struct test_verdict verdict = {.findings = findings};
     char causes[MAX_FINDINGS + 1] = "";
     for (size_t i = 0; row->causes[i] != '\0'; i++) {
-        const struct sketch *sketch = &row->findings[i];
+        const struct finding_spec *finding_spec = &row->findings[i];
         struct test_finding *finding = &findings[verdict.n_findings++];
         finding->id.type = FAILURE_VIOLATION;
         snprintf(finding->id.what, sizeof finding->id.what, "%s",
-                 sim_property_name(sim_check_property(sketch->check)));
+                 sim_property_name(sim_check_property(finding_spec->check)));
         snprintf(finding->id.check, sizeof finding->id.check, "%s",
-                 sim_check_name(sketch->check));
-        finding->is_allowed = sketch->is_allowed;
-        finding->runs[0] = sketch->runs;
-        finding->example.rule = sketch->rule;
-        finding->example.run.stall = sketch->stall;
-        frames[i][0] = (struct diagnosis_frame){"a", "", .line = sketch->line};
+                 sim_check_name(finding_spec->check));
+        finding->is_allowed = finding_spec->is_allowed;
+        finding->runs[0] = finding_spec->runs;
+        finding->example.rule = finding_spec->rule;
+        finding->example.run.stall = finding_spec->stall;
+        frames[i][0] =
+            (struct diagnosis_frame){"a", "", .line = finding_spec->line};
         frames[i][1] =
-            (struct diagnosis_frame){"a", "", .line = sketch->caller};
-        finding->example.diagnosis.led_there = sketch->line > 0;
+            (struct diagnosis_frame){"a", "", .line = finding_spec->caller};
+        finding->example.diagnosis.led_there = finding_spec->line > 0;
         finding->example.diagnosis.statement.location =
             (struct diagnosis_location){"", frames[i],
-                                        sketch->caller > 0 ? 2 : 1};
+                                        finding_spec->caller > 0 ? 2 : 1};
     }
     test_find_causes(&verdict);
     for (size_t i = 0; i < verdict.n_findings; i++) {

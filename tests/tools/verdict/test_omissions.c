@@ -9,17 +9,17 @@
 
 static struct planned_test test;
 
-static void clear(void)
+static void clear_plan(void)
 {
     planned_test_clear(&test);
     test = (struct planned_test){.set.count = 0};
 }
 
-TestSuite(omissions, .fini = clear);
+TestSuite(omissions, .fini = clear_plan);
 
-static void make(struct test_target target, const char *setting)
+static void make_plan(struct test_target target, const char *setting)
 {
-    clear();
+    clear_plan();
     planned_test_make(&test, target, setting);
 }
 
@@ -40,14 +40,14 @@ static void expect_untested(const char *topic, const char *clause)
     free(text.bytes);
 }
 
-static uint64_t required_of(const char *topic)
+static uint64_t required_runs_of(const char *topic)
 {
     return test.verdict.required[topic_named(topic)];
 }
 
 Test(omissions, each_scenario_is_shipped_and_has_a_name_of_its_own)
 {
-    make(target_with(0), NULL);
+    make_plan(target_with(0), NULL);
     for (size_t i = 0; i < test.plan.count; i++) {
         const struct test_entry *entry = &test.plan.entries[i];
         const char *name = entry->scenario.name;
@@ -65,7 +65,7 @@ Test(omissions, each_topic_has_required_runs_or_a_reason)
     for (size_t i = 0; i < 3 * sizeof targets / sizeof *targets; i++) {
         struct test_target target = targets[i / 3];
         target.min_nodes = target.max_nodes = (uint64_t[]){0, 1, 3}[i % 3];
-        make(target, NULL);
+        make_plan(target, NULL);
         cr_expect_eq(test_sum(test.verdict.required), test.plan.required_runs);
         for (uint32_t topic = 0; topic < test_n_topics; topic++) {
             cr_expect(test_topics[topic].scenarios == NULL ||
@@ -78,7 +78,7 @@ Test(omissions, each_topic_has_required_runs_or_a_reason)
 
 Test(omissions, a_feature_that_the_raft_lacks_is_named)
 {
-    make(target_with(SIM_FEATURE_MEMBERS), NULL);
+    make_plan(target_with(SIM_FEATURE_MEMBERS), NULL);
     expect_omission("members", TEST_NOT_OMITTED);
     expect_omission("churn-reads", OMITTED_FOR_FEATURE);
     expect_untested("joint-consensus", "the node does not declare joint");
@@ -88,7 +88,7 @@ Test(omissions, a_feature_that_the_raft_lacks_is_named)
 
     struct test_target target = target_with(0);
     target.scope.has_own_leases = true;
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_untested("leases",
                     "a scenario cannot control the node's own leases");
 }
@@ -98,7 +98,7 @@ Test(omissions, only_supported_sizes_of_cluster_are_run)
     struct test_target target =
         target_with(SIM_FEATURE_SERVICE | SIM_FEATURE_MEMBERS);
     target.min_nodes = target.max_nodes = 3;
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_omission("second-vote", OMITTED_FOR_CLUSTER_SIZE);
     expect_omission("leads-again", OMITTED_FOR_CLUSTER_SIZE);
     expect_omission("swarm-joiners", OMITTED_FOR_CLUSTER_SIZE);
@@ -110,7 +110,7 @@ Test(omissions, only_supported_sizes_of_cluster_are_run)
                              OMITTED_FOR_CLUSTER_SIZE));
 
     target.max_nodes = 5;
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_omission("second-vote", TEST_NOT_OMITTED);
     expect_omission("swarm-joiners", TEST_NOT_OMITTED);
 }
@@ -120,7 +120,7 @@ Test(omissions, the_screen_says_of_each_topic_that_it_lost_a_size_of_cluster)
     static const char *const topics[] = {"elections", "partitions", "swarms"};
     struct test_target target = target_with(SIM_FEATURE_SERVICE);
     target.max_nodes = 3;
-    make(target, NULL);
+    make_plan(target, NULL);
     for (size_t i = 0; i < sizeof topics / sizeof *topics; i++) {
         struct sim_text text = {0};
         test.verdict.runs[topic_named(topics[i])] = 1;
@@ -137,7 +137,7 @@ Test(omissions,
 {
     struct test_target target = target_with(SIM_FEATURE_CORRUPTION);
     target.max_nodes = 1;
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_untested("corruption",
                     "the node does not run in a cluster of that size");
 }
@@ -145,18 +145,18 @@ Test(omissions,
 Test(omissions, a_swarm_is_left_out_only_if_it_is_about_what_the_raft_lacks)
 {
     struct test_target target = target_with(0);
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_omission("swarm", TEST_NOT_OMITTED);
     expect_omission("swarm-leases", OMITTED_FOR_FEATURE);
     expect_omission("swarm-transfers", OMITTED_FOR_FEATURE);
 
     target = target_with(SIM_FEATURES_ALL);
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_omission("swarm-leases", TEST_NOT_OMITTED);
     expect_omission("swarm-returns", OMITTED_FOR_WIPES);
 
     target.permits_wipes = true;
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_omission("swarm-returns", TEST_NOT_OMITTED);
 }
 
@@ -165,24 +165,24 @@ Test(omissions, a_raft_that_hides_its_state_gets_other_scenarios)
     static const char hidden[] = "it needs state that a black box hides";
     struct test_target target = target_without_state();
     target.cuts_large_values = true;
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_omission("acknowledged-unsynced", TEST_NOT_OMITTED);
     expect_omission("large-values", OMITTED_FOR_VALUE_SIZE);
     expect_untested("figure-8", hidden);
     expect_untested("snapshots", hidden);
 
     target.scope.claims_lead = true; /* It can then get admin requests. */
-    make(target, NULL);
+    make_plan(target, NULL);
     expect_untested("snapshots", "the node does not declare snapshots");
     expect_untested("joint-consensus", hidden);
 
-    make(target_with(SIM_FEATURE_FILES), NULL);
+    make_plan(target_with(SIM_FEATURE_FILES), NULL);
     expect_omission("acknowledged-unsynced", OMITTED_FOR_SHOWN_STATE);
 }
 
 Test(omissions, a_setting_leaves_out_what_it_does_not_fit)
 {
-    make(target_with(SIM_FEATURE_PRE_VOTE), "nodes=4");
+    make_plan(target_with(SIM_FEATURE_PRE_VOTE), "nodes=4");
     expect_omission("second-vote", OMITTED_FOR_SET);
     expect_omission("pre-vote", TEST_NOT_OMITTED);
     expect_omission("composed", TEST_NOT_OMITTED);
@@ -190,35 +190,35 @@ Test(omissions, a_setting_leaves_out_what_it_does_not_fit)
     cr_expect_not(strvec_has(&test.verdict.left_out, "swarm-leases"),
                   "it would not be run without the setting either");
 
-    make(target_with(SIM_FEATURE_PRE_VOTE), "raft.pre_vote=false");
+    make_plan(target_with(SIM_FEATURE_PRE_VOTE), "raft.pre_vote=false");
     expect_untested("pre-vote", "--set does not fit its scenarios");
 }
 
 Test(omissions, scripts_stand_in_for_composed_runs_that_a_setting_rules_out)
 {
-    make(target_with(0), NULL);
+    make_plan(target_with(0), NULL);
     uint64_t required = test.plan.required_runs;
-    uint64_t partitions = required_of("partitions");
+    uint64_t partitions = required_runs_of("partitions");
     expect_omission("partitions", OMITTED_FOR_COMPOSED);
-    cr_expect_gt(required_of("composed"), 0);
+    cr_expect_gt(required_runs_of("composed"), 0);
 
-    make(target_with(0), "duration=4s");
+    make_plan(target_with(0), "duration=4s");
     expect_omission("partitions", TEST_NOT_OMITTED);
-    cr_expect_eq(required_of("composed"), 0);
-    cr_expect_eq(required_of("partitions"), partitions + 2);
+    cr_expect_eq(required_runs_of("composed"), 0);
+    cr_expect_eq(required_runs_of("partitions"), partitions + 2);
     cr_expect_eq(test.plan.required_runs, required);
 
-    make(target_with(0), "nodes=2");
+    make_plan(target_with(0), "nodes=2");
     expect_omission("composed", OMITTED_FOR_SET);
     expect_omission("partitions", TEST_NOT_OMITTED);
 }
 
 Test(omissions, a_topic_keeps_a_run_that_composed_runs_would_replace)
 {
-    make(target_with(0), "nodes=4");
+    make_plan(target_with(0), "nodes=4");
     expect_omission("long-logs", OMITTED_FOR_SET);
     expect_omission("partitions", TEST_NOT_OMITTED);
-    cr_expect_eq(required_of("partitions"), 1);
+    cr_expect_eq(required_runs_of("partitions"), 1);
 }
 
 Test(omissions, each_spelling_of_a_time_rules_out_composed_runs)
@@ -226,9 +226,9 @@ Test(omissions, each_spelling_of_a_time_rules_out_composed_runs)
     static const char *const settings[] = {
         "workload.start=10ms", "/workload/start=10ms", "workload={clients:1}"};
     for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
-        make(target_with(0), settings[i]);
+        make_plan(target_with(0), settings[i]);
         expect_omission("composed", OMITTED_FOR_SET);
     }
-    make(target_with(0), "workload.clients=2");
+    make_plan(target_with(0), "workload.clients=2");
     expect_omission("composed", TEST_NOT_OMITTED);
 }

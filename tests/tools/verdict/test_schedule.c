@@ -11,18 +11,18 @@
 
 static struct planned_test test;
 
-static void make(void)
+static void make_plan(void)
 {
     planned_test_make(&test, target_with(SIM_FEATURES_ALL), NULL);
     cr_assert_leq(test.plan.count, MAX_ENTRIES);
 }
 
-static void clear(void)
+static void clear_plan(void)
 {
     planned_test_clear(&test);
 }
 
-TestSuite(schedule, .init = make, .fini = clear);
+TestSuite(schedule, .init = make_plan, .fini = clear_plan);
 
 /* How often each seed of each entry is run. */
 struct seed_counts {
@@ -30,7 +30,8 @@ struct seed_counts {
 };
 
 /* Counts the runs of a schedule, frees it, and returns their number. */
-static uint64_t count(struct seed_counts *counts, struct test_schedule schedule)
+static uint64_t count_runs(struct seed_counts *counts,
+                           struct test_schedule schedule)
 {
     uint64_t total = 0;
     for (size_t i = 0; i < schedule.count; i++) {
@@ -49,8 +50,8 @@ static uint64_t count_shard(struct seed_counts *counts, uint64_t runs,
                             uint32_t shard, uint32_t shards)
 {
     const struct test_budget budget = {runs, 1, shard, shards};
-    return count(counts, test_schedule_required(&test.plan, budget)) +
-           count(counts, test_schedule_rounds(&test.plan, budget));
+    return count_runs(counts, test_schedule_required(&test.plan, budget)) +
+           count_runs(counts, test_schedule_rounds(&test.plan, budget));
 }
 
 static size_t index_of(const char *name)

@@ -8,20 +8,20 @@
 #include "tests/tools/verdict/plans.h"
 #include "tools/command/verdict/reasons.h"
 
-static struct planned_test test, other;
+static struct planned_test test, other_test;
 
-static void clear(void)
+static void clear_tests(void)
 {
     planned_test_clear(&test);
-    planned_test_clear(&other);
-    test = other = (struct planned_test){.set.count = 0};
+    planned_test_clear(&other_test);
+    test = other_test = (struct planned_test){.set.count = 0};
 }
 
-TestSuite(verdict, .fini = clear);
+TestSuite(verdict, .fini = clear_tests);
 
 /* Returns the verdict of a shard that has made its required runs. */
-static struct test_verdict *finish(struct planned_test *of, uint32_t shard,
-                                   uint32_t shards)
+static struct test_verdict *finished_verdict(struct planned_test *of,
+                                             uint32_t shard, uint32_t shards)
 {
     struct test_target target = target_with(0);
     target.min_nodes = target.max_nodes = 3;
@@ -66,21 +66,21 @@ static void expect_undecided(enum test_undecided_reason reason)
                  reason == TEST_DECIDED ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED);
 }
 
-/* Writes the report of `test`, and reads it into `other`. */
+/* Writes the report of `test`, and reads it into `other_test`. */
 static struct test_verdict *read_back(void)
 {
     char *json = test_verdict_json(&test.verdict);
-    cr_assert(test_verdict_parse(&other.verdict, "r", json, strlen(json)));
-    char *again = test_verdict_json(&other.verdict);
+    cr_assert(test_verdict_parse(&other_test.verdict, "r", json, strlen(json)));
+    char *again = test_verdict_json(&other_test.verdict);
     cr_expect_str_eq(again, json);
     free(again);
     free(json);
-    return &other.verdict;
+    return &other_test.verdict;
 }
 
 Test(verdict, a_shard_passes_only_with_its_part_of_the_required_runs)
 {
-    struct test_verdict *verdict = finish(&test, 2, 2);
+    struct test_verdict *verdict = finished_verdict(&test, 2, 2);
     uint64_t all = test.plan.required_runs;
     expect_undecided(TEST_DECIDED);
     verdict->required_made--;
@@ -97,7 +97,7 @@ Test(verdict, a_shard_passes_only_with_its_part_of_the_required_runs)
 
 Test(verdict, a_shard_without_runs_does_not_pass)
 {
-    finish(&test, 60, 60);
+    finished_verdict(&test, 60, 60);
     expect_undecided(TEST_EMPTY_SHARD);
     expect_text(
         test_add_why_undecided,
@@ -106,7 +106,7 @@ Test(verdict, a_shard_without_runs_does_not_pass)
 
 Test(verdict, another_run_is_advised_after_an_interrupt_but_not_after_an_error)
 {
-    struct test_verdict *verdict = finish(&test, 1, 1);
+    struct test_verdict *verdict = finished_verdict(&test, 1, 1);
     verdict->is_cut_short = true;
     expect_text(test_add_why_undecided,
                 "The test was cut short. Run it again.");
@@ -118,7 +118,7 @@ Test(verdict, another_run_is_advised_after_an_interrupt_but_not_after_an_error)
 
 Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
 {
-    struct test_verdict *verdict = finish(&test, 1, 1);
+    struct test_verdict *verdict = finished_verdict(&test, 1, 1);
     test_verdict_add(verdict, deviation("churn", "churn"));
     expect_undecided(TEST_DECIDED);
     verdict->findings[0].follow_up.is_over = false;
@@ -138,19 +138,19 @@ Test(verdict, the_follow_up_of_one_shard_does_not_stand_in_for_another)
         struct test_finding second = deviation("churn", "churn");
         first.is_allowed = second.is_allowed = i / 2 == 1;
         second.follow_up.is_over = i % 2 == 1;
-        test_verdict_add(finish(&test, 1, 2), first);
-        test_verdict_add(finish(&other, 2, 2), second);
-        cr_assert(test_verdict_merge(&test.verdict, &other.verdict, "r"));
+        test_verdict_add(finished_verdict(&test, 1, 2), first);
+        test_verdict_add(finished_verdict(&other_test, 2, 2), second);
+        cr_assert(test_verdict_merge(&test.verdict, &other_test.verdict, "r"));
         cr_expect_eq(test.verdict.n_findings, 1);
         expect_undecided(second.follow_up.is_over ? TEST_DECIDED
                                                   : TEST_FOLLOW_UP_UNFINISHED);
-        clear();
+        clear_tests();
     }
 }
 
 Test(verdict, a_report_keeps_what_the_plan_left_out)
 {
-    finish(&test, 1, 1);
+    finished_verdict(&test, 1, 1);
     const struct test_verdict *verdict = read_back();
     cr_expect_eq(verdict->n_omitted, test.verdict.n_omitted);
     cr_expect(test_omits(verdict, topic_named("elections"),
@@ -182,7 +182,7 @@ Test(verdict, an_earlier_report_gives_only_the_reasons_that_it_has)
 
 Test(verdict, the_example_is_from_the_first_topic_whatever_its_name)
 {
-    struct test_verdict *verdict = finish(&test, 1, 1);
+    struct test_verdict *verdict = finished_verdict(&test, 1, 1);
     test_verdict_add(verdict, deviation("swarms", "swarm"));
     test_verdict_add(verdict, deviation("disks", "swarm-like"));
     test_verdict_add(verdict, deviation("composed", "composed"));
@@ -193,7 +193,7 @@ Test(verdict, the_example_is_from_the_first_topic_whatever_its_name)
 
 Test(verdict, a_pass_says_how_many_pairs_of_faults_it_has_reached)
 {
-    struct test_verdict *verdict = finish(&test, 1, 1);
+    struct test_verdict *verdict = finished_verdict(&test, 1, 1);
     verdict->pairs = (struct test_pairs){2, {1, 0}, .runs_for_all = 900};
     expect_text(test_add_pairs, "The search reached 1 of 4 pairs of fault "
                                 "kinds; --runs 900 tries them all.");

@@ -12,16 +12,16 @@
 struct completion {
     FILE *out;
     const struct help_page *const *pages;
-    const char *begins; /* Each offered word has to begin with this. */
+    const char *typed_prefix; /* Each offered word has to begin with this. */
     /* A shell takes this for a part of the word: "--trace-format=". */
-    char before[96];
+    char option_prefix[96];
 };
 
 static void offer(const struct completion *at, const char *word,
                   const char *meaning)
 {
-    if (strncmp(word, at->begins, strlen(at->begins)) == 0) {
-        fprintf(at->out, "%s%s\t%s\n", at->before, word, meaning);
+    if (strncmp(word, at->typed_prefix, strlen(at->typed_prefix)) == 0) {
+        fprintf(at->out, "%s%s\t%s\n", at->option_prefix, word, meaning);
     }
 }
 
@@ -38,9 +38,9 @@ static void offer_all(const struct completion *at, struct strvec names,
 /* Offers scenario keys, one level at a time: "raft.", "raft.pre_vote=". */
 static void offer_keys(const struct completion *at)
 {
-    const char *dot = strrchr(at->begins, '.');
-    int size = dot != NULL ? (int)(dot - at->begins) : 0;
-    char *above = sim_format("%.*s", size, at->begins);
+    const char *dot = strrchr(at->typed_prefix, '.');
+    int size = dot != NULL ? (int)(dot - at->typed_prefix) : 0;
+    char *above = sim_format("%.*s", size, at->typed_prefix);
     const struct sim_key *key = sim_key_find(above);
     struct sim_keys keys = {.count = 0};
     if (key != NULL) {
@@ -118,7 +118,7 @@ static void offer_operand(struct completion *at, enum help_operands operands)
     case OPERANDS_SCENARIOS:
         fputs("<json>\n", at->out);
         /* Before the first letter, a hundred names would hide the files. */
-        if (at->begins[0] != '\0') {
+        if (at->typed_prefix[0] != '\0') {
             offer_all(at, shipped_names(), "shipped scenario");
         }
         break;
@@ -134,21 +134,22 @@ static void offer_operand(struct completion *at, enum help_operands operands)
     }
 }
 
-/* Offers what may follow `before`, the word before the last. For bash, '=' is a
- * word of its own. */
+/* Offers what may follow `previous_word`, the word before the last. For bash,
+ * '=' is a word of its own. */
 static void offer_next(struct completion *at, const struct help_page *command,
-                       const char *before)
+                       const char *previous_word)
 {
     struct option_table table;
-    const char *word = at->begins;
+    const char *word = at->typed_prefix;
     size_t size = strcspn(word, "=");
     options_list(&table, command->options, command->name);
     const struct option_row *option =
-        find_option(&table, before, strlen(before));
+        find_option(&table, previous_word, strlen(previous_word));
     if (option == NULL && word[size] == '=') {
         option = find_option(&table, word, size);
-        snprintf(at->before, sizeof at->before, "%.*s", (int)size + 1, word);
-        at->begins = word + size + 1;
+        snprintf(at->option_prefix, sizeof at->option_prefix, "%.*s",
+                 (int)size + 1, word);
+        at->typed_prefix = word + size + 1;
     }
     if (option != NULL) {
         offer_values(at, option);
@@ -172,13 +173,13 @@ void help_complete(const struct help_page *overview,
         return;
     }
     const struct help_page *command = help_find(pages, words[0]);
-    const char *before = words[count - 2];
-    if (strcmp(at.begins, "=") == 0) {
-        at.begins = "";
-    } else if (strcmp(before, "=") == 0 && count > 3) {
-        before = words[count - 3];
+    const char *previous_word = words[count - 2];
+    if (strcmp(at.typed_prefix, "=") == 0) {
+        at.typed_prefix = "";
+    } else if (strcmp(previous_word, "=") == 0 && count > 3) {
+        previous_word = words[count - 3];
     }
     if (command != NULL && command->run != NULL) {
-        offer_next(&at, command, before);
+        offer_next(&at, command, previous_word);
     }
 }

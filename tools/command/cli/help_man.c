@@ -9,7 +9,7 @@
 #include <time.h>
 
 /* A term that belongs to another is indented by so much. */
-#define STEP 4u
+#define INDENT 4u
 
 /* Lines of the source are broken before a word that would end beyond this. */
 #define WIDTH 68u
@@ -86,7 +86,7 @@ static void print_heading(const char *heading, FILE *out)
     fputs("\"\n", out);
 }
 
-static void begin(const struct help_page *page, FILE *out)
+static void print_page_start(const struct help_page *page, FILE *out)
 {
     bool is_part = page->name[0] != '\0';
     fputs(".TH RAFTSIM", out);
@@ -125,7 +125,7 @@ static void print_code(const struct help_line *line, bool first, bool last,
                        FILE *out)
 {
     if (first) {
-        fprintf(out, ".RS %u\n.nf\n", STEP);
+        fprintf(out, ".RS %u\n.nf\n", INDENT);
     }
     print_line(line->term, " ", out);
     fputc('\n', out);
@@ -147,7 +147,7 @@ static void print_lines(const struct help_line *lines, FILE *out)
         size_t spaces =
             is_code(line) || line->term == NULL ? 0 : strspn(line->term, " ");
         for (; depth < spaces; depth += 2) {
-            fprintf(out, ".RS %u\n", STEP);
+            fprintf(out, ".RS %u\n", INDENT);
         }
         for (; depth > spaces; depth -= 2) {
             fputs(".RE\n", out);
@@ -168,7 +168,7 @@ static void print_lines(const struct help_line *lines, FILE *out)
 }
 
 const struct help_format help_as_man = {
-    .begin = begin,
+    .begin = print_page_start,
     .heading = print_heading,
     .lines = print_lines,
     .item = print_item,

@@ -19,8 +19,8 @@ struct entries {
     size_t count, capacity;
 };
 
-static struct entry *entry_of(struct entries *entries,
-                              const struct option_row *option)
+static struct entry *find_or_add_entry(struct entries *entries,
+                                       const struct option_row *option)
 {
     size_t at = 0;
     for (; at < entries->count; at++) {
@@ -66,7 +66,8 @@ void help_print_option_table(const struct help_page *const *pages, FILE *out)
         options_list(&table, (*pages)->options, (*pages)->name);
         for (const struct option_row *row = table.rows; row->type != NULL;
              row++) {
-            struct sim_text *commands = &entry_of(&entries, row)->commands;
+            struct sim_text *commands =
+                &find_or_add_entry(&entries, row)->commands;
             sim_text_add(commands, "%s%s", commands->size > 0 ? ", " : "",
                          (*pages)->name);
         }

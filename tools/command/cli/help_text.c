@@ -18,7 +18,7 @@ static void print_heading(const char *heading, FILE *out)
     fprintf(out, "\n%s\n", heading);
 }
 
-static void begin(const struct help_page *page, FILE *out)
+static void print_page_start(const struct help_page *page, FILE *out)
 {
     const char *gap = page->name[0] != '\0' ? " " : "";
     fprintf(out, "NAME\n    raftsim%s%s - %s\n", gap, page->name,
@@ -109,7 +109,7 @@ static void print_option(const char *term, const char *text, FILE *out)
 }
 
 const struct help_format help_as_text = {
-    .begin = begin,
+    .begin = print_page_start,
     .heading = print_heading,
     .lines = print_lines,
     .item = print_option,
@@ -119,8 +119,8 @@ const struct help_format help_as_text = {
 
 #define BRIEF_EXAMPLES 2u
 
-static void print_usual(const struct help_page *page,
-                        const struct help_line *lines, FILE *out)
+static void print_common_options(const struct help_page *page,
+                                 const struct help_line *lines, FILE *out)
 {
     struct option_table table;
     options_list(&table, page->options, page->name);
@@ -159,7 +159,7 @@ void help_print_brief(const struct help_page *page, FILE *out)
     for (; section->heading != NULL; section++) {
         if (section->heading == help_usual_options) {
             print_heading(section->heading, out);
-            print_usual(page, section->lines, out);
+            print_common_options(page, section->lines, out);
         }
     }
     print_first_examples(section[-1].lines, out);

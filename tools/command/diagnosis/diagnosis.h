@@ -127,13 +127,14 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 
 /* Prints the suspect threads, but only one of those that wait for the same
- * holder of a lock. With `all`, it also prints where the others wait. */
-void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
-                             FILE *out);
+ * holder of a lock. With `with_ordinary`, it also prints where the others wait.
+ */
+void diagnosis_print_threads(const struct diagnosis *diagnosis,
+                             bool with_ordinary, FILE *out);
 
-/* Prints up to `most` of each node's last lines. */
-void diagnosis_print_printed(const struct diagnosis *diagnosis, size_t most,
-                             FILE *out);
+/* Prints up to `max_lines` of each node's last lines. */
+void diagnosis_print_printed(const struct diagnosis *diagnosis,
+                             size_t max_lines, FILE *out);
 
 /* Frees what it owns, and leaves it empty. */
 void diagnosis_clear(struct diagnosis *diagnosis);

@@ -2,8 +2,8 @@
 #include "tools/command/diagnosis/internal.h"
 
 /* Returns the first line in the node's last step that has any, or NULL. */
-static const struct traced_event *find_lines(const struct source_trace *trace,
-                                             uint32_t node)
+static const struct traced_event *
+find_last_printed(const struct source_trace *trace, uint32_t node)
 {
     const struct traced_event *found = NULL;
     for (const struct traced_event *at = trace->items; at != trace->end; at++) {
@@ -16,7 +16,7 @@ static const struct traced_event *find_lines(const struct source_trace *trace,
 }
 
 /* Returns the node that has ended the run by a crash, or SIM_NONE. */
-static uint32_t find_crashed(const struct source_trace *trace)
+static uint32_t find_crashed_node(const struct source_trace *trace)
 {
     for (const struct traced_event *at = trace->items; at != trace->end; at++) {
         if (at->what == SIM_STATE_CHANGE_RAISE &&
@@ -31,11 +31,11 @@ void diagnosis__find_printed(struct diagnosis *diagnosis,
                              const struct source_trace *trace)
 {
     struct diagnosis_memory *memory = &diagnosis->memory;
-    uint32_t crashed = find_crashed(trace);
+    uint32_t crashed = find_crashed_node(trace);
     diagnosis->printed =
         diagnosis__new(memory, SIM_MAX_NODES, sizeof *diagnosis->printed);
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        const struct traced_event *first = find_lines(trace, node);
+        const struct traced_event *first = find_last_printed(trace, node);
         if (first == NULL || (crashed != SIM_NONE && node != crashed)) {
             continue;
         }

@@ -33,9 +33,9 @@ struct names {
 
 /* Updates the names for an item that may rename or link the file, or rename its
  * folder. Returns the restart's read of its new name, or NULL. */
-static const struct traced_event *follow(const struct search *search,
-                                         const struct traced_event *item,
-                                         struct names *names)
+static const struct traced_event *follow_rename(const struct search *search,
+                                                const struct traced_event *item,
+                                                struct names *names)
 {
     if ((item->what != TRACED_RENAME && item->what != TRACED_LINK) ||
         item->location.text[0] == '\0') {
@@ -67,7 +67,7 @@ diagnosis__find_read(const struct search *search,
     for (const struct traced_event *at = access;
          at < search->trace->end && read == NULL; at++) {
         if (at->step.node == access->step.node) {
-            read = follow(search, at, &names);
+            read = follow_rename(search, at, &names);
         }
     }
     while (names.count > 0) {

@@ -16,7 +16,7 @@
 
 /* Returns a line without tabs and without its end, to be freed. A long one is
  * cut between two characters. */
-static char *tidy(const char *line)
+static char *printable_line(const char *line)
 {
     struct sim_text text = {0};
     sim_text_put(&text, "");
@@ -49,7 +49,7 @@ struct strvec diagnosis_source_of(const char *path, uint64_t first,
          file != NULL && at <= last && getline(&line, &capacity, file) >= 0;
          at++) {
         if (at >= first) {
-            char *text = tidy(line);
+            char *text = printable_line(line);
             strvec_add(&lines, "%s", text);
             free(text);
         }

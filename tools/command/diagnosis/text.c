@@ -27,15 +27,15 @@ static void print_frame(const struct diagnosis_frame *frame, bool is_caller,
     }
 }
 
-/* Prints a location that was found, with `before` in front of its text. */
-static void print_location(const char *before,
+/* Prints a location that was found, with `prefix` in front of its text. */
+static void print_location(const char *prefix,
                            const struct diagnosis_location *location,
                            bool with_callers, FILE *out)
 {
     if (location->text == NULL) {
         return;
     }
-    char *sentence = sim_format("%s%s%s", before, location->text,
+    char *sentence = sim_format("%s%s%s", prefix, location->text,
                                 location->n_frames > 0 ? ":" : ".");
     terminal_wrap(out, sentence, INDENT, terminal_width(out));
     free(sentence);
@@ -140,13 +140,13 @@ static void print_thread(const struct diagnosis_thread *thread, FILE *out)
     free(sentence.bytes);
 }
 
-void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
-                             FILE *out)
+void diagnosis_print_threads(const struct diagnosis *diagnosis,
+                             bool with_ordinary, FILE *out)
 {
     for (size_t i = 0; i < diagnosis->n_threads; i++) {
         const struct diagnosis_thread *thread = &diagnosis->threads[i];
         bool queues = is_queued(diagnosis, thread);
-        if ((all || (thread->is_suspect && !queues)) &&
+        if ((with_ordinary || (thread->is_suspect && !queues)) &&
             !is_holder(diagnosis, thread)) {
             print_thread(thread, out);
             if (shows_holder(thread) && !queues) {
@@ -156,14 +156,16 @@ void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
     }
 }
 
-void diagnosis_print_printed(const struct diagnosis *diagnosis, size_t most,
-                             FILE *out)
+void diagnosis_print_printed(const struct diagnosis *diagnosis,
+                             size_t max_lines, FILE *out)
 {
-    for (size_t i = 0; i < diagnosis->n_printed && most > 0; i++) {
+    for (size_t i = 0; i < diagnosis->n_printed && max_lines > 0; i++) {
         const struct diagnosis_printed *printed = &diagnosis->printed[i];
         fprintf(out, "%*sNode %" PRIu32 " printed last:\n", INDENT, "",
                 printed->node);
-        for (size_t k = printed->n_lines > most ? printed->n_lines - most : 0;
+        for (size_t k = printed->n_lines > max_lines
+                            ? printed->n_lines - max_lines
+                            : 0;
              k < printed->n_lines; k++) {
             fprintf(out, "%*s%s\n", INDENT + 2, "", printed->lines[k]);
         }

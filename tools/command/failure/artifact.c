@@ -324,7 +324,7 @@ bool artifact_read(const char *path, struct artifact *artifact)
     return good;
 }
 
-const char *artifact_description(const struct artifact *artifact, char *room)
+const char *artifact_description(const struct artifact *artifact, char *buffer)
 {
     /* Of what a scenario expected, the places say more than one of the texts.
      */
@@ -332,7 +332,7 @@ const char *artifact_description(const struct artifact *artifact, char *room)
                        artifact->failure.type != FAILURE_EXPECTATION &&
                        artifact->failure.type != FAILURE_DIED;
     return has_message ? artifact->text
-                       : failure_print(&artifact->failure, room);
+                       : failure_print(&artifact->failure, buffer);
 }
 
 void artifact_prepare_replay(const struct artifact *artifact,

@@ -108,8 +108,8 @@ bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
 /* Returns the saved message. If there is none, it calls failure_print() with
- * `room`, which has FAILURE_TEXT_SIZE bytes. */
-const char *artifact_description(const struct artifact *artifact, char *room);
+ * `buffer`, which has FAILURE_TEXT_SIZE bytes. */
+const char *artifact_description(const struct artifact *artifact, char *buffer);
 
 /* Sets the options so that their next run is the saved one. */
 void artifact_prepare_replay(const struct artifact *artifact,

@@ -197,8 +197,8 @@ bool artifact_check_folder(const char *directory)
 }
 
 /* Writes the file. Returns `path`, or frees it and returns NULL. */
-static char *finish(const char *directory, struct sim_json_writer *writer,
-                    char *path)
+static char *write_file(const char *directory, struct sim_json_writer *writer,
+                        char *path)
 {
     sim_json_close_object(writer);
     char *pretty = sim_json_pretty(writer->text, writer->size);
@@ -214,9 +214,9 @@ static char *finish(const char *directory, struct sim_json_writer *writer,
 }
 
 /* Who ran what, and what went wrong. */
-static void begin(struct sim_json_writer *writer, const char *file,
-                  uint64_t seed, const struct runner_options *options,
-                  const struct failure *failure, const char *text)
+static void put_header(struct sim_json_writer *writer, const char *file,
+                       uint64_t seed, const struct runner_options *options,
+                       const struct failure *failure, const char *text)
 {
     const struct sim_options *limits = &options->simulation;
     sim_json_open_object(writer, NULL);
@@ -258,12 +258,12 @@ static void put_scenario(struct sim_json_writer *writer,
 
 /* The run once more, with its decisions and its trace; if it does not repeat,
  * for not much longer than it was. Returns its guilty step. */
-static struct root_cause record(const struct sim_scenario *scenario,
-                                const struct runner_options *options,
-                                const struct sim_result *first,
-                                struct sim_recording *recording,
-                                struct trace_tail *tail,
-                                struct sim_result *result)
+static struct root_cause record_rerun(const struct sim_scenario *scenario,
+                                      const struct runner_options *options,
+                                      const struct sim_result *first,
+                                      struct sim_recording *recording,
+                                      struct trace_tail *tail,
+                                      struct sim_result *result)
 {
     struct sim_options rerun = options->simulation;
     rerun.recording = recording;
@@ -329,14 +329,14 @@ char *artifact_save(const char *directory, const char *file,
     struct sim_json_writer writer = {.text = NULL};
     struct sim_result result;
     struct failure failure;
-    struct root_cause root_cause =
-        record(scenario, options, &outcome->result, recording, &tail, &result);
+    struct root_cause root_cause = record_rerun(
+        scenario, options, &outcome->result, recording, &tail, &result);
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
-    begin(&writer, file, seed, options, &failure,
-          !repeats ? "the run does not repeat"
-                   : failure_message(&outcome->result));
+    put_header(&writer, file, seed, options, &failure,
+               !repeats ? "the run does not repeat"
+                        : failure_message(&outcome->result));
     sim_json_put_number(&writer, "steps", result.steps);
     sim_json_put_number(&writer, "time_us", result.time_us);
     sim_json_put_hash(&writer, "hash", result.hash);
@@ -354,8 +354,8 @@ char *artifact_save(const char *directory, const char *file,
     clear_tail(&tail);
     sim_recording_free(recording);
     sim_scenario_free(scenario);
-    return finish(directory, &writer,
-                  artifact_path(directory, file, text, seed, failure.what));
+    return write_file(directory, &writer,
+                      artifact_path(directory, file, text, seed, failure.what));
 }
 
 char *artifact_save_unrecorded(const char *directory, const char *file,
@@ -367,12 +367,13 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
     struct trace_tail tail = {.base.line = add_lines};
     struct sim_json_writer writer = {.text = NULL};
     add_lines(&tail.base, last_steps, strlen(last_steps));
-    begin(&writer, file, seed, limits, failure, message);
+    put_header(&writer, file, seed, limits, failure, message);
     put_last_steps(&tail, &writer);
     put_scenario(&writer, text, seed);
     clear_tail(&tail);
-    return finish(directory, &writer,
-                  artifact_path(directory, file, text, seed, failure->what));
+    return write_file(
+        directory, &writer,
+        artifact_path(directory, file, text, seed, failure->what));
 }
 
 void artifact_add_rate(const char *path, const struct rate *rate)

@@ -15,12 +15,12 @@ static struct duplicate_group *find(struct duplicates *duplicates,
                                     const struct failure *failure)
 {
     for (size_t i = 0; i < duplicates->count; i++) {
-        struct duplicate_group *one = &duplicates->groups[i];
-        if (strcmp(one->path, path) == 0 &&
-            strcmp(failure_name(&one->failure), failure_name(failure)) == 0 &&
-            strcmp(failure_identifier(&one->failure),
+        struct duplicate_group *group = &duplicates->groups[i];
+        if (strcmp(group->path, path) == 0 &&
+            strcmp(failure_name(&group->failure), failure_name(failure)) == 0 &&
+            strcmp(failure_identifier(&group->failure),
                    failure_identifier(failure)) == 0) {
-            return one;
+            return group;
         }
     }
     return NULL;
@@ -29,30 +29,31 @@ static struct duplicate_group *find(struct duplicates *duplicates,
 uint64_t duplicates_add(struct duplicates *duplicates, const char *path,
                         const struct failure *failure, uint64_t seed)
 {
-    struct duplicate_group *one = find(duplicates, path, failure);
-    if (one == NULL) {
+    struct duplicate_group *group = find(duplicates, path, failure);
+    if (group == NULL) {
         duplicates->groups =
             sim_grow(duplicates->groups, &duplicates->capacity,
                      duplicates->count + 1, sizeof *duplicates->groups);
-        one = &duplicates->groups[duplicates->count++];
-        *one = (struct duplicate_group){
-            .path = path, .failure = *failure, .first = seed};
+        group = &duplicates->groups[duplicates->count++];
+        *group = (struct duplicate_group){
+            .path = path, .failure = *failure, .first_seed = seed};
     }
-    return ++one->count;
+    return ++group->count;
 }
 
-void duplicates_print_rest(const struct duplicates *duplicates, uint64_t most,
-                           const char *none, FILE *out)
+void duplicates_print_rest(const struct duplicates *duplicates,
+                           uint64_t max_shown, const char *skipped_action,
+                           FILE *out)
 {
     for (size_t i = 0; i < duplicates->count; i++) {
-        const struct duplicate_group *one = &duplicates->groups[i];
-        if (one->count > most) {
+        const struct duplicate_group *group = &duplicates->groups[i];
+        if (group->count > max_shown) {
             fprintf(out,
                     "%s: %s failed like seed %" PRIu64
                     "; not %s (--max-alike %" PRIu64 ")\n",
-                    input_name(one->path),
-                    sim_count(one->count - most, "more seed").text, one->first,
-                    none, most);
+                    input_name(group->path),
+                    sim_count(group->count - max_shown, "more seed").text,
+                    group->first_seed, skipped_action, max_shown);
         }
     }
 }
@@ -61,13 +62,13 @@ void duplicates_print_hint(const struct duplicates *duplicates,
                            const char *path, uint64_t runs, FILE *out)
 {
     for (size_t i = 0; i < duplicates->count && runs > 1; i++) {
-        const struct duplicate_group *one = &duplicates->groups[i];
-        if (one->count == runs && strcmp(one->path, path) == 0 &&
-            one->failure.n_unmet > 0 && one->failure.rule[0] == '\0') {
+        const struct duplicate_group *group = &duplicates->groups[i];
+        if (group->count == runs && strcmp(group->path, path) == 0 &&
+            group->failure.n_unmet > 0 && group->failure.rule[0] == '\0') {
             fprintf(out,
                     "%s: none of %" PRIu64 " seeds met %s; the expectation "
                     "itself may be wrong\n",
-                    input_name(path), runs, one->failure.kind);
+                    input_name(path), runs, group->failure.kind);
         }
     }
 }
@@ -81,7 +82,7 @@ void duplicates_clear(struct duplicates *duplicates)
 /* --- kinds of which there are enough -------------------------------------- */
 
 /* Lines, each between two newlines. */
-#define ENOUGH "RAFTSIM_ENOUGH_ALIKE"
+#define ENOUGH_VARIABLE "RAFTSIM_ENOUGH_ALIKE"
 
 /* Linux starts no process with a longer variable. A kind that does not fit only
  * costs time. */
@@ -95,11 +96,11 @@ static char *enough_line(const char *path, const struct failure *failure)
 
 void duplicates_announce_enough(const char *path, const struct failure *failure)
 {
-    const char *before = getenv(ENOUGH);
+    const char *before = getenv(ENOUGH_VARIABLE);
     char *line = enough_line(path, failure);
     char *all = sim_format("%s%s", before != NULL ? before : "", line);
     if (strlen(all) < ENOUGH_SIZE) {
-        setenv(ENOUGH, all, 1);
+        setenv(ENOUGH_VARIABLE, all, 1);
     }
     free(all);
     free(line);
@@ -107,7 +108,7 @@ void duplicates_announce_enough(const char *path, const struct failure *failure)
 
 bool duplicates_are_enough(const char *path, const struct failure *failure)
 {
-    const char *all = getenv(ENOUGH);
+    const char *all = getenv(ENOUGH_VARIABLE);
     char *line = enough_line(path, failure);
     bool found = all != NULL && strstr(all, line) != NULL;
     free(line);

@@ -15,7 +15,7 @@ struct duplicate_group {
     const char *path; /* Path of the scenario. */
     struct failure failure;
     uint64_t count;
-    uint64_t first; /* Seed of the first run that was added. */
+    uint64_t first_seed; /* Seed of the first run that was added. */
 };
 
 /* All zero is an empty list. */
@@ -28,10 +28,11 @@ struct duplicates {
 uint64_t duplicates_add(struct duplicates *duplicates, const char *path,
                         const struct failure *failure, uint64_t seed);
 
-/* Prints a line for each group with more than `most` failures. `none` says what
- * was not done with the others, such as "listed". */
-void duplicates_print_rest(const struct duplicates *duplicates, uint64_t most,
-                           const char *none, FILE *out);
+/* Prints a line for each group with more than `max_shown` failures.
+ * `skipped_action` says what was not done with the others, such as "listed". */
+void duplicates_print_rest(const struct duplicates *duplicates,
+                           uint64_t max_shown, const char *skipped_action,
+                           FILE *out);
 
 /* Prints that an expectation may be a mistake, if all of several runs of the
  * scenario missed it. Reports of the first release do not name it. */

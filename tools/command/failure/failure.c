@@ -143,7 +143,8 @@ static bool misses(const struct failure *failure, enum failure_demand demand)
     return false;
 }
 
-const char *failure_unshrinkable(const struct failure *failure, bool controlled)
+const char *failure_unshrinkable(const struct failure *failure,
+                                 bool has_control)
 {
     enum failure_type type = failure->type;
     if (type == FAILURE_NONE) {
@@ -165,7 +166,7 @@ const char *failure_unshrinkable(const struct failure *failure, bool controlled)
         return "cannot shrink this failure, because a step of the scenario "
                "that never happened cannot be told from one that was left out";
     }
-    if (!controlled && misses(failure, DEMAND_OTHER)) {
+    if (!has_control && misses(failure, DEMAND_OTHER)) {
         return "cannot shrink this failure, because any run that does less "
                "also misses the expectation; name an implementation that "
                "meets it with --control";

@@ -166,10 +166,10 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 enum exit_code failure_exit_code(enum failure_type type);
 
 /* Returns why the failure cannot be shrunk, as a literal without a full stop,
- * or NULL if it can. With `controlled`, the result has to pass on an
+ * or NULL if it can. With `has_control`, the result has to pass on an
  * implementation without the defect. */
 const char *failure_unshrinkable(const struct failure *failure,
-                                 bool controlled);
+                                 bool has_control);
 
 /* Writes "election_safety.second_leader_in_term" or "died: killed by SIGSEGV"
  * into `text`, which has FAILURE_TEXT_SIZE bytes, and returns it. */

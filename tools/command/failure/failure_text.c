@@ -12,7 +12,7 @@
 #include "tools/command/program/program.h"
 
 /* Saved failures and reports hold these texts: never change them. */
-static const char *const whats[FAILURE_VIOLATION] = {
+static const char *const type_names[FAILURE_VIOLATION] = {
     [FAILURE_NONE] = "",
     [FAILURE_EXPECTATION] = "expectation",
     [FAILURE_CONTRACT] = "contract",
@@ -23,7 +23,7 @@ static const char *const whats[FAILURE_VIOLATION] = {
 };
 
 /* How the kind of each death begins. */
-static const char *const deaths[] = {
+static const char *const death_prefixes[] = {
     [DEATH_NONE] = "",
     [DEATH_SIGNAL] = "killed by ",
     [DEATH_EXIT] = "ended with exit code ",
@@ -41,8 +41,8 @@ static bool begins_with(const char *text, const char *beginning)
     return strncmp(text, beginning, strlen(beginning)) == 0;
 }
 
-static void set(struct failure *failure, enum failure_type type,
-                const char *what, const char *check, const char *kind)
+static void init_failure(struct failure *failure, enum failure_type type,
+                         const char *what, const char *check, const char *kind)
 {
     *failure = (struct failure){
         .type = type, .is_crash = begins_with(check, PROGRAM_CRASHED)};
@@ -131,16 +131,18 @@ void failure_of(struct failure *failure, const struct sim_result *result,
     enum failure_type type =
         differs ? FAILURE_NOT_REPEATABLE : failure_type_of(result);
     if (type == FAILURE_VIOLATION) {
-        set(failure, type, sim_property_name(result->violation.property),
-            result->check, result->violation.kind);
+        init_failure(failure, type,
+                     sim_property_name(result->violation.property),
+                     result->check, result->violation.kind);
     } else if (type == FAILURE_CONTRACT) {
-        set(failure, type, whats[type],
+        init_failure(
+            failure, type, type_names[type],
             result->crash[0] == '\0'
                 ? result->check
                 : sim_phrase(PROGRAM_CRASHED ": %s", result->crash).text,
             result->contract_kind);
     } else {
-        set(failure, type, whats[type], "", "");
+        init_failure(failure, type, type_names[type], "", "");
     }
     if (type == FAILURE_EXPECTATION) {
         for (; failure->n_unmet < result->n_unmet; failure->n_unmet++) {
@@ -161,10 +163,10 @@ void failure_of_death(struct failure *failure, const struct child_end *end)
                                : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
                                : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
                                                               : DEATH_EXIT;
-    set(failure, FAILURE_DIED, whats[FAILURE_DIED], "", "");
+    init_failure(failure, FAILURE_DIED, type_names[FAILURE_DIED], "", "");
     failure->death = death;
     struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
-    sim_text_put(&kind, deaths[death]);
+    sim_text_put(&kind, death_prefixes[death]);
     if (death == DEATH_EXIT) {
         sim_text_add(&kind, "%d before its report", end->code);
     } else if (death == DEATH_SIGNAL) {
@@ -189,7 +191,7 @@ const char *failure_print(const struct failure *failure, char *text)
 static enum failure_type type_named(const char *what)
 {
     int type = FAILURE_NONE;
-    while (type < FAILURE_VIOLATION && strcmp(what, whats[type]) != 0) {
+    while (type < FAILURE_VIOLATION && strcmp(what, type_names[type]) != 0) {
         type++;
     }
     return (enum failure_type)type;
@@ -198,10 +200,12 @@ static enum failure_type type_named(const char *what)
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule)
 {
-    set(failure, type_named(what), what, check, kind);
+    init_failure(failure, type_named(what), what, check, kind);
     snprintf(failure->rule, sizeof failure->rule, "%s", rule);
-    for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++) {
-        if (failure->type == FAILURE_DIED && begins_with(kind, deaths[i])) {
+    for (size_t i = 0; i < sizeof death_prefixes / sizeof *death_prefixes;
+         i++) {
+        if (failure->type == FAILURE_DIED &&
+            begins_with(kind, death_prefixes[i])) {
             failure->death = (enum failure_death)i;
         }
     }

@@ -6,12 +6,13 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/replay.h"
 
-static void print_step(const char *label, bool has,
+static void print_step(const char *label, bool has_step,
                        const struct sim_recorded_step *step, FILE *out)
 {
     char text[SIM_RECORDED_STEP_SIZE];
     fprintf(out, "    %s  %s\n", label,
-            has ? sim_recorded_step_print(step, text) : "the end of the run");
+            has_step ? sim_recorded_step_print(step, text)
+                     : "the end of the run");
 }
 
 static void print_divergence(const struct replay *replay, FILE *out)
