@@ -1,4 +1,4 @@
-"""How long it takes to check a recorded history, with reading the file."""
+"""Benchmarks `raftsim check-history`, the linearizability check, on generated files."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from .table import number, size, spread, table, whole
 
 CLIENTS = 10
 
-# What is written: a name, keys, and how many values there are (0: each is new).
+# Each has a title, a number of keys, and a number of values (0: each value is new).
 WORKLOADS = [
     ("1,000 keys, each value written once", 1000, 0),
     ("1 key, each value written once", 1, 0),
@@ -95,7 +95,7 @@ def event(client: int, kind: str, function: str, key: int, value: str) -> str:
 
 
 def check_case(job: Job, name: str, path: str) -> runs.Case:
-    """Runs the check, which may find that the history is not linearizable."""
+    """Returns a case that checks the file, and accepts either verdict."""
     script = '"$@" >/dev/null; test $? -le 1'
     raftsim = job.bench.program("raftsim")
     command = ["sh", "-c", script, "sh", raftsim, "check-history", path]
@@ -103,7 +103,7 @@ def check_case(job: Job, name: str, path: str) -> runs.Case:
 
 
 def count_operations(path: str) -> int:
-    """Returns how many operations it has."""
+    """Returns how many operations the history file has."""
     with open(path, encoding="utf-8") as file:
         text = file.read()
     return text.count(":invoke") + text.count('"start"')

@@ -1,4 +1,4 @@
-"""Steps and runs a second of the nodes that users bring, beside another raftsim."""
+"""Benchmarks steps and runs per second with kits, the adapters that run users' Rafts."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from .table import number, table, times, whole
 
 Json = dict[str, Any]
 
-# These have only keys that every release knows, and do not follow 'raftsim test'.
+# Parts of scenarios. They use only keys that every release knows, for comparisons.
 CLUSTER = {
     "nodes": {"one_of": [5, 4, 3]},
     "workload": {"clients": 3, "rate": "60/s", "keys": 2, "sessions": False},
@@ -40,7 +40,7 @@ HEADS = ["", "steps", "steps/s", "runs per processor second"]
 
 
 def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
-    """Returns the words of --node. Each raftsim has its own template and kits."""
+    """Returns the value of --node by title, for the "own" or the "other" raftsim."""
     template = os.path.join(job.bench.folder, f"template-of-{name}.py")
     with open(template, "w", encoding="utf-8") as file:
         subprocess.run([raftsim, "help", "template"], stdout=file, check=False)
@@ -59,7 +59,7 @@ def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
 
 
 def metrics(reported: list[Json]) -> tuple[int, float, float]:
-    """Returns the figures of HEADS, each of the run in which it is best."""
+    """Returns the steps, and the best steps/s and runs per processor second."""
     results = [json.loads(line) for line in reported[0]["output"].splitlines()]
     steps = sum(result["steps"] for result in results)
     return (steps, steps * 1e9 / min(run["wall_ns"] for run in reported),
@@ -76,6 +76,7 @@ def row_of(title: str, own: list[Json], other: list[Json] | None) -> list[str]:
 
 
 def kits(job: Job) -> Section:
+    """Measures each kind of node, and compares it with `job.against` if given."""
     commands = {"own": job.bench.program("raftsim")}
     if job.against is not None:
         commands["other"] = job.against

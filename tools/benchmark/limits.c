@@ -1,17 +1,13 @@
-/* What large images and commands, narrow links and slow disks do to raft/:
- * three servers in one process, with a clock of their own, and real time only
- * for what a step takes.
+/* Benchmarks the library in raft/ with large snapshots and commands, narrow
+ * links and slow disks: three servers in one process, in virtual time.
  *
  *     limits IMAGE_KIB COMMAND_KIB MBIT_PER_S FSYNC_US
  *
- * Server 3 is away. The others elect a leader, with disks that take no time.
- * From then on they take FSYNC_US; ten commands are committed, and the leader
- * replaces its log by a snapshot. Then server 3 returns and has to catch up,
- * with further commands coming, one at a time. Messages of more than 4 KiB
- * share one connection for each pair of servers; smaller ones have another, and
- * take 0.2 ms. The settings are those that raft/raft.h suggests for a
- * datacentre. Prints a line of JSON.
- */
+ * Server 3 is absent while the others elect a leader, commit ten commands and
+ * take a snapshot. Then it returns and has to catch up during ten more
+ * commands. Disks take FSYNC_US from the election on. Messages above 4 KiB
+ * share one connection for each pair of servers; smaller ones take 0.2 ms. The
+ * settings are those of raft/raft.h for a datacentre. Prints JSON. */
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -49,7 +45,7 @@ struct held {
 
 struct server {
     struct raft_allocator allocator; /* first: resize() gets a pointer to it */
-    size_t bytes, most_bytes;        /* that the node has, and had at most */
+    size_t bytes, most_bytes;        /* allocated now, and the peak */
     struct raft *raft;
     uint64_t deadline_us, durable_write;
     uint64_t applied, commands;
@@ -213,7 +209,7 @@ static void step(struct world *world, raft_id id, struct raft_input *input)
     }
 }
 
-/* Ends a write. What waited for it leaves before the node hears of it. */
+/* Completes a write: sends the messages held for it, then notifies the node. */
 static void complete_write(struct world *world, raft_id id, uint64_t write_id)
 {
     struct server *server = &world->servers[id];
@@ -275,7 +271,7 @@ static raft_id await_leader(struct world *world)
     return leader(world);
 }
 
-/* Asks the leader until one more command is applied at server 1 or 2. */
+/* Proposes a command, again at each new leader, until that has applied one. */
 static void commit(struct world *world, const uint8_t *command, size_t size)
 {
     raft_id asked = RAFT_NONE;

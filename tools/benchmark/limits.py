@@ -1,4 +1,4 @@
-"""Large images and commands, narrow links and slow disks, at raft/ alone."""
+"""Benchmarks the raft/ library with large data, narrow links and slow disks."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from .table import number, size, spread, table
 
 MIB = 1024  # KiB
 
-# A name; KiB of the image and of a command, Mbit/s of a link, us of an fsync.
+# A title, and the arguments of limits.c: snapshot KiB, command KiB, Mbit/s, fsync us.
 CASES = [
     ("commands of 1 KiB", (MIB, 1, 1000, 1000)),
     ("an image of 1 GiB, 10 Gbit/s", (1024 * MIB, 1, 10000, 1000)),
@@ -22,7 +22,7 @@ CASES = [
 
 
 def limits(job: Job) -> Section:
-    """Measures this group of benchmarks."""
+    """Runs the program limits.c for each case, and returns the report's section."""
     program = job.bench.program("limits")
     cases = [
         runs.Case(name, [program, *map(str, options)], None, False)

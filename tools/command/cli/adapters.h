@@ -10,8 +10,8 @@
  * has it, to be freed, or NULL. */
 char *adapters_file(const char *name, const char *suffix);
 
-/* Returns the path of NAME.so, or a word with a '/' in it as it is, to be
- * freed. Returns NULL if there is no such file. */
+/* Returns the path of the adapter `word`.so, or `word` itself if it has a '/',
+ * to be freed. Returns NULL if there is no such file. */
 char *adapters_find(const char *word);
 
 /* Returns all names that --node takes, to be freed. */

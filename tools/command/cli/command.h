@@ -29,7 +29,7 @@ struct command_line {
 struct help_page;
 
 /* Parses the options that follow argv's first word, and runs the command.
- * `pages`, which NULL ends, has the commands that errors compare it with. */
+ * `pages`, which NULL ends, has all commands, for hints about their options. */
 enum exit_code command_run(const struct help_page *command,
                            const struct help_page *const *pages,
                            const char *program, int argc, char **argv);

@@ -23,7 +23,7 @@ enum file_kind {
     FILE_MEASURED_PAGE,
     FILE_VERDICT_PAGE,
     FILE_LCOV,
-    FILE_NATIVE, /* The user's description of a server, for the native kit. */
+    FILE_NATIVE, /* The user's description of a server binary to test. */
 };
 
 /* Both return a file's kind, even if an earlier release wrote it. */

@@ -6,19 +6,18 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Lists, in order and without `suffix`, the names that end with it; "" gives
+/* Sets `names` to the sorted names that end with `suffix`, without it; "" gives
  * all. Returns false and sets errno if the folder cannot be read. */
 bool folder_stems(const char *folder, const char *suffix, struct strvec *names);
 
 /* Returns whether the name ends with ".json", in small or capital letters. */
 bool folder_is_json_name(const char *name);
 
-/* Lists the files that a folder of scenarios or of saved failures
- * stands for: its regular .json files that are not hidden. */
+/* Does the same for the whole names of regular, visible .json files. */
 bool folder_json_files(const char *folder, struct strvec *names);
 
-/* Returns the path from the working folder if the file is below that, and else
- * as it is. The caller frees it. */
+/* Returns `name` relative to the working folder if it is below that, and else
+ * unchanged. The caller frees it. */
 char *folder_shorten(const char *name);
 
 #endif

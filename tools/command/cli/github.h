@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/* The runner shows no more than this for one step. */
+/* The runner shows at most this many annotations for one step. */
 #define GITHUB_MAX_ANNOTATIONS 10u
 
 /* Returns the file to which the runner wants a summary added, or NULL. */
@@ -17,9 +17,9 @@ const char *github_summary_path(void);
 void github_add_summary(const char *command, const char *text,
                         const char *details);
 
-/* Prints an "error" or a "warning" for the file `path`, which may be NULL, and
- * its `line`, which may be 0. `command` reproduces the problem. Prints nothing
- * if no runner reads the output, or if it would show no further annotation. */
+/* Prints an annotation of `level` "error" or "warning" for `path` (or NULL) and
+ * `line` (or 0). `command` reproduces the problem. Prints nothing outside
+ * GitHub Actions, or after GITHUB_MAX_ANNOTATIONS. */
 void github_annotate(const char *level, const char *path, uint64_t line,
                      const char *title, const char *problem,
                      const char *command, FILE *out);

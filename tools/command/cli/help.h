@@ -57,7 +57,7 @@ struct help_page {
     void (*verbatim)(FILE *out); /* In place of the whole page. */
     void (*brief)(FILE *out);    /* In place of what -h prints. */
     void (*markdown)(FILE *out); /* The page's table for the manual. */
-    /* One of several such tables; false, after an error, for a wrong name. */
+    /* Prints the table `name` for the manual; false if the name is unknown. */
     bool (*table)(const char *name, FILE *out);
     /* Further sections, after the first one. */
     void (*more)(const struct help_format *format, FILE *out);
@@ -75,13 +75,13 @@ struct help_format {
 extern const struct help_format help_as_text;
 extern const struct help_format help_as_man;
 
-/* Several pages share these sections. */
+/* Sections on environment variables and exit codes, which pages share. */
 extern const struct help_line help_environment[];
 extern const struct help_line help_run_exit[];
 
-/* Each command has a section with this heading, which only -h prints. Its terms
- * are names of options, such as "seed", and each text fits on the same line. -h
- * then prints the first two examples, which are in the last section. */
+/* Heading of a command's section of common options, which only -h prints. Its
+ * terms are option names, such as "seed", and each text fits on the same
+ * line. */
 extern const char help_usual_options[];
 
 /* These two lines of an example write lost.json, a scenario that fails. */
@@ -91,7 +91,8 @@ extern const char help_failing_scenario_end[];
 void help_print(const struct help_page *page, const struct help_format *format,
                 FILE *out);
 
-/* Prints what -h shows of a command, in at most 24 lines of 80 columns. */
+/* Prints what -h shows of a command, in at most 24 lines of 80 columns: usage,
+ * common options, and the first two examples of the last section. */
 void help_print_brief(const struct help_page *page, FILE *out);
 
 /* Returns the option's term, such as "-s, --seed N". */
@@ -103,14 +104,13 @@ void help_add_preset(struct sim_text *text, const struct option_row *option);
 /* Prints the options of `pages`, which NULL ends, as a Markdown table. */
 void help_print_option_table(const struct help_page *const *pages, FILE *out);
 
-/* Returns the parts of a SYNOPSIS that must not be broken, to be freed: the
- * usage's words, then "[--seed N]" for each option that the usage does not
- * mention. */
+/* Returns the unbreakable parts of a SYNOPSIS, to be freed: the usage's words,
+ * then "[--seed N]" for each option that the usage does not mention. */
 struct strvec help_usage(const struct help_page *page);
 
-/* Prints what may stand for the last of the words that follow the program's
- * name, one a line, with a tab and its meaning. A line in angle brackets stands
- * for files, which a shell completes itself: <file>, <directory>, <json>. */
+/* Prints the completions of the last of `words`, the program's arguments, one a
+ * line, with a tab and its meaning. The lines <file>, <directory> and <json>
+ * ask the shell to complete such paths itself. */
 void help_complete(const struct help_page *overview,
                    const struct help_page *const *pages, int count,
                    char *const *words, FILE *out);

@@ -13,7 +13,7 @@ struct completion {
     FILE *out;
     const struct help_page *const *pages;
     const char *typed_prefix; /* Each offered word has to begin with this. */
-    /* A shell takes this for a part of the word: "--trace-format=". */
+    /* Printed before each offered word, such as "--trace-format=". */
     char option_prefix[96];
 };
 
@@ -134,8 +134,7 @@ static void offer_operand(struct completion *at, enum help_operands operands)
     }
 }
 
-/* Offers what may follow `previous_word`, the word before the last. For bash,
- * '=' is a word of its own. */
+/* Offers the values, options or operands that may follow `previous_word`. */
 static void offer_next(struct completion *at, const struct help_page *command,
                        const char *previous_word)
 {

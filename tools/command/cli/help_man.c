@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-/* A term that belongs to another is indented by so much. */
+/* Columns by which nested terms and code are indented. */
 #define INDENT 4u
 
 /* Lines of the source are broken before a word that would end beyond this. */

@@ -7,13 +7,13 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/help.h"
 
-/* The option has the same meaning for these commands. */
+/* A row of the table: an option, and the commands in which it has this help. */
 struct entry {
     struct option_row option;
     struct sim_text commands;
 };
 
-/* They are sorted by name, and then in the order of their first commands. */
+/* The rows, sorted by name and then in the order of their first commands. */
 struct entries {
     struct entry *items;
     size_t count, capacity;

@@ -9,8 +9,7 @@
 #define WIDTH 80u
 #define INDENT 4u
 
-/* A longer term has a line of its own, so that all texts begin in one column.
- */
+/* A term of more columns than this gets a line of its own. */
 #define MAX_TERM 24u
 
 static void print_heading(const char *heading, FILE *out)
@@ -115,7 +114,7 @@ const struct help_format help_as_text = {
     .item = print_option,
 };
 
-/* --- one screen ----------------------------------------------------------- */
+/* --- the short help of -h ------------------------------------------------- */
 
 #define BRIEF_EXAMPLES 2u
 

@@ -19,26 +19,25 @@ struct input_text {
  * `seed` is as in sim_scenario_parse(). */
 struct sim_scenario *input_scenario(const char *path, const uint64_t *seed);
 
-/* These are its two halves. The first returns the bytes and a zero, to be
- * freed; or NULL and errno, after printing why. */
+/* The two halves of input_scenario(). The first returns the bytes and a zero,
+ * to be freed; or NULL and errno, after printing why. */
 char *input_read(const char *path, size_t *size);
 struct sim_scenario *input_parse(const char *path, const char *text,
                                  size_t size, const uint64_t *seed);
 
-/* Returns whether a scenario fits into a worker, and prints the limits if not.
- * A single value can take kilobytes. A NULL `text` checks only the size. */
+/* Returns whether a scenario is within these limits on size and JSON values,
+ * and prints them if not. With a NULL `text`, it checks only the size. */
 #define INPUT_SCENARIO_MIB 16u
 #define INPUT_SCENARIO_VALUES 200000u
 bool input_check_size(const char *path, const char *text, uint64_t size);
 
-/* The same as input_parse(), but hands over what is wrong instead of printing
- * it, to be freed with sim_scenario_problems_free(). */
+/* Works like input_parse(), but returns errors in `problems` instead of
+ * printing them. Free those with sim_scenario_problems_free(). */
 struct sim_scenario *
 input_parse_quietly(const char *text, size_t size, const uint64_t *seed,
                     struct sim_scenario_problems *problems);
 
-/* Prints what is wrong within a file, as above. Of many problems, it prints the
- * first ones and counts the others. */
+/* Prints the first problems as input_scenario() does, and counts the rest. */
 void input_print_problems(const char *path,
                           const struct sim_scenario_problems *problems,
                           FILE *out);

@@ -58,7 +58,7 @@ char *json_finish(struct sim_json_writer *json);
 /* Closes the outermost object, prints its line, and clears the writer. */
 void json_print_line(struct sim_json_writer *json, FILE *out);
 
-/* Makes all its strings safe to print (terminal_make_plain()). */
+/* Makes all strings in the tree safe to print (terminal_make_plain()). */
 void json_make_plain(cJSON *item);
 
 #endif

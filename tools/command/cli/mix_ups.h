@@ -1,7 +1,6 @@
-/* Explains an option that was written as for another command, or for a
- * scenario. Some spellings have two released meanings: --json takes a file or
- * none, and -t is --time or --trace. It works from the rows of options and
- * keys, so a new one needs no change here. */
+/* Explains a usage error in which an option was written as another command
+ * takes it (--json takes a file or none, and -t is --time or --trace), or a
+ * scenario's key was written as an option. It works from their tables. */
 #ifndef TOOLS_MIX_UPS_H
 #define TOOLS_MIX_UPS_H
 

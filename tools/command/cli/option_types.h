@@ -1,6 +1,6 @@
 /* The common types of options (options.h). A field that is all zero means that
  * the option was not given. Choices, seeds, sizes and shares have no `write`,
- * because no worker gets one of them. */
+ * because they are never passed to a worker process. */
 #ifndef TOOLS_OPTION_TYPES_H
 #define TOOLS_OPTION_TYPES_H
 
@@ -18,7 +18,8 @@ struct option_number {
 
 struct option_seeds {
     bool given;
-    /* Whether it is "-", for a worker that reads its batches. */
+    /* Whether the value is "-": a worker reads its seeds from standard
+     * input. */
     bool from_input;
     struct seeds range;
 };
@@ -36,7 +37,7 @@ extern const struct option_type option_seeds;  /* its struct, from "A..B" */
  * 0, bytes from 1 MiB on, and parts per million up to 100%. */
 extern const struct option_type option_duration, option_size, option_share;
 
-/* These are parts of the types above, for types that share one of them. */
+/* Callbacks of the types above, which other types can reuse. */
 bool option_read_text(const struct option_row *row, const char *text,
                       void *field);
 void option_write_text(const void *field, struct strvec *values);

@@ -29,7 +29,7 @@ struct option_type {
     /* Adds the text of each value in the field, and none if that is all zero.
      * It may be NULL if no such option leaves this process. */
     void (*write)(const void *field, struct strvec *values);
-    /* Sets a default that no text can state. It may be NULL. */
+    /* Sets a default that has to be computed. It may be NULL. */
     void (*preset)(void *field);
     /* Releases what `read` has allocated. It may be NULL. */
     void (*release)(void *field);
@@ -50,9 +50,9 @@ enum option_forwarding {
 
 /* A row is an option or a group of them. An all-zero row ends a list. */
 struct option_row {
-    const char *name;
-    char letter; /* Short form, such as 's' for -s, or 0. */
-    /* Released prefixes that a later option would make ambiguous. */
+    const char *name; /* Long form without its dashes, such as "seed". */
+    char letter;      /* Short form, such as 's' for -s, or 0. */
+    /* Prefixes of the name that stay valid although they are ambiguous. */
     const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
     const char *value; /* Its name in the help, such as "N"; NULL for a flag. */
     const struct option_type *type;
@@ -62,7 +62,7 @@ struct option_row {
     const char *const *choices; /* Words to offer, and NULL. */
     enum option_hint hint;
     enum option_forwarding forwarding;
-    /* Those that take it, as in "run sweep"; NULL: all. */
+    /* Commands that take the option, as in "run sweep"; NULL: all. */
     const char *commands;
     const char *help; /* One paragraph, to which the default is appended. */
     /* A group is not an option, but has the rows of the struct at `offset`,
@@ -106,7 +106,7 @@ struct option_use *options_scan(const struct option_table *table, int argc,
 enum options_result {
     OPTIONS_GOOD,
     OPTIONS_HELP,  /* --help was given, and what follows it is not read. */
-    OPTIONS_BRIEF, /* The same holds for -h. */
+    OPTIONS_BRIEF, /* -h was given, with the same effect. */
     OPTIONS_WRONG, /* The reason is on stderr. */
 };
 
@@ -117,11 +117,12 @@ enum options_result options_parse(const struct option_table *table, int argc,
                                   char **argv, void *values,
                                   int *first_operand);
 
-/* Does the reverse: adds the options forwarded at least this far whose fields
- * are neither zero nor preset, in the order of the rows. */
+/* Turns `values` back into `arguments`: adds each option that is forwarded at
+ * least this far, unless it is zero or its default, in the rows' order. */
 void options_write(const struct option_table *table, const void *values,
                    enum option_forwarding forwarding, struct strvec *arguments);
 
+/* Frees what options_parse() has allocated in `values`. */
 void options_release(const struct option_table *table, void *values);
 
 /* --- for types and commands ----------------------------------------------- */

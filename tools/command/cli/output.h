@@ -12,11 +12,10 @@
 /* Returns whether the path is "-". It may be NULL. */
 bool output_is_stdout(const char *path);
 
-/* Returns whether `option` ("--json") can write to `path`, and prints why if
- * not. The file has to be missing, empty, not a regular file, or of this kind
- * from any version. A NULL path is accepted. From then on, the command goes on
- * until the file is written, even if the reader of its standard output ends
- * first, as `head -1` does. */
+/* Returns whether `option` ("--json") may write to `path`, and prints why not.
+ * The path must be NULL, missing, empty, not a regular file, or of this kind.
+ * After this call, a closed standard output (`| head -1`) does not end the
+ * command before the file is written. */
 bool output_check(const char *option, const char *path, enum file_kind kind);
 
 struct output_file {

@@ -10,7 +10,7 @@
 #include "tools/command/cli/strvec.h"
 
 /* Adds the files of each operand. Returns false, after printing why, if a
- * folder cannot be read or has none; the other operands are added all the same.
+ * folder cannot be read or has none; it still adds the other operands.
  * The caller frees the list in both cases. */
 bool scenario_files_add(struct strvec *files, char **operands, int count);
 

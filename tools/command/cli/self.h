@@ -6,16 +6,13 @@
  * the file that PATH leads to, or else the name itself. The caller frees it. */
 char *self_path(const char *program);
 
-/* Returns the path of `name` in the folder of this program, to be freed. A
- * build folder has there what an installation has elsewhere. It need not
- * exist. */
+/* Returns the path of `name` in the folder of this program, to be freed. It
+ * need not exist. A build folder keeps the program's support files there. */
 char *self_sibling_path(const char *name);
 
-/* Returns the present location of an installed path such as
- * "/usr/local/share/raftsim", to be freed. If the installation was moved to
- * another prefix, the result begins with that prefix. It need not exist:
- * nothing is installed with a program that was only built, and a copy of the
- * program alone uses what is at `path`. */
+/* Returns where an installed path such as "/usr/local/share/raftsim" is now, to
+ * be freed. If the installation was moved to another prefix, the result begins
+ * with that prefix. It need not exist. */
 char *self_installed(const char *path);
 
 #endif

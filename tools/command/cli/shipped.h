@@ -27,7 +27,7 @@ struct strvec shipped_names(void);
 /* Returns those and then the names in subfolders, such as "test/churn". */
 struct strvec shipped_all_names(void);
 
-/* Returns the names of the swarms: swarm*.json, which draw all from a seed. */
+/* Returns the names of swarm*.json, whose settings and faults are random. */
 struct strvec shipped_swarms(void);
 
 /* Suggests on stderr a shipped scenario with nearly the name of `path`. */

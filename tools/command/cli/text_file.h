@@ -1,5 +1,5 @@
-/* Reads a file that a user gives to raftsim. The command and the native kit
- * both use it, so that all files have the same encodings and the same limit. */
+/* Reads a file that a user gives to raftsim. The command and its adapter for
+ * server binaries share it, so all files have the same encodings and limit. */
 #ifndef TOOLS_TEXT_FILE_H
 #define TOOLS_TEXT_FILE_H
 

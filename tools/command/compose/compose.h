@@ -17,7 +17,7 @@
 #include "sim/node.h"
 #include "sim/simulation.h"
 
-#define COMPOSE_FAULTS 3u /* in the sequence */
+#define COMPOSE_FAULTS 3u /* Number of faults in the sequence. */
 #define COMPOSE_MAX_KINDS 32u
 #define COMPOSE_MAX_PARTS 24u
 
@@ -26,16 +26,16 @@
 #define COMPOSE_DRIFT (UINT64_C(1) << 33) /* Tolerates wrong clock rates. */
 #define COMPOSE_FIVE_NODES (UINT64_C(1) << 34)
 #define COMPOSE_READS (UINT64_C(1) << 35)       /* Reads without the log. */
-#define COMPOSE_LARGE (UINT64_C(1) << 36)       /* Shows state; large values. */
-#define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* Has such a clock. */
+#define COMPOSE_LARGE (UINT64_C(1) << 36)       /* Can take large values. */
+#define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* Reads a wall clock. */
 
-/* Returns what the type declares; runner/smoke.h also tries large values. */
+/* Returns the `support` that a type of node declares. */
 uint64_t compose_support(const struct sim_node_type *type);
 
 /* Returns how many kinds of fault such a node gets. */
 uint32_t compose_n_kinds(uint64_t support);
 
-/* Returns the length of a cycle: the seeds that have all pairs of the kinds. */
+/* Returns the length of a cycle: the seeds needed for all pairs of kinds. */
 uint64_t compose_cycle(uint64_t n_kinds);
 
 /* Returns the first seed of a cycle, for any `number` from 1 on. */
@@ -53,12 +53,13 @@ struct composition {
     struct compose_part parts[COMPOSE_MAX_PARTS]; /* The steps come first. */
     uint32_t n_parts;
     uint32_t sequence; /* Index in `parts` of the sequence's first fault. */
-    uint32_t kinds[COMPOSE_FAULTS]; /* Each is below compose_n_kinds(). */
+    uint32_t kinds[COMPOSE_FAULTS]; /* Kinds of the sequence's faults. */
 };
 
+/* Composes the scenario of `seed` for a node with this `support`. */
 struct composition composition_new(uint64_t support, uint64_t seed);
 
-/* Returns whether the part took place in a run. */
+/* Returns whether the part is among `struck`, the faults that a run had. */
 bool compose_has_struck(const struct compose_part *part,
                         struct sim_struck struck);
 

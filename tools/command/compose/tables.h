@@ -1,9 +1,9 @@
-/* The tables from which compose.h draws a scenario. A defect that it misses
- * shows which row is missing here.
+/* The tables from which compose.h draws a random scenario.
  *
  * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
  * the default election timeout of 150 to 300 ms. In an action, $N stands for a
- * target, $L for the two ends of links, and $T for a strength. */
+ * target, $L for the two ends of links, and $T for a strength. A nemesis is a
+ * recurring fault, and the sequence is the scenario's three main faults. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 
@@ -11,9 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* The workload gives a run one of these aims, which a row can need like a
- * feature of the node. As in swarm testing, a run does few things often: faults
- * that keep a cluster without a leader would starve writes and reads. */
+/* Each workload has one of these aims, which a row can list in `needs`. A run
+ * keeps to one, because faults that test elections would starve clients. */
 #define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
 #define COMPOSE_FOR_READS (UINT64_C(1) << 49)
 #define COMPOSE_FOR_WRITES (UINT64_C(1) << 50)
@@ -31,10 +30,10 @@ struct compose_row {
 enum compose_kind {
     COMPOSE_ISOLATION,
     COMPOSE_PARTITION,
-    COMPOSE_CUT,
+    COMPOSE_CUT, /* Links that fail. */
     COMPOSE_DELAY,
     COMPOSE_LOSS,
-    COMPOSE_CLOG,
+    COMPOSE_CLOG, /* Links that hold messages back. */
     COMPOSE_PAUSE,
     COMPOSE_CRASH,
     COMPOSE_OUTAGE,
@@ -56,7 +55,7 @@ enum compose_span {
     COMPOSE_GROWS, /* It lasts until then, and its strength rises in steps. */
 };
 
-/* The weight of a fault only counts for a start at an event. */
+/* A fault. Its weight is used only when it is drawn for an event. */
 struct compose_fault {
     struct compose_row row;
     enum compose_kind kind;
@@ -108,8 +107,8 @@ struct compose_table {
 extern const struct compose_table compose_faults, compose_preludes,
     compose_events, compose_workloads, compose_sizes, compose_endings;
 
-/* These have plain rows. Targets and links come in two tables: by role, and
- * around "it" for a start at an event that happens to a node. */
+/* Tables of struct compose_row, for $N and $L. The "event" tables can refer to
+ * "it", the node to which the event happened. */
 extern const struct compose_table compose_targets, compose_event_targets,
     compose_links, compose_event_links;
 
@@ -120,11 +119,11 @@ extern const struct compose_table compose_targets, compose_event_targets,
 #define COMPOSE_STRENGTHS 5u
 extern const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS];
 
-/* These members of a scenario leave the settings to the run's seed. The last
- * one, "disk", is left open. */
+/* JSON members that make the settings random. The last one, the object "disk",
+ * lacks its closing brace. */
 extern const char compose_settings[];
 
-/* These nemeses ask the new and the old leader after each election. */
+/* Nemeses that write to the new leader and read from the old one. */
 extern const char compose_probes[];
 
 /* These steps let three nodes lead in turn, and read all keys from each. The

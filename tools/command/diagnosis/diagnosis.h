@@ -1,7 +1,5 @@
-/* The diagnosis of a failure names the step that is to blame, the statement in
- * the user's source that made its change, and where threads are stuck. `test`,
- * `explain` and `view` all show it, and `raftsim help explain` lists its keys.
- */
+/* The diagnosis of a failure names the guilty (blamed) step, the statement in
+ * the user's source that made its change, and where threads are stuck. */
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 
@@ -32,7 +30,7 @@ struct diagnosis_statement {
     enum sim_state_change_kind kind;
     uint64_t step; /* Step in which the statement ran. */
     bool was_lost; /* Its change was right, but a restart lost it. */
-    struct diagnosis_location decision; /* Helper that it last relied on. */
+    struct diagnosis_location decision; /* Last predicate that it called. */
     /* Previous apply, or the return before a response. */
     struct diagnosis_location earlier;
     /* Reply that it miscounted, and the helper that the sender relied on. */
@@ -52,7 +50,7 @@ struct diagnosis_thread {
     bool catches;    /* Keep catching an exception, and do not wait. */
     bool panics;     /* Have panicked, and the program has gone on. */
     bool is_stuck;   /* Have waited for a lock for too long. */
-    bool is_suspect; /* Are stuck, or the error is not the network's. */
+    bool is_suspect; /* Stuck, panicked, or catch a non-network error. */
 };
 
 /* The last lines that a node has printed. */
@@ -81,12 +79,13 @@ struct diagnosis {
     struct diagnosis_statement statement;
     struct diagnosis_thread *threads; /* Most suspect first. */
     size_t n_threads;
-    struct diagnosis_printed *printed; /* Only its node's after a crash. */
+    struct diagnosis_printed *printed; /* After a crash, only that node's. */
     size_t n_printed;
     struct diagnosis_memory memory; /* Owner of all that the fields point to. */
 };
 
-/* Returns the diagnosis of a run of runner_explain(), which it may repeat. */
+/* Returns the diagnosis of a failed run, whose `outcome` is from
+ * runner_explain(). It may repeat the run to trace the node's source. */
 struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);
@@ -119,7 +118,7 @@ bool diagnosis_is_same_line(const struct diagnosis_location *a,
 struct strvec diagnosis_source_of(const char *path, uint64_t first,
                                   uint64_t last);
 
-/* Prints in one sentence what the step did wrong, if it led there. */
+/* Prints what the guilty step did wrong, if the failure was traced to it. */
 void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
                            FILE *out);
 
@@ -127,8 +126,7 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 
 /* Prints the suspect threads, but only one of those that wait for the same
- * holder of a lock. With `with_ordinary`, it also prints where the others wait.
- */
+ * holder of a lock. With `with_ordinary`, it also prints the other threads. */
 void diagnosis_print_threads(const struct diagnosis *diagnosis,
                              bool with_ordinary, FILE *out);
 

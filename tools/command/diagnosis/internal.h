@@ -1,4 +1,4 @@
-/* The functions that the files of the diagnosis (diagnosis.h) share. */
+/* Internal interface of the code that traces a failure to the user's source. */
 #ifndef TOOLS_DIAGNOSIS_INTERNAL_H
 #define TOOLS_DIAGNOSIS_INTERNAL_H
 
@@ -21,8 +21,9 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
                             struct diagnosis_frame *frame, uint32_t before,
                             uint32_t after);
 
-/* Returns a location with the text, the item's first frames and the lines
- * around its own. A file below the working folder is named from there. */
+/* Returns a location with `text`, the event's innermost frames, and `before`
+ * and `after` lines of source. A file below the working folder gets a relative
+ * path. */
 struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
                                             const struct traced_event *item,
                                             const char *text, uint32_t before,
@@ -41,12 +42,11 @@ const struct traced_event *
 diagnosis__find_read(const struct search *search,
                      const struct traced_event *access);
 
-/* Returns the diagnosis of what was blamed and traced. */
+/* Returns the diagnosis for the simulator's `blame` and the traced events. */
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct source_trace *trace);
 
-/* The stages of diagnosis__find(). The first returns whether it found a crash.
- */
+/* The stages of diagnosis__find(). The first returns true for a crash. */
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct source_trace *trace);
 void diagnosis__find_statement(struct diagnosis *diagnosis,

@@ -36,8 +36,7 @@ static void put_frames(struct sim_json_writer *json,
     }
 }
 
-/* A decision has no callers, because they are the location that relied on it.
- */
+/* Writes where a predicate returned, without its callers. */
 static void put_decision(struct sim_json_writer *json,
                          const struct diagnosis_location *decision)
 {

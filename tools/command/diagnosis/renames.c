@@ -25,7 +25,7 @@ static const struct traced_event *find_read_of(const struct search *search,
     return NULL;
 }
 
-/* A file has had these names. One that it has lost is empty. */
+/* The paths that a file has had. A path that it has lost is "". */
 struct names {
     char *paths[MAX_NAMES];
     size_t count;

@@ -1,5 +1,4 @@
-/* This file reads the lines around a location in the source of a user's Raft.
- */
+/* Reads the lines around a location in the source of a user's Raft. */
 #define _XOPEN_SOURCE 700
 
 #include <stdlib.h>

@@ -7,12 +7,12 @@
 #include "sim/base/text.h"
 #include "tools/command/diagnosis/internal.h"
 
-/* The lines before a statement often hold the condition that led to it. */
+/* Lines of source to show around a statement, to include its condition. */
 #define LINES_BEFORE 4u
 #define LINES_BEFORE_GUILTY 16u
 #define LINES_AFTER 2u
 
-/* The guard that should have said no may be well above the return. */
+/* Lines to show above a predicate's return, where a guard may be missing. */
 #define LINES_OF_DECISION 14u
 
 static bool has_line(const struct traced_event *item)
@@ -33,9 +33,8 @@ static struct diagnosis_location location_of(struct diagnosis *diagnosis,
 
 /* --- the change ----------------------------------------------------------- */
 
-/* A half-made change may count later than its statement ran. In an earlier
- * step, only its value identifies it, and the position of a message does not.
- */
+/* Returns whether the event is this change. An event of an earlier step must
+ * have the exact value, and cannot be a send. */
 static bool is_change(const struct traced_event *item,
                       const struct sim_state_change *change, bool is_earlier)
 {
@@ -53,8 +52,8 @@ static bool is_change(const struct traced_event *item,
     return item->value == change->value || (may_differ && !is_earlier);
 }
 
-/* Returns the last item that is the change, or else the first one, in the
- * node's steps in that range. */
+/* Returns the last event (with `takes_first`, the first) that is the change, in
+ * the node's steps in that range, or NULL. */
 static const struct traced_event *
 find_change(const struct source_trace *trace, uint32_t node, uint64_t from_step,
             uint64_t until_step, const struct sim_state_change *change,
@@ -101,8 +100,7 @@ static void add_change(struct sim_text *text,
     }
 }
 
-/* Returns where a thread was held up, as the last such item before the guilty
- * one in its step says. Nothing shows that the failure needs the pause. */
+/* Returns where raftsim last preempted a thread in the step, before `at`. */
 static struct diagnosis_location find_preemption(struct diagnosis *diagnosis,
                                                  const struct traced_event *at)
 {
@@ -174,6 +172,7 @@ static const struct traced_event *add_access(const struct search *search,
     return NULL;
 }
 
+/* Adds where a lost change was written or synced, and where it was read. */
 static void add_storage(const struct search *search,
                         const struct traced_event *change)
 {
@@ -211,8 +210,8 @@ static bool is_call_of(const struct diagnosis_location *inner,
            strcmp(caller.frames->function, outer->frames->function) == 0;
 }
 
-/* Returns the last test that the item's function has left to another one. A
- * wrong condition is often there. */
+/* Returns where the last predicate that `user`'s function called has returned.
+ * A wrong condition is often there. */
 static struct diagnosis_location find_decision(struct diagnosis *diagnosis,
                                                const struct traced_event *user)
 {
@@ -248,6 +247,7 @@ static const struct traced_event *find_send(const struct traced_event *step,
     return found;
 }
 
+/* Returns the send of the reply that the blame names, or NULL. */
 static const struct traced_event *find_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
@@ -282,7 +282,7 @@ static void add_reply(const struct search *search)
     }
 }
 
-/* Makes a reply the statement, and adds the write that it did not wait for. */
+/* Blames a reply, and adds the write whose sync it did not wait for. */
 static void set_early_reply(const struct search *search,
                             const struct traced_event *send)
 {
@@ -324,9 +324,9 @@ static void add_earlier_apply(const struct search *search,
 
 /* --- a service's answer --------------------------------------------------- */
 
-/* Returns the last send of the node to itself before the answer. If the glue is
- * a client of the node's own port, that is the server's reply. Returns NULL if
- * the step has other answers, because the send may then be one of theirs. */
+/* Returns the last send of the node to itself before the answer. If the test's
+ * client code uses the node's own port, that is the reply. Returns NULL if the
+ * step has other answers, because the send may then be one of theirs. */
 static const struct traced_event *
 find_own_reply(const struct traced_event *response)
 {
@@ -347,6 +347,7 @@ find_own_reply(const struct traced_event *response)
     return found;
 }
 
+/* Blames the statement that answered a client. */
 static void set_response(const struct search *search,
                          const struct traced_event *response)
 {
@@ -376,7 +377,7 @@ static void set_response(const struct search *search,
     }
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- finding the statement ------------------------------------------------ */
 
 /* Returns the item in which the node has cleared `blame->voted` within its
  * term. It explains the loss in a restart only if a save has followed. */

@@ -9,7 +9,7 @@
 
 #define INDENT 4u
 
-/* Editors and terminals open a location that is written as FILE:LINE. */
+/* Prints FILE:LINE, which editors can open, and the frame's source lines. */
 static void print_frame(const struct diagnosis_frame *frame, bool is_caller,
                         FILE *out)
 {

@@ -6,7 +6,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/diagnosis/internal.h"
 
-/* A thread keeps catching an exception that it has caught so often. */
+/* An exception is reported once it has been caught this many times. */
 #define REPEATED_CATCHES 3u
 
 /* A group sums up items that are alike, and keeps the last of them. */
@@ -20,7 +20,7 @@ struct groups {
     size_t count, capacity;
 };
 
-/* The values that an exception quotes do not tell it from another. */
+/* Returns whether two events have the same kind, line and text up to a ':'. */
 static bool is_alike(const struct traced_event *a, const struct traced_event *b)
 {
     const char *text = a->location.text;

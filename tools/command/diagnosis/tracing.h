@@ -1,5 +1,5 @@
-/* Repeats a failed run while the nodes' programs report what the statements of
- * their source do in chosen steps. The diagnosis is made from those events. */
+/* Repeats a failed run while nodes that are child processes (programs) report
+ * what their statements do in chosen steps. The diagnosis uses those events. */
 #ifndef TOOLS_TRACING_H
 #define TOOLS_TRACING_H
 

@@ -57,8 +57,9 @@ struct artifact {
 };
 
 /* Repeats a run that failed with `outcome` to record it, and saves it in
- * `directory`, which it creates if needed. Returns the path, to be freed, or
- * NULL after printing an error on stderr. It never leaves a partial file. */
+ * `directory`, which it creates if needed. `text` is the scenario in `file`;
+ * `differs` means that the run was not reproducible. Returns the path, to be
+ * freed, or NULL after printing an error. It never leaves a partial file. */
 char *artifact_save(const char *directory, const char *file,
                     const struct input_text *text,
                     const struct runner_options *options,
@@ -81,24 +82,23 @@ void artifact_add_rate(const char *path, const struct rate *rate);
 bool artifact_check_folder(const char *directory);
 
 /* Returns DIRECTORY/NAME-SEED.json, to be freed. NAME is `file` without folders
- * and ".json", and `text` is its content. If that path holds anything but such
- * a failure of this scenario as it is now, it tries NAME-SEED-WHAT.json, then
- * NAME-SEED-WHAT-2.json and so on, so that no file is lost. */
+ * and ".json", and `text` is its content. If another file than this failure is
+ * there, it tries NAME-SEED-WHAT.json, NAME-SEED-WHAT-2.json and so on. */
 char *artifact_path(const char *directory, const char *file,
                     const struct input_text *text, uint64_t seed,
                     const char *what);
 
-/* Returns that NAME as a part of `file`, and sets `*size` to its length. */
+/* Returns the NAME of artifact_path() within `file`; `*size` is its length. */
 const char *artifact_name(const char *file, size_t *size);
 
 /* Reads a saved failure. Returns false after printing on stderr what is wrong.
- * The caller clears the artifact in both cases. */
+ * The caller calls artifact_clear() in both cases. */
 bool artifact_read(const char *path, struct artifact *artifact);
 
 /* Returns whether the text is meant as a saved failure, not as a scenario. */
 bool artifact_recognize(const struct input_text *text);
 
-/* Returns whether it is a failure of type `what` (failure/failure.h) of the
+/* Returns whether `text` is a saved failure of type `what` (failure.h) of the
  * scenario in `file`, which its seed expands to `expanded`. */
 bool artifact_matches(const struct input_text *text, const char *file,
                       const char *expanded, const char *what);
@@ -107,8 +107,8 @@ bool artifact_matches(const struct input_text *text, const char *file,
 bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
-/* Returns the saved message. If there is none, it calls failure_print() with
- * `buffer`, which has FAILURE_TEXT_SIZE bytes. */
+/* Returns the saved message. For an expectation, a death or an empty message,
+ * it returns failure_print() into `buffer`, of FAILURE_TEXT_SIZE bytes. */
 const char *artifact_description(const struct artifact *artifact, char *buffer);
 
 /* Sets the options so that their next run is the saved one. */
@@ -118,7 +118,7 @@ void artifact_prepare_replay(const struct artifact *artifact,
 /* Returns whether the node failed at its very first input. */
 bool artifact_fails_at_start(const struct artifact *artifact);
 
-/* Returns whether the file and the type both name a build, and not the same. */
+/* Returns whether both name the node's build, and the two names differ. */
 bool artifact_has_other_binary(const struct artifact *artifact,
                                const struct sim_node_type *type);
 

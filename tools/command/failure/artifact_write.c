@@ -1,3 +1,4 @@
+/* Writes saved failures, the JSON files that reproduce a run (artifact.h). */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -35,17 +36,16 @@
 #define COMPILER "gcc " __VERSION__
 #endif
 
-/* --- what happened -------------------------------------------------------- */
+/* --- the trace ------------------------------------------------------------ */
 
-/* Of a trace, the lines about the world that a fault or a nemesis caused, and
- * the last steps. */
+/* A trace sink that keeps the lines about faults, and the last lines. */
 struct trace_tail {
     struct sim_trace_sink base;
     struct sim_json_writer faults; /* items of a list */
     char *last[TRACE_STEPS * 4];   /* lines, the latest at `next` - 1 */
     size_t next;
-    const struct sim_simulation *simulation; /* once it is there */
-    uint64_t last_step; /* of the run; what comes after it is left out */
+    const struct sim_simulation *simulation; /* NULL if no run is traced */
+    uint64_t last_step; /* lines of later steps are left out */
 };
 
 static void add_line(struct trace_tail *tail, const char *line)
@@ -115,7 +115,7 @@ const char *artifact_name(const char *file, size_t *size)
     return name;
 }
 
-/* A file that is not there may hold it. */
+/* Returns whether `path` is free, or holds the same failure of this run. */
 static bool may_replace(const char *path, const char *file,
                         const struct input_text *scenario, uint64_t seed,
                         const char *what)
@@ -213,7 +213,7 @@ static char *write_file(const char *directory, struct sim_json_writer *writer,
     return path;
 }
 
-/* Who ran what, and what went wrong. */
+/* Writes the version, the run's seed, node and limits, and the failure. */
 static void put_header(struct sim_json_writer *writer, const char *file,
                        uint64_t seed, const struct runner_options *options,
                        const struct failure *failure, const char *text)
@@ -256,8 +256,8 @@ static void put_scenario(struct sim_json_writer *writer,
     free(expanded);
 }
 
-/* The run once more, with its decisions and its trace; if it does not repeat,
- * for not much longer than it was. Returns its guilty step. */
+/* Repeats the run to record its decisions and its trace, for at most 1,000
+ * steps more than the `first` time. Returns its root cause. */
 static struct root_cause record_rerun(const struct sim_scenario *scenario,
                                       const struct runner_options *options,
                                       const struct sim_result *first,
@@ -301,8 +301,8 @@ static void put_root_cause(struct sim_json_writer *writer,
     sim_json_close_object(writer);
 }
 
-/* More than could be read back is left out: the run is then repeated from its
- * seed. (Printed for people, they take up to a third more.) */
+/* Writes the decisions, unless they are too long to be read back. The run is
+ * then repeated from its seed. */
 static void put_decisions(struct sim_json_writer *writer,
                           const struct sim_recording *recording)
 {

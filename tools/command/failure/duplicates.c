@@ -79,9 +79,9 @@ void duplicates_clear(struct duplicates *duplicates)
     *duplicates = (struct duplicates){0};
 }
 
-/* --- kinds of which there are enough -------------------------------------- */
+/* --- groups that need no more saved runs ---------------------------------- */
 
-/* Lines, each between two newlines. */
+/* The variable has a line for each such group, between two newlines. */
 #define ENOUGH_VARIABLE "RAFTSIM_ENOUGH_ALIKE"
 
 /* Linux starts no process with a longer variable. A kind that does not fit only

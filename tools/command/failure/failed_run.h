@@ -1,5 +1,6 @@
-/* The summary of a run that was not as expected, which outlives the run.
- * Workers send it, and the reports of `sweep`, `test` and `measure` hold it. */
+/* The summary of a run that was not as expected, which outlives the run. Worker
+ * processes send it, and reports hold it. A death is a run whose process
+ * ended. */
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
@@ -11,7 +12,7 @@
 /* A hash has 16 hexadecimal digits and a zero byte. */
 #define RUN_HASH_SIZE 17u
 
-/* When a rule was first broken, and by which node. */
+/* When a rule of Raft was first broken, and by which node. */
 struct rule_violation {
     char rule[FAILURE_WHAT_SIZE];
     uint64_t time_us;
@@ -23,13 +24,13 @@ struct failed_run {
     struct failure id; /* A hang counts as a death: see failure_is_hang(). */
     uint64_t seed, steps;
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
-    char draws[DRAWS_SIZE];   /* See struct run_request. */
+    char draws[DRAWS_SIZE];   /* Value of --draws (draws.h), or "". */
     int exit_code;            /* Exit code of the worker, after DEATH_EXIT. */
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
-    enum sim_stall_kind stall;
-    char *problem;    /* One line: "... was violated in step 8". */
-    char *headline;   /* Short title of a violation. */
+    enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
+    char *problem;             /* One line: "... was violated in step 8". */
+    char *headline;            /* Short title of a violation. */
     char *detail;     /* Paragraph of the checker, or how two runs differ. */
     char *unmet;      /* Last unmet expectation; a broken rule is last. */
     char *last_steps; /* Lines of the trace before a death. */
@@ -50,9 +51,9 @@ void failed_run_set(char **field, char *text);
 bool failed_run_same_end(const struct failed_run *a,
                          const struct failed_run *b);
 
-/* Joins two runs that ended in the same way. Their texts may differ between
- * machines, such as in the path of the command, so it keeps the lesser of each:
- * the order of joining does not matter. */
+/* Merges `other`, which ended in the same way, into `run`. Of texts that differ
+ * between machines, it keeps the one that sorts first, so order is
+ * irrelevant. */
 void failed_run_join(struct failed_run *run, const struct failed_run *other);
 
 /* Saves what is known of the run in the request's folder of failures, for when
@@ -62,8 +63,8 @@ char *failed_run_save(const struct failed_run *run,
                       const struct run_request *request, const char *path,
                       const struct input_text *text);
 
-/* Returns FOLDER/NAME + `ending`, with the name of its saved file. The caller
- * frees it. */
+/* Returns FOLDER/NAME + `ending`, to be freed. NAME is the base name of
+ * `run->saved`, which must be set. */
 char *failed_run_path_in(const struct failed_run *run, const char *folder,
                          const char *ending);
 

@@ -11,19 +11,16 @@
  *   "not_repeatable"           (none)
  *   "died"                     how the process ended: "killed by SIGSEGV"
  *
- * The first two have the identifier of the check as well, and are compared by
- * it. A failure which that release saved does not have one: it is compared by
- * its kind, which is why new failures still come with that. No kind depends on
- * the words of a message.
+ * The first two also have the identifier of their check, and are compared by
+ * it. Files of the first release lack it, and are compared by kind. No kind
+ * depends on the words of a message.
  *
- * The check of a program that crashed is "contract.program_crashed: " and what
- * tells that crash from others. Earlier revisions saved it as
- * "contract.step_refused_input", which therefore matches every crash. So does
- * any other name that a release had for a failure: see failure.c.
+ * A program is a node that runs as a child process. The check of its crash is
+ * "contract.program_crashed: " and the crash's signature. In older files it is
+ * "contract.step_refused_input", which matches every crash (see failure.c).
  *
- * An expectation with "/expect/keeps_rules" among its pointers also has the
- * name of the rule that was broken. One that was saved without it matches every
- * rule.
+ * An unmet "/expect/keeps_rules" also names the rule of Raft that was broken.
+ * If a file lacks that name, the failure matches every rule.
  */
 #ifndef TOOLS_FAILURE_H
 #define TOOLS_FAILURE_H
@@ -43,12 +40,12 @@
 
 enum failure_type {
     FAILURE_NONE,
-    FAILURE_EXPECTATION,
-    FAILURE_CONTRACT,
+    FAILURE_EXPECTATION, /* The scenario's "expect" was not met. */
+    FAILURE_CONTRACT,    /* A node misused the simulator's interface. */
     FAILURE_STEP_LIMIT,
     FAILURE_TIME_LIMIT,
     FAILURE_NOT_REPEATABLE,
-    FAILURE_DIED,
+    FAILURE_DIED,      /* The process of the run ended early. */
     FAILURE_VIOLATION, /* A property was violated. */
 };
 
@@ -80,9 +77,8 @@ struct failure_expectation {
     char within[32]; /* JSON pointer below the key ("/0"), or to a step. */
 };
 
-/* Code decides by the enums, the flags and `unmet`. The texts are what files
- * and reports hold. They are only compared or printed as a whole, and only
- * failure_text.c makes them or takes them apart. */
+/* Decide by the enums, the flags and `unmet`. The texts are for files and
+ * reports, and only failure_text.c makes or parses them. */
 struct failure {
     enum failure_type type;
     enum failure_death death;
@@ -93,14 +89,15 @@ struct failure {
     char kind[FAILURE_KIND_SIZE];
     char rule[FAILURE_WHAT_SIZE];
     bool is_crash;         /* The node is a program, and has crashed. */
-    bool may_be_any_crash; /* A program ended the run for no known error. */
+    bool may_be_any_crash; /* From an old file; equals every crash. */
     struct failure_expectation unmet[SIM_MAX_UNMET];
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
 };
 
 enum failure_type failure_type_of(const struct sim_result *result);
 
-/* Describes a run that has ended. An interrupted run is not a failure. */
+/* Describes a run that has ended. An interrupted run is not a failure. With
+ * `differs`, a repetition was different, which gives FAILURE_NOT_REPEATABLE. */
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs);
 
@@ -115,8 +112,7 @@ bool failure_is_hang(const struct failure *failure);
  * else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);
 
-/* Returns the run's own sentence on the failure, or "". It is valid as long as
- * the result. */
+/* Returns the failure's message, which `result` owns, or "". */
 const char *failure_message(const struct sim_result *result);
 
 /* Returns whether the same thing went wrong, as far as is known. An empty
@@ -138,7 +134,7 @@ const char *failure_check_name(const struct failure *failure);
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names);
 
-/* Adds the remark of a run that ended with an allowed failure. */
+/* Adds a note to the run's report that --allow has waived this failure. */
 void failure_remark_allowed(const struct failure *failure,
                             struct sim_remarks *remarks);
 
@@ -151,23 +147,24 @@ void failure_read(struct failure *failure, const char *what, const char *check,
 void failure_read_identifier(struct failure *failure, const char *what,
                              const char *identifier, const char *rule);
 
-/* Reads the message of a failure that an earlier release saved. Those named a
- * crash after any line with "rror" in it, so it matches every crash. */
+/* Sets `may_be_any_crash` if the saved message shows that the file's name for a
+ * crash is unreliable: older releases took it from any line with "rror". */
 void failure_read_old_message(struct failure *failure, const char *message);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
 struct sim_phrase
 failure_pointer(const struct failure_expectation *expectation);
 
-/* Notes that the window at `from` in /expect/during is now at `to`. */
+/* Updates the failure after item `from` of /expect/during has moved to `to`. */
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 
 /* Returns the exit code that `raftsim run` has for such a failure. */
 enum exit_code failure_exit_code(enum failure_type type);
 
 /* Returns why the failure cannot be shrunk, as a literal without a full stop,
- * or NULL if it can. With `has_control`, the result has to pass on an
- * implementation without the defect. */
+ * or NULL if it can. With `has_control`, a correct Raft (--control) has to pass
+ * the shrunk scenario.
+ */
 const char *failure_unshrinkable(const struct failure *failure,
                                  bool has_control);
 

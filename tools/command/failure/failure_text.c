@@ -225,8 +225,7 @@ void failure_read_identifier(struct failure *failure, const char *what,
                  is_check ? "" : identifier, rule);
 }
 
-/* Reads a message such as "node 1: the program ended with exit code 1: LINE".
- */
+/* Reads a message like "node 1: the program ended with exit code 1: LINE". */
 void failure_read_old_message(struct failure *failure, const char *message)
 {
     const char *end = strstr(message, "the program ");

@@ -21,10 +21,9 @@ struct inevitability {
     uint64_t always_us; /* Time from which all runs fail. */
 };
 
-/* Searches for about `steps` steps, counted over all runs, so the result does
- * not depend on wall-clock time. `options` are those of the run, which has
- * failed as `result` says; they have its recording if it was saved with one. An
- * interrupt ends the search, and leaves `count` at 0. */
+/* Fills `inevitability`, with a budget of about `steps` steps for all runs, so
+ * wall-clock time has no effect. `options` (with any recording) and `result`
+ * are those of the failed run. An interrupt leaves `count` at 0. */
 void inevitability_find(const struct sim_scenario *scenario,
                         const struct sim_options *options,
                         const struct sim_result *result, uint64_t steps,

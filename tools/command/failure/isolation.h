@@ -8,22 +8,23 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/failure/artifact.h"
 
-/* The child's work. Derive from it to add context. */
+/* The child's work. Embed it as the first member of a struct to add context. */
 struct isolated_work {
     enum exit_code (*run)(struct isolated_work *self);
 };
 
-/* Returns whether runs need a child process. Those of an adapter do, unless a
- * sweep or a debugger is waiting to see this process end. */
+/* Returns whether runs need a child process. Those of a Raft in a shared object
+ * do, except in a worker process, under a debugger, or with threads. */
 bool isolation_is_needed(const struct runner_options *options);
 
-/* Returns whether runs of a saved failure's scenario need one. */
+/* Returns the same, but always true for a saved failure that was a death. */
 bool isolation_is_needed_for(const struct artifact *artifact,
                              const struct runner_options *options);
 
+/* How and where the process of a run ended early. */
 struct death {
     struct failure failure;
-    struct sim_whereabouts at; /* step 0: not known */
+    struct sim_whereabouts at; /* Node, step and time; step 0: unknown. */
 };
 
 /* Runs the work in a child. Returns true and sets `*code` if it came to its

@@ -1,7 +1,6 @@
-/* The version of the machine that raftsim simulates under a kit: its streams,
- * files and clocks. A run behind a kit repeats only on the same version, so
- * saved failures and shrunk scenarios record it. All other runs repeat on any.
- */
+/* The version of the streams, files and clocks that raftsim simulates for kits,
+ * the adapters that run Rafts of one language as nodes. Their runs repeat only
+ * on the same version, so saved failures and shrunk scenarios record it. */
 #ifndef TOOLS_MACHINE_H
 #define TOOLS_MACHINE_H
 
@@ -12,8 +11,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 
-/* Raise it for a release in which runs behind a kit get other hashes. Files of
- * the first version do not have the number. */
+/* Raise it when runs with a kit get other hashes. Version 1 wrote no number. */
 #define MACHINE_VERSION 5u
 
 /* Returns whether a run of this type may differ from the one in a file because
@@ -24,8 +22,8 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const struct sim_scenario *scenario)
 {
     /* Version 4 differs from 3 only in the service that raftsim plays for a
-     * lab. Version 5 differs from 4 in the Go kit's draws, and in where the
-     * Python kit holds threads. No other kit declares both keys. */
+     * course's lab. Version 5 differs from 4 in the Go kit's draws, and in
+     * where the Python kit holds threads. No other kit declares both keys. */
     bool preempts_python = scenario->preempts && type != NULL &&
                            program_declared(type).watches &&
                            program_declared(type).debugs;

@@ -1,17 +1,16 @@
-/* How often a saved failure came with other seeds of its scenario, measured
- * before the code is changed. It can show a fix whose run diverges.
- *
- * The scenario is the saved one. A shrunk one would fail more often, but it
- * has exact times, which a change that only moves the defect also misses. */
+/* The rate of a saved failure: how often other seeds of its scenario had it
+ * before the code was changed. If enough seeds pass afterwards, it is fixed. A
+ * shrunk scenario is not used, because its exact times miss a defect that a
+ * change has only moved. */
 #ifndef TOOLS_RATE_H
 #define TOOLS_RATE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A rate needs at least RATE_MIN_FAILED failures, and a search that would have
- * had RATE_EXPECTED at that rate. Whatever the true rate, a defect that keeps
- * it then escapes less than once in 1,000 times. */
+/* A rate is usable from RATE_MIN_FAILED failures on. So many runs must then
+ * pass that RATE_EXPECTED failures were to be expected among them. A defect
+ * that keeps its true rate escapes that less than once in 1,000 times. */
 #define RATE_MIN_FAILED 3u
 #define RATE_EXPECTED 20u
 
@@ -22,8 +21,11 @@
 struct rate {
     uint64_t runs;
     uint64_t failed; /* Runs with the same failure, or its broken rule. */
-    uint64_t steps, nemeses; /* Bits of the faults in all such runs. */
-    uint64_t timeouts_us;    /* Sum of the node's two election timeouts. */
+    /* Bits of the scripted and of the recurring faults that all those failed
+     * runs had, as in struct sim_struck. */
+    uint64_t steps, nemeses;
+    /* Sum of the node's own shortest and longest election timeouts, or 0. */
+    uint64_t timeouts_us;
 };
 
 /* Returns how many runs have to pass, or 0 if the rate shows nothing. */
@@ -36,9 +38,9 @@ static inline uint64_t rate_runs_needed(const struct rate *rate)
     return (RATE_EXPECTED * rate->runs + rate->failed - 1) / rate->failed;
 }
 
-/* Returns whether a search rules out the rate. Each of its `others`, a run that
- * violated another property, may be the same defect in another form. So it
- * takes as many passing runs again, which keeps the chance of an escape. */
+/* Returns whether `passed` runs are enough to rule out the rate. `others`
+ * counts runs that violated another property. Each may be the same defect in
+ * another form, so each requires as many passing runs again. */
 static inline bool rate_is_gone(const struct rate *rate, uint64_t passed,
                                 uint64_t others)
 {

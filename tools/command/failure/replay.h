@@ -24,13 +24,13 @@ struct replay_search {
 
 struct replay {
     enum replay_end end;
-    struct failure failure; /* Failure of the replay, if any. */
-    bool has_recording;     /* The file has decisions to follow. */
-    struct sim_parting divergence;
-    struct root_cause root_cause; /* The file's, if its rule is checked. */
-    uint64_t violation_step;      /* First step to break that rule now, or 0. */
-    struct rate rate;             /* The file's, if it holds for this node. */
-    bool same_hash; /* The replay is identical to the saved run. */
+    struct failure failure;        /* Failure of the replay, if any. */
+    bool has_recording;            /* The file has decisions to follow. */
+    struct sim_parting divergence; /* Where the run left the recording. */
+    struct root_cause root_cause;  /* Saved one, if its rule is checked. */
+    uint64_t violation_step; /* First step to break that rule now, or 0. */
+    struct rate rate;        /* Saved one, if it still applies. */
+    bool same_hash;          /* The replay is identical to the saved run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
     bool is_check_off;   /* The check that failed is off for this node. */
@@ -39,7 +39,7 @@ struct replay {
     bool is_strict; /* An undecided failure counts as failing. */
     bool twice;     /* The run was made twice, and compared. */
     bool differs;   /* The two runs differed. */
-    struct sim_difference difference;
+    struct sim_difference difference; /* How they differed. */
 };
 
 /* Runs the saved failure from its decisions. A run that was not reproducible is
@@ -49,8 +49,8 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 
 /* If the failure did not repeat, runs its scenario with further seeds, until
- * one fails the same check. That run is saved in `directory`. Without
- * `max_runs`, the search is as long as the saved rate needs. */
+ * one fails the same check. That run is saved in `directory`. If `max_runs` is
+ * NULL, the search is as long as the saved rate needs. */
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
                    const uint64_t *max_runs, const char *directory,
@@ -67,11 +67,13 @@ bool replay_rests_on_rate(const struct replay *replay);
 /* The labels of `raftsim replay`, by state. */
 extern const struct replay_labels replay_labels[REPLAY_STATES];
 
-/* Returns the exit code of a replay whose own run has `code`. */
+/* Returns the exit code of the replay: `code`, which is that of its own run, or
+ * a higher one if the search or the state calls for it. */
 enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code);
 
-/* Notes that a further run differed, which then counts as the failure. */
+/* Records that a repetition of the run was different, so that the replay's
+ * failure becomes FAILURE_NOT_REPEATABLE. */
 void replay_differs(const struct artifact *artifact,
                     const struct sim_result *result, struct replay *replay);
 

@@ -33,11 +33,10 @@ struct replay_facts {
 };
 
 /* A failure is fixed if its check is on, no run has it or breaks the guilty
- * step's rule, and there is one of three kinds of evidence. Either the rate is
- * gone; or no run fails at all, and the replay made each recorded step, or made
- * them through the guilty one and there was a search. The states between FIXED
- * and INTERRUPTED are undecided: the replay did not fail, but the defect may
- * still be there. */
+ * step's rule, and one of these holds: the rate is gone; no run fails, and the
+ * replay made each recorded step; or no run fails, it made them through the
+ * guilty one, and there was a search. The states between FIXED and INTERRUPTED
+ * are undecided: the replay passed, but the defect may remain. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE,
@@ -67,7 +66,7 @@ bool replay_is_undecided(enum replay_state state);
 void replay_print_counts(const uint64_t *counts,
                          const struct replay_labels *labels, FILE *out);
 
-/* Returns the end of a run that failed `now`, and failed as `saved` before. */
+/* Compares the failure of a replay, `now`, with the `saved` one. */
 enum replay_end replay_end_of(const struct failure *now,
                               const struct failure *saved);
 

@@ -118,8 +118,7 @@ static void add_root_cause(struct sim_text *text, const struct replay *replay)
     }
 }
 
-/* Adds what the saved rate shows. Returns whether a longer search can use it.
- */
+/* Adds what the saved rate shows. Returns whether a longer search can help. */
 static bool add_rate(struct sim_text *text, const struct artifact *artifact,
                      const struct replay *replay)
 {
@@ -144,7 +143,7 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
     return needed > replay->search.passed && replay->search.others == 0;
 }
 
-/* Prints what the answer rests on, and what to do if there is none. */
+/* Prints the evidence for the replay's state, and advice if it is undecided. */
 static void print_evidence(const struct artifact *artifact,
                            const struct replay *replay, FILE *out)
 {

@@ -12,12 +12,13 @@ struct root_cause {
     uint64_t shown_in; /* Guilty step that `explain` names; 0 if unknown. */
 };
 
-/* Returns whether whole runs of the scenario are short enough to be explained,
- * going by this one, which a failure may have cut short. */
+/* Returns whether the scenario's runs are short enough to record for
+ * root_cause_find(). It extrapolates from `result`, which may have ended
+ * early. */
 bool root_cause_is_affordable(const struct sim_scenario *scenario,
                               const struct sim_result *result);
 
-/* Returns the root cause of a run with `explain` that has ended. */
+/* Returns the root cause of a finished run that had the option `explain`. */
 struct root_cause root_cause_find(struct sim_simulation *simulation);
 
 /* Returns whether the rule was checked in a later run. If it was off, that run

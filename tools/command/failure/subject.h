@@ -6,8 +6,8 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/runner/request.h"
 
-/* Before subject_read(), all is zero except the request and the options of
- * `runner` beside its simulation. */
+/* Before subject_read(), set `request` and any field of `runner` except
+ * `simulation`, and leave the rest zero. */
 struct subject {
     struct run_request request;
     const char *program; /* argv[0], for the commands that are printed. */
