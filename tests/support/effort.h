@@ -1,4 +1,4 @@
-/* How many random cases a property test tries. */
+/* Scales the number of random cases that a property test tries. */
 #ifndef TESTS_SUPPORT_EFFORT_H
 #define TESTS_SUPPORT_EFFORT_H
 

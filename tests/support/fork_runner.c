@@ -35,7 +35,8 @@ extern struct criterion_suite *first_suite[] __asm__("__start_cr_sts")
 extern struct criterion_suite *end_of_suites[] __asm__("__stop_cr_sts")
     __attribute__((weak));
 
-/* The assertion macros pass no context. */
+/* The running test. It is global because the assertion macros pass no
+ * context. */
 static struct {
     const struct criterion_test_extra_data *test;
     const struct criterion_test_extra_data *suite; /* NULL: without one */

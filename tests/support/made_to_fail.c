@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* The compiler must not foresee this value. */
+/* Both are volatile, so that the compiler cannot remove the deliberate
+ * defects. */
 static volatile int zero;
 static void *volatile escaped_pointer;
 

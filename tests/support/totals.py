@@ -3,12 +3,13 @@
 
     totals.py TESTLOG.json
 
-Prints "NAME: Tested: N | Passing: N" for each test of Meson. It counts as what its
-output reports in these words, or as one. Lines "left out: ..." are passed on.
+Prints "NAME: Tested: N | Passing: N" for each test of Meson. The numbers are those of
+the "Synthesis" line in its output; without one, it counts as one test. Lines
+"left out: ..." are passed on.
 
-Criterion can run nothing and be content (it does when /proc is not there), so a test of
-the suite `counts` fails unless it reports some. So does one that was skipped: what it
-needs was installed.
+Criterion can succeed without running anything (it does when /proc is missing), so a test
+of the suite `counts` fails unless it reports some tests. A skipped test fails too,
+because its dependencies were installed.
 """
 
 import json

@@ -43,6 +43,7 @@ TITLE = b"## "
 NOT_QUICK = (b" (all)\n", b" (long)\n")
 INDENT = b"  "
 COMMAND = (b"  $ ", b"  > ")
+# This is appended to each case, to detect a shell that has ended early.
 END_MARKER = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
@@ -56,7 +57,7 @@ SHELL = [
 
 
 class Case(NamedTuple):
-    """A title and what follows it."""
+    """One case: its title and following `lines`, and the file's shared `prelude`."""
 
     file: Path
     line: int
@@ -84,7 +85,7 @@ def read_cases(file: Path) -> list[Case]:
 
 
 def environment(build: Path, scratch: Path) -> dict[str, str]:
-    """What GitHub is told is a test of its own, wherever the tests run."""
+    """Returns a case's environment, without the variables of GitHub Actions."""
     variables = {k: v for k, v in os.environ.items() if not k.startswith("GITHUB_")}
     folders = [str(build / name) for name in ("tools", "tests", "tests/mutants")]
     variables["PATH"] = os.pathsep.join([*folders, variables["PATH"]])
@@ -100,7 +101,7 @@ def is_output(line: bytes) -> bool:
 
 
 def split_at_commands(lines: list[bytes]) -> list[tuple[bytes, list[bytes]]]:
-    """Each line that is not output, with the output below it."""
+    """Returns each line that is not output, with the output below it."""
     parts: list[tuple[bytes, list[bytes]]] = [(b"", [])]
     for line in lines:
         if is_output(line):
@@ -111,7 +112,7 @@ def split_at_commands(lines: list[bytes]) -> list[tuple[bytes, list[bytes]]]:
 
 
 def keep_patterns(wanted: list[bytes], got: list[bytes]) -> list[bytes]:
-    """The output that came, with each line as it was written if that matches."""
+    """Returns `got`, with each line replaced by a `wanted` pattern that matches it."""
     kept = []
     for line in got:
         for n, pattern in enumerate(wanted):
@@ -130,7 +131,7 @@ class Outcome(NamedTuple):
 
 
 def run(case: Case, build: Path) -> Outcome | None:
-    """None: the case is left out."""
+    """Runs the case in a new folder. Returns None if the case skips itself."""
     written = case.prelude + case.lines
     # The workers of a sweep that was killed may still be writing there.
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
@@ -164,7 +165,7 @@ def run_timed(case: Case, build: Path) -> tuple[Outcome | None, float]:
 
 
 def warnings(case: Case, outcome: Outcome) -> str:
-    """The changes that a new wording does not explain."""
+    """Returns a warning if the new output has other exit codes or fewer lines."""
     found = set()
     written = split_at_commands(case.prelude + case.lines)
     for (_, old), (_, new) in zip(written, split_at_commands(outcome.lines)):

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """usage: watch_steps.py PROGRAM STEP...
 
-Gives a program a life of these steps, and prints what it has watched in those that begin
-with "+". A step is a command, "message" for the last one that the program has sent, or
-"synced". Fails if a second life without watching has other answers."""
+Starts PROGRAM, a node that speaks raftsim's JSON protocol, and sends it these steps. In
+a step that begins with "+", the node reports ("watches") the statements that it runs,
+and those are printed. A step is a command, "message" for the last one that the node has
+sent, or "synced". Fails if a second run without watching gives other answers."""
 
 import json
 import subprocess
@@ -16,6 +17,7 @@ START = {"input": "start", "node": 1, "nodes": 3, "life": 1, "seed": 3,
 
 
 def run_steps(program, steps):
+    """Starts the program, and returns its answer to each step."""
     with subprocess.Popen([program], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                           stderr=subprocess.DEVNULL, text=True) as process:
         def ask(line):

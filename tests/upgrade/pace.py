@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The pace of replication over a grid of settings, in virtual time.
+"""Checks the throughput of replication over a grid of settings, in virtual time.
 
     pace.py [--whole] [--table] RAFTSIM NODE [RELEASE...]
 
@@ -27,12 +27,14 @@ CLIENTS = 16
 OVERHEAD_BYTES = 128  # a message with one entry adds this, its key included
 DELAY_S = 0.003  # between servers, one way: 1 to 5 ms
 CLIENT_DELAY_S = 0.0005
-COMMITS = 600  # that link and disk allow in a run
+COMMITS = 600  # a run lasts as long as link and disk need for this many
 SEEDS = 3
-MORE_SEEDS = 30  # where a few look bad: a lossy run varies by 20%
+MORE_SEEDS = 30  # to retry a cell that looks bad: a lossy run varies by 20%
 
 
 class Cell(NamedTuple):
+    """One combination of settings in the grid."""
+
     value_bytes: int
     message_bytes: int
     values_per_s: int  # that a link carries; 0: any number
@@ -41,7 +43,9 @@ class Cell(NamedTuple):
     fsync_ms: int
 
     def allowed_per_s(self):
-        """Each client waits for a round trip and a write; so does a full window."""
+        """Returns the commits per second that the link and the disk allow.
+
+        Each client waits for a round trip and a write; so does a full window."""
         round_s = 2 * DELAY_S + self.fsync_ms / 1000
         by_disk = CLIENTS / (round_s + 2 * CLIENT_DELAY_S)
         return min(by_disk, self.values_per_s or by_disk)
@@ -50,7 +54,9 @@ class Cell(NamedTuple):
         return COMMITS / self.allowed_per_s()
 
     def least_share(self):
-        """A follower drops what comes after a gap, so each message that is lost or
+        """Returns the fraction of allowed_per_s() that a node has to reach.
+
+        A follower drops what comes after a gap, so each message that is lost or
         overtaken costs those behind it. On a narrow link only heartbeats overtake."""
         if self.values_per_s == NARROW_VALUES_PER_S:
             return {0: 0.9, 1: 0.75, 5: 0.5}[self.loss_percent]
@@ -101,7 +107,7 @@ GRID = [
 
 
 def share_of(raftsim, node, cell, seeds):
-    """Returns the share of the allowed commits that it makes, and the failed runs."""
+    """Returns the node's share of the allowed commits, and its failed runs."""
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(cell.scenario(), file)
         file.flush()

@@ -1,6 +1,6 @@
-/* What hosts and networks do to nodes beyond crashes and cuts: restarts, disks
- * that hang or lose what was durable, settings that differ, clients that are
- * cut off. */
+/* Tests the simulator's faults beyond crashes and partitions: restarts, clean
+ * stops, disks that hang or lose durable writes, per-node settings, and clients
+ * that are cut off. A rig (sim_harness.h) is a cluster that a test drives. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -8,8 +8,8 @@
 
 #define MS UINT64_C(1000)
 
-/* Echo nodes, one millisecond apart, with disks of two milliseconds; `keys`
- * stand beside the others. The steps are done by hand. */
+/* A scenario of `n` nodes that are one millisecond apart, with further `keys`.
+ * AT begins a fault step at the very end, so a test starts it with rig_do(). */
 #define CLUSTER(n, keys, steps)                                                \
     "{'description': 'x', 'nodes': " #n ", 'duration': '100s',"                \
     " 'network': {'delay': '1ms'}, 'workload': {'clients': 0}," keys           \
@@ -141,7 +141,8 @@ Test(hosts, all_others_can_be_cut_off_from_a_drawn_node)
     }
 }
 
-/* In 7f2cc16 such a nemesis found no node; its hashes stay. */
+/* Such a nemesis (recurring fault) finds no node. Released hashes rely on
+ * that. */
 Test(hosts, a_nemesis_from_all_to_a_drawn_node_still_does_nothing)
 {
     struct sim_result result = harness_run(
@@ -300,6 +301,8 @@ Test(hosts, a_disk_goes_back_to_what_it_was_or_to_nothing)
     rig_free(rig);
 }
 
+/* One node whose fsync lies with this chance. `left` says what a crash does to
+ * unsynced writes. The steps are a crash, a clean stop and a restart. */
 #define LYING_DISK(chance, left)                                               \
     CLUSTER(1,                                                                 \
             "'disk': {'write': '0us', 'fsync': '2ms', 'fsync_lies': '" chance  \
@@ -326,7 +329,7 @@ Test(hosts, a_crash_takes_back_what_a_disk_lied_about)
     rig_free(rig);
 }
 
-/* A batch that is really durable takes those before it along. */
+/* A sync that does not lie also makes all earlier writes durable. */
 Test(hosts, a_disk_that_lies_at_times_loses_the_latest_writes)
 {
     uint32_t lost = 0;
@@ -359,7 +362,7 @@ Test(hosts, a_violation_names_the_disk_that_broke_its_promise)
               "%s", result.violation.text);
 }
 
-/* Whether the nodes do wrong because of it or not is for the properties. */
+/* Losing writes is not itself a violation. Only its effects can be one. */
 Test(hosts, a_loss_alone_violates_nothing)
 {
     struct sim_result result = harness_run(

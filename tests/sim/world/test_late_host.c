@@ -1,4 +1,6 @@
-/* Hosts that are late, restarts with other settings, and large values. */
+/* Tests a simulated host, the code around a Raft node, that is late to fire
+ * timers, report writes, send messages or apply entries. Also tests damaged
+ * messages, restarts with other settings, and large values. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,14 +13,15 @@
 
 #define MS UINT64_C(1000)
 
-/* Nodes one millisecond apart, with disks of two milliseconds and no clients.
- */
+/* A scenario with these further keys, whose nodes are one millisecond apart,
+ * with disks of two milliseconds and no clients. */
 #define CLUSTER(keys)                                                          \
     "{'description': 'x', 'duration': '100s', 'network': {'delay': '1ms'},"    \
     " 'disk': {'write': '0us', 'fsync': '2ms'},"                               \
     " 'workload': {'clients': 0, 'delay': '0us'}, " keys "}"
 
-/* Returns an input of the echo node; for a message, one from this sender. */
+/* Returns input `n`, from 0, of this kind and sender that the echo node (a stub
+ * that records its inputs) has got, or NULL. */
 static const struct echo_input *nth_input(const struct rig *rig, uint32_t node,
                                           enum sim_input_kind kind,
                                           uint32_t from, size_t n)
@@ -33,6 +36,7 @@ static const struct echo_input *nth_input(const struct rig *rig, uint32_t node,
     return NULL;
 }
 
+/* Returns the time at which the node got its first such input. */
 static uint64_t first_us(const struct rig *rig, uint32_t node,
                          enum sim_input_kind kind, uint32_t from)
 {
@@ -41,12 +45,14 @@ static uint64_t first_us(const struct rig *rig, uint32_t node,
     return input->now_us;
 }
 
+/* Runs until that time, and then proposes a command to the node. */
 static void write_at(struct rig *rig, uint32_t node, uint64_t time_us)
 {
     rig_run_until(rig, time_us);
     rig_ask(rig, node, SIM_REQUEST_COMMAND, "k", "v");
 }
 
+/* Returns the echo type with these SIM_ASSUMES_ and SIM_PERMITS_ flags. */
 static struct sim_node_type echo_with(uint32_t assumes, uint32_t permits)
 {
     struct sim_node_type type = echo_node_type;
@@ -149,6 +155,8 @@ Test(late_host, inputs_and_answers_wait_while_entries_are_applied)
     rig_free(rig);
 }
 
+/* A scenario with these snapshot settings. Step 1 compacts the log of node 2,
+ * and step 2 restarts it. */
 #define SNAPSHOTS(keys)                                                        \
     CLUSTER("'snapshots': {'every': 0, " keys "}, 'faults': ["                 \
             "{'at': '0s', 'expire_timer': 1}, {'at': '100s', 'compact': 2},"   \
@@ -180,7 +188,7 @@ Test(late_host, a_node_hears_nothing_while_it_restores)
     rig_free(rig);
 }
 
-/* Of two in a row, one is in the room of the node's own. */
+/* It takes two snapshots, because one of them uses the node's own buffer. */
 Test(late_host, a_snapshot_has_the_state_at_its_beginning)
 {
     struct rig *rig = rig_new(SNAPSHOTS("'save': '500ms'"), 1, NULL);

@@ -1,4 +1,5 @@
-/* Packets in numbered slots: bytes are copied, slots are used again. */
+/* Tests the pool that holds packets in flight in numbered slots: it copies
+ * their bytes, counts their duplicates, and reuses slots. */
 #include "sim/world/packets.h"
 
 #include <criterion/criterion.h>
@@ -40,7 +41,7 @@ Test(packets, stays_until_all_copies_are_taken)
     sim_packets_free(pool);
 }
 
-/* What the letter before left in its slot is gone. */
+/* A reused slot keeps nothing of the previous packet. */
 Test(packets, uses_slots_again_and_clean)
 {
     struct sim_packets *pool = sim_packets_new();
@@ -72,6 +73,7 @@ Test(packets, no_copy_at_all_is_a_mistake, .signal = SIGABRT)
 
 #define N_PACKETS 64u
 
+/* The expected packet in a slot. Its bytes count up from `first_byte`. */
 struct model {
     uint32_t slot, size, copies;
     uint8_t first_byte;
@@ -87,8 +89,8 @@ static void check_packet(struct sim_packets *pool, const struct model *model)
     }
 }
 
-/* Against a plain array: no letter touches another one's bytes, and slots in
- * use are never given twice. */
+/* Compares the pool with a plain array: no packet overwrites another one's
+ * bytes, and a slot in use is never handed out again. */
 Test(packets, agrees_with_a_model)
 {
     struct sim_prng prng = sim_prng_stream(1, SIM_STREAM_LINK, 0, 0);
@@ -158,7 +160,7 @@ Test(packets, keeps_answers_with_their_value)
     sim_packets_free(pool);
 }
 
-/* Between nodes only, and while it is under way. */
+/* sim_packets_message() finds only packets between nodes that are in flight. */
 Test(packets, messages_are_found)
 {
     struct sim_packets *pool = sim_packets_new();

@@ -1,4 +1,5 @@
-/* What a sync and a crash leave of a program's own data. */
+/* Tests the simulated key-value store in which a node can keep its own data:
+ * what is durable after a sync or a crash, and how many bytes that copies. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -7,6 +8,7 @@
 
 #define CHANGES UINT64_C(4000)
 
+/* Changes one key, and requests the sync with this number, unless that is 0. */
 static void change(struct sim_store *store, enum sim_data_kind kind,
                    const char *key, const char *text, uint64_t sync)
 {
@@ -65,7 +67,8 @@ Test(store, a_crash_keeps_the_changes_after_the_durable_ones)
     sim_store_free(store);
 }
 
-/* Returns the cost of adding to one key, while the disk is `lag` syncs late. */
+/* Returns the bytes copied for `count` appends to one key, while the disk is
+ * `lag` syncs late. */
 static uint64_t cost_of(uint64_t count, uint64_t lag)
 {
     struct sim_store *store = sim_store_new();

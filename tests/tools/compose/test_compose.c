@@ -1,4 +1,5 @@
-/* The composer: the order of its faults, and that it writes valid scenarios. */
+/* Tests the composer, which generates a scenario from a seed: the order of its
+ * faults, and that it writes valid scenarios. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,10 +10,12 @@
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"
 
-/* A node without snapshots ignores the setting that asks for them. */
+/* The features that a scenario may use only if the node supports them.
+ * Snapshots are not among them, because a node can ignore that setting. */
 #define CHECKED_FEATURES ((uint64_t)SIM_FEATURE_MEMBERS | SIM_FEATURE_UPGRADE)
 
-/* These have even and odd numbers of kinds. */
+/* Sets of a node's abilities (compose.h), which give even and odd numbers of
+ * kinds of fault. */
 static const uint64_t supports[] = {
     0, COMPOSE_STATE, COMPOSE_STATE | COMPOSE_READS | SIM_FEATURE_SNAPSHOTS,
     COMPOSE_FIVE_NODES | COMPOSE_DRIFT | SIM_FEATURE_TRANSFER, UINT64_MAX};

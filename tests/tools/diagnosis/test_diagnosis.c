@@ -1,4 +1,6 @@
-/* Each heuristic of the diagnosis, and its nearest counterexample. */
+/* Tests how the diagnosis picks the statement or thread to blame from traced
+ * events of a node's source. Each heuristic has a case that it matches, and the
+ * nearest one that it must not match. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -11,9 +13,8 @@
 
 #define MAX_STEPS 4u
 
-/* The items of a traced step, with ' in location of ". Each is at a line of
- * a.py.
- */
+/* These macros write the JSON of traced events, with ' in place of ". Each
+ * event is at a line of a.py. */
 #define FRAME(function, line)                                                  \
     "{'file':'a.py','function':'" function "','line':" #line "}"
 #define ITEM(what, members, frames)                                            \
@@ -37,7 +38,7 @@ struct step {
     uint32_t node; /* SIM_NONE: node 1 */
 };
 
-/* `found` has each location that is shown, with its line. */
+/* A test case. `found` lists the expected locations, each with its line. */
 struct row {
     const char *name;
     const struct sim_blame *blame;
@@ -45,6 +46,7 @@ struct row {
     const char *found;
 };
 
+/* Replaces each ' by ", in place. */
 static char *with_quotes(char *text)
 {
     for (char *at = strchr(text, '\''); at != NULL; at = strchr(at, '\'')) {
@@ -62,6 +64,7 @@ static void add_location(struct sim_text *text, const char *name,
     }
 }
 
+/* Returns the locations in the form of `found`, to be freed. */
 static char *describe(const struct diagnosis *diagnosis)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
@@ -108,7 +111,7 @@ static struct diagnosis read_from(const char *text)
     return diagnosis;
 }
 
-/* Also expects that the diagnosis is the same after it was written and read. */
+/* Expects the row's locations, also after a round trip through JSON. */
 static void expect_row(const struct row *row)
 {
     struct source_trace trace = {.items = NULL};
@@ -146,7 +149,7 @@ static void expect_row(const struct row *row)
         expect_row(&(rows)[i]);                                                \
     }
 
-/* Node 1 shows the changes in step 5. */
+/* Fields of a sim_blame: node 1 is blamed for these changes, seen in step 5. */
 #define BLAMES(count, ...)                                                     \
     .led_there = true, .node = 1, .changes = {__VA_ARGS__},                    \
     .n_changes = (count), .from_step = 3, .change_step = 5

@@ -1,10 +1,13 @@
-/* A failure as data, and the texts by which files name it. */
+/* Tests struct failure, which says what went wrong in a run: how it is read
+ * from the texts of saved files, compared, and waived by --allow. */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "sim/scenario/keys.h"
 #include "tools/command/failure/failure.h"
 
+/* Returns the failure of a run that missed the expectations at these pointers.
+ */
 static struct failure unmet_expectations(const char *pointers)
 {
     struct failure failure;
@@ -47,6 +50,7 @@ Test(failure, only_upper_bounds_are_shrunk_without_a_control)
     cr_expect_not_null(failure_unshrinkable(&step, true));
 }
 
+/* Returns a crash as read from a file, with this signature and message. */
 static struct failure saved_crash(const char *name, const char *how)
 {
     struct failure failure;

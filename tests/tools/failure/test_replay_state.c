@@ -1,4 +1,5 @@
-/* The one answer to "is it fixed?". */
+/* Tests how the facts of a replay decide whether a saved failure is fixed, and
+ * the statistics of its rate: how often other seeds had the failure. */
 #include <criterion/criterion.h>
 
 #include "tools/command/failure/rate.h"

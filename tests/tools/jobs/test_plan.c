@@ -1,4 +1,5 @@
-/* Plans whose items differ. Sweeps and comparisons test those that do not. */
+/* Tests plan_run(), which runs the seeds of several scenarios in worker
+ * processes, with items that have different options. */
 #define _XOPEN_SOURCE 700
 
 #include <criterion/criterion.h>
@@ -11,8 +12,9 @@
 #include "sim/builtin/raft_node.h"
 #include "tools/command/jobs/plan.h"
 
-/* A run takes as many steps as --max-steps allows. The scenario "slow" sleeps,
- * and seed 27 of "dies" ends the process. A job is "SEEDS/N SCENARIO". */
+/* A fake worker. A run takes as many steps as --max-steps allows. The scenario
+ * "slow" sleeps, and seed 27 of "dies" ends the process. A job is "SEEDS/N
+ * SCENARIO". */
 static const char worker_script[] =
     "#!/usr/bin/env bash\n"
     "steps=0\n"
@@ -28,6 +30,7 @@ static const char worker_script[] =
     "[ $seeds = - ] || { run $seeds $word; exit; }\n"
     "while read -r -d '' job; do run ${job%%/*} ${job#* }; done\n";
 
+/* A plan that records the outcomes which it gets. */
 struct listener {
     struct plan plan;
     struct sim_text batches; /* "ITEM: SEED=STEPS SEED=died", a line a batch */

@@ -1,4 +1,5 @@
-/* Where a sweep of a commit begins. */
+/* Tests how --start-from derives the first seed from the hash of a Git
+ * commit. */
 #include <criterion/criterion.h>
 
 #include "tools/command/jobs/start_from.h"

@@ -1,4 +1,5 @@
-/* Which processes share a core. With one core, all this is true anyway. */
+/* Tests which child processes are pinned to the same core as their parent. On a
+ * machine with one core, the tests pass trivially. */
 #define _GNU_SOURCE
 
 #include <criterion/criterion.h>
@@ -22,7 +23,8 @@ static bool has_cores(pid_t pid, cpu_set_t wanted)
     return CPU_EQUAL(&cores, &wanted);
 }
 
-/* Starts a shell, and returns the id of a process that this has started. */
+/* Starts a shell, and returns the id of the shell's own child. `takes_turns`
+ * means that the shell alternates with its parent, and so shares its core. */
 static pid_t start_family(struct child *child, bool takes_turns)
 {
     char *const argv[] = {"sh", "-c", "sleep 600 & echo $!; wait", NULL};

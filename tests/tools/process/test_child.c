@@ -1,4 +1,5 @@
-/* One child process: how it is started, and how it ended. */
+/* Tests how a child process is started and reaped, and how its end is
+ * reported. */
 #define _XOPEN_SOURCE 700
 
 #include <criterion/criterion.h>
@@ -14,6 +15,7 @@
 
 enum ending { RETURNS, EXITS, IS_KILLED, HANGS };
 
+/* Work for a child, which writes 42 to `shared` and then ends as requested. */
 struct ending_work {
     struct child_work base;
     enum ending ending;

@@ -1,4 +1,5 @@
-/* The time that a child would have taken on an idle machine. */
+/* Tests the stopwatch, which estimates how long a child process would have
+ * taken on an idle machine. */
 #include <criterion/criterion.h>
 
 #include "tools/command/cli/wall_clock.h"

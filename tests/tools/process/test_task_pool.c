@@ -1,4 +1,5 @@
-/* Which process does a task, and what is left of one that fails. */
+/* Tests the pool that runs tasks in worker processes: when it reuses a worker,
+ * and what happens if a task dies, hangs or is dropped. */
 #define _XOPEN_SOURCE 700
 
 #include <criterion/criterion.h>
@@ -10,6 +11,8 @@
 
 #include "tools/command/process/task_pool.h"
 
+/* A task that replies with its text, and notes the id of its process. The texts
+ * "die", "spin" and "hang" then make it do that. */
 struct echo {
     struct worker_task base;
     pid_t pid;

@@ -1,4 +1,5 @@
-/* Which retries of clients a leader gets that does not keep up. */
+/* Tests how the adapter for programs (nodes that run as child processes) holds
+ * back the retries of clients from a leader that does not keep up. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
-/* The system calls of a program, here a shell that makes one and then ends its
- * step. */
+/* Tests how raftsim checks the simulated system calls that a program (a node in
+ * a child process) requests. Here it is a shell that makes one call. */
 #include <criterion/criterion.h>
 #include <string.h>
 

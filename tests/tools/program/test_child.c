@@ -1,4 +1,5 @@
-/* A program that is a node, and does not answer. */
+/* Tests the limits on time and memory of a node that runs as a child
+ * process. */
 #include <criterion/criterion.h>
 #include <string.h>
 

@@ -1,4 +1,5 @@
-/* Which lines of a program's standard error state an error. */
+/* Tests which lines of a node's standard error are recognized as an error, and
+ * the signature by which such crashes are grouped. */
 #include <criterion/criterion.h>
 
 #include "tools/command/program/error_line.h"

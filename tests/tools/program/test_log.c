@@ -1,5 +1,6 @@
-/* What the adapter for programs makes of the log, the snapshots and the applied
- * entries in their outputs. No process runs: the outputs stand in tables. */
+/* Tests how the adapter for programs (nodes that run as child processes) turns
+ * the log entries, snapshots and applies that they print into the simulator's
+ * outputs. No process runs: the printed lines are in tables. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>
@@ -15,15 +16,17 @@
 #define C "{'term': 2, 'command': '63'}"
 #define APPEND_ALL "'append': [" A "," B "," NO_OP "," C "]"
 
+/* Declarations: the node has its own storage, and perhaps hides its log. */
 #define OWN_DISK "'storage': 'immediate'"
 #define NO_LOG OWN_DISK ", 'shows': ['role']"
 
 /* In place of an output: all writes so far become durable. */
 #define WRITTEN "written"
 
+/* A line that the node prints, and the outputs that it has to give. */
 struct step {
     const char *printed; /* without role, term and vote, and with ' for " */
-    const char *outputs;
+    const char *outputs; /* expected, as put_output() writes them */
 };
 
 /* --- the other nodes, and a state machine that lists its commands --------- */
@@ -188,8 +191,8 @@ static void expect_step(struct program_node *node, const struct step *step)
     free(line);
 }
 
-/* Gives the outputs to a new node, which declares nothing if `declared` is
- * NULL. The outputs of an output that is refused are a part of the reason. */
+/* Runs the steps on a new node, which declares nothing if `declared` is NULL.
+ * If a step's line is to be refused, its `outputs` is a part of the error. */
 static void expect_steps(const char *declared, const struct step *steps)
 {
     struct program program = {.type = {.shows = SIM_SHOWS_ROLE}};

@@ -1,4 +1,5 @@
-/* The message for an output that does not keep to the protocol. */
+/* Tests the error messages for lines that break the JSON protocol between
+ * raftsim and a program, a node that runs as a child process. */
 #include <criterion/criterion.h>
 #include <string.h>
 

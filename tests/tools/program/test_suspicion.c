@@ -1,11 +1,13 @@
-/* When failed calls make a node suspect the user's file. No smoke run is made:
- * the tests look at what the runner would get. */
+/* Tests when failed client calls raise a suspicion: that the user's file, which
+ * describes how to call the server, is wrong. raftsim checks a suspicion in a
+ * smoke run, a short run without faults. These tests make no such run. */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "tests/tools/program/node_harness.h"
 
 #define SERVER "'storage': 'files', 'service': ['write', 'read'], 'shows': []"
+/* The ways in which a call fails, as members of its result. */
 #define CLOSED_PORT "'misfit': true"
 #define UNMATCHED_REPLY "'mismatch': 'done ?', 'reason': 'done 10'"
 #define NO_REPLY "'reason': 'timed out'"
@@ -24,6 +26,8 @@ static void tear_down(void)
 
 TestSuite(program_suspicion, .init = set_up, .fini = tear_down);
 
+/* Lets a write fail, `n_timeouts` election timeouts into the run, with these
+ * JSON members in its result. */
 static void fail_write(uint64_t n_timeouts, const char *members)
 {
     harness.input.now_us = n_timeouts * HARNESS_TIMEOUT_US;
@@ -34,6 +38,7 @@ static void fail_write(uint64_t n_timeouts, const char *members)
     cr_assert_str_empty(problem);
 }
 
+/* Reports to the adapter that the run has made no progress. */
 static void report_stall(void)
 {
     program__review_replies(&harness.node.base, false);

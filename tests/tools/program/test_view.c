@@ -1,6 +1,7 @@
-/* What counts of the variables that a kit shows. test_view_assignments.c has
- * the orders of a correct Raft; here, each stands beside the nearest wrong one.
- */
+/* Tests which state raftsim accepts ("counts") from the variables that a Raft
+ * shows while its threads may be half-way through an update. "At rest" means
+ * that no thread is. test_view_assignments.c has the orders of a correct Raft;
+ * here, each stands beside the nearest wrong one. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,9 +11,10 @@
 #include "sim/base/text.h"
 #include "tests/tools/program/view_harness.h"
 
-/* A look is "ROLE TERM VOTE", and perhaps " LOG COMMIT SNAPSHOT", where capital
- * letters are entries that the Raft's list has dropped. A '*' says that a
- * thread is unfinished, and ">N" that the node has written to node N. */
+/* Ends a step with the state in `text`: "ROLE TERM VOTE", and perhaps " LOG
+ * COMMIT SNAPSHOT", where capital letters are entries that the Raft's list has
+ * dropped. A '*' says that a thread is unfinished, and ">N" that the node has
+ * written to node N. */
 static void report_state(struct view_harness *view, const char *text)
 {
     struct variables now = {.role = text[0] == 'L'   ? SIM_LEADER
@@ -36,8 +38,9 @@ static void report_state(struct view_harness *view, const char *text)
               receiver != NULL ? (uint32_t)(receiver[1] - '0') : SIM_NONE);
 }
 
-/* The last text is what has to count: "ROLE TERM VOTE", then the log and the
- * commit index if there is a log, and "+N" for an unshown vote. */
+/* Reports each text but the last, which is the expected view: "ROLE TERM VOTE",
+ * then the log and the commit index if there is a log, and "+N" for a vote that
+ * counts only for its candidate N. */
 static void expect_view(const char *const *texts)
 {
     static struct view_harness view;

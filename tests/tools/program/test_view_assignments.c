@@ -1,7 +1,8 @@
 /* A correct Raft may assign its variables in any order, and a step may end
  * after each assignment, while other threads send what they have prepared. This
- * test draws such orders. What counts must never be held against the node, and
- * must have all that the node has promised. */
+ * test draws such orders. The state that raftsim accepts from them must never
+ * look like a violation, and must include each vote and entry that the node has
+ * sent. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>
@@ -32,7 +33,7 @@ struct raft {
     /* This is what the Raft has really done in each term. */
     uint32_t votes[MAX_TERMS];
     bool has_won[MAX_TERMS];
-    /* This is what has counted. */
+    /* This is what raftsim has accepted so far. */
     uint32_t shown_votes[MAX_TERMS];
     uint64_t shown_commit;
     char shown_log[VIEW_LOG_SIZE];
@@ -55,7 +56,7 @@ static bool begins_with(const char *log, const char *start, size_t size)
         }                                                                      \
     } while (0)
 
-/* --- what counts ---------------------------------------------------------- */
+/* --- the accepted state --------------------------------------------------- */
 
 static void check_vote_and_role(struct raft *raft)
 {
@@ -155,7 +156,8 @@ static void assign(struct raft *raft, enum variable variable,
     memcpy(now->log, to->log, sizeof now->log);
 }
 
-/* A node raises its commit index only by a message of a term that it has. */
+/* Assigns all variables in a random order, and ends steps in between. The
+ * commit index never changes before the term. */
 static void assign_in_random_order(struct raft *raft,
                                    const struct variables *to)
 {

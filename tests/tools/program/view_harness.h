@@ -1,10 +1,12 @@
-/* Shows the variables of a made-up Raft to the adapter for programs, as a kit
- * does. The Raft is node 2 of 3, and no process runs. */
+/* Test harness for the view: the state that raftsim accepts ("counts") of the
+ * variables that a Raft shows, which a thread may have updated only in part.
+ * The test reports the variables of node 2 of 3 itself, and no process runs. */
 #ifndef TESTS_VIEW_HARNESS_H
 #define TESTS_VIEW_HARNESS_H
 
 #include "tools/command/program/internal.h"
 
+/* The id of the node under test. */
 #define VIEW_SELF 2u
 #define VIEW_MAX_LOGS 64u
 #define VIEW_LOG_SIZE 128u
@@ -25,7 +27,7 @@ struct view_harness {
     struct program program;
     struct program_node node;
     struct sim_apply_counts applies;
-    struct variables reported;
+    struct variables reported; /* The variables of the last step. */
     /* The logs of the other nodes, and the entries that they have committed. */
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
@@ -34,22 +36,27 @@ struct view_harness {
     size_t n_commands;
 };
 
+/* Sets up the node, with an empty log in term 0. */
 void view_begin(struct view_harness *view);
 
 /* Gives another node this log. */
 void view_add_log(struct view_harness *view, const char *log);
 
-/* Ends a step in which the node has written to `sent_to`, or to no node. */
+/* Ends a step with the variables `now`. `is_unfinished` means that a thread is
+ * in the middle of its work. `sent_to` is the node that was sent a message in
+ * the step, or SIM_NONE. */
 void view_look(struct view_harness *view, const struct variables *now,
                bool is_unfinished, uint32_t sent_to);
 
-/* Gives the log that counts. An entry at a wrong index is a '?'. */
+/* Writes the accepted log into `log`. An entry at a wrong index is a '?'. */
 void view_log(const struct view_harness *view, char log[VIEW_LOG_SIZE]);
 
-/* Returns whether the last step counts the vote for its candidate. */
+/* Returns whether the view has this vote, as the node's current one or as one
+ * that counts only for its candidate. */
 bool view_has_vote(const struct view_harness *view, uint64_t term,
                    uint32_t vote);
 
+/* Frees what the harness owns. */
 void view_end(struct view_harness *view);
 
 #endif

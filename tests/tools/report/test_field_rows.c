@@ -1,4 +1,5 @@
-/* Fields that are written, read and merged by the rows of a table. */
+/* Tests the tables that describe the fields of a report: writing them as JSON,
+ * reading them back, and merging two reports. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 

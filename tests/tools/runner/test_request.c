@@ -1,4 +1,5 @@
-/* The rows of a run's request. */
+/* Tests the table of options that describe a run (struct run_request): which
+ * commands take them, and that they reach a worker process unchanged. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -17,7 +18,7 @@ static bool takes_option(const struct help_page *command, const char *name)
     return false;
 }
 
-/* The compiler cannot see a misspelt name there. */
+/* A row names its commands in a string, which the compiler cannot check. */
 Test(request, is_taken_by_the_commands_that_its_rows_name)
 {
     for (const struct option_row *row = run_request_rows; row->name != NULL;

@@ -1,5 +1,6 @@
-/* The JSON Schema and the tables of keys say what the reader of scenarios does.
- * tests/docs/check_schema.py validates whole files against the schema. */
+/* Tests that the JSON Schema and the manual's tables of keys agree with the
+ * parser of scenarios. tests/docs/check_schema.py validates whole files against
+ * the schema. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>

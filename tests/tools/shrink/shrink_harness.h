@@ -1,5 +1,5 @@
-/* Helpers for the tests of the shrinker, which start no process. JSON in their
- * arguments has ' in place of ". */
+/* Helpers for the tests of the shrinker, which reduces a failing scenario to a
+ * small one. They start no process. JSON in their arguments has ' for ". */
 #ifndef TESTS_SHRINK_HARNESS_H
 #define TESTS_SHRINK_HARNESS_H
 

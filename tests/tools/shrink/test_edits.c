@@ -1,4 +1,4 @@
-/* The shrinker's edits of a scenario, each on its own. */
+/* Tests each edit by which the shrinker simplifies a failing scenario. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +14,8 @@
 
 #define ALWAYS_PPM 1000000u
 
-/* Expects this result from all changes of a rule. */
+/* Expects `after` when the rule is applied everywhere that it fits in
+ * `before`. */
 static void expect_edit(edit_rule *rule, uint64_t parameter, const char *before,
                         const char *after)
 {

@@ -1,4 +1,6 @@
-/* Whole failures are shrunk, with real runs in this process. */
+/* Tests the shrinker, which reduces a failing scenario to a small one, with
+ * real runs in this process. A control is a correct Raft that must pass the
+ * result, and a script is a scenario with fixed steps. */
 #include <criterion/criterion.h>
 
 #include "sim/builtin/raft_node.h"
@@ -24,7 +26,8 @@ static void shrink_and_check(struct shrink *shrink)
     cr_expect_leq(result->run.total_steps, shrink->original.total_steps);
 }
 
-/* Does the same for a scenario that the correct Raft fails. */
+/* Shrinks and checks a scenario that the correct Raft fails. The caller frees
+ * the result with shrink_free(). */
 static struct shrink shrink_json(const char *json, uint64_t seed)
 {
     cJSON *scenario = tree_of(json);
@@ -200,6 +203,7 @@ struct shrink_with_required_steps {
     uint32_t required; /* Bit N stands for the step at N + 1 milliseconds. */
 };
 
+/* Returns the scenario's steps as bits, in the form of `required`. */
 static uint32_t steps_of(const cJSON *scenario)
 {
     uint32_t steps = 0;

@@ -1,4 +1,4 @@
-/* How estimates are printed. Values are in thousandths. */
+/* Tests how statistical estimates are printed. Values are in thousandths. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 

@@ -1,4 +1,5 @@
-/* The axes and curves of plots, for random samples. */
+/* Tests the axes and curves of the plots of `raftsim measure` with random
+ * samples. A censored sample is only a lower bound of its value. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>

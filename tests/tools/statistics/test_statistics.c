@@ -1,4 +1,5 @@
-/* The estimates of a measurement, from samples whose answers are known. */
+/* Tests percentiles, means and confidence intervals with samples whose answers
+ * are known. A censored sample is only a lower bound of its value. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
@@ -12,7 +13,7 @@ static void add_sample(struct sample_set *samples, uint32_t run, uint64_t value,
                    is_censored);
 }
 
-/* Returns the summary without its masses. */
+/* Returns the summary without its distribution, so it needs no freeing. */
 static struct summary summarize(struct sample_set *samples)
 {
     struct summary summary = sample_set_summarize(samples);

@@ -1,4 +1,5 @@
-/* Makes the plan of a test for a made-up Raft, without running any. */
+/* Test helpers that make the plan of `raftsim test`, its list of scenarios to
+ * run, for a made-up Raft. Nothing is run. */
 #ifndef TESTS_VERDICT_PLANS_H
 #define TESTS_VERDICT_PLANS_H
 
@@ -10,7 +11,7 @@
 struct planned_test {
     struct test_plan plan;
     struct test_verdict verdict;
-    struct strvec set;
+    struct strvec set; /* The values of --set, to which the plan points. */
 };
 
 /* Returns a Raft that shows its state and has these SIM_FEATURE_... */
@@ -24,7 +25,8 @@ void planned_test_make(struct planned_test *test, struct test_target target,
                        const char *setting);
 void planned_test_clear(struct planned_test *test);
 
-/* These fail the test if there is none of that name. */
+/* These return the index of a topic (a group of scenarios), and the plan's
+ * entry for a scenario. They fail the test if there is none of that name. */
 uint32_t topic_named(const char *name);
 struct test_entry *entry_named(const struct test_plan *plan, const char *name);
 

@@ -1,4 +1,5 @@
-/* How an attack is appended to the scenario of a run that broke a rule. */
+/* Tests how an attack is appended to the scenario of a run that broke a rule of
+ * Raft. An attack is a list of faults that tries to turn that into harm. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +10,9 @@ static const char attack[] =
     "{\"description\": \"A.\", \"duration\": \"2s\", \"faults\": ["
     "{\"at\": \"0s\", \"crash\": 1}, {\"at\": \"1s\", \"expire_timer\": 2}]}";
 
-/* Returns the scenario after node 2 has broken a rule at 1 s, or NULL. */
+/* Returns a scenario with these JSON members and the attack, after node 2 has
+ * broken a rule at 1 s. `rival` picks among the other nodes, from 0. Returns
+ * NULL if there is no such node. */
 static char *append_to(const char *members, uint32_t rival)
 {
     const struct rule_violation violation = {.node = 2, .time_us = 999999};

@@ -1,4 +1,5 @@
-/* Each way in which two findings have one cause, and its nearest
+/* Tests how `raftsim test` groups its findings (distinct failures) by their
+ * cause. Each reason to group two has a case, and the nearest
  * counterexample. */
 #include <criterion/criterion.h>
 #include <stdio.h>
@@ -8,6 +9,7 @@
 
 #define MAX_FINDINGS 3u
 
+/* Short names for the checks that the findings have failed. */
 #define UNSAFE SIM_CHECK_SECOND_LEADER_IN_TERM
 #define ALSO_UNSAFE SIM_CHECK_DIFFERENT_ENTRY
 #define STALLS SIM_CHECK_NOT_RECOVERED_IN_TIME
@@ -15,10 +17,11 @@
 #define LEAVES_BEHIND SIM_CHECK_FOLLOWER_LEFT_BEHIND
 #define UNSERVED SIM_CHECK_CLIENTS_NOT_SERVED
 
+/* The parts of a finding that decide its cause. */
 struct finding_spec {
     enum sim_check check;
     char *rule;
-    uint64_t line, caller; /* of its statement; 0: none */
+    uint64_t line, caller; /* lines of the blamed statement; 0: none */
     enum sim_stall_kind stall;
     uint64_t runs;
     bool is_allowed;

@@ -1,4 +1,5 @@
-/* Which scenarios a test runs on a Raft, and its reasons for the others. */
+/* Tests which scenarios `raftsim test` plans for a Raft, and the reasons that
+ * it gives for omitting the others. A topic is a group of scenarios. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -17,6 +18,7 @@ static void clear_plan(void)
 
 TestSuite(omissions, .fini = clear_plan);
 
+/* Makes a new plan in `test`, with one value of --set, or NULL. */
 static void make_plan(struct test_target target, const char *setting)
 {
     clear_plan();
@@ -32,6 +34,7 @@ static void expect_omission(const char *scenario, enum test_omission reason)
               "the verdict lacks %s", scenario);
 }
 
+/* Expects this reason for a topic that has no runs. */
 static void expect_untested(const char *topic, const char *clause)
 {
     struct sim_text text = {0};

@@ -1,4 +1,5 @@
-/* Which seeds of a test's plan are run with a budget, and by which shard. */
+/* Tests which seeds of its scenarios `raftsim test` runs within a budget, and
+ * how it divides them among shards, the parts of a test on several machines. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,6 +47,7 @@ static uint64_t count_runs(struct seed_counts *counts,
     return total;
 }
 
+/* Counts the runs of one shard within a total budget of `runs`. */
 static uint64_t count_shard(struct seed_counts *counts, uint64_t runs,
                             uint32_t shard, uint32_t shards)
 {

@@ -1,4 +1,7 @@
-/* When a test passes, what it advises otherwise, and what its report keeps. */
+/* Tests the verdict of `raftsim test`: when it passes, what it advises
+ * otherwise, and what its JSON report keeps. A shard is one part of a divided
+ * test. A deviation is a broken rule of Raft without harm, and its follow-up is
+ * the further runs that try to cause harm. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -48,6 +51,7 @@ static struct test_finding deviation(const char *topic, const char *scenario)
     return finding;
 }
 
+/* Expects the text that `add` writes for the verdict of `test`. */
 static void expect_text(void (*add)(struct sim_text *,
                                     const struct test_verdict *),
                         const char *wanted)
