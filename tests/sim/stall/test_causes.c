@@ -564,10 +564,10 @@ static bool is_listed(const char *source, const char *constant)
     return false;
 }
 
-/* A tale fails unless its runs reach the causes that it lists, so the lists say
+/* A case fails unless its runs reach the causes that it lists, so the lists say
  * which are reached. They are read as text, because each test has its own
  * process. */
-Test(missed_causes, each_cause_is_reached_by_a_tale)
+Test(missed_causes, each_cause_is_reached_by_a_case)
 {
     static const char *const constants[] = {
 #define CAUSE(constant, sentence) #constant,
@@ -575,12 +575,11 @@ Test(missed_causes, each_cause_is_reached_by_a_tale)
 #undef CAUSE
     };
     char *one = harness_read_file("tests/sim/stall/test_symptoms.c", NULL);
-    char *other =
-        harness_read_file("tests/sim/stall/test_symptoms.causes.c", NULL);
+    char *other = harness_read_file("tests/sim/stall/test_causes.c", NULL);
     for (size_t i = 0; i < sizeof constants / sizeof *constants; i++) {
         cr_expect(
             is_listed(one, constants[i]) || is_listed(other, constants[i]),
-            "no tale reaches %s: add one, or remove the cause", constants[i]);
+            "no case reaches %s: add one, or remove the cause", constants[i]);
     }
     free(one);
     free(other);
