@@ -8,7 +8,7 @@
 #include "sim/base/json_pretty.h"
 #include "sim/base/json_write.h"
 #include "sim/base/numbers.h"
-#include "sim/node/program.h"
+#include "sim/node/traits.h"
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
@@ -255,7 +255,7 @@ static bool has_sound_file(struct command *command, const char *path)
     struct oracle *oracle = &command->shrink.oracle;
     const struct artifact *artifact = &command->artifact;
     struct failure failure;
-    return sim_program_of(oracle->node_type) == NULL ||
+    return !sim_traits_of(oracle->node_type).has_text_outputs ||
            strcmp(artifact->failure.what, sim_property_name(SIM_PROGRESS)) !=
                0 ||
            !oracle_find_failure(oracle, artifact->scenario, artifact->seed,
