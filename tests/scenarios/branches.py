@@ -10,7 +10,7 @@ they were taken or not:
 - those of a statement that begins with `assert(`;
 - those of the VALIDATORS, and of all functions that these call, by gcc's call graph.
 
-The exit code is 1 if less than LEAST percent of the others were taken. Most of the
+The exit code is 1 if less than MIN_PERCENT percent of the others were taken. Most of the
 rest need a state that correct servers and hosts do not cause, a value at the limit of its
 type, another byte order, a snapshot above 32 MiB, or a call that the simulator does not
 make.
@@ -27,7 +27,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 SEEDS = 1000
-LEAST = 93
+MIN_PERCENT = 93
 
 # The function behind each answer by which raft/ calls an argument invalid.
 VALIDATORS = (
@@ -95,7 +95,7 @@ def assertion_lines(text: str) -> set[int]:
     return lines
 
 
-def share(counts: Counter[Branch], branches: set[Branch]) -> str:
+def format_share(counts: Counter[Branch], branches: set[Branch]) -> str:
     taken = sum(counts[branch] > 0 for branch in branches)
     return f"{taken} of {len(branches)} taken, {100 * taken / len(branches):.1f}%"
 
@@ -123,11 +123,11 @@ def main() -> int:
         print(f"{file}:{line}: {n} in {function}: {source}")
     print("\nLeft out as validators:", *sorted({b.function for b in validations}))
     print(f"\nBranches of raft/, in {seeds} seeds of each swarm:")
-    print("  all         ", share(counts, set(counts)))
-    print("  assertions  ", share(counts, assertions))
-    print("  validators  ", share(counts, validations))
-    print("  the others  ", share(counts, others), f"(at least {LEAST}%)")
-    return 0 if 100 * missed.total() <= (100 - LEAST) * len(others) else 1
+    print("  all         ", format_share(counts, set(counts)))
+    print("  assertions  ", format_share(counts, assertions))
+    print("  validators  ", format_share(counts, validations))
+    print("  the others  ", format_share(counts, others), f"(at least {MIN_PERCENT}%)")
+    return 0 if 100 * missed.total() <= (100 - MIN_PERCENT) * len(others) else 1
 
 
 if __name__ == "__main__":

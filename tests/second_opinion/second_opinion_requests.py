@@ -9,14 +9,14 @@ from second_opinion_logs import Entry, Members, read_members
 
 Place = Tuple[int, int]  # (term, index)
 
-NOTHING, LEARNER, VOTER = 0, 1, 2
+NON_MEMBER, LEARNER, VOTER = 0, 1, 2
 
 
-def standing(members: Members, number: int) -> int:
+def member_rank(members: Members, number: int) -> int:
     """Returns a node's standing. An old voter that is nothing else is on its way out."""
     if number in members.voters:
         return VOTER
-    return LEARNER if number in members.learners else NOTHING
+    return LEARNER if number in members.learners else NON_MEMBER
 
 
 def is_as_sent(logged: Entry, sent: Entry) -> bool:
@@ -110,13 +110,13 @@ class Requests:
              f"node {number} changes the members, and nobody asked it to")
         everybody = old.all() | new.all() | asked.all()
         for other in everybody:
-            ends = sorted([standing(old, other), standing(asked, other)])
-            now = standing(new, other)
+            ends = sorted([member_rank(old, other), member_rank(asked, other)])
+            now = member_rank(new, other)
             fits = ends[0] <= now <= ends[1]
             if new.old_voters:
-                fits = now == standing(asked, other)
+                fits = now == member_rank(asked, other)
             priorities = [dict(members.priorities).get(str(other))
                           for members in (new, old, asked)]
-            hold(fits and (now == NOTHING or priorities[0] in priorities[1:]),
+            hold(fits and (now == NON_MEMBER or priorities[0] in priorities[1:]),
                  "one_change_at_a_time",
                  f"node {number} changes node {other}, which nobody asked for")

@@ -15,7 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
-static bool is_meant(int file)
+static bool is_table_file(int file)
 {
     char name[64];
     char target[4096];
@@ -27,17 +27,18 @@ static bool is_meant(int file)
 }
 
 /* Returns whether this is how the disk fails now. */
-static bool fails(int file, const char *how)
+static bool has_failure_mode(int file, const char *mode)
 {
     char word[16] = "";
     const char *name = getenv("FAILING_DISK");
-    int said = name == NULL ? -1 : open(name, O_RDONLY | O_CLOEXEC);
-    if (said < 0) {
+    int control_file = name == NULL ? -1 : open(name, O_RDONLY | O_CLOEXEC);
+    if (control_file < 0) {
         return false;
     }
-    ssize_t size = read(said, word, sizeof word - 1);
-    close(said);
-    return size > 0 && strncmp(word, how, strlen(how)) == 0 && is_meant(file);
+    ssize_t size = read(control_file, word, sizeof word - 1);
+    close(control_file);
+    return size > 0 && strncmp(word, mode, strlen(mode)) == 0 &&
+           is_table_file(file);
 }
 
 /* Finds the function that one of these hides. ISO C has no other way from an
@@ -52,13 +53,13 @@ static int sync_with(int file, const char *name)
 {
     int (*real)(int);
     find_real(name, &real);
-    const char *order = getenv("FAILING_DISK");
-    if (order != NULL && fails(file, "error")) {
-        unlink(order);
+    const char *control_path = getenv("FAILING_DISK");
+    if (control_path != NULL && has_failure_mode(file, "error")) {
+        unlink(control_path);
         errno = EIO;
         return -1;
     }
-    while (fails(file, "hang")) {
+    while (has_failure_mode(file, "hang")) {
         usleep(10000);
     }
     return real(file);
@@ -84,7 +85,7 @@ ssize_t fail_pwrite(int file, const void *bytes, size_t size, off64_t at)
 {
     ssize_t (*real)(int, const void *, size_t, off64_t);
     find_real("pwrite64", &real);
-    if (fails(file, "full")) {
+    if (has_failure_mode(file, "full")) {
         errno = ENOSPC;
         return -1;
     }

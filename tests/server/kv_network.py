@@ -14,21 +14,21 @@ class Network:
         self.changed = threading.Condition()
         self.cuts = set()  # pairs: sender, receiver
         self.open = {}  # the sockets of each pair
-        self.doors = []
+        self.listeners = []
 
-    def door(self, port):
+    def add_proxy(self, port):
         """Opens a new door to a port, and returns the door's own port."""
-        door = socket.create_server(("127.0.0.1", 0), backlog=64)
-        self.doors.append(door)
-        threading.Thread(target=self._answer, args=(door, port), daemon=True).start()
-        return door.getsockname()[1]
+        listener = socket.create_server(("127.0.0.1", 0), backlog=64)
+        self.listeners.append(listener)
+        threading.Thread(target=self._accept_connections, args=(listener, port), daemon=True).start()
+        return listener.getsockname()[1]
 
-    def cut(self, pairs, breaks=False):
+    def cut(self, pairs, resets=False):
         """From now on nothing passes; what is on its way stays there, or is lost
         with the connection."""
         with self.changed:
             self.cuts |= set(pairs)
-            if breaks:
+            if resets:
                 for pair in pairs:
                     for end in self.open.pop(pair, ()):
                         with contextlib.suppress(OSError):
@@ -41,42 +41,42 @@ class Network:
 
     def close(self):
         self.heal()
-        for door in self.doors:
-            door.close()
+        for listener in self.listeners:
+            listener.close()
 
-    def _answer(self, door, port):
+    def _accept_connections(self, listener, port):
         while True:
             try:
-                knocking, _ = door.accept()
+                incoming, _ = listener.accept()
             except OSError:
                 return
-            threading.Thread(target=self._connect, args=(knocking, port),
+            threading.Thread(target=self._connect, args=(incoming, port),
                              daemon=True).start()
 
-    def _connect(self, knocking, port):
-        with knocking, contextlib.suppress(OSError):
+    def _connect(self, incoming, port):
+        with incoming, contextlib.suppress(OSError):
             greeting = b""
             while not greeting.endswith(b"\n"):
-                more = knocking.recv(1)
+                more = incoming.recv(1)
                 if not more:
                     return
                 greeting += more
             words = greeting.split()
             pair = int(words[4]), int(words[5])
-            self._wait(pair)
+            self._wait_until_uncut(pair)
             with socket.create_connection(("127.0.0.1", port)) as target:
                 with self.changed:
-                    self.open.setdefault(pair, []).extend((knocking, target))
-                for end in knocking, target:
+                    self.open.setdefault(pair, []).extend((incoming, target))
+                for end in incoming, target:
                     end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
                 target.sendall(greeting)
                 back = threading.Thread(target=self._pump, daemon=True,
-                                        args=(target, knocking, pair[::-1]))
+                                        args=(target, incoming, pair[::-1]))
                 back.start()
-                self._pump(knocking, target, pair)
+                self._pump(incoming, target, pair)
                 back.join()
 
-    def _wait(self, pair):
+    def _wait_until_uncut(self, pair):
         with self.changed:
             self.changed.wait_for(lambda: pair not in self.cuts)
 
@@ -84,7 +84,7 @@ class Network:
         """Copies what passes; ends both sides when one ends."""
         with contextlib.suppress(OSError):
             while data := source.recv(1 << 18):
-                self._wait(pair)
+                self._wait_until_uncut(pair)
                 target.sendall(data)
         for end in source, target:
             with contextlib.suppress(OSError):

@@ -126,7 +126,7 @@ class Server:
     def wait_until_it_leads(self):
         Cluster.wait(lambda: self.info().get("role") == "leader"
                      or self.process.poll() is not None, "it leads")
-        assert self.process.poll() is None, self.said()
+        assert self.process.poll() is None, self.stderr()
 
     def peak_mib(self):
         """Returns its peak of memory, or 0 if a sanitizer hides that."""
@@ -146,7 +146,7 @@ class Server:
         with contextlib.closing(sqlite3.connect(self.table())) as file:
             return [data for data, in file.execute("SELECT data FROM entries")]
 
-    def said(self):
+    def stderr(self):
         return self.log.read_text("utf-8")
 
 
@@ -178,8 +178,8 @@ class Cluster:
         if self.servers:
             how = ["--join", f"127.0.0.1:{self.leader().port}"]
         if self.network:
-            door = self.network.door(server.port)
-            how += ["--advertise", f"127.0.0.1:{door}"]
+            proxy_port = self.network.add_proxy(server.port)
+            how += ["--advertise", f"127.0.0.1:{proxy_port}"]
         server.start(*how, *options)
         self.servers.append(server)
         self.wait(lambda: server.info().get("leader", "0") != "0", "it is served")

@@ -30,23 +30,23 @@ class Stream:
 
     `verdicts` gets an item for each answer: None, or what is wrong with it."""
 
-    def __init__(self, port, chance, writes=0.02):
+    def __init__(self, port, rng, write_share=0.02):
         self.client = Client(port, timeout=30)
-        self.chance = chance
-        self.writes = writes
-        prefix = f"{chance.getrandbits(64):x}"
+        self.rng = rng
+        self.write_share = write_share
+        prefix = f"{rng.getrandbits(64):x}"
         self.possible = {f"{prefix}-{n}": {None} for n in range(KEYS)}
         self.sent = queue.Queue()
         self.window = threading.Semaphore(WINDOW)
         self.verdicts = []
 
-    def run(self, goes_on):
-        """Sends until goes_on() is false, or the connection ends."""
-        sender = threading.Thread(target=self._send, args=(goes_on,), daemon=True)
+    def run(self, should_continue):
+        """Sends until should_continue() is false, or the connection ends."""
+        sender = threading.Thread(target=self._send, args=(should_continue,), daemon=True)
         sender.start()
         try:
             for key, name in iter(self.sent.get, None):
-                self._judge(key, name, self.client.answer())
+                self._check_answer(key, name, self.client.answer())
                 self.window.release()
         except socket.timeout:
             self.verdicts.append("the answers have stopped")
@@ -56,20 +56,20 @@ class Stream:
         self.window.release()
         sender.join()
 
-    def _send(self, goes_on):
+    def _send(self, should_continue):
         keys = list(self.possible)
         n = burst = 0
         try:
-            while goes_on():
+            while should_continue():
                 self.window.acquire()
-                key = keys[n] if n < KEYS else self.chance.choice(keys)
+                key = keys[n] if n < KEYS else self.rng.choice(keys)
                 name = None
-                if n < KEYS or self.chance.random() < self.writes:
+                if n < KEYS or self.rng.random() < self.write_share:
                     name = f"{key}:{n}"
                 self.sent.put((key, name))
                 self.client.send(*(("SET", key, padded(name)) if name else ("GET", key)))
                 n += 1
-                burst = 100 if self.chance.random() < 0.002 else burst - 1
+                burst = 100 if self.rng.random() < 0.002 else burst - 1
                 if burst <= 0:
                     time.sleep(0.003)
         except OSError:
@@ -77,7 +77,7 @@ class Stream:
         finally:
             self.sent.put(None)
 
-    def _judge(self, key, name, answer):
+    def _check_answer(self, key, name, answer):
         if isinstance(answer, Refused):
             code = str(answer).split()[0]
             is_right = code == "TRYAGAIN" or (name and code in ("UNKNOWN", "LOST"))

@@ -134,7 +134,7 @@ class TestServer(Case):
         cluster.wait(lambda: cluster.kinds() == ["voter"] * 3, "it is removed")
         old.start()
         self.assertEqual(old.process.wait(60), 0)
-        self.assertIn("was removed from the cluster", old.said())
+        self.assertIn("was removed from the cluster", old.stderr())
         # Its folder is of no more use, and its number is not given again.
         old.folder = old.folder.with_name("new")
         old.start("--join", address)
@@ -168,7 +168,7 @@ class TestServer(Case):
         cluster.wait(lambda: cluster.kinds() == ["voter"], "the others are out")
         # One of the old cluster is not let in, but may come with a new folder.
         behind.start()
-        cluster.wait(lambda: "one of another cluster" in behind.said(), "it is kept out")
+        cluster.wait(lambda: "one of another cluster" in behind.stderr(), "it is kept out")
         behind.end()
         behind.folder = behind.folder.with_name("new")
         behind.start("--join", f"127.0.0.1:{last.port}")
@@ -222,12 +222,12 @@ class TestServer(Case):
         first = self.cluster(1).servers[0]
         second = Server(RAFTKV, first.folder)
         self.assertEqual(second.start().process.wait(60), 1)
-        self.assertIn("another process uses the folder", second.said())
+        self.assertIn("another process uses the folder", second.stderr())
         first.end()
         second.start()
         self.assertEqual(second.process.wait(60), 2)
         self.assertIn(f"belongs to the server at 127.0.0.1:{first.port}",
-                      second.said())
+                      second.stderr())
 
     def test_broken_and_endless_requests_are_refused(self):
         server = self.cluster(1).servers[0]
@@ -289,7 +289,7 @@ class TestServer(Case):
         new = Server(RAFTKV, self.folder / "new")
         with socket.create_server((new.host, new.port)):
             self.assertEqual(new.start(*join).process.wait(60), 1)
-        self.assertIn("cannot listen", new.said())
+        self.assertIn("cannot listen", new.stderr())
         self.assertEqual(cluster.kinds(), ["voter"])
         new.port = free_port()
         cluster.servers.append(new.start(*join))

@@ -28,61 +28,61 @@ del sys.argv[1:]
 KEYS = "a", "b", "c", "", "a b", "\r\n", b"\xff\x00"
 VALUES = ("0", "1", "-1", "007", "+1", " 1", "1.5", "-0", "", "text", "$-1", "$-1\r\n",
           "_\r\n", 2**63 - 1, -2**63, 2**63, b"\x00\xff", "x" * 5000, "y" * 70000)
-WORDS = (b"plain", b'"a b"', b"'a b'", b'""', b"''", b'"\\x41\\n\\t\\"\\\\\\q\\xZ1"',
+INLINE_WORDS = (b"plain", b'"a b"', b"'a b'", b'""', b"''", b'"\\x41\\n\\t\\"\\\\\\q\\xZ1"',
          b"'it\\'s \\n'", b'a"b c"', b"back\\slash", b"12", b"\xc3\xa4")
-BROKEN = (b'SET a "open\r\n', b"SET a 'x'y\r\n", b"*x\r\n", b"*1\r\nGET\r\n",
+CLOSING_REQUESTS = (b'SET a "open\r\n', b"SET a 'x'y\r\n", b"*x\r\n", b"*1\r\nGET\r\n",
           b"*1\r\n$-1\r\n", b"QUIT now\r\n")
 
 
-def draw(chance, in_transaction):
+def random_request(rng, in_transaction):
     """Returns a request that raftkv is to answer as Redis does."""
-    key, value = chance.choice(KEYS), chance.choice(VALUES)
+    key, value = rng.choice(KEYS), rng.choice(VALUES)
     lacking = 0 if in_transaction else 1  # there, raftkv refuses it before EXEC
-    flags = chance.choices(("NX", "xx", "GET", "get", "NEVER"), (3, 3, 3, 3, lacking),
-                           k=chance.choice((0, 0, 1, 1, 2, 5)))
-    inline = chance.choice((b" ", b"\t", b"  ")).join(
-        (b"set", chance.choice((b"a", b'"a b"')), chance.choice(WORDS)))
+    flags = rng.choices(("NX", "xx", "GET", "get", "NEVER"), (3, 3, 3, 3, lacking),
+                        k=rng.choice((0, 0, 1, 1, 2, 5)))
+    inline = rng.choice((b" ", b"\t", b"  ")).join(
+        (b"set", rng.choice((b"a", b'"a b"')), rng.choice(INLINE_WORDS)))
     choices = {
         request("GET", key): 20,
         request("SET", key, value, *flags): 20,
-        request("DEL", *chance.choices(KEYS, k=chance.randint(1, 3))): 5,
+        request("DEL", *rng.choices(KEYS, k=rng.randint(1, 3))): 5,
         request("incr", key): 8,
         request("INCRBY", key, value): 8,
-        inline + chance.choice((b"\r\n", b"\n", b" \r\n")): 6,
-        request("PING", *[value] * chance.randrange(3)): 2,
+        inline + rng.choice((b"\r\n", b"\n", b" \r\n")): 6,
+        request("PING", *[value] * rng.randrange(3)): 2,
         request("ECHO", value): 2,
         request("SELECT", 0): 1,
-        request("SELECT", chance.choice((99, "x"))): lacking,
-        request(chance.choice(("GET", "SET", "INCRBY", "ECHO", "NONE"))): 1,
-        request(chance.choice(("MULTI", "EXEC", "DISCARD")), *flags[:1]): 1,
-        chance.choice((b"*-1\r\n", b"*0\r\n", b"\r\n")): 1,
+        request("SELECT", rng.choice((99, "x"))): lacking,
+        request(rng.choice(("GET", "SET", "INCRBY", "ECHO", "NONE"))): 1,
+        request(rng.choice(("MULTI", "EXEC", "DISCARD")), *flags[:1]): 1,
+        rng.choice((b"*-1\r\n", b"*0\r\n", b"\r\n")): 1,
     }
     if not in_transaction:
-        name = chance.choice(("me", "", "two words"))
-        choices[request("HELLO", *chance.choice(
+        name = rng.choice(("me", "", "two words"))
+        choices[request("HELLO", *rng.choice(
             ((), (2,), (3,), (3,), (4,), ("x",), (3, "SETNAME", "you"))))] = 3
-        choices[request("CLIENT", *chance.choice((("SETNAME", name), ("GETNAME",))))] = 2
-    return chance.choices(*zip(*choices.items()))[0]
+        choices[request("CLIENT", *rng.choice((("SETNAME", name), ("GETNAME",))))] = 2
+    return rng.choices(*zip(*choices.items()))[0]
 
 
-def conversation(chance):
+def random_conversation(rng):
     """Returns the requests of one connection; the last one ends it."""
     requests = []
     in_transaction = False
-    for _ in range(chance.randrange(150)):
-        if chance.random() < (0.2 if in_transaction else 0.05):
-            requests.append(request(chance.choice(("EXEC",) * 4 + ("DISCARD",))
+    for _ in range(rng.randrange(150)):
+        if rng.random() < (0.2 if in_transaction else 0.05):
+            requests.append(request(rng.choice(("EXEC",) * 4 + ("DISCARD",))
                                     if in_transaction else "MULTI"))
         else:
-            requests.append(draw(chance, in_transaction))
+            requests.append(random_request(rng, in_transaction))
         if requests[-1] == request("MULTI"):
             in_transaction = True
         elif requests[-1] in (request("EXEC"), request("DISCARD")):
             in_transaction = False
-    return requests + [chance.choice((request("QUIT"), chance.choice(BROKEN)))]
+    return requests + [rng.choice((request("QUIT"), rng.choice(CLOSING_REQUESTS)))]
 
 
-def essence(file):
+def read_normalized_answer(file):
     """Returns the next answer, byte for byte, but without the wording of an error and
     without what HELLO says about the server. None at the end."""
     line = file.readline()
@@ -93,7 +93,7 @@ def essence(file):
         return line + file.read(int(line[1:]) + 2)
     if kind not in (b"*", b"%"):
         return line or None
-    items = [essence(file) for _ in range(int(line[1:]) * (2 if kind == b"%" else 1))]
+    items = [read_normalized_answer(file) for _ in range(int(line[1:]) * (2 if kind == b"%" else 1))]
     if items[:1] == [b"$6\r\nserver\r\n"]:
         for place in 1, 3, 7, 13:  # server, version, id, modules
             items[place] = None
@@ -104,7 +104,7 @@ def answers(port, requests):
     with Client(port) as client:
         client.socket.sendall(b"".join(requests))
         file = io.BytesIO(client.file.read())
-    return list(iter(lambda: essence(file), None))
+    return list(iter(lambda: read_normalized_answer(file), None))
 
 
 class TestClients(Case):
@@ -137,9 +137,9 @@ class TestClients(Case):
     @unittest.skipUnless(shutil.which("redis-check-rdb"), "needs redis-tools")
     def test_answers_are_those_of_redis(self):
         ports = self.follower().port, self.start_redis()
-        chance = random.Random(SEED)
+        rng = random.Random(SEED)
         for n in range(CONNECTIONS):
-            requests = conversation(chance)
+            requests = random_conversation(rng)
             found, wanted = (answers(port, requests) for port in ports)
             asked = [each for each in requests
                      if each not in (b"*-1\r\n", b"*0\r\n", b"\r\n")]

@@ -57,7 +57,7 @@ class TestDisks(unittest.TestCase):
                 client("SET", "y", n)
             self.assertEqual(client("GET", "x"), str(n))
             self.assertEqual(self.table(server), table + 1)
-            self.assertIn("the disk has failed: cannot write", server.said())
+            self.assertIn("the disk has failed: cannot write", server.stderr())
 
     def test_a_full_disk_stops_one_server_only(self):
         cluster = self.cluster(3)
@@ -112,7 +112,7 @@ class TestDisks(unittest.TestCase):
                     path.write_bytes(content.replace(b"MARKMARK", b"MARKmARK"))
                     server.start()
                     self.assertEqual(server.process.wait(60), 1)
-                    self.assertIn(problem, server.said())
+                    self.assertIn(problem, server.stderr())
 
 
 if __name__ == "__main__":

@@ -39,7 +39,7 @@ SERVERS = 5
 CLIENTS = 6
 DEPTHS = 1, 1, 1, 1, 2, 3, 8  # the depths of their pipelines
 STREAMS = 3
-MOST_WAIT_S = 5  # for a write, while a majority is whole
+MAX_WAIT_S = 5  # for a write, while a majority is whole
 KEYS = 6  # at a time; others every KEYS_S seconds
 KEYS_S = 15
 
@@ -47,13 +47,13 @@ KEYS_S = 15
 class Recorder:
     """A client that writes down what it asks for, and what it was told."""
 
-    def __init__(self, number, folder, ports, end, chance):
+    def __init__(self, number, folder, ports, end, rng):
         self.number = number
         self.history = open(folder / f"client-{number}.jsonl", "w", buffering=1,
                             encoding="utf-8")  # whole, however the test ends
         self.ports = ports
         self.end = end
-        self.chance = chance
+        self.rng = rng
         self.client = None
         self.counted = []  # answers to INCR
         self.maybe_counted = 0
@@ -71,11 +71,11 @@ class Recorder:
     def step(self):
         try:
             if self.client is None:
-                self.client = Client(self.chance.choice(self.ports))
+                self.client = Client(self.rng.choice(self.ports))
         except OSError:
             time.sleep(0.05)
             return
-        calls = [self.draw(place) for place in range(self.chance.choice(DEPTHS))]
+        calls = [self.draw(place) for place in range(self.rng.choice(DEPTHS))]
         answers = self.ask([words for words, _ in calls])
         for (_, operation), (answer, end) in zip(calls, answers):
             if not isinstance(answer, Refused):
@@ -90,9 +90,9 @@ class Recorder:
         """Returns a request and its operation. The operations of a pipeline overlap, so
         each place in it counts as a client."""
         epoch = int(time.monotonic() / KEYS_S)
-        key = f"{epoch}-{self.chance.randrange(KEYS)}"
+        key = f"{epoch}-{self.rng.randrange(KEYS)}"
         value = f"{self.number}.{next(self.values)}"
-        kind = self.chance.choice(("write", "write", "read", "read", "read",
+        kind = self.rng.choice(("write", "write", "read", "read", "read",
                                    "compare_and_set", "delete", "count"))
         words = {
             "read": ("GET", key),
@@ -111,7 +111,7 @@ class Recorder:
             self.client.socket.sendall(b"".join(request(*words) for words in requests))
             for _ in requests:
                 answers.append((self.client.answer(), time.monotonic()))
-            if self.chance.random() > 0.01:  # else it goes to another server
+            if self.rng.random() > 0.01:  # else it goes to another server
                 return answers
         except OSError:
             answers += [(Refused("connection"), None)] * (len(requests) - len(answers))
@@ -138,14 +138,14 @@ class Recorder:
         self.history.write(json.dumps(operation) + "\n")
 
 
-def stream(ports, end, chance, verdicts):
+def run_streams(ports, end, rng, verdicts):
     """Runs streams one after the other, each until its connection ends."""
     old_keys = ["none"]
     while time.monotonic() < end:
         try:
-            with Client(chance.choice(ports)) as client:
+            with Client(rng.choice(ports)) as client:
                 client("DEL", *old_keys)
-            flow = Stream(chance.choice(ports), chance)
+            flow = Stream(rng.choice(ports), rng)
         except (OSError, Refused):
             time.sleep(0.05)
             continue
@@ -154,11 +154,11 @@ def stream(ports, end, chance, verdicts):
         verdicts += flow.verdicts
 
 
-def count_twice(ports, end, chance, verdicts):
+def increment_both_counters(ports, end, rng, verdicts):
     """Sends transactions that keep two counters equal."""
     requests = ("MULTI",), ("INCR", "left"), ("INCR", "right"), ("EXEC",)
     while time.monotonic() < end:
-        with contextlib.suppress(OSError), Client(chance.choice(ports)) as client:
+        with contextlib.suppress(OSError), Client(rng.choice(ports)) as client:
             while time.monotonic() < end:
                 answer = client.pipeline(requests)[-1]
                 if isinstance(answer, list) and answer[0] == answer[1]:
@@ -169,20 +169,20 @@ def count_twice(ports, end, chance, verdicts):
         time.sleep(0.05)
 
 
-def feel_pulse(place, ports, end, beats):
+def probe_availability(place, ports, end, answer_times):
     """Writes through one server, again and again, and notes when that was answered."""
     client = None
     while time.monotonic() < end:
         try:
             client = client or Client(ports[place % len(ports)])
             client("SET", "pulse", "1")
-            beats.append(time.monotonic())
+            answer_times.append(time.monotonic())
         except (OSError, Refused):
             client = None
         time.sleep(0.01)
 
 
-def fill(ports, end):
+def write_large_values(ports, end):
     """Writes large values, so that snapshots are made and sent."""
     client = None
     for n in itertools.count():
@@ -200,22 +200,22 @@ def fill(ports, end):
 class Faults:
     """What goes wrong, one after the other."""
 
-    def __init__(self, cluster, ports, chance):
+    def __init__(self, cluster, ports, rng):
         self.cluster = cluster
         self.ports = ports  # which clients use
         self.network = cluster.network
-        self.chance = chance
+        self.rng = rng
         self.hits_leader = False  # whether the present fault does
 
-    def victims(self, most):
+    def victims(self, max_count):
         """Returns some servers, the leader first if it is among them."""
         servers = list(self.cluster.servers)
         leader = self.cluster.leader()
-        self.chance.shuffle(servers)
-        if self.chance.random() < 0.7:
+        self.rng.shuffle(servers)
+        if self.rng.random() < 0.7:
             servers.remove(leader)
             servers.insert(0, leader)
-        servers = servers[:self.chance.randint(1, most)]
+        servers = servers[:self.rng.randint(1, max_count)]
         self.hits_leader = leader in servers
         return servers
 
@@ -223,7 +223,7 @@ class Faults:
         victims = self.victims(2)
         for server in victims:
             server.end()
-        time.sleep(self.chance.uniform(0, 1.5))
+        time.sleep(self.rng.uniform(0, 1.5))
         for server in victims:
             server.start()
 
@@ -238,7 +238,7 @@ class Faults:
     def hand_over(self):
         leader = self.cluster.leader()
         if leader.end(signal.SIGTERM) != 0:
-            raise RuntimeError("a server did not end well: " + leader.said())
+            raise RuntimeError("a server did not end well: " + leader.stderr())
         leader.start()
         self.hits_leader = True
 
@@ -246,7 +246,7 @@ class Faults:
         victims = self.victims(2)
         for server in victims:
             server.process.send_signal(signal.SIGSTOP)
-        time.sleep(self.chance.uniform(0.1, 2.5))
+        time.sleep(self.rng.uniform(0.1, 2.5))
         for server in victims:
             server.process.send_signal(signal.SIGCONT)
 
@@ -268,8 +268,8 @@ class Faults:
         pairs = list(itertools.product(victims, others))
         back = [pair[::-1] for pair in pairs]
         self.network.cut(pairs * ("from" in directions) + back * ("to" in directions),
-                         breaks=self.chance.random() < 0.5)
-        time.sleep(self.chance.uniform(0.5, 3))
+                         resets=self.rng.random() < 0.5)
+        time.sleep(self.rng.uniform(0.5, 3))
         self.network.heal()
 
     def replace(self):
@@ -279,7 +279,7 @@ class Faults:
         self.ports.remove(server.port)
         self.cluster.servers[0].ask("RAFTKV", "REMOVE", server.number)
         if server.process.wait(60) != 0:
-            raise RuntimeError("a removed server did not end well: " + server.said())
+            raise RuntimeError("a removed server did not end well: " + server.stderr())
         self.ports.append(self.cluster.add().port)
         self.cluster.wait(lambda: self.cluster.kinds() == ["voter"] * SERVERS,
                           "the new one is a voter")
@@ -297,30 +297,30 @@ class Faults:
                 lambda: all(server.info() for server in self.cluster.servers),
                 "all are back")
             self.cluster.leader().ask("SET", "steady", "1")
-            time.sleep(self.chance.uniform(0.2, 1.2))
-            fault = self.chance.choices(*zip(*kinds.items()))[0]
+            time.sleep(self.rng.uniform(0.2, 1.2))
+            fault = self.rng.choices(*zip(*kinds.items()))[0]
             began = time.monotonic()
             fault()
             faults.append((fault.__name__, self.hits_leader, began))
         return faults
 
 
-def waits(beats, faults):
+def outages_by_fault(answer_times, faults):
     """Returns, for each kind of fault and whether it hit the leader, the longest times in
     which no write was answered, one for each fault, in ms."""
     found = collections.defaultdict(list)
     for i, (name, hits_leader, began) in enumerate(faults):
-        first = max(bisect.bisect(beats, began) - 1, 0)
-        last = len(beats) - 1
+        first = max(bisect.bisect(answer_times, began) - 1, 0)
+        last = len(answer_times) - 1
         if i + 1 < len(faults):
-            last = bisect.bisect(beats, faults[i + 1][2]) - 1
-        gaps = [beats[n + 1] - beats[n] for n in range(first, last)]
+            last = bisect.bisect(answer_times, faults[i + 1][2]) - 1
+        gaps = [answer_times[n + 1] - answer_times[n] for n in range(first, last)]
         if gaps:
             found[name, hits_leader].append(round(max(gaps) * 1000))
     return found
 
 
-def print_waits(found):
+def print_outages(found):
     """Prints the waits, and returns the longest where a majority was whole, in s."""
     print("fault       leader  times  median  longest time without an answered write")
     for (name, hits_leader), times in sorted(found.items()):
@@ -341,7 +341,7 @@ def check_counter(cluster, recorders):
         f"the counter says {total}")
 
 
-def judge(raftsim, folder):
+def check_history(raftsim, folder):
     """Returns 0 if all that the clients wrote down is linearizable."""
     path = folder / "history.jsonl"
     with open(path, "wb") as history:
@@ -350,27 +350,27 @@ def judge(raftsim, folder):
     return subprocess.run([raftsim, "check-history", path], check=False).returncode
 
 
-def run(raftkv, raftsim, folder, seconds, chance):
+def run(raftkv, raftsim, folder, seconds, rng):
     """Returns the exit code: 0 if all is as promised."""
-    network = Network() if chance.random() < 0.7 else None
+    network = Network() if rng.random() < 0.7 else None
     with Cluster(raftkv, folder, SERVERS, network) as cluster:
         ports = [server.port for server in cluster.servers]
         end = time.monotonic() + seconds
-        recorders = [Recorder(n, folder, ports, end, random.Random(chance.random()))
+        recorders = [Recorder(n, folder, ports, end, random.Random(rng.random()))
                      for n in range(CLIENTS)]
         threads = [threading.Thread(target=each.run) for each in recorders]
-        threads.append(threading.Thread(target=fill, args=(ports, end)))
+        threads.append(threading.Thread(target=write_large_values, args=(ports, end)))
         verdicts = []
         threads += [threading.Thread(target=work, args=(
-            ports, end, random.Random(chance.random()), verdicts))
-            for work in [stream] * STREAMS + [count_twice] * 2]
-        beats = []
-        threads += [threading.Thread(target=feel_pulse, args=(n, ports, end, beats))
+            ports, end, random.Random(rng.random()), verdicts))
+            for work in [run_streams] * STREAMS + [increment_both_counters] * 2]
+        answer_times = []
+        threads += [threading.Thread(target=probe_availability, args=(n, ports, end, answer_times))
                     for n in range(SERVERS)]
         for thread in threads:
             thread.daemon = True  # they do not outlive a failure
             thread.start()
-        faults = Faults(cluster, ports, chance).run(end)
+        faults = Faults(cluster, ports, rng).run(end)
         for thread in threads:
             thread.join()
         check_counter(cluster, recorders)
@@ -378,16 +378,16 @@ def run(raftkv, raftsim, folder, seconds, chance):
                      "all are back")
         snapshots = min(int(server.info()["snapshot_index"])
                         for server in cluster.servers)
-    wait = print_waits(waits(sorted(beats), faults))
+    wait = print_outages(outages_by_fault(sorted(answer_times), faults))
     errors = sum((each.errors for each in recorders), collections.Counter())
     print(f"errors: {dict(errors)}; snapshots up to {snapshots}")
-    code = judge(raftsim, folder)
+    code = check_history(raftsim, folder)
     wrong = [verdict for verdict in verdicts if verdict]
     print(f"of {len(verdicts)} answers that clients checked, {len(wrong)} were wrong",
           *wrong[:10], sep="\n  ")
     if wrong or not verdicts:
         code = 1
-    if wait > MOST_WAIT_S:
+    if wait > MAX_WAIT_S:
         print(f"no write was answered for {wait:.2f} s")
         code = 1
     return code

@@ -26,7 +26,7 @@ class TestFolders(Case):
         server.wait_until_it_leads()
         return server
 
-    def stored(self, name):
+    def from_fixture(self, name):
         """Returns the server of a copy of a folder in server_formats/."""
         server = Server(RAFTKV, self.folder / f"format-{name}")
         shutil.copytree(FORMATS / name, server.folder)
@@ -42,7 +42,7 @@ class TestFolders(Case):
         """Each was written by the first version that had this format: a snapshot,
         and entries after it. The second start reads what the first made of it."""
         for name in "1", "2":
-            server = self.stored(name)
+            server = self.from_fixture(name)
             for number in 14, 15:
                 with self.subTest(name=name, number=number):
                     self.start(server)
@@ -57,28 +57,28 @@ class TestFolders(Case):
     def test_an_old_entry_with_huge_answers_is_applied_whole(self):
         """Format 1, and in one entry: SET k to 100 KB, 4000 times SET k y NX GET, and
         then SET k last GET and INCR after."""
-        server = self.start(self.stored("1-answers"))
+        server = self.start(self.from_fixture("1-answers"))
         self.assertEqual(server.ask("GET", "k"), "last")
         self.assertEqual(server.ask("GET", "after"), "1")
         self.assertLess(server.peak_mib(), 100)
 
     def test_a_crash_during_the_migration_does_no_harm(self):
         """The count gets its checksum first, and the new table its name last."""
-        server = self.stored("1")
+        server = self.from_fixture("1")
         with open(server.folder / "lock", "ab") as lock:
             lock.write(b"checksum")
         (server.folder / "new-table").write_text("begun")
         self.assertEqual(self.start(server).ask("INCR", "number"), 14)
 
     def test_commits_that_format_1_has_lost_are_missed(self):
-        server = self.stored("1")
+        server = self.from_fixture("1")
         lock = server.folder / "lock"
         count = int.from_bytes(lock.read_bytes(), "little")
         lock.write_bytes((count + 100).to_bytes(8, "little"))
         self.check_refused(server, "the disk has lost the last")
 
     def test_closed_standard_files_are_not_used_for_others(self):
-        server = self.stored("2")
+        server = self.from_fixture("2")
         self.start(server, wrapper=["sh", "-c", 'exec "$@" <&- >&- 2>&-', "sh"])
         for number in range(3):
             self.assertEqual(os.readlink(f"/proc/{server.process.pid}/fd/{number}"),
@@ -87,7 +87,7 @@ class TestFolders(Case):
         self.assertEqual(self.start(server).ask("GET", "number"), "13")
 
     def test_a_damaged_count_is_not_believed(self):
-        server = self.stored("2")
+        server = self.from_fixture("2")
         lock = server.folder / "lock"
         sound = lock.read_bytes()
         for damaged in b"raftkv 1: listens on", bytes(8) + sound[8:], sound[:8], b"":
@@ -99,13 +99,13 @@ class TestFolders(Case):
         self.assertEqual(self.start(server).ask("GET", "number"), "13")
 
     def test_a_table_without_its_lock_is_refused(self):
-        for server in self.stored("2"), self.stored("1"):
+        for server in self.from_fixture("2"), self.from_fixture("1"):
             (server.folder / "lock").unlink()
             for _ in range(2):  # the first attempt does not make one
                 self.check_refused(server, "the file 'lock' is missing")
 
     def test_a_lock_without_its_table_is_refused(self):
-        server = self.stored("2")
+        server = self.from_fixture("2")
         server.table().unlink()
         done = self.raftkv("serve", server.folder, "--new", "--listen",
                            f"{server.host}:{server.port}")
@@ -113,7 +113,7 @@ class TestFolders(Case):
         self.assertIn("had a table, which is missing", done.stderr)
 
     def test_files_of_others_stay(self):
-        server = self.stored("2")
+        server = self.from_fixture("2")
         names = {"table-1.csv", "table-2.bak", "table-01", "table-1-wal.old", "table-+1",
                  "table- 1", "table-1-", "table-099", "table--1", "table-" + "9" * 30}
         for name in names:

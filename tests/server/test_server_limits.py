@@ -15,7 +15,7 @@ RAFTKV = sys.argv.pop(1)
 LARGE = "x" * 1000000
 
 
-def insist(client, *words):
+def retry_if_busy(client, *words):
     """Repeats a command that a busy server has certainly not applied."""
     while True:
         try:
@@ -54,7 +54,7 @@ class TestLimits(Case):
         with Client(left.port, timeout=60) as idle, self.assertRaises(ConnectionError):
             for _ in range(200):
                 idle.send("ECHO", LARGE)
-        self.assertIn("without reading its answers", left.said())
+        self.assertIn("without reading its answers", left.stderr())
         self.assertLess(left.peak_mib(), 150)
         self.assertRegex(str(client.answer()), "^(UNKNOWN|TRYAGAIN)")
         lost.start()  # a request that still waited would succeed now
@@ -78,7 +78,7 @@ class TestLimits(Case):
         server.end()
         self.assertEqual(server.entries().count(batch), 2)
 
-    def hoard(self, server, count, requests):
+    def flood(self, server, count, requests):
         """Starts clients that send this and read nothing."""
         for _ in range(count):
             client = self.enter(Client(server.port))
@@ -89,14 +89,14 @@ class TestLimits(Case):
         server = self.cluster(1).servers[0]
         server.ask("SET", "x", LARGE)
         modest = self.enter(Client(server.port))
-        self.hoard(server, 300, b"GET x\r\n" * 8)
-        self.assertEqual(insist(modest, "INCR", "n"), 1)
-        self.hoard(server, 15, b"MULTI\r\n" + b"GET x\r\n" * 16 + b"EXEC\r\n")
-        self.hoard(server, 15, b"MULTI\r\n" + request("SET", "x", LARGE) * 8)
-        self.hoard(server, 150, request("SET", "x", LARGE)[:-1])
-        self.assertEqual(insist(modest, "INCR", "n"), 2)
+        self.flood(server, 300, b"GET x\r\n" * 8)
+        self.assertEqual(retry_if_busy(modest, "INCR", "n"), 1)
+        self.flood(server, 15, b"MULTI\r\n" + b"GET x\r\n" * 16 + b"EXEC\r\n")
+        self.flood(server, 15, b"MULTI\r\n" + request("SET", "x", LARGE) * 8)
+        self.flood(server, 150, request("SET", "x", LARGE)[:-1])
+        self.assertEqual(retry_if_busy(modest, "INCR", "n"), 2)
         self.assertLess(server.peak_mib(), 256 + 100)
-        Cluster.wait(lambda: "all clients together" in server.said(), "some are closed")
+        Cluster.wait(lambda: "all clients together" in server.stderr(), "some are closed")
 
 
 class TestOneServer(SharedCase):

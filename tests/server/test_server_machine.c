@@ -36,8 +36,9 @@ static void open_session(struct machine *machine, uint64_t name,
 }
 
 /* Applies a command, and compares its one answer. */
-static void check(struct machine *machine, enum raft_verdict verdict,
-                  uint64_t sequence, struct buffer commands, const char *wanted)
+static void expect_reply(struct machine *machine, enum raft_verdict verdict,
+                         uint64_t sequence, struct buffer commands,
+                         const char *wanted)
 {
     const struct raft_entry entry = {
         .kind = RAFT_ENTRY_COMMAND,
@@ -58,7 +59,7 @@ static void check(struct machine *machine, enum raft_verdict verdict,
     buffer_free(&commands);
 }
 
-static struct buffer add_to(const char *key)
+static struct buffer increment_batch(const char *key)
 {
     return batch(BATCH_ADD, text(key), (struct slice){0});
 }
@@ -79,12 +80,12 @@ Test(server_machine, gives_the_first_answer_again)
 {
     struct machine machine = {0};
     open_session(&machine, 1, 0);
-    check(&machine, RAFT_FRESH, 1, add_to("n"), ":1\r\n");
-    check(&machine, RAFT_FRESH, 2, add_to("n"), ":2\r\n");
-    check(&machine, RAFT_REPEATED, 2, add_to("n"), ":2\r\n");
+    expect_reply(&machine, RAFT_FRESH, 1, increment_batch("n"), ":1\r\n");
+    expect_reply(&machine, RAFT_FRESH, 2, increment_batch("n"), ":2\r\n");
+    expect_reply(&machine, RAFT_REPEATED, 2, increment_batch("n"), ":2\r\n");
     struct machine copy = copy_of(&machine);
-    check(&copy, RAFT_REPEATED, 2, add_to("n"), ":2\r\n");
-    check(&copy, RAFT_FRESH, 3, add_to("n"), ":3\r\n");
+    expect_reply(&copy, RAFT_REPEATED, 2, increment_batch("n"), ":2\r\n");
+    expect_reply(&copy, RAFT_FRESH, 3, increment_batch("n"), ":3\r\n");
     machine_free(&machine);
     machine_free(&copy);
 }
@@ -109,18 +110,18 @@ Test(server_machine, takes_no_more_than_it_may_hold)
     open_session(&machine, 1, 0);
     for (uint64_t i = 1; i <= KEYS_MAX_BYTES >> 20; i++) {
         snprintf(key, sizeof key, "%" PRIu64, i);
-        check(&machine, RAFT_FRESH, i, batch(BATCH_SET, text(key), large),
-              "+OK\r\n");
+        expect_reply(&machine, RAFT_FRESH, i,
+                     batch(BATCH_SET, text(key), large), "+OK\r\n");
     }
-    check(&machine, RAFT_FRESH, 100, batch(BATCH_SET, text("x"), large),
-          "-OOM the cluster holds 64 MiB, its limit; delete keys\r\n");
+    expect_reply(&machine, RAFT_FRESH, 100, batch(BATCH_SET, text("x"), large),
+                 "-OOM the cluster holds 64 MiB, its limit; delete keys\r\n");
     /* What is there may be replaced, and room be made. */
-    check(&machine, RAFT_FRESH, 101, batch(BATCH_SET, text("2"), large),
-          "+OK\r\n");
-    check(&machine, RAFT_FRESH, 102,
-          batch(BATCH_DELETE, text("1"), text("none")), ":1\r\n");
-    check(&machine, RAFT_FRESH, 103, batch(BATCH_SET, text("x"), large),
-          "+OK\r\n");
+    expect_reply(&machine, RAFT_FRESH, 101, batch(BATCH_SET, text("2"), large),
+                 "+OK\r\n");
+    expect_reply(&machine, RAFT_FRESH, 102,
+                 batch(BATCH_DELETE, text("1"), text("none")), ":1\r\n");
+    expect_reply(&machine, RAFT_FRESH, 103, batch(BATCH_SET, text("x"), large),
+                 "+OK\r\n");
     machine_free(&machine);
 }
 
@@ -145,23 +146,26 @@ Test(server_machine, gives_no_number_twice)
 {
     struct machine machine = {0};
     open_session(&machine, 1, 0);
-    check(&machine, RAFT_FRESH, 1, join("b:1", 20, 0),
-          "-TRYAGAIN the cluster is being founded\r\n");
-    check(&machine, RAFT_FRESH, 2, join("a:1", 10, BATCH_BOOTSTRAP), ":1\r\n");
-    check(&machine, RAFT_FRESH, 3, leave(1),
-          "-ERR server 1 is the only one\r\n");
-    check(&machine, RAFT_FRESH, 4, join("b:1", 20, 0), ":2\r\n");
-    check(&machine, RAFT_FRESH, 5, join("b:1", 20, 0), ":2\r\n");
-    check(&machine, RAFT_FRESH, 6, join("b:1", 21, 0),
-          "-ERR b:1 is the address of server 2; if that one lost its folder, "
-          "remove it first: raftkv remove 2\r\n");
-    check(&machine, RAFT_FRESH, 7, leave(2), "+OK\r\n");
-    check(&machine, RAFT_FRESH, 8, leave(2), "+OK\r\n");
-    check(&machine, RAFT_FRESH, 9, leave(3), "-ERR there is no server 3\r\n");
-    check(&machine, RAFT_FRESH, 10, join("b:1", 20, 0),
-          "-ERR server 2 was removed; join with a new folder\r\n");
+    expect_reply(&machine, RAFT_FRESH, 1, join("b:1", 20, 0),
+                 "-TRYAGAIN the cluster is being founded\r\n");
+    expect_reply(&machine, RAFT_FRESH, 2, join("a:1", 10, BATCH_BOOTSTRAP),
+                 ":1\r\n");
+    expect_reply(&machine, RAFT_FRESH, 3, leave(1),
+                 "-ERR server 1 is the only one\r\n");
+    expect_reply(&machine, RAFT_FRESH, 4, join("b:1", 20, 0), ":2\r\n");
+    expect_reply(&machine, RAFT_FRESH, 5, join("b:1", 20, 0), ":2\r\n");
+    expect_reply(
+        &machine, RAFT_FRESH, 6, join("b:1", 21, 0),
+        "-ERR b:1 is the address of server 2; if that one lost its folder, "
+        "remove it first: raftkv remove 2\r\n");
+    expect_reply(&machine, RAFT_FRESH, 7, leave(2), "+OK\r\n");
+    expect_reply(&machine, RAFT_FRESH, 8, leave(2), "+OK\r\n");
+    expect_reply(&machine, RAFT_FRESH, 9, leave(3),
+                 "-ERR there is no server 3\r\n");
+    expect_reply(&machine, RAFT_FRESH, 10, join("b:1", 20, 0),
+                 "-ERR server 2 was removed; join with a new folder\r\n");
     struct machine copy = copy_of(&machine);
-    check(&copy, RAFT_FRESH, 11, join("b:1", 21, 0), ":3\r\n");
+    expect_reply(&copy, RAFT_FRESH, 11, join("b:1", 21, 0), ":3\r\n");
     cr_assert_null(machine_server(&copy, 2));
     cr_assert_str_eq(machine_server(&copy, 3)->address, "b:1");
     machine_free(&machine);
@@ -275,13 +279,14 @@ Test(server_machine, applies_no_part_of_a_transaction_without_room)
     queue(&commands, BATCH_ADD, text("count"), none);
     queue(&commands, BATCH_SET, text("new"), large);
     queue(&commands, BATCH_DELETE, text("1"), none);
-    check(&machine, RAFT_FRESH, 1, commands,
-          "-OOM the cluster holds 64 MiB, its limit; delete keys\r\n");
+    expect_reply(&machine, RAFT_FRESH, 1, commands,
+                 "-OOM the cluster holds 64 MiB, its limit; delete keys\r\n");
     commands = transaction_of(2, 3);
     queue(&commands, BATCH_ADD, text("count"), none);
     queue(&commands, BATCH_DELETE, text("none"), text("1"));
     queue(&commands, BATCH_SET, text("new"), large);
-    check(&machine, RAFT_FRESH, 2, commands, "*3\r\n:1\r\n:1\r\n+OK\r\n");
+    expect_reply(&machine, RAFT_FRESH, 2, commands,
+                 "*3\r\n:1\r\n:1\r\n+OK\r\n");
     machine_free(&machine);
 }
 
@@ -303,7 +308,7 @@ Test(server_machine, knows_the_only_one_that_is_left)
             join.bytes[5] = i == 1 ? BATCH_BOOTSTRAP : 0;
             char wanted[8];
             snprintf(wanted, sizeof wanted, ":%" PRIu64 "\r\n", i);
-            check(&machine, RAFT_FRESH, i, join, wanted);
+            expect_reply(&machine, RAFT_FRESH, i, join, wanted);
         }
         raft__put64(identity, 77);
         raft__put64(id, 3);
@@ -313,7 +318,7 @@ Test(server_machine, knows_the_only_one_that_is_left)
         buffer_add_slice(&alone, (struct slice){identity, 8});
         buffer_add_slice(&alone, (struct slice){id, 8});
         cr_expect_not(batch_is_known((struct slice){alone.bytes, alone.size}));
-        check(&machine, RAFT_FRESH, 9, alone, "+OK\r\n");
+        expect_reply(&machine, RAFT_FRESH, 9, alone, "+OK\r\n");
         struct machine copy = copy_of(&machine);
         cr_expect_eq(copy.n_servers, known < 3 ? 3 : known);
         for (uint64_t i = 1; i <= copy.n_servers; i++) {

@@ -9,26 +9,28 @@
 #include "sim/random/prng.h"
 #include "sim/scenario/scenario.h"
 
-struct out {
+struct buffer {
     char text[1 << 16];
     size_t size;
 };
 
-static void add(struct out *out, const char *text)
+static void add(struct buffer *buffer, const char *text)
 {
     size_t size = strlen(text);
-    cr_assert_lt(out->size + size, sizeof out->text);
-    memcpy(out->text + out->size, text, size + 1);
-    out->size += size;
+    cr_assert_lt(buffer->size + size, sizeof buffer->text);
+    memcpy(buffer->text + buffer->size, text, size + 1);
+    buffer->size += size;
 }
 
-static const char *any(struct sim_prng *prng, const char *const *of, size_t n)
+static const char *pick_one(struct sim_prng *prng, const char *const *choices,
+                            size_t n)
 {
-    return of[sim_prng_below(prng, n)];
+    return choices[sim_prng_below(prng, n)];
 }
-#define ANY(prng, of) any(prng, of, sizeof(of) / sizeof *(of))
+#define PICK_ONE(prng, choices)                                                \
+    pick_one(prng, choices, sizeof(choices) / sizeof *(choices))
 
-static void make_string(struct sim_prng *prng, struct out *out)
+static void make_string(struct sim_prng *prng, struct buffer *buffer)
 {
     static const char *const parts[] = {"a",
                                         "key",
@@ -50,14 +52,14 @@ static void make_string(struct sim_prng *prng, struct out *out)
                                         "\\uFFFD",
                                         "\\ud834\\udd1e",
                                         "~"};
-    add(out, "\"");
+    add(buffer, "\"");
     for (uint64_t n = sim_prng_below(prng, 6); n > 0; n--) {
-        add(out, ANY(prng, parts));
+        add(buffer, PICK_ONE(prng, parts));
     }
-    add(out, "\"");
+    add(buffer, "\"");
 }
 
-static void make_number(struct sim_prng *prng, struct out *out)
+static void make_number(struct sim_prng *prng, struct buffer *buffer)
 {
     static const char *const signs[] = {"", "", "-"};
     static const char *const whole[] = {"0",
@@ -73,40 +75,40 @@ static void make_number(struct sim_prng *prng, struct out *out)
     static const char *const fractions[] = {"", "", "", ".0", ".5", ".250"};
     static const char *const exponents[] = {"",    "",    "",    "e0",  "e2",
                                             "E+1", "e-1", "e-3", "e400"};
-    add(out, ANY(prng, signs));
-    const char *digits = ANY(prng, whole);
-    add(out, digits);
+    add(buffer, PICK_ONE(prng, signs));
+    const char *digits = PICK_ONE(prng, whole);
+    add(buffer, digits);
     /* cJSON rounds what has more digits than a double. */
-    add(out, strlen(digits) < 10 ? ANY(prng, fractions) : "");
-    add(out, ANY(prng, exponents));
+    add(buffer, strlen(digits) < 10 ? PICK_ONE(prng, fractions) : "");
+    add(buffer, PICK_ONE(prng, exponents));
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
-static void make_value(struct sim_prng *prng, struct out *out, int depth)
+static void make_value(struct sim_prng *prng, struct buffer *buffer, int depth)
 {
     static const char *const others[] = {"true", "false", "null"};
     static const char *const spaces[] = {"", "", " ", "\n\t"};
     uint64_t kind = sim_prng_below(prng, depth > 0 ? 5 : 3);
     if (kind == 0) {
-        add(out, ANY(prng, others));
+        add(buffer, PICK_ONE(prng, others));
     } else if (kind == 1) {
-        make_number(prng, out);
+        make_number(prng, buffer);
     } else if (kind == 2) {
-        make_string(prng, out);
+        make_string(prng, buffer);
     } else {
-        add(out, kind == 3 ? "[" : "{");
+        add(buffer, kind == 3 ? "[" : "{");
         for (uint64_t i = 0, n = sim_prng_below(prng, 5); i < n; i++) {
-            add(out, i > 0 ? "," : "");
-            add(out, ANY(prng, spaces));
+            add(buffer, i > 0 ? "," : "");
+            add(buffer, PICK_ONE(prng, spaces));
             if (kind == 4) {
-                make_string(prng, out);
-                add(out, ANY(prng, spaces));
-                add(out, ":");
+                make_string(prng, buffer);
+                add(buffer, PICK_ONE(prng, spaces));
+                add(buffer, ":");
             }
-            make_value(prng, out, depth - 1);
-            add(out, ANY(prng, spaces));
+            make_value(prng, buffer, depth - 1);
+            add(buffer, PICK_ONE(prng, spaces));
         }
-        add(out, kind == 3 ? "]" : "}");
+        add(buffer, kind == 3 ? "]" : "}");
     }
 }
 
@@ -147,17 +149,18 @@ static void compare(const struct sim_json *json,
 
 Test(json_read, what_it_reads_is_what_cjson_reads)
 {
-    static struct out out;
+    static struct buffer buffer;
     struct sim_prng prng = sim_prng_stream(7, SIM_STREAM_FAULT, 0, 0);
     for (int i = 0; i < 20000; i++) {
         struct sim_json json;
         struct sim_scenario_problems problems;
-        out.size = 0;
-        make_value(&prng, &out, 4);
-        cJSON *tree = cJSON_ParseWithLength(out.text, out.size);
-        cr_assert_not_null(tree, "%s", out.text);
-        cr_assert(sim_json_open(&json, out.text, out.size), "%s", out.text);
-        compare(&json, sim_json_top(&json), tree, out.text);
+        buffer.size = 0;
+        make_value(&prng, &buffer, 4);
+        cJSON *tree = cJSON_ParseWithLength(buffer.text, buffer.size);
+        cr_assert_not_null(tree, "%s", buffer.text);
+        cr_assert(sim_json_open(&json, buffer.text, buffer.size), "%s",
+                  buffer.text);
+        compare(&json, sim_json_top(&json), tree, buffer.text);
         sim_json_close(&json, &problems);
         sim_scenario_problems_free(&problems);
         cJSON_Delete(tree);

@@ -20,8 +20,8 @@ static void set_type(struct paper *c)
 /* Takes a step of node 1 to the log `tip`, in which it is given `input` and
  * accepts that as the entry at `accepted`, or, if that is 0, rejects it for
  * now. */
-static void ask(struct paper *c, struct sim_input input, uint64_t accepted,
-                sim_tip tip)
+static void step_with_input(struct paper *c, struct sim_input input,
+                            uint64_t accepted, sim_tip tip)
 {
     struct paper_server *s = &c->servers[1];
     struct sim_output output = {.kind = accepted > 0 ? SIM_OUTPUT_ACCEPTED
@@ -90,8 +90,9 @@ Test(checker_requests, a_command_is_logged_as_it_was_sent)
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct paper *c = start();
-        ask(c, propose(cases[i].sent, cases[i].session), cases[i].accepted,
-            paper_extend(c, c->servers[1].tip, 1, cases[i].logged));
+        step_with_input(c, propose(cases[i].sent, cases[i].session),
+                        cases[i].accepted,
+                        paper_extend(c, c->servers[1].tip, 1, cases[i].logged));
         paper_finish(c, cases[i].broken ? SIM_EXACTLY_ONCE : HOLDS);
     }
 }
@@ -101,11 +102,14 @@ Test(checker_requests, a_command_is_logged_once_for_each_acceptance)
 {
     for (int twice = 0; twice <= 1; twice++) {
         struct paper *c = start();
-        ask(c, propose("d", 0), 0, c->servers[1].tip);
-        ask(c, propose("d", 0), 4, paper_extend(c, c->servers[1].tip, 1, "d"));
-        ask(c, propose("d", 0), 5, paper_extend(c, c->servers[1].tip, 1, "d"));
+        step_with_input(c, propose("d", 0), 0, c->servers[1].tip);
+        step_with_input(c, propose("d", 0), 4,
+                        paper_extend(c, c->servers[1].tip, 1, "d"));
+        step_with_input(c, propose("d", 0), 5,
+                        paper_extend(c, c->servers[1].tip, 1, "d"));
         if (twice) {
-            ask(c, timer(), 0, paper_extend(c, c->servers[1].tip, 1, "d"));
+            step_with_input(c, timer(), 0,
+                            paper_extend(c, c->servers[1].tip, 1, "d"));
         }
         paper_finish(c, twice ? SIM_EXACTLY_ONCE : HOLDS);
     }
@@ -118,8 +122,8 @@ Test(checker_requests, a_command_may_be_written_later)
     for (int i = 0; i < CASES; i++) {
         struct paper *c = start();
         sim_tip tip = c->servers[1].tip;
-        ask(c, propose("d", 0), 4, tip);
-        ask(c, propose("e", 0), 5, tip);
+        step_with_input(c, propose("d", 0), 4, tip);
+        step_with_input(c, propose("e", 0), 5, tip);
         if (i == IN_ANOTHER_ORDER) {
             tip = paper_extend(c, paper_extend(c, tip, 1, "e"), 1, "d");
         } else {
@@ -141,7 +145,7 @@ Test(checker_requests, a_command_may_be_written_later)
                                                        .tip_after = tip});
         }
         if (i != NEVER) {
-            ask(c, timer(), 0, tip);
+            step_with_input(c, timer(), 0, tip);
         }
         paper_finish(c, i == IN_ANOTHER_ORDER ? SIM_EXACTLY_ONCE : HOLDS);
     }
@@ -183,9 +187,9 @@ Test(checker_requests, members_change_as_was_asked)
         set_type(c);
         sim_tip tip = paper_configure(c, c->servers[1].tip, 1, &next);
         if (cases[i].asked > 0) {
-            ask(c, change(&asked), 2, tip);
+            step_with_input(c, change(&asked), 2, tip);
         } else {
-            ask(c, timer(), 0, tip);
+            step_with_input(c, timer(), 0, tip);
         }
         paper_finish(c, cases[i].broken ? SIM_ONE_CHANGE_AT_A_TIME : HOLDS);
     }
@@ -207,9 +211,10 @@ Test(checker_requests, members_change_when_a_leader_is_ready)
         paper_replicate(c, 1, 2);
         paper_commit(c, 1, 1);
         set_type(c);
-        ask(c, change(&asked), 0, c->servers[1].tip);
-        ask(c, change(&other), 0, c->servers[1].tip);
-        ask(c, timer(), 0, paper_configure(c, c->servers[1].tip, 1, &next));
+        step_with_input(c, change(&asked), 0, c->servers[1].tip);
+        step_with_input(c, change(&other), 0, c->servers[1].tip);
+        step_with_input(c, timer(), 0,
+                        paper_configure(c, c->servers[1].tip, 1, &next));
         paper_finish(c, voters == 4 ? HOLDS : SIM_ONE_CHANGE_AT_A_TIME);
     }
 }
@@ -222,10 +227,10 @@ Test(checker_requests, a_commit_that_is_not_shown_may_be_known)
         struct sim_configuration first = sim_configuration_of(3);
         struct sim_configuration four = sim_configuration_of(4);
         struct sim_configuration five = sim_configuration_of(5);
-        struct sim_node_type shy = type;
-        shy.shows &= ~(uint32_t)SIM_SHOWS_COMMIT_INDEX;
+        struct sim_node_type hiding_type = type;
+        hiding_type.shows &= ~(uint32_t)SIM_SHOWS_COMMIT_INDEX;
         struct paper *c = paper_start_of(5, &first);
-        sim_checker_set_type(c->checker, &shy);
+        sim_checker_set_type(c->checker, &hiding_type);
         for (uint32_t id = 1; id <= 2; id++) {
             paper_vote(c, id, 1, 1);
             paper_store(c, id);

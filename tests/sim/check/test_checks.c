@@ -8,7 +8,7 @@
 
 /* Lines "PROPERTY<tab>KIND": each `failure.kind` that revision 7f2cc16 can
  * write for a violation or a violation of the contract. */
-#define RELEASED "tests/failures/kinds.txt"
+#define RELEASED_KINDS_PATH "tests/failures/kinds.txt"
 
 #define LINE_SIZE 512
 
@@ -20,7 +20,7 @@ static const char *owner_of(enum sim_check check)
 
 /* Returns the first check from `from` on that has the words; SIM_CHECK_COUNT if
  * none has. */
-static enum sim_check find(int from, const char *owner, const char *kind)
+static enum sim_check find_check(int from, const char *owner, const char *kind)
 {
     for (int i = from; i < SIM_CHECK_COUNT; i++) {
         enum sim_check check = (enum sim_check)i;
@@ -77,17 +77,17 @@ Test(checks, know_all_released_texts)
     bool is_released[SIM_CHECK_COUNT] = {false};
     char line[LINE_SIZE];
     int count = 0;
-    FILE *file = fopen(RELEASED, "r");
+    FILE *file = fopen(RELEASED_KINDS_PATH, "r");
     cr_assert_not_null(file);
     for (; fgets(line, sizeof line, file) != NULL; count++) {
         line[strcspn(line, "\n")] = '\0';
         char *kind = strchr(line, '\t');
         cr_assert_not_null(kind, "%s", line);
         *kind++ = '\0';
-        int check = (int)find(0, line, kind);
+        int check = (int)find_check(0, line, kind);
         cr_expect_neq(check, SIM_CHECK_COUNT, "no check has \"%s\"", kind);
         for (; check < SIM_CHECK_COUNT;
-             check = (int)find(check + 1, line, kind)) {
+             check = (int)find_check(check + 1, line, kind)) {
             is_released[check] = true;
         }
     }

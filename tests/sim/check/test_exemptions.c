@@ -20,8 +20,10 @@ enum variant { HISTORY, HISTORY_WITHOUT_EXEMPTION, DEFECT };
 
 /* --- histories that the checker sees -------------------------------------- */
 
-static const struct sim_program plain = {.storage = SIM_STORAGE_LENT};
-static const struct sim_program storing = {.storage = SIM_STORAGE_SYNCED};
+static const struct sim_program lent_storage_program = {.storage =
+                                                            SIM_STORAGE_LENT};
+static const struct sim_program synced_storage_program = {
+    .storage = SIM_STORAGE_SYNCED};
 
 #define LATE SIM_ASSUMES_LATE_MESSAGES
 
@@ -96,7 +98,7 @@ static const char *late_outputs(enum variant variant)
 
 static const char *interleaving(enum variant variant)
 {
-    struct paper *c = start(type_of(&plain, LATE));
+    struct paper *c = start(type_of(&lent_storage_program, LATE));
     WITHHOLD(c->checker->exempt.interleaving, variant);
     paper_follow(c, 2, variant == DEFECT ? 1 : 2);
     paper_store(c, 2);
@@ -117,9 +119,10 @@ static const char *hidden_vote(enum variant variant)
 }
 
 /* Node 3 votes for node 1 in term 1, and shows `shown` in term 2. */
-static struct paper *carry(enum variant variant, uint32_t shown)
+static struct paper *start_with_carried_vote(enum variant variant,
+                                             uint32_t shown)
 {
-    struct paper *c = start(type_of(&plain, 0));
+    struct paper *c = start(type_of(&lent_storage_program, 0));
     WITHHOLD(c->checker->exempt.carried_vote, variant);
     vote(c, 3, 1, 1);
     vote(c, 3, 2, shown);
@@ -128,7 +131,7 @@ static struct paper *carry(enum variant variant, uint32_t shown)
 
 static const char *carried_vote(enum variant variant)
 {
-    struct paper *c = carry(variant, 1);
+    struct paper *c = start_with_carried_vote(variant, 1);
     if (variant == DEFECT) {
         paper_grant(c, 3, 1, 2);
     }
@@ -138,7 +141,7 @@ static const char *carried_vote(enum variant variant)
 
 static const char *own_vote(enum variant variant)
 {
-    struct paper *c = start(type_of(&storing, 0));
+    struct paper *c = start(type_of(&synced_storage_program, 0));
     WITHHOLD(c->checker->exempt.own_vote, variant);
     vote(c, 1, 1, 1);
     if (variant == DEFECT) {
@@ -165,7 +168,7 @@ static void step_of_leader(struct paper *c, const struct sim_input *input,
 
 static const char *unknown_index(enum variant variant)
 {
-    struct paper *c = start(type_of(&plain, 0));
+    struct paper *c = start(type_of(&lent_storage_program, 0));
     WITHHOLD(c->checker->exempt.unknown_index, variant);
     elect(c, 1, 1, 2);
     struct sim_input input = {.kind = SIM_INPUT_PROPOSAL};
@@ -246,7 +249,7 @@ static const char *members_at_commit(enum variant variant)
 
 static const char *failed_write(enum variant variant)
 {
-    struct paper *c = start(type_of(&storing, 0));
+    struct paper *c = start(type_of(&synced_storage_program, 0));
     elect(c, 1, 1, 2);
     paper_append(c, 1, "a");
     paper_store(c, 1);
@@ -266,7 +269,7 @@ static const char *failed_write(enum variant variant)
 
 static const char *damaged_file(enum variant variant)
 {
-    struct paper *c = start(type_of(&storing, 0));
+    struct paper *c = start(type_of(&synced_storage_program, 0));
     struct paper_server *s = &c->servers[3];
     vote(c, 3, 1, 1);
     paper_grant(c, 3, 1, 1);
@@ -291,7 +294,7 @@ static const char *start_from_snapshot(enum sim_entry_kind kind,
                                        uint64_t restored, bool may_skip,
                                        struct sim_node_exemptions exempt)
 {
-    const struct sim_node_type type = type_of(&storing, 0);
+    const struct sim_node_type type = type_of(&synced_storage_program, 0);
     struct paper *c = paper_start(1);
     const struct sim_entry entry = {.term = 1, .kind = kind};
     sim_tip tip = sim_log_tree_append(
@@ -353,7 +356,7 @@ static const char *call_timeouts(enum variant variant)
                 " {'at': '9s', 'disk': {'nodes': 3, 'fsync': '60ms'}},"
                 " {'at': '9s', 'link': {'from': 1, 'to': 3, 'delay': '3ms'}}]}",
                 1, NULL);
-    const struct sim_node_type type = type_of(&plain, LATE);
+    const struct sim_node_type type = type_of(&lent_storage_program, LATE);
     rig_do(rig, 0);
     cr_assert_eq(rig_find_leader(rig), 1);
     rig_do(rig, variant == DEFECT ? 2 : 1);
@@ -410,7 +413,7 @@ static const struct cases {
 };
 
 /* Returns whether the case with this title has one of two texts. */
-static bool shows(const char *transcript, const char *title, const char *one,
+static bool case_contains(const char *transcript, const char *title, const char *one,
                   const char *other)
 {
     char *text = harness_read_file(transcript, NULL);
@@ -432,10 +435,10 @@ static void expect_cases(const struct row *row, const struct cases *of)
                   row->relaxes);
         cr_expect(sim_check_named(row->found_by) != SIM_CHECK_COUNT, "%s",
                   row->found_by);
-        cr_expect(shows(of->transcript, of->history, "\n  AS EXPECTED\n",
+        cr_expect(case_contains(of->transcript, of->history, "\n  AS EXPECTED\n",
                         "\n  \"verdict\":\"as_expected\"\n"),
                   "%s", row->history);
-        cr_expect(shows(of->transcript, of->defect, "\n  [1]\n", "\n  [3]\n"),
+        cr_expect(case_contains(of->transcript, of->defect, "\n  [1]\n", "\n  [3]\n"),
                   "%s", row->defect);
         return;
     }
@@ -487,7 +490,7 @@ Test(exemptions, the_built_in_library_has_none)
 
 Test(exemptions, an_adapter_of_an_earlier_release_has_none_of_a_program)
 {
-    struct sim_node_type type = type_of(&storing, LATE);
+    struct sim_node_type type = type_of(&synced_storage_program, LATE);
     type.size = offsetof(struct sim_node_type, program);
     const struct sim_traits traits = sim_traits_of(&type);
     cr_expect_str_eq(names_of(traits).text, "late_outputs ");
@@ -497,7 +500,7 @@ Test(exemptions, an_adapter_of_an_earlier_release_has_none_of_a_program)
 
 Test(exemptions, a_program_without_threads_or_storage_has_not_theirs)
 {
-    const struct sim_node_type type = type_of(&plain, 0);
+    const struct sim_node_type type = type_of(&lent_storage_program, 0);
     const struct sim_traits traits = sim_traits_of(&type);
     cr_expect_str_eq(names_of(traits).text,
                      "carried_vote unknown_index skipped_entries own_entries ");
@@ -505,12 +508,12 @@ Test(exemptions, a_program_without_threads_or_storage_has_not_theirs)
 
 Test(exemptions, a_vote_is_not_carried_if_it_was_needed_or_is_new)
 {
-    struct paper *needed = carry(DEFECT, 1);
+    struct paper *needed = start_with_carried_vote(DEFECT, 1);
     paper_elect(needed, 1, 2);
     vote(needed, 3, 2, 2);
     paper_finish(needed, SIM_ONE_VOTE_PER_TERM);
 
-    struct paper *changed = carry(DEFECT, 2);
+    struct paper *changed = start_with_carried_vote(DEFECT, 2);
     vote(changed, 3, 2, 1);
     paper_finish(changed, SIM_ONE_VOTE_PER_TERM);
 }
@@ -518,7 +521,7 @@ Test(exemptions, a_vote_is_not_carried_if_it_was_needed_or_is_new)
 /* Node 3 is in term 1, and may have voted for node 1 without showing it. */
 static struct paper *vote_unshown(void)
 {
-    struct paper *c = start(type_of(&storing, LATE));
+    struct paper *c = start(type_of(&synced_storage_program, LATE));
     paper_follow(c, 3, 1);
     paper_store(c, 3);
     sim_checker_unshown_vote(c->checker, 3, (struct sim_hard_state){1, 1});

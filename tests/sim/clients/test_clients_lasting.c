@@ -107,7 +107,7 @@ static enum sim_misread_kind read_back(const struct call *calls, uint32_t n)
     return kind;
 }
 
-static bool holds(void)
+static bool is_linearizable(void)
 {
     struct sim_linearizability found;
     sim_linearizability_check(sim_clients_history(clients), 10000, &found);
@@ -127,9 +127,9 @@ Test(clients_lasting, an_unknown_append_takes_effect_late_or_never_but_once)
                           late};
     cr_assert_eq(do_read(list, 1), SIM_MISREAD_NONE);
     cr_assert_eq(do_read(list, 2), SIM_MISREAD_NONE);
-    cr_assert(holds());
+    cr_assert(is_linearizable());
     cr_assert_eq(do_read(list, 3), SIM_MISREAD_TWICE);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, a_refused_append_must_not_be_read)
@@ -138,7 +138,7 @@ Test(clients_lasting, a_refused_append_must_not_be_read)
     struct call list[] = {do_write(SIM_WRITE_SET, SIM_ANSWER_DONE),
                           do_write(SIM_WRITE_APPEND, SIM_ANSWER_NOT_LEADER)};
     cr_assert_eq(do_read(list, 2), SIM_MISREAD_REFUSED);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, a_refused_write_must_not_be_read)
@@ -148,7 +148,7 @@ Test(clients_lasting, a_refused_write_must_not_be_read)
     struct call refused = do_write(SIM_WRITE_SET, SIM_ANSWER_NOT_LEADER);
     cr_assert_eq(do_read(&unknown, 1), SIM_MISREAD_NONE);
     cr_assert_eq(do_read(&refused, 1), SIM_MISREAD_DIRTY);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, only_an_acknowledged_delete_has_to_show)
@@ -157,10 +157,10 @@ Test(clients_lasting, only_an_acknowledged_delete_has_to_show)
     struct call set = do_write(SIM_WRITE_SET, SIM_ANSWER_DONE);
     do_write(SIM_WRITE_DELETE, SIM_ANSWER_UNKNOWN);
     cr_assert_eq(do_read(&set, 1), SIM_MISREAD_NONE);
-    cr_assert(holds());
+    cr_assert(is_linearizable());
     do_write(SIM_WRITE_DELETE, SIM_ANSWER_DONE);
     cr_assert_eq(do_read(&set, 1), SIM_MISREAD_CAME_BACK);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, a_stale_read_may_lack_an_append_but_not_repeat_it)
@@ -171,9 +171,9 @@ Test(clients_lasting, a_stale_read_may_lack_an_append_but_not_repeat_it)
     do_read(list, 0);
     do_read(list, 1);
     read_back(list, 2);
-    cr_assert(holds());
+    cr_assert(is_linearizable());
     cr_assert_eq(do_read(list, 3), SIM_MISREAD_TWICE);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, stale_reads_have_to_show_an_append_in_the_end)
@@ -182,7 +182,7 @@ Test(clients_lasting, stale_reads_have_to_show_an_append_in_the_end)
     do_write(SIM_WRITE_APPEND, SIM_ANSWER_DONE);
     struct call second = do_write(SIM_WRITE_APPEND, SIM_ANSWER_DONE);
     cr_assert_eq(read_back(&second, 1), SIM_MISREAD_MISSING);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, stale_reads_have_to_show_a_delete_in_the_end)
@@ -192,9 +192,9 @@ Test(clients_lasting, stale_reads_have_to_show_a_delete_in_the_end)
     do_write(SIM_WRITE_DELETE, SIM_ANSWER_DONE);
     do_read(&set, 1);
     read_back(NULL, 0);
-    cr_assert(holds());
+    cr_assert(is_linearizable());
     cr_assert_eq(read_back(&set, 1), SIM_MISREAD_CAME_BACK);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
 Test(clients_lasting, a_deleted_key_may_fail_after_a_stale_last_read)
@@ -218,12 +218,12 @@ Test(clients_lasting, a_stale_read_is_judged_again_if_its_write_is_refused)
     begin_script(true);
     struct call set = send_write(SIM_WRITE_SET);
     do_read(&set, 1);
-    cr_assert(holds());
+    cr_assert(is_linearizable());
     answer(set.tag, SIM_ANSWER_NOT_LEADER);
-    cr_assert_not(holds());
+    cr_assert_not(is_linearizable());
 }
 
-static bool is_for(const char *key)
+static bool last_command_has_key(const char *key)
 {
     struct sim_command command = command_of(&action);
     return command.key_size == strlen(key) &&
@@ -239,16 +239,16 @@ Test(clients_lasting, a_key_whose_write_was_refused_late_is_left_alone_and_read)
     sim_clients_wake(clients, 0, 0, &action);
     answer(action.tag, SIM_ANSWER_NOT_LEADER);
     sim_clients_wake(clients, 0, now_us = action.wake_at_us, &action);
-    cr_assert(is_for("c0n1"));
+    cr_assert(last_command_has_key("c0n1"));
     now_us += workload.timeout_us / 2;
     answer(action.tag, SIM_ANSWER_NOT_LEADER);
     sim_clients_wake(clients, 0, now_us = action.wake_at_us, &action);
-    cr_assert(is_for("c0n2"));
+    cr_assert(last_command_has_key("c0n2"));
 
     /* The service may fail every read of a key without a value. */
     uint64_t key = 0;
     cr_assert(sim_clients_read_back(clients, now_us, &key, &action));
-    cr_assert(is_for("c0n1"));
+    cr_assert(last_command_has_key("c0n1"));
     uint32_t reader = action.client;
     for (int i = 0; i < 6; i++) {
         sim_clients_wake(clients, reader, action.wake_at_us, &action);

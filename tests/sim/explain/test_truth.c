@@ -25,7 +25,7 @@ struct claim {
 };
 
 /* Returns what follows the words in the text, or NULL. */
-static const char *after(const char *text, const char *words)
+static const char *text_after(const char *text, const char *words)
 {
     const char *found = strstr(text, words);
     return found != NULL ? found + strlen(words) : NULL;
@@ -53,7 +53,7 @@ static struct sim_set read_set(const char **text)
 
 static int count_after(const char *text, const char *words)
 {
-    const char *at = after(text, words);
+    const char *at = text_after(text, words);
     struct sim_set set = at != NULL ? read_set(&at) : (struct sim_set){{0}};
     return (int)sim_set_count(&set);
 }
@@ -70,14 +70,14 @@ static void cut(struct claim *claim, struct sim_set from, struct sim_set to)
 static void read_links(struct claim *claim, const char *text,
                        struct sim_set all)
 {
-    const char *at = after(text, "no message passes");
+    const char *at = text_after(text, "no message passes");
     while (at != NULL && (skip(&at, " from ") || skip(&at, ", from "))) {
         struct sim_set from = read_set(&at);
         skip(&at, " to ");
         cut(claim, from, read_set(&at));
     }
     struct sim_set seen = {{0}};
-    for (at = after(text, "split into "); at != NULL;
+    for (at = text_after(text, "split into "); at != NULL;
          at = skip(&at, " | ") ? at : NULL) {
         struct sim_set side = read_set(&at);
         cut(claim, side, seen);
@@ -87,8 +87,8 @@ static void read_links(struct claim *claim, const char *text,
     if (strstr(text, "no node reaches any other") != NULL) {
         cut(claim, all, all);
     }
-    for (at = after(text, "->"); at != NULL && !skip(&text, "link:");
-         at = after(at, "->")) {
+    for (at = text_after(text, "->"); at != NULL && !skip(&text, "link:");
+         at = text_after(at, "->")) {
         const char *from = at - strlen("->");
         while (isdigit((unsigned char)from[-1])) {
             from--;
@@ -110,7 +110,7 @@ static struct claim read_claim(const struct sim_why_line *line,
     };
     struct claim claim = {.time = {line->time_us, SIM_NEVER}};
     const char *text = line->text;
-    const char *until = after(text, "until ");
+    const char *until = text_after(text, "until ");
     if (until != NULL) {
         claim.time.until_us = (uint64_t)(atof(until) * 1e6 + 0.5);
     }
@@ -143,9 +143,10 @@ struct tally {
 };
 
 /* The timeline is kept apart from the events from which lines are made. */
-static void expect_lasting(const struct sim_recorder *rec,
-                           const struct claim *claim, const char *text,
-                           const struct tally *tally)
+static void expect_claim_in_timeline(const struct sim_recorder *rec,
+                                     const struct claim *claim,
+                                     const char *text,
+                                     const struct tally *tally)
 {
     for (size_t i = sim_timeline_find(&rec->timeline, claim->time.from_us);
          i < rec->timeline.count && sim_length_us(claim->time) > 0; i++) {
@@ -214,14 +215,14 @@ static void expect_true_faults(const struct sim_recorder *rec,
             continue;
         }
         expect_no_crossing(story, &claim, text, tally);
-        expect_lasting(rec, &claim, text, tally);
+        expect_claim_in_timeline(rec, &claim, text, tally);
         tally->cuts += listed > 0;
         tally->states += claim.state != 0;
         if (strstr(text, " links") != NULL && !strstr(text, "other links")) {
             listed += count_after(text, "no client reaches ") +
                       count_after(text, "no client hears ");
-            cr_assert_eq(atoi(after(text, "(")), listed, "%s: %s", tally->run,
-                         text);
+            cr_assert_eq(atoi(text_after(text, "(")), listed, "%s: %s",
+                         tally->run, text);
             tally->counts++;
         }
     }

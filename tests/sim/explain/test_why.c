@@ -120,7 +120,7 @@ static void expect_words(const struct sim_why_story *story,
     }
 }
 
-Test(why, a_explanation_names_the_step_that_is_wrong)
+Test(why, an_explanation_names_the_step_that_is_wrong)
 {
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct diagnosis_case *expected = &cases[i];

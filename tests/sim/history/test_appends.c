@@ -14,14 +14,14 @@
  * A value is a string of a and b, whose number tells it: a 1, then a bit for
  * each letter, less one. So the empty string is 0, which is no value. */
 
-enum { MOST_LETTERS = 14, N_TEXTS = 2 << MOST_LETTERS };
+enum { MAX_LETTERS = 14, N_TEXTS = 2 << MAX_LETTERS };
 
 /* This is longer than any value that is read, whatever is appended. */
-#define OTHER UINT64_MAX
+#define TOO_LONG UINT64_MAX
 
 struct texts {
     struct sim_history_contents base;
-    uint8_t letters[N_TEXTS][MOST_LETTERS];
+    uint8_t letters[N_TEXTS][MAX_LETTERS];
 };
 
 static uint32_t size_of(uint64_t value)
@@ -43,8 +43,8 @@ static const uint8_t *bytes_of(const struct sim_history_contents *contents,
 static uint64_t append(uint64_t value, uint64_t more)
 {
     uint32_t size = size_of(more);
-    if (value == OTHER || size_of(value) + size > MOST_LETTERS) {
-        return OTHER;
+    if (value == TOO_LONG || size_of(value) + size > MAX_LETTERS) {
+        return TOO_LONG;
     }
     return ((value + 1) << size | (more + 1 - (UINT64_C(1) << size))) - 1;
 }
@@ -65,10 +65,10 @@ static struct texts *new_texts(void)
 
 /* --- all orders ----------------------------------------------------------- */
 
-enum { TINY = 7 };
+enum { N_OPERATIONS = 7 };
 
 /* A part of a history, and what is to be believed of it. */
-struct belief {
+struct hypothesis {
     const struct sim_history *history;
     uint64_t start;   /* what returned before is gone */
     uint64_t end;     /* what was invoked after is not there yet */
@@ -104,26 +104,28 @@ static bool take_effect(const struct sim_history_operation *operation,
 
 /* Returns whether the operation can take effect when `done` have, and nothing
  * else. */
-static bool can_be_next(const struct belief *belief, unsigned done, uint32_t i)
+static bool can_be_next(const struct hypothesis *hypothesis, unsigned done,
+                        uint32_t i)
 {
     const struct sim_history_operation *next =
-        sim_history_get(belief->history, i);
-    bool possible = (done >> i & 1) == 0 && return_of(next) >= belief->start &&
-                    next->invoked <= belief->end;
-    for (uint32_t j = 0; j < TINY && possible; j++) {
+        sim_history_get(hypothesis->history, i);
+    bool possible = (done >> i & 1) == 0 &&
+                    return_of(next) >= hypothesis->start &&
+                    next->invoked <= hypothesis->end;
+    for (uint32_t j = 0; j < N_OPERATIONS && possible; j++) {
         possible =
             (done >> j & 1) == 0 ||
-            sim_history_get(belief->history, j)->invoked < return_of(next);
+            sim_history_get(hypothesis->history, j)->invoked < return_of(next);
     }
     return possible;
 }
 
-enum { SETS = 1 << TINY, MOST_VALUES = 4096 };
+enum { N_SUBSETS = 1 << N_OPERATIONS, MAX_VALUES = 4096 };
 
 /* The values that can be there, by the set of operations that have happened. */
 struct reached {
-    uint32_t n[SETS];
-    uint64_t values[SETS][MOST_VALUES];
+    uint32_t n[N_SUBSETS];
+    uint64_t values[N_SUBSETS][MAX_VALUES];
 };
 
 static void reach(struct reached *reached, unsigned done, uint64_t value)
@@ -134,7 +136,7 @@ static void reach(struct reached *reached, unsigned done, uint64_t value)
             return;
         }
     }
-    cr_assert_lt(n, MOST_VALUES);
+    cr_assert_lt(n, MAX_VALUES);
     reached->values[done][n] = value;
     reached->n[done]++;
 }
@@ -142,17 +144,17 @@ static void reach(struct reached *reached, unsigned done, uint64_t value)
 /* Starts from no value; in a window that starts later, from any. The values
  * that make a difference are those that an operation asks about, and what these
  * can have grown from. */
-static void start(struct reached *reached, const struct belief *belief)
+static void start(struct reached *reached, const struct hypothesis *hypothesis)
 {
     memset(reached->n, 0, sizeof(reached->n));
     reach(reached, 0, 0);
-    if (belief->start == 0) {
+    if (hypothesis->start == 0) {
         return;
     }
-    reach(reached, 0, OTHER);
-    for (uint32_t i = 0; i < TINY; i++) {
+    reach(reached, 0, TOO_LONG);
+    for (uint32_t i = 0; i < N_OPERATIONS; i++) {
         const struct sim_history_operation *operation =
-            sim_history_get(belief->history, i);
+            sim_history_get(hypothesis->history, i);
         uint64_t asked[] = {operation->result.value,
                             operation->request.expected};
         for (size_t j = 0; j < 2; j++) {
@@ -163,21 +165,22 @@ static void start(struct reached *reached, const struct belief *belief)
     }
 }
 
-static bool has_order(const struct belief *belief)
+static bool has_order(const struct hypothesis *hypothesis)
 {
     static struct reached reached;
-    start(&reached, belief);
-    for (unsigned done = 0; done < SETS; done++) {
-        if (reached.n[done] > 0 && (belief->certain & ~done) == 0) {
+    start(&reached, hypothesis);
+    for (unsigned done = 0; done < N_SUBSETS; done++) {
+        if (reached.n[done] > 0 && (hypothesis->certain & ~done) == 0) {
             return true;
         }
-        for (uint32_t i = 0; i < TINY && reached.n[done] > 0; i++) {
-            if (!can_be_next(belief, done, i)) {
+        for (uint32_t i = 0; i < N_OPERATIONS && reached.n[done] > 0; i++) {
+            if (!can_be_next(hypothesis, done, i)) {
                 continue;
             }
             for (uint32_t j = 0; j < reached.n[done]; j++) {
                 uint64_t after = reached.values[done][j];
-                if (take_effect(sim_history_get(belief->history, i), &after)) {
+                if (take_effect(sim_history_get(hypothesis->history, i),
+                                &after)) {
                     reach(&reached, done | 1u << i, after);
                 }
             }
@@ -188,8 +191,8 @@ static bool has_order(const struct belief *belief)
 
 /* Returns the operations that were invoked from `start` on and returned until
  * `end`. */
-static unsigned within(const struct sim_history *history, uint64_t start,
-                       uint64_t end)
+static unsigned operations_within(const struct sim_history *history,
+                                  uint64_t start, uint64_t end)
 {
     unsigned bits = 0;
     for (uint32_t i = 0; i < sim_history_count(history); i++) {
@@ -205,9 +208,10 @@ static unsigned within(const struct sim_history *history, uint64_t start,
 /* Returns where the shortest prefix without an order ends; 0: nowhere. */
 static uint64_t end_of_order(const struct sim_history *history)
 {
-    for (uint64_t end = 1; end <= UINT64_C(2) * TINY; end++) {
-        struct belief belief = {history, 0, end, within(history, 0, end)};
-        if (!has_order(&belief)) {
+    for (uint64_t end = 1; end <= UINT64_C(2) * N_OPERATIONS; end++) {
+        struct hypothesis hypothesis = {history, 0, end,
+                                        operations_within(history, 0, end)};
+        if (!has_order(&hypothesis)) {
             return end;
         }
     }
@@ -248,15 +252,15 @@ static struct sim_history *tiny_history(struct texts *texts, uint64_t seed,
 {
     struct sim_prng prng = sim_prng_stream(seed, SIM_STREAM_CLIENT, 3, 0);
     struct sim_history *history = sim_history_new();
-    struct pending open[TINY];
+    struct pending open[N_OPERATIONS];
     uint32_t n_open = 0;
     uint32_t n_returned = 0;
     uint64_t value = 0;
     sim_history_set_contents(history, &texts->base);
-    while (sim_history_count(history) < TINY || n_open > 0) {
+    while (sim_history_count(history) < N_OPERATIONS || n_open > 0) {
         uint32_t i = (uint32_t)sim_prng_below(&prng, 4);
         if (i >= n_open) {
-            if (sim_history_count(history) == TINY) {
+            if (sim_history_count(history) == N_OPERATIONS) {
                 continue;
             }
             open[n_open] =
@@ -289,17 +293,20 @@ static void check_window(const struct sim_history *history, uint64_t end,
                          const struct sim_linearizability *verdict,
                          uint64_t seed)
 {
-    struct belief belief = {.history = history, .end = end};
+    struct hypothesis hypothesis = {.history = history, .end = end};
     if (!verdict->from_start) {
-        belief.start = sim_history_get(history, verdict->window[0])->invoked;
+        hypothesis.start =
+            sim_history_get(history, verdict->window[0])->invoked;
     }
     for (size_t i = 0; i < verdict->n_window; i++) {
-        belief.certain |= 1u << verdict->window[i];
+        hypothesis.certain |= 1u << verdict->window[i];
     }
-    cr_assert_eq(belief.certain & ~within(history, belief.start, end), 0);
-    cr_assert(!has_order(&belief), "seed %u", (unsigned)seed);
+    cr_assert_eq(hypothesis.certain &
+                     ~operations_within(history, hypothesis.start, end),
+                 0);
+    cr_assert(!has_order(&hypothesis), "seed %u", (unsigned)seed);
     for (size_t i = 0; i < verdict->n_window; i++) {
-        struct belief less = belief;
+        struct hypothesis less = hypothesis;
         less.certain &= ~(1u << verdict->window[i]);
         cr_assert(has_order(&less), "seed %u, without %u", (unsigned)seed,
                   (unsigned)verdict->window[i]);
@@ -313,7 +320,7 @@ Test(appends, agrees_with_all_orders)
     uint32_t n_linearizable = 0;
     for (uint64_t seed = 0; seed < seeds; seed++) {
         struct sim_history *history =
-            tiny_history(texts, seed, (uint32_t)(seed % (TINY + 1)));
+            tiny_history(texts, seed, (uint32_t)(seed % (N_OPERATIONS + 1)));
         struct sim_linearizability verdict;
         sim_linearizability_check(history, 0, &verdict);
         uint64_t end = end_of_order(history);

@@ -177,45 +177,45 @@ Test(values, nested_values_are_equal_in_any_spelling_and_differ_in_any_number)
 #define READ(value) OP("read", "nil", value)
 #define APPEND(value) OP("append", value, value)
 
-static bool fits(const char *history)
+static bool passes(const char *history)
 {
     return is_linearizable(sim_format("%s", history));
 }
 
 Test(values, the_value_of_the_ok_counts_if_it_has_one)
 {
-    cr_expect(fits(OP("write", "nil", "2") READ("2")));
-    cr_expect(fits(OP("write", "1", "2") READ("2")));
-    cr_expect_not(fits(OP("write", "1", "2") READ("1")));
-    cr_expect(fits("{:process 0 :type :invoke :f :write :value 1}"
-                   "{:process 0 :type :ok :f :write}" OP("read", "5", "1")));
-    cr_expect(fits(OP("cas", "nil", "[nil 2]") READ("2")));
-    cr_expect_not(fits(OP("cas", "[nil 1]", "[3 1]")));
-    cr_expect(fits(OP("write", "[:k nil]", "[:k 2]")
-                       OP("read", "[:k nil]", "[:k 2]")));
+    cr_expect(passes(OP("write", "nil", "2") READ("2")));
+    cr_expect(passes(OP("write", "1", "2") READ("2")));
+    cr_expect_not(passes(OP("write", "1", "2") READ("1")));
+    cr_expect(passes("{:process 0 :type :invoke :f :write :value 1}"
+                     "{:process 0 :type :ok :f :write}" OP("read", "5", "1")));
+    cr_expect(passes(OP("cas", "nil", "[nil 2]") READ("2")));
+    cr_expect_not(passes(OP("cas", "[nil 1]", "[3 1]")));
+    cr_expect(passes(OP("write", "[:k nil]", "[:k 2]")
+                         OP("read", "[:k nil]", "[:k 2]")));
 }
 
 #define WRITE_PAIR OP("write", "[1 2]", "[1 2]")
 
 Test(values, a_list_of_two_has_a_key_only_if_all_operations_have_one)
 {
-    cr_expect(fits(WRITE_PAIR READ("[1 2]")));
-    cr_expect_not(fits(WRITE_PAIR READ("nil")));
-    cr_expect(fits(WRITE_PAIR OP("cas", "[[1 2] [3 4]]", "[[1 2] [3 4]]")));
-    cr_expect(fits(WRITE_PAIR OP("read", "[3 nil]", "[3 nil]")));
-    cr_expect_not(fits(WRITE_PAIR OP("read", "[1 nil]", "[1 nil]")));
-    cr_expect(fits(WRITE_PAIR OP("cas", "[1 [2 4]]", "[1 [2 4]]")));
+    cr_expect(passes(WRITE_PAIR READ("[1 2]")));
+    cr_expect_not(passes(WRITE_PAIR READ("nil")));
+    cr_expect(passes(WRITE_PAIR OP("cas", "[[1 2] [3 4]]", "[[1 2] [3 4]]")));
+    cr_expect(passes(WRITE_PAIR OP("read", "[3 nil]", "[3 nil]")));
+    cr_expect_not(passes(WRITE_PAIR OP("read", "[1 nil]", "[1 nil]")));
+    cr_expect(passes(WRITE_PAIR OP("cas", "[1 [2 4]]", "[1 [2 4]]")));
 }
 
 Test(values, an_append_adds_text_or_an_item_as_the_reads_show)
 {
-    cr_expect(fits(APPEND("\"a\"") APPEND("\"b\"") READ("\"ab\"")));
-    cr_expect(fits(APPEND("1") APPEND("2") READ("[1 2]")));
-    cr_expect_not(fits(APPEND("1") APPEND("2") READ("[\"1\" \"2\"]")));
-    cr_expect(fits(APPEND("[1 \"a\"]") APPEND("2") READ("[[1 \"a\"] 2]")));
-    cr_expect(fits(APPEND("[1 2]") APPEND("[]") APPEND("3") READ("[1 2 3]")));
-    cr_expect(fits(READ("[]") APPEND("1") READ("[1]")));
-    cr_expect(fits(OP("get", "nil", "\"\"")));
-    cr_expect(fits(APPEND("[:a 1]") APPEND("[:b \"x\"]") OP(
+    cr_expect(passes(APPEND("\"a\"") APPEND("\"b\"") READ("\"ab\"")));
+    cr_expect(passes(APPEND("1") APPEND("2") READ("[1 2]")));
+    cr_expect_not(passes(APPEND("1") APPEND("2") READ("[\"1\" \"2\"]")));
+    cr_expect(passes(APPEND("[1 \"a\"]") APPEND("2") READ("[[1 \"a\"] 2]")));
+    cr_expect(passes(APPEND("[1 2]") APPEND("[]") APPEND("3") READ("[1 2 3]")));
+    cr_expect(passes(READ("[]") APPEND("1") READ("[1]")));
+    cr_expect(passes(OP("get", "nil", "\"\"")));
+    cr_expect(passes(APPEND("[:a 1]") APPEND("[:b \"x\"]") OP(
         "read", "[:a nil]", "[:a [1]]") OP("read", "[:b nil]", "[:b \"x\"]")));
 }

@@ -6,7 +6,7 @@
 
 #include "sim/base/memory.h"
 
-static void add(struct pair *pair, struct in_flight in_flight)
+static void add_in_flight(struct pair *pair, struct in_flight in_flight)
 {
     pair->in_flight = sim_grow(pair->in_flight, &pair->capacity,
                                pair->n_in_flight + 1, sizeof in_flight);
@@ -23,14 +23,14 @@ static uint32_t post(void *context, const struct sim_kernel_packet *packet)
     struct pair *pair = context;
     for (int copies = sim_prng_chance(&pair->prng, pair->loss_ppm) ? 2 : 1;
          copies > 0; copies--) {
-        add(pair,
-            (struct in_flight){.at_us = pair->now_us +
-                                        sim_prng_between(&pair->prng, 1, 5000),
-                               .from = packet->from,
-                               .to = packet->to,
-                               .bytes = memcpy(sim_calloc(packet->size, 1),
-                                               packet->bytes, packet->size),
-                               .size = packet->size});
+        add_in_flight(pair, (struct in_flight){
+                                .at_us = pair->now_us +
+                                         sim_prng_between(&pair->prng, 1, 5000),
+                                .from = packet->from,
+                                .to = packet->to,
+                                .bytes = memcpy(sim_calloc(packet->size, 1),
+                                                packet->bytes, packet->size),
+                                .size = packet->size});
     }
     return 0;
 }
@@ -43,8 +43,8 @@ static bool is_linked(void *context, uint32_t one, uint32_t other)
 static void set_alarm(void *context, uint32_t node, uint64_t at_us,
                       uint64_t alarm)
 {
-    add(context,
-        (struct in_flight){.at_us = at_us, .to = node, .alarm = alarm});
+    add_in_flight(context, (struct in_flight){
+                               .at_us = at_us, .to = node, .alarm = alarm});
 }
 
 static void begin_sync(void *context, uint32_t node, uint64_t ticket)
@@ -106,8 +106,8 @@ void pair_free(struct pair *pair)
     free(pair);
 }
 
-static int64_t make(struct pair *pair, uint32_t node, const char *name,
-                    const struct sim_call_value *arguments)
+static int64_t make_call(struct pair *pair, uint32_t node, const char *name,
+                         const struct sim_call_value *arguments)
 {
     int64_t number;
     pair->reply = sim_kernel_call(kernel_of(pair, node),
@@ -133,14 +133,15 @@ int64_t call(struct pair *pair, uint32_t node, const char *name, ...)
         }
     }
     va_end(list);
-    return make(pair, node, name, values);
+    return make_call(pair, node, name, values);
 }
 
 int64_t write_bytes(struct pair *pair, uint32_t node, int fd,
                     const uint8_t *bytes, size_t size)
 {
-    return make(pair, node, "write",
-                (struct sim_call_value[]){{.number = fd}, {0, bytes, size}});
+    return make_call(
+        pair, node, "write",
+        (struct sim_call_value[]){{.number = fd}, {0, bytes, size}});
 }
 
 bool returned_text(const struct pair *pair, const char *text)

@@ -7,7 +7,7 @@
 
 #define SECTOR 512u
 
-static const enum sim_unfinished manners[] = {
+static const enum sim_unfinished crash_modes[] = {
     SIM_UNFINISHED_LOST, SIM_UNFINISHED_RANDOM, SIM_UNFINISHED_TORN,
     SIM_UNFINISHED_ANY_ORDER};
 
@@ -24,7 +24,7 @@ static void sync_folder(struct pair *pair, const char *path)
 }
 
 /* Makes a file whose name and content are durable. */
-static int durable(struct pair *pair, const char *path, const char *text)
+static int create_durable(struct pair *pair, const char *path, const char *text)
 {
     int fd = open_file(pair, path, CREATE);
     call(pair, 1, "write", fd, text);
@@ -40,7 +40,7 @@ static int64_t read_file(struct pair *pair, const char *path)
     return fd < 0 ? fd : call(pair, 1, "read", (int)fd, 1000000);
 }
 
-static bool holds(struct pair *pair, const char *path, const char *text)
+static bool file_equals(struct pair *pair, const char *path, const char *text)
 {
     return read_file(pair, path) >= 0 && returned_text(pair, text);
 }
@@ -55,13 +55,13 @@ static void cut_power(struct pair *pair, enum sim_unfinished unfinished)
 Test(kernel_files, a_sync_covers_one_file_and_not_its_name)
 {
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "a");
+    int log = create_durable(pair, "log", "a");
     int other = open_file(pair, "other", CREATE);
     call(pair, 1, "write", log, "b");
     call(pair, 1, "write", other, "c");
     sync_file(pair, other, false);
     cut_power(pair, SIM_UNFINISHED_LOST);
-    cr_expect(holds(pair, "log", "a"));
+    cr_expect(file_equals(pair, "log", "a"));
     cr_expect_eq(read_file(pair, "other"), NO_ENTRY);
     cr_expect_str_eq(pair->reported,
                      "1: the power failure loses what was not synced: the "
@@ -72,38 +72,38 @@ Test(kernel_files, a_sync_covers_one_file_and_not_its_name)
 Test(kernel_files, a_sync_of_the_folder_does_not_cover_the_data)
 {
     struct pair *pair = pair_new(1);
-    durable(pair, "state", "old");
+    create_durable(pair, "state", "old");
     call(pair, 1, "write", open_file(pair, "new", CREATE), "new");
     call(pair, 1, "rename", -1, "new", -1, "state");
     sync_folder(pair, ".");
     cut_power(pair, SIM_UNFINISHED_LOST);
-    cr_expect(holds(pair, "state", ""));
+    cr_expect(file_equals(pair, "state", ""));
     pair_free(pair);
 }
 
 Test(kernel_files, a_sync_does_not_cover_what_is_written_meanwhile)
 {
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "");
+    int log = create_durable(pair, "log", "");
     call(pair, 1, "write", log, "a");
     call(pair, 1, "fsync", log);
     call(pair, 1, "write", log, "b");
     sim_kernel_end_sync(sim_kernel_of(pair->kernels, 1), false);
     cut_power(pair, SIM_UNFINISHED_LOST);
-    cr_expect(holds(pair, "log", "a"));
+    cr_expect(file_equals(pair, "log", "a"));
     pair_free(pair);
 }
 
 Test(kernel_files, a_killed_process_leaves_its_writes_unsynced)
 {
     struct pair *pair = pair_new(1);
-    call(pair, 1, "write", durable(pair, "log", "a"), "b");
+    call(pair, 1, "write", create_durable(pair, "log", "a"), "b");
     advance(pair, 1);
     crash(pair, 1, false, SIM_UNFINISHED_LOST);
     restart(pair, 1);
-    cr_expect(holds(pair, "log", "ab"));
+    cr_expect(file_equals(pair, "log", "ab"));
     cut_power(pair, SIM_UNFINISHED_LOST);
-    cr_expect(holds(pair, "log", "a"));
+    cr_expect(file_equals(pair, "log", "a"));
     pair_free(pair);
 }
 
@@ -116,7 +116,7 @@ Test(kernel_files, a_file_that_is_replaced_with_care_is_old_or_new)
         uint64_t n_calls = seed / 4 % 5;
         bool is_start = seed / 20 % 2 == 0;
         const char *new = seed / 40 % 2 == 0 ? "new" : "/tmp/new";
-        durable(pair, "state", "old");
+        create_durable(pair, "state", "old");
         if (is_start) {
             cut_power(pair, SIM_UNFINISHED_LOST);
         }
@@ -135,10 +135,10 @@ Test(kernel_files, a_file_that_is_replaced_with_care_is_old_or_new)
         if (n_calls > 3) {
             advance(pair, 1);
         }
-        crash(pair, 1, true, manners[seed % 4]);
+        crash(pair, 1, true, crash_modes[seed % 4]);
         restart(pair, 1);
-        bool is_new = holds(pair, "state", "fresh");
-        cr_assert(is_new || (n_calls < 4 && holds(pair, "state", "old")));
+        bool is_new = file_equals(pair, "state", "fresh");
+        cr_assert(is_new || (n_calls < 4 && file_equals(pair, "state", "old")));
         cr_assert(!is_new || read_file(pair, new) == NO_ENTRY);
         pair_free(pair);
     }
@@ -148,11 +148,12 @@ Test(kernel_files, a_file_that_is_rotated_keeps_one_of_its_names)
 {
     for (uint64_t seed = 0; seed < 200; seed++) {
         struct pair *pair = pair_new(seed);
-        durable(pair, "log", "a");
+        create_durable(pair, "log", "a");
         call(pair, 1, "rename", -1, "log", -1, "old");
         open_file(pair, "log", CREATE);
-        cut_power(pair, manners[seed % 4]);
-        cr_assert(holds(pair, "log", "a") || holds(pair, "old", "a"));
+        cut_power(pair, crash_modes[seed % 4]);
+        cr_assert(file_equals(pair, "log", "a") ||
+                  file_equals(pair, "old", "a"));
         pair_free(pair);
     }
 }
@@ -165,7 +166,7 @@ Test(kernel_files, a_kill_keeps_joined_stores_together_and_a_power_failure_not)
     for (uint64_t seed = 1; seed <= 160; seed++) {
         bool loses_power = seed % 2 == 0;
         struct pair *pair = pair_new(seed);
-        int fd = durable(pair, "map", "....");
+        int fd = create_durable(pair, "map", "....");
         call(pair, 1, "store", fd, "a", 0, 0);
         call(pair, 1, "store", fd, "b", 1, 1);
         call(pair, 1, "store", fd, "c", 2, 1);
@@ -174,7 +175,7 @@ Test(kernel_files, a_kill_keeps_joined_stores_together_and_a_power_failure_not)
         crash(pair, 1, loses_power, SIM_UNFINISHED_RANDOM);
         restart(pair, 1);
         unsigned i = 0;
-        for (; !holds(pair, "map", outcomes[i]); i++) {
+        for (; !file_equals(pair, "map", outcomes[i]); i++) {
             cr_assert_lt(i, 4);
         }
         seen[loses_power] |= 1u << i;
@@ -190,7 +191,7 @@ Test(kernel_files, a_kill_falls_between_any_two_calls_of_the_last_step)
     unsigned seen = 0;
     for (uint64_t seed = 1; seed <= 40; seed++) {
         struct pair *pair = pair_new(seed);
-        durable(pair, "state", "old");
+        create_durable(pair, "state", "old");
         int fd = open_file(pair, "state", TRUNCATE);
         call(pair, 1, "write", fd, "n");
         call(pair, 1, "write", fd, "ew");
@@ -199,7 +200,7 @@ Test(kernel_files, a_kill_falls_between_any_two_calls_of_the_last_step)
         crash(pair, 1, false, SIM_UNFINISHED_RANDOM);
         restart(pair, 1);
         unsigned i = 0;
-        for (; !holds(pair, "state", outcomes[i]); i++) {
+        for (; !file_equals(pair, "state", outcomes[i]); i++) {
             cr_assert_lt(i, 3);
         }
         cr_assert(i == 3 || !is_seen);
@@ -220,13 +221,13 @@ static unsigned append_and_fail(uint64_t seed, enum sim_unfinished unfinished)
 {
     uint8_t record[3 * SECTOR];
     struct pair *pair = pair_new(seed);
-    int a = durable(pair, "a", "synced");
-    int b = durable(pair, "b", "");
+    int a = create_durable(pair, "a", "synced");
+    int b = create_durable(pair, "b", "");
     memset(record, 'x', sizeof record);
     write_bytes(pair, 1, a, record, sizeof record);
     call(pair, 1, "write", b, "y");
     cut_power(pair, unfinished);
-    bool has_b = holds(pair, "b", "y");
+    bool has_b = file_equals(pair, "b", "y");
     size_t size = (size_t)read_file(pair, "a") - 6;
     const uint8_t *bytes = pair->reply.values[0].bytes;
     cr_assert(size <= sizeof record && memcmp(bytes, "synced", 6) == 0);
@@ -245,7 +246,7 @@ Test(kernel_files, each_manner_of_a_power_failure_has_its_outcomes)
     for (size_t i = 0; i < 4; i++) {
         unsigned seen = 0;
         for (uint64_t seed = 1; seed <= 300; seed++) {
-            seen |= append_and_fail(seed, manners[i]);
+            seen |= append_and_fail(seed, crash_modes[i]);
         }
         cr_expect_eq(seen, expected[i], "manner %zu: %u", i, seen);
     }
@@ -258,7 +259,7 @@ Test(kernel_files, a_sector_is_always_one_of_its_versions)
     unsigned n_mixed = 0;
     for (uint64_t seed = 0; seed < effort(800); seed++) {
         struct pair *pair = pair_new(seed);
-        int fd = durable(pair, "table", "");
+        int fd = create_durable(pair, "table", "");
         for (int version = 1; version <= 3; version++) {
             memset(bytes, version, sizeof bytes);
             call(pair, 1, "seek", fd, 0, 0);
@@ -267,7 +268,7 @@ Test(kernel_files, a_sector_is_always_one_of_its_versions)
                 sync_file(pair, fd, false);
             }
         }
-        cut_power(pair, manners[seed % 4]);
+        cut_power(pair, crash_modes[seed % 4]);
         cr_assert_eq(read_file(pair, "table"), sizeof bytes);
         const uint8_t *found = pair->reply.values[0].bytes;
         for (size_t at = 0; at < sizeof bytes; at += SECTOR) {
@@ -283,16 +284,16 @@ Test(kernel_files, a_sector_is_always_one_of_its_versions)
 Test(kernel_files, a_sync_after_a_failed_one_succeeds_without_its_data)
 {
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "a");
+    int log = create_durable(pair, "log", "a");
     call(pair, 1, "write", log, "b");
     cr_expect_eq(sync_file(pair, log, true), IO_ERROR);
     cr_expect_str_eq(pair->reported, "1: the fsync of log fails with EIO");
     cr_expect(sim_kernel_has_failed(sim_kernel_of(pair->kernels, 1)));
     cr_expect_eq(sync_file(pair, log, false), 0);
-    cr_expect(holds(pair, "log", "ab"));
+    cr_expect(file_equals(pair, "log", "ab"));
     crash(pair, 1, false, SIM_UNFINISHED_KEPT);
     restart(pair, 1);
-    cr_expect(holds(pair, "log", "a"));
+    cr_expect(file_equals(pair, "log", "a"));
     cr_expect(!sim_kernel_has_failed(sim_kernel_of(pair->kernels, 1)));
     pair_free(pair);
 }
@@ -301,9 +302,9 @@ Test(kernel_files, a_sync_after_a_failed_one_succeeds_without_its_data)
 Test(kernel_files, a_failed_sync_is_reported_once_to_each_open_file)
 {
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "a");
+    int log = create_durable(pair, "log", "a");
     int same = open_file(pair, "log", CREATE);
-    int other = durable(pair, "other", "a");
+    int other = create_durable(pair, "other", "a");
     call(pair, 1, "write", same, "b");
     cr_expect_eq(sync_file(pair, log, true), IO_ERROR);
     cr_expect_eq(sync_file(pair, open_file(pair, "log", CREATE), false), 0);
@@ -318,7 +319,7 @@ Test(kernel_files, a_full_disk_takes_only_what_fits_into_the_last_block)
 {
     static const uint8_t bytes[5000];
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "a");
+    int log = create_durable(pair, "log", "a");
     pair->is_full = true;
     cr_expect_eq(write_bytes(pair, 1, log, bytes, sizeof bytes), 4095);
     cr_expect_eq(call(pair, 1, "write", log, "b"), NO_SPACE);
@@ -330,7 +331,7 @@ Test(kernel_files, a_full_disk_takes_only_what_fits_into_the_last_block)
 Test(kernel_files, a_full_disk_lets_an_empty_file_replace_a_good_one)
 {
     struct pair *pair = pair_new(1);
-    durable(pair, "state", "term 7");
+    create_durable(pair, "state", "term 7");
     pair->is_full = true;
     int next = open_file(pair, "next", CREATE);
     cr_expect_eq(call(pair, 1, "write", next, "term 8"), NO_SPACE);
@@ -342,7 +343,7 @@ Test(kernel_files, a_full_disk_lets_an_empty_file_replace_a_good_one)
 Test(kernel_files, old_changes_are_written_back_by_themselves)
 {
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "");
+    int log = create_durable(pair, "log", "");
     for (int i = 0; i < 20000; i++) {
         call(pair, 1, "write", log, "a");
         advance(pair, 1);
@@ -356,7 +357,7 @@ Test(kernel_files, old_changes_are_written_back_by_themselves)
 Test(kernel_files, bytes_that_were_cut_off_do_not_return_in_a_hole)
 {
     struct pair *pair = pair_new(1);
-    int log = durable(pair, "log", "abcd");
+    int log = create_durable(pair, "log", "abcd");
     call(pair, 1, "truncate", log, 1);
     call(pair, 1, "allocate", log, 200 << 20);
     call(pair, 1, "pwrite", log, "x", 2);
@@ -383,7 +384,7 @@ Test(kernel_files, corruption_spares_the_last_records_and_unused_space)
 {
     for (uint64_t seed = 1; seed <= 30; seed++) {
         struct pair *pair = pair_new(seed);
-        int log = durable(pair, "log", "aa");
+        int log = create_durable(pair, "log", "aa");
         call(pair, 1, "allocate", log, 1000);
         for (int i = 0; i < 6; i++) {
             cr_assert(i > 2 || corrupt_log(pair, SIM_RECORD_ENTRY) < 0);
@@ -408,12 +409,12 @@ Test(kernel_files, corruption_hits_a_renamed_file_unless_that_is_a_log)
     enum { COMPLETE, STAYS_OPEN, IS_OPENED_AGAIN, REPLACES_LOG, WAYS };
     for (int way = COMPLETE; way < WAYS; way++) {
         struct pair *pair = pair_new(1);
-        int old = durable(pair, "log", "a");
+        int old = create_durable(pair, "log", "a");
         if (way == REPLACES_LOG) {
             call(pair, 1, "write", old, "a");
             sync_file(pair, old, false);
         }
-        int new = durable(pair, "new", "aaaa");
+        int new = create_durable(pair, "new", "aaaa");
         if (way != STAYS_OPEN) {
             call(pair, 1, "close", new);
         }

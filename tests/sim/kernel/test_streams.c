@@ -43,7 +43,7 @@ static uint8_t byte_at(uint64_t offset)
 }
 
 /* Reads once, and checks the bytes. Returns the result of the call. */
-static int64_t read_on(struct pair *pair, uint64_t *offset, int size)
+static int64_t read_and_verify(struct pair *pair, uint64_t *offset, int size)
 {
     int64_t got = call(pair, 2, "read", SERVER, size);
     for (int64_t i = 0; i < got; i++, ++*offset) {
@@ -76,12 +76,13 @@ Test(kernel_streams, every_byte_arrives_once_and_in_order)
             written += taken > 0 ? (uint64_t)taken : 0;
             advance(pair, sim_prng_below(&pair->prng, 30000));
             int64_t unread = call(pair, 2, "unread", SERVER);
-            int64_t got = turn % 3 == 0 ? read_on(pair, &read, 100000) : AGAIN;
+            int64_t got =
+                turn % 3 == 0 ? read_and_verify(pair, &read, 100000) : AGAIN;
             n_split += got > 0 && got < unread;
         }
         call(pair, 1, "close", CLIENT);
         advance(pair, 10 * SECOND_US);
-        while (read_on(pair, &read, 100000) > 0) {
+        while (read_and_verify(pair, &read, 100000) > 0) {
         }
         cr_assert_eq(pair->reply.result, 0);
         cr_assert_eq(read, written);

@@ -6,7 +6,7 @@
 #include "tests/support/broken_node.h"
 #include "tests/support/sim_harness.h"
 
-#define QUIET                                                                  \
+#define IDLE_SCENARIO                                                          \
     "{'description': 'x', 'duration': '1s', 'workload': {'clients': "          \
     "0}," LEASES
 #define LEASES "'raft': {'lease_reads': true}}"
@@ -15,7 +15,7 @@
 static struct sim_result run(const struct sim_node_type *type, bool no_checks)
 {
     struct harness_options options = {.type = type, .no_checks = no_checks};
-    return harness_run(QUIET, 1, &options);
+    return harness_run(IDLE_SCENARIO, 1, &options);
 }
 
 Test(last_requests, are_for_everything_that_nodes_offer)
@@ -28,7 +28,7 @@ Test(last_requests, are_for_everything_that_nodes_offer)
     struct harness_text trace = {0};
     struct harness_options options = {.trace = &trace};
     trace.text = NULL;
-    struct sim_result result = harness_run(QUIET, 1, &options);
+    struct sim_result result = harness_run(IDLE_SCENARIO, 1, &options);
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
     const char *at = trace.text;
     for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {

@@ -13,34 +13,35 @@
 
 /* --- nodes that go by other settings than they were given ----------------- */
 
-#define IGNORES(name, change)                                                  \
+#define ALTERS_OPTIONS(name, change)                                           \
     static void alter_##name(struct sim_node_options *options)                 \
     {                                                                          \
         change;                                                                \
     }                                                                          \
     static const struct broken_type name = {.options = alter_##name}
 
-IGNORES(early, options->election_timeout_min_us /= 2;
-        options->election_timeout_max_us /= 2);
-IGNORES(late, options->election_timeout_max_us *= 3);
-IGNORES(rare_heartbeats, options->heartbeat_interval_us *= 2);
-IGNORES(no_pre_vote, options->pre_vote = false);
-IGNORES(no_check_quorum, options->check_quorum = false);
-IGNORES(no_catch_up, options->catch_up = false);
-IGNORES(no_takeover, options->priority_takeover = false);
-IGNORES(no_leases, options->lease_reads = false);
-IGNORES(no_drift, options->clock_drift_ppm = 0);
-IGNORES(more_entries, options->max_entries_per_message++);
-IGNORES(more_bytes, options->max_bytes_per_message *= 4);
-IGNORES(more_in_flight, options->max_inflight_messages++);
-IGNORES(more_bytes_in_flight, options->max_inflight_bytes *= 4);
-IGNORES(more_uncommitted, options->max_uncommitted_bytes *= 8);
-IGNORES(more_reads, options->max_pending_reads++);
-IGNORES(more_sessions, options->max_sessions++);
+ALTERS_OPTIONS(short_timeouts, options->election_timeout_min_us /= 2;
+               options->election_timeout_max_us /= 2);
+ALTERS_OPTIONS(long_timeouts, options->election_timeout_max_us *= 3);
+ALTERS_OPTIONS(rare_heartbeats, options->heartbeat_interval_us *= 2);
+ALTERS_OPTIONS(no_pre_vote, options->pre_vote = false);
+ALTERS_OPTIONS(no_check_quorum, options->check_quorum = false);
+ALTERS_OPTIONS(no_catch_up, options->catch_up = false);
+ALTERS_OPTIONS(no_takeover, options->priority_takeover = false);
+ALTERS_OPTIONS(no_leases, options->lease_reads = false);
+ALTERS_OPTIONS(no_drift, options->clock_drift_ppm = 0);
+ALTERS_OPTIONS(more_entries, options->max_entries_per_message++);
+ALTERS_OPTIONS(more_bytes, options->max_bytes_per_message *= 4);
+ALTERS_OPTIONS(more_in_flight, options->max_inflight_messages++);
+ALTERS_OPTIONS(more_bytes_in_flight, options->max_inflight_bytes *= 4);
+ALTERS_OPTIONS(more_uncommitted, options->max_uncommitted_bytes *= 8);
+ALTERS_OPTIONS(more_reads, options->max_pending_reads++);
+ALTERS_OPTIONS(more_sessions, options->max_sessions++);
 
 /* --- nodes with a feature that does not work ------------------------------ */
 
-static bool hears(const struct sim_input *input, enum sim_message_kind kind)
+static bool is_message_of_kind(const struct sim_input *input,
+                               enum sim_message_kind kind)
 {
     struct sim_message message = {.kind = SIM_MESSAGE_OTHER};
     if (input->kind == SIM_INPUT_MESSAGE) {
@@ -53,7 +54,7 @@ static bool ignore_forwarded_reads(struct broken_node *self,
                                    struct sim_input *input)
 {
     (void)self;
-    return !hears(input, SIM_MESSAGE_READ_REQUEST);
+    return !is_message_of_kind(input, SIM_MESSAGE_READ_REQUEST);
 }
 
 static bool forward_without_lease(struct broken_node *self,
@@ -65,11 +66,11 @@ static bool forward_without_lease(struct broken_node *self,
     return true;
 }
 
-static bool ignore_admin_requests(struct broken_node *self,
-                                  struct sim_input *input)
+static bool ignore_timeout_now(struct broken_node *self,
+                               struct sim_input *input)
 {
     (void)self;
-    return !hears(input, SIM_MESSAGE_TIMEOUT_NOW);
+    return !is_message_of_kind(input, SIM_MESSAGE_TIMEOUT_NOW);
 }
 
 static bool ignore_choice(struct broken_node *self, struct sim_input *input)
@@ -95,7 +96,7 @@ static bool ignore_late_answers(struct broken_node *self,
 {
     (void)self;
     return input->now_us < 1000000 || input->now_us > 1900000 ||
-           !hears(input, SIM_MESSAGE_APPEND_RESPONSE);
+           !is_message_of_kind(input, SIM_MESSAGE_APPEND_RESPONSE);
 }
 
 static void grant_pre_votes(struct broken_node *self,
@@ -173,29 +174,31 @@ static void wait_once_it_followed(struct broken_node *self,
 
 static const struct broken_type never_forwarded = {.input =
                                                        ignore_forwarded_reads};
-static const struct broken_type leases_alone = {.input = forward_without_lease};
-static const struct broken_type never_transfers = {.input =
-                                                       ignore_admin_requests};
+static const struct broken_type no_follower_leases = {
+    .input = forward_without_lease};
+static const struct broken_type never_transfers = {.input = ignore_timeout_now};
 static const struct broken_type never_chooses = {.input = ignore_choice};
 static const struct broken_type always_chooses = {.input = choose_anyway};
 static const struct broken_type resigns = {.input = ignore_late_answers};
-static const struct broken_type disturbs = {.outputs = grant_pre_votes};
-static const struct broken_type misleads = {.outputs =
-                                                grant_pre_votes_without_leader};
+static const struct broken_type grants_all_pre_votes = {.outputs =
+                                                            grant_pre_votes};
+static const struct broken_type grants_leaderless_pre_votes = {
+    .outputs = grant_pre_votes_without_leader};
 static const struct broken_type never_changes = {
     .outputs = refuse_changes, .deaf_to = 1u << SIM_INPUT_CHANGE};
 static const struct broken_type never_gives_up = {.outputs = drop_rejections};
-static const struct broken_type waits = {.outputs = wait_for_heartbeat};
+static const struct broken_type delays_entries = {.outputs =
+                                                      wait_for_heartbeat};
 static const struct broken_type stays_slow = {.outputs = wait_once_it_followed};
 
 /* --- the table ------------------------------------------------------------ */
 
-#define CALM "'nodes': 3, 'duration': '2s', 'network': {'delay': '1ms'}"
-#define QUIET CALM ", 'workload': {'clients': 0}"
+#define BASE "'nodes': 3, 'duration': '2s', 'network': {'delay': '1ms'}"
+#define IDLE BASE ", 'workload': {'clients': 0}"
 #define BUSY                                                                   \
-    CALM ", 'workload': {'clients': 16, 'rate': 'max', 'value_bytes': 100}"
+    BASE ", 'workload': {'clients': 16, 'rate': 'max', 'value_bytes': 100}"
 #define READING                                                                \
-    CALM ", 'workload': {'clients': 8, 'rate': '2000/s', 'operations': "       \
+    BASE ", 'workload': {'clients': 8, 'rate': '2000/s', 'operations': "       \
          "{'set': 1, 'read': 9}}"
 #define LEADER_CRASHES                                                         \
     ", 'faults': [{'at': '1s', 'crash': 'leader', 'for': '600ms'}]"
@@ -208,17 +211,16 @@ static const struct row {
     const char *body;
     uint32_t not_promised;
 } rows[] = {
-    {&early, SIM_CHECK_TIMEOUT_TOO_SHORT, QUIET LEADER_CRASHES, 0},
-    {&late, SIM_CHECK_TIMEOUT_TOO_LONG, QUIET, 0},
-    {&rare_heartbeats, SIM_CHECK_HEARTBEAT_LATE, QUIET, 0},
-    {&no_pre_vote, SIM_CHECK_PRE_VOTE_IGNORED, QUIET, 0},
+    {&short_timeouts, SIM_CHECK_TIMEOUT_TOO_SHORT, IDLE LEADER_CRASHES, 0},
+    {&long_timeouts, SIM_CHECK_TIMEOUT_TOO_LONG, IDLE, 0},
+    {&rare_heartbeats, SIM_CHECK_HEARTBEAT_LATE, IDLE, 0},
+    {&no_pre_vote, SIM_CHECK_PRE_VOTE_IGNORED, IDLE, 0},
     {&no_check_quorum, SIM_CHECK_QUORUM_NOT_CHECKED,
-     QUIET
-     ", 'faults': [{'at': '700ms', 'isolate': 'leader', 'for': '1200ms'}]",
+     IDLE ", 'faults': [{'at': '700ms', 'isolate': 'leader', 'for': '1200ms'}]",
      0},
     {&no_catch_up, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
-     QUIET ", 'members': [1, 2], 'faults': [{'at': '0s', 'isolate': 3, 'for': "
-           "'1200ms'}, {'at': '1s', 'add': 3}]",
+     IDLE ", 'members': [1, 2], 'faults': [{'at': '0s', 'isolate': 3, 'for': "
+          "'1200ms'}, {'at': '1s', 'add': 3}]",
      0},
     {&more_entries, SIM_CHECK_MESSAGE_TOO_LARGE,
      BUSY ", 'raft': {'max_entries_per_message': 2}" FALLS_BEHIND, 0},
@@ -235,46 +237,46 @@ static const struct row {
     {&more_sessions, SIM_CHECK_TOO_MANY_SESSIONS,
      READING ", 'raft': {'max_sessions': 20}", 0},
     {&no_takeover, SIM_CHECK_NO_TAKEOVER,
-     QUIET ", 'members': [1, 2, {'node': 3, 'priority': 9}], 'faults': [{'at': "
-           "'0s', 'isolate': 3, 'for': '1s'}]",
+     IDLE ", 'members': [1, 2, {'node': 3, 'priority': 9}], 'faults': [{'at': "
+          "'0s', 'isolate': 3, 'for': '1s'}]",
      0},
     {&no_leases, SIM_CHECK_LEASES_DO_NOT_WORK,
-     QUIET ", 'raft': {'lease_reads': true}", 0},
-    {&leases_alone, SIM_CHECK_LEASES_DO_NOT_WORK,
-     QUIET ", 'raft': {'lease_reads': true}", 0},
+     IDLE ", 'raft': {'lease_reads': true}", 0},
+    {&no_follower_leases, SIM_CHECK_LEASES_DO_NOT_WORK,
+     IDLE ", 'raft': {'lease_reads': true}", 0},
     {&no_drift, SIM_CHECK_LEASE_TOO_LONG,
-     CALM ", 'raft': {'lease_reads': true, 'clock_drift': '50%'}, 'workload': "
+     BASE ", 'raft': {'lease_reads': true, 'clock_drift': '50%'}, 'workload': "
           "{'clients': 8, 'rate': '2000/s', 'operations': {'read_lease': 1}}, "
           "'faults': [{'at': '1s', 'isolate': 'leader', 'for': '140ms'}]",
      0},
-    {&never_forwarded, SIM_CHECK_READS_DO_NOT_WORK, QUIET, SIM_PROMISES_ALL},
-    {&never_transfers, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET,
+    {&never_forwarded, SIM_CHECK_READS_DO_NOT_WORK, IDLE, SIM_PROMISES_ALL},
+    {&never_transfers, SIM_CHECK_TRANSFER_DOES_NOT_WORK, IDLE,
      SIM_PROMISES_ALL},
-    {&never_chooses, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
+    {&never_chooses, SIM_CHECK_TRANSFER_DOES_NOT_WORK, IDLE, SIM_PROMISES_ALL},
     {&always_chooses, SIM_CHECK_TRANSFER_TO_ANOTHER,
-     QUIET ", 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '1s', "
-           "'transfer': 3, 'optional': true}]",
+     IDLE ", 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '1s', "
+          "'transfer': 3, 'optional': true}]",
      SIM_PROMISES_ALL},
-    {&resigns, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE, QUIET, 0},
+    {&resigns, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE, IDLE, 0},
     {&no_check_quorum, SIM_CHECK_LEADS_WITHOUT_DISK,
      BUSY ", 'faults': [{'at': '700ms', 'disk': {'nodes': 'leader', 'fsync': "
           "'2s'}, 'for': '1200ms'}]",
      0},
-    {&disturbs, SIM_CHECK_PRE_VOTE_DISTURBS,
-     QUIET ", 'faults': [{'at': '1s', 'expire_timer': 'a follower'}]", 0},
-    {&misleads, SIM_CHECK_PRE_VOTE_MISLEADS,
+    {&grants_all_pre_votes, SIM_CHECK_PRE_VOTE_DISTURBS,
+     IDLE ", 'faults': [{'at': '1s', 'expire_timer': 'a follower'}]", 0},
+    {&grants_leaderless_pre_votes, SIM_CHECK_PRE_VOTE_MISLEADS,
      BUSY ", 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '100ms', "
           "'isolate': 3, 'for': '100ms'}, {'at': '200ms', 'crash': [1, 2]}, "
           "{'at': '700ms', 'restart': 2}, {'at': '701ms', 'expire_timer': 3}, "
           "{'at': '1s', 'restart': 1}]",
      SIM_PROMISES_ALL},
-    {&never_changes, SIM_CHECK_CHANGE_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
+    {&never_changes, SIM_CHECK_CHANGE_DOES_NOT_WORK, IDLE, SIM_PROMISES_ALL},
     {&never_gives_up, SIM_CHECK_REQUEST_NOT_ANSWERED,
      READING ", 'faults': [{'at': '1s', 'link': {'from': 'all', 'to': 'all', "
              "'messages': 'read_response', 'drop': '100%'}, 'for': '100ms'}]",
      SIM_PROMISES_ALL},
-    {&waits, SIM_CHECK_WAITS_FOR_TIMER, QUIET, 0},
-    {&stays_slow, SIM_CHECK_SLOW_AFTER_FAULTS, QUIET LEADER_CRASHES,
+    {&delays_entries, SIM_CHECK_WAITS_FOR_TIMER, IDLE, 0},
+    {&stays_slow, SIM_CHECK_SLOW_AFTER_FAULTS, IDLE LEADER_CRASHES,
      SIM_PROMISES_ALL},
 };
 

@@ -7,7 +7,7 @@
 #include "sim/rules/rules.h"
 
 #define NODES 3u
-#define KEPT "none"
+#define NO_VIOLATION "none"
 
 static const struct sim_node_type threaded = {
     .size = sizeof threaded,
@@ -44,7 +44,7 @@ static void begin(void)
 static void expect(const char *name)
 {
     const struct sim_rule *rule = sim_rules_check_run(rec, true).rule;
-    cr_expect_str_eq(rule != NULL ? rule->name : KEPT, name);
+    cr_expect_str_eq(rule != NULL ? rule->name : NO_VIOLATION, name);
     sim_recorder_free(rec);
     sim_memberships_free(memberships);
     sim_log_tree_free(tree);
@@ -152,7 +152,7 @@ Test(states, an_old_vote_is_a_violation_only_if_the_node_acts_on_it)
             message.kind = SIM_MESSAGE_VOTE_RESPONSE;
             post(2, 3, message);
         }
-        expect(refuses ? "no_vote_in_new_term" : KEPT);
+        expect(refuses ? "no_vote_in_new_term" : NO_VIOLATION);
     }
 }
 
@@ -164,7 +164,7 @@ Test(states, a_leader_needs_votes_that_may_have_been_given)
         post_bytes(1, 2);
         become(2, SIM_FOLLOWER, term, SIM_NONE);
         become(1, SIM_LEADER, 1, 1);
-        expect(term == 1 ? "majority_elects" : KEPT);
+        expect(term == 1 ? "majority_elects" : NO_VIOLATION);
     }
 }
 
@@ -181,7 +181,7 @@ Test(states, a_leader_is_not_blamed_for_a_vote_that_may_not_have_been_noted)
         views[1].role = SIM_LEADER;
         set_log(1, "2");
         step_with(1, answer, NULL);
-        expect(must_refuse ? "majority_elects" : KEPT);
+        expect(must_refuse ? "majority_elects" : NO_VIOLATION);
     }
 }
 
@@ -199,7 +199,7 @@ Test(states, a_vote_may_be_counted_long_after_it_arrived_but_no_refusal)
                   NULL);
         step(1);
         become(1, SIM_LEADER, 1, 1);
-        expect(granted ? KEPT : "majority_elects");
+        expect(granted ? NO_VIOLATION : "majority_elects");
     }
 }
 
@@ -211,7 +211,7 @@ Test(states, a_vote_for_an_older_log_shows_without_the_request)
         write_log(1, "1");
         become(3, SIM_CANDIDATE, 2, 3);
         become(voter, SIM_FOLLOWER, 2, 3);
-        expect(voter == 1 ? "vote_for_newer_log" : KEPT);
+        expect(voter == 1 ? "vote_for_newer_log" : NO_VIOLATION);
     }
 }
 
@@ -220,7 +220,7 @@ Test(states, a_node_may_note_the_leader_as_its_vote)
     begin_with_conflict();
     write_log(2, "1222");
     become(1, SIM_FOLLOWER, 2, 2);
-    expect(KEPT);
+    expect(NO_VIOLATION);
 }
 
 /* Node 1 leads, by messages that can be read. */
@@ -261,7 +261,7 @@ Test(states, answers_to_older_requests_do_not_show_an_ignored_term)
                  (struct sim_message){.kind = SIM_MESSAGE_APPEND_RESPONSE,
                                       .term = 1});
         }
-        expect(n_older == 0 ? "higher_term_wins" : KEPT);
+        expect(n_older == 0 ? "higher_term_wins" : NO_VIOLATION);
     }
 }
 
@@ -274,7 +274,7 @@ Test(states, a_deposed_leader_may_still_send_in_its_own_term_only)
         elect_readably(1);
         become(1, SIM_FOLLOWER, 2, SIM_NONE);
         post_heartbeat(1, term);
-        expect(term == 1 ? KEPT : "leader_replicates");
+        expect(term == 1 ? NO_VIOLATION : "leader_replicates");
     }
 }
 
@@ -288,7 +288,7 @@ Test(states, a_late_acknowledgement_need_not_match_any_more)
                                   .term = 2,
                                   .granted = true,
                                   .match_index = 3});
-        expect(term == 2 ? "acknowledges_match" : KEPT);
+        expect(term == 2 ? "acknowledges_match" : NO_VIOLATION);
     }
 }
 
@@ -311,7 +311,7 @@ Test(states, a_follower_may_delete_and_append_in_several_steps)
     write_log(1, "1");
     write_log(1, "12");
     write_log(1, "122");
-    expect(KEPT);
+    expect(NO_VIOLATION);
 }
 
 Test(states, a_follower_takes_back_only_what_it_cannot_have_promised)
@@ -323,7 +323,7 @@ Test(states, a_follower_takes_back_only_what_it_cannot_have_promised)
             post_bytes(3, 2);
         }
         write_log(3, "12");
-        expect(has_sent ? "no_match_is_deleted" : KEPT);
+        expect(has_sent ? "no_match_is_deleted" : NO_VIOLATION);
     }
 }
 
@@ -347,11 +347,11 @@ Test(states, a_follower_may_show_a_commit_before_its_leader_does)
         begin_with_conflict();
         views[1].commit_index = index;
         step(1);
-        expect(index == 1 ? KEPT : "commit_within_request");
+        expect(index == 1 ? NO_VIOLATION : "commit_within_request");
 
         begin_with_conflict();
         install(1, "111", index);
-        expect(index == 1 ? KEPT : "snapshot_of_applied");
+        expect(index == 1 ? NO_VIOLATION : "snapshot_of_applied");
     }
 }
 
@@ -363,5 +363,5 @@ Test(states, entries_after_a_snapshot_are_the_leaders)
 
     begin_with_conflict();
     install(1, "122", 2);
-    expect(KEPT);
+    expect(NO_VIOLATION);
 }

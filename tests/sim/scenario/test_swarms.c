@@ -11,8 +11,8 @@
 
 /* An amount counts as drawn with so many values, of which the largest is so
  * many times the smallest above 0. */
-#define SEVERAL 3u
-#define SPAN 10u
+#define MIN_VALUES 3u
+#define MIN_RATIO 10u
 
 #define BEYOND_RAFT "Raft does not survive it, so no node could pass."
 #define NO_SERVICE "raft/ has no service of its own."
@@ -70,9 +70,9 @@ static const struct exemption {
 struct use {
     const void *owner; /* a key's row; a word's table */
     const char *word;
-    uint64_t amounts[SEVERAL]; /* the first that differ */
+    uint64_t amounts[MIN_VALUES]; /* the first that differ */
     size_t n_amounts;
-    uint64_t least, most; /* above 0 */
+    uint64_t min_amount, max_amount; /* above 0 */
     bool is_drawn;
     bool is_reported; /* that it falls short */
 };
@@ -95,7 +95,7 @@ static struct use *use_of(struct survey *survey, const void *owner,
     }
     cr_assert_lt(survey->n_uses, sizeof survey->uses / sizeof *survey->uses);
     survey->uses[survey->n_uses] =
-        (struct use){.owner = owner, .word = word, .least = UINT64_MAX};
+        (struct use){.owner = owner, .word = word, .min_amount = UINT64_MAX};
     return &survey->uses[survey->n_uses++];
 }
 
@@ -134,7 +134,8 @@ static bool read_amount(const struct sim_json_value *value, uint64_t *amount)
     text += *text == '-';
     for (int unit = SCENARIO_DURATION; unit <= SCENARIO_FREQUENCY; unit++) {
         if (scenario__quantity(text, (enum scenario_quantity)unit,
-                               UINT64_MAX / SPAN, amount) == SCENARIO_FITS) {
+                               UINT64_MAX / MIN_RATIO,
+                               amount) == SCENARIO_FITS) {
             return true;
         }
     }
@@ -147,11 +148,12 @@ static void note_amount(struct use *use, uint64_t amount)
     while (i < use->n_amounts && use->amounts[i] != amount) {
         i++;
     }
-    if (i == use->n_amounts && i < SEVERAL) {
+    if (i == use->n_amounts && i < MIN_VALUES) {
         use->amounts[use->n_amounts++] = amount;
     }
-    use->least = amount > 0 && amount < use->least ? amount : use->least;
-    use->most = amount > use->most ? amount : use->most;
+    use->min_amount =
+        amount > 0 && amount < use->min_amount ? amount : use->min_amount;
+    use->max_amount = amount > use->max_amount ? amount : use->max_amount;
 }
 
 static void note_word(struct survey *survey, const struct sim_key_type *type,
@@ -168,9 +170,9 @@ static void note_word(struct survey *survey, const struct sim_key_type *type,
 /* `value` is that of `key`, or a part of it. Its amounts also count for
  * `whole`, the distribution around it. */
 /* NOLINTNEXTLINE(misc-no-recursion): values are nested. */
-static void note(struct survey *survey, const struct sim_key *key,
-                 const struct sim_key *whole,
-                 const struct sim_json_value *value)
+static void note_value(struct survey *survey, const struct sim_key *key,
+                       const struct sim_key *whole,
+                       const struct sim_json_value *value)
 {
     uint64_t amount = 0;
     use_of(survey, key, "")->is_drawn = true;
@@ -194,7 +196,7 @@ static void note(struct survey *survey, const struct sim_key *key,
             }
         }
         bool is_shape = whole->type->form == SIM_FORM_DISTRIBUTION;
-        note(survey, row, is_shape ? whole : row, part);
+        note_value(survey, row, is_shape ? whole : row, part);
     }
 }
 
@@ -204,7 +206,7 @@ static void note_file(struct survey *survey, const char *name)
     size_t size = 0;
     char *text = harness_read_file(name, &size);
     cr_assert(sim_json_open(&survey->json, text, size), "%s", name);
-    note(survey, &sim_key_top, &sim_key_top, sim_json_top(&survey->json));
+    note_value(survey, &sim_key_top, &sim_key_top, sim_json_top(&survey->json));
     sim_json_close(&survey->json, &problems);
     sim_scenario_problems_free(&problems);
     free(text);
@@ -233,10 +235,12 @@ static const char *lack_of(const struct sim_key *key, const struct use *use,
         (form < SIM_FORM_DURATION || form > SIM_FORM_DISTRIBUTION)) {
         return NULL;
     }
-    if (use->n_amounts < SEVERAL) {
+    if (use->n_amounts < MIN_VALUES) {
         return "has too few values";
     }
-    return use->most / SPAN < use->least ? "has too narrow a range" : NULL;
+    return use->max_amount / MIN_RATIO < use->min_amount
+               ? "has too narrow a range"
+               : NULL;
 }
 
 static void expect_exemption(struct survey *survey, struct use *use,
@@ -257,8 +261,8 @@ static void expect_exemption(struct survey *survey, struct use *use,
     cr_expect_fail("%s %s: draw it, or give a reason in `excuses`", path, lack);
 }
 
-static void judge_words(struct survey *survey, const struct sim_key_type *type,
-                        const char *path)
+static void check_keywords(struct survey *survey,
+                           const struct sim_key_type *type, const char *path)
 {
     struct sim_keyword words[SIM_MAX_KEYS];
     size_t count = sim_key_keywords(type, words);
@@ -272,8 +276,8 @@ static void judge_words(struct survey *survey, const struct sim_key_type *type,
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
-static void judge(struct survey *survey, const struct sim_key *key,
-                  const char *path, bool above)
+static void check_keys(struct survey *survey, const struct sim_key *key,
+                       const char *path, bool is_parent_open)
 {
     struct sim_keys keys;
     sim_keys_below(key, &keys);
@@ -283,12 +287,12 @@ static void judge(struct survey *survey, const struct sim_key *key,
         char below[128];
         snprintf(below, sizeof below, "%s%s%s", path, *path != '\0' ? "." : "",
                  keys.names[i]);
-        bool is_open = sim_key_is_open(row, above);
+        bool is_open = sim_key_is_open(row, is_parent_open);
         expect_exemption(survey, use, below, lack_of(row, use, is_open));
         if (use->is_drawn) { /* else an excuse would cover shared tables */
-            judge_words(survey, leaf_of(row->type), below);
-            judge(survey, row, below,
-                  is_open && row->type->form != SIM_FORM_DISTRIBUTION);
+            check_keywords(survey, leaf_of(row->type), below);
+            check_keys(survey, row, below,
+                       is_open && row->type->form != SIM_FORM_DISTRIBUTION);
         }
     }
 }
@@ -302,7 +306,7 @@ Test(swarms, draw_each_key_and_word_or_say_why_not)
     for (size_t i = 0; i < files.gl_pathc; i++) {
         note_file(survey, files.gl_pathv[i]);
     }
-    judge(survey, &sim_key_top, "", false);
+    check_keys(survey, &sim_key_top, "", false);
     for (size_t i = 0; exemptions[i].path != NULL; i++) {
         cr_expect(survey->is_needed[i], "%s needs no excuse",
                   exemptions[i].path);

@@ -116,7 +116,7 @@ static bool has_causes(const struct sim_simulation *simulation, uint32_t number,
     return expected->causes[found] == SIM_CAUSE_NONE;
 }
 
-static void expect_tale(const struct diagnosis_case *expected)
+static void expect_case(const struct diagnosis_case *expected)
 {
     char text[2048];
     uint32_t shown = 0;
@@ -148,6 +148,6 @@ static void expect_tale(const struct diagnosis_case *expected)
 void expect_cases(const struct diagnosis_case *cases, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        expect_tale(&cases[i]);
+        expect_case(&cases[i]);
     }
 }

@@ -13,7 +13,7 @@
 
 /* Returns a timeline in which node 1 is down in every other of `count`
  * milliseconds, from the second on. */
-static struct sim_timeline flapping(uint64_t count, bool is_bounded)
+static struct sim_timeline flapping_timeline(uint64_t count, bool is_bounded)
 {
     struct sim_timeline timeline = sim_timeline_new(2, is_bounded);
     for (uint64_t i = 0; i < count; i++) {
@@ -28,7 +28,7 @@ static struct sim_timeline flapping(uint64_t count, bool is_bounded)
 
 Test(timeline, keeps_changes_only_and_measures_them)
 {
-    struct sim_timeline timeline = flapping(6, false);
+    struct sim_timeline timeline = flapping_timeline(6, false);
     struct sim_interval time = {1500, 9 * MS};
     struct sim_extent down =
         sim_timeline_extent(&timeline, time, 1, SIM_STATE_DOWN);
@@ -42,7 +42,7 @@ Test(timeline, keeps_changes_only_and_measures_them)
 
 Test(timeline, a_bounded_one_keeps_the_recent_epochs)
 {
-    struct sim_timeline timeline = flapping(5000, true);
+    struct sim_timeline timeline = flapping_timeline(5000, true);
     struct sim_interval recent = {(5000 - SIM_TIMELINE_RECENT) * MS, 5000 * MS};
     cr_expect_leq(timeline.count, 2 * SIM_TIMELINE_RECENT + 2);
     cr_expect_eq(sim_timeline_extent(&timeline, recent, 1, SIM_STATE_DOWN).us,
@@ -235,8 +235,10 @@ Test(stall, time_without_a_leader_is_of_the_whole_wait_however_many_faults)
 }
 
 /* Describes what was in the way of the first unmet expectation. */
-static void report_first(const char *text, const struct sim_node_type *type,
-                         uint64_t seed, char words[SIM_OBSTACLE_SIZE])
+static void describe_first_obstacle(const char *text,
+                                    const struct sim_node_type *type,
+                                    uint64_t seed,
+                                    char words[SIM_OBSTACLE_SIZE])
 {
     struct sim_scenario *scenario = harness_parse(text, seed);
     struct sim_options options = {.seed = seed,
@@ -257,7 +259,7 @@ static void report_first(const char *text, const struct sim_node_type *type,
 Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
 {
     static const struct {
-        const char *rest, *said, *untrue;
+        const char *rest, *expected, *forbidden;
     } cases[] = {
         {"'faults': [{'at': '1s', 'crash': 'leader'}], 'expect': "
          "{'elections_at_most': 1}",
@@ -274,9 +276,9 @@ Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
         char words[SIM_OBSTACLE_SIZE];
         snprintf(text, sizeof text,
                  "{'description': 'd', 'duration': '2s', %s}", cases[i].rest);
-        report_first(text, &type, 1, words);
-        cr_expect_not_null(strstr(words, cases[i].said), "%s", words);
-        cr_expect_null(strstr(words, cases[i].untrue), "%s", words);
+        describe_first_obstacle(text, &type, 1, words);
+        cr_expect_not_null(strstr(words, cases[i].expected), "%s", words);
+        cr_expect_null(strstr(words, cases[i].forbidden), "%s", words);
     }
 }
 
@@ -284,7 +286,7 @@ Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
 Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
 {
     char words[SIM_OBSTACLE_SIZE];
-    report_first(
+    describe_first_obstacle(
         "{'description': 'd', 'duration': '3s', 'faults': ["
         " {'at': '0s', 'expire_timer': 1},"
         " {'at': '1s', 'crash': 'all', 'lost_writes': '900ms'},"
@@ -301,9 +303,10 @@ Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
     type.classify = NULL;
     type.inspect = NULL;
     type.shows = 0;
-    report_first("{'description': 'd', 'duration': '1s', 'expect': "
-                 "{'reads_at_least': 999, 'progress_within': 'never'}}",
-                 &type, 1, words);
+    describe_first_obstacle(
+        "{'description': 'd', 'duration': '1s', 'expect': "
+        "{'reads_at_least': 999, 'progress_within': 'never'}}",
+        &type, 1, words);
     cr_expect_not_null(strstr(words, "were answered"), "%s", words);
     cr_expect_null(strstr(words, "no leader"), "%s", words);
 }
@@ -325,12 +328,13 @@ Test(stall, no_election_is_missed_in_no_time)
 Test(stall, a_state_machine_that_takes_time_is_named)
 {
     char words[SIM_OBSTACLE_SIZE];
-    report_first("{'description': 'd', 'duration': '3s',"
-                 " 'snapshots': {'every': 20, 'restore': '2s'}, 'faults': ["
-                 "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'restart': 3},"
-                 "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
-                 "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
-                 &sim_raft_node_type, 1, words);
+    describe_first_obstacle(
+        "{'description': 'd', 'duration': '3s',"
+        " 'snapshots': {'every': 20, 'restore': '2s'}, 'faults': ["
+        "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'restart': 3},"
+        "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
+        "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
+        &sim_raft_node_type, 1, words);
     cr_expect(strstr(words, "3 waits for its state machine"), "%s", words);
     cr_expect(strstr(words, "host of node 3 was late by up to 2.0"), "%s",
               words);
