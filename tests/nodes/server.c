@@ -1,6 +1,6 @@
-/* A server of a cluster of one, with raft/ as it is installed and nothing else:
- * it elects itself, takes a command and prints it when it is applied. In what C
- * and C++ have in common. */
+/* A single-node server that uses only the installed raft/ library: it elects
+ * itself, proposes a command, and prints it when it is applied. The file has to
+ * compile both as C and as C++. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

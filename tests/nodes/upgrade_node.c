@@ -24,7 +24,7 @@
 #define IS_MIXED false
 #endif
 
-/* Written when this file is loaded, and never again. */
+/* The old and the new version. They are set once, when this file is loaded. */
 static const struct sim_node_type *before;
 static const struct sim_node_type *after;
 struct sim_node_type raftsim_node_type;
@@ -43,7 +43,7 @@ static struct sim_node *create(const struct sim_node_options *options,
     return (upgraded ? after : before)->create(options, image);
 }
 
-/* The base of a node names its version. */
+/* These functions forward to the node's own version, which is `node->type`. */
 
 static enum sim_node_status step(struct sim_node *node,
                                  const struct sim_input *input,
@@ -79,7 +79,7 @@ static const struct sim_node_type *load(const char *path)
     return type;
 }
 
-/* If one is missing, the table stays empty, and raftsim rejects it. */
+/* Fills raftsim_node_type. If a version is missing, raftsim gets it empty. */
 __attribute__((constructor)) static void load_versions(void)
 {
     before = load(BEFORE);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Where a Raft behind a kit does not get what Linux gives. Run, it prints the table for
-tools/manual/machine.md."""
+"""Lists how the simulated system differs from Linux in each kit (raftsim's adapter for
+one language). As a script, it prints the table for tools/manual/machine.md."""
 
 from typing import NamedTuple
 
@@ -23,8 +23,8 @@ class Difference(NamedTuple):
     kits: tuple[str, ...]
     effect: str
     text: str
-    # The probes that show it, with those of the kit's results that differ, as run.py
-    # prints them. No probe can show what needs faults, or is up to chance on Linux.
+    # By name of a probe (a sequence of system calls): the kit's results that differ, as
+    # run.py prints them. Empty if the difference needs faults, or is random on Linux.
     probes: dict[str, str] = {}
 
 

@@ -27,8 +27,8 @@ HERE = Path(__file__).resolve().parent
 TIMEOUT_S = 1500
 EVENTS = "POLLIN", "POLLOUT", "POLLRDHUP", "POLLHUP", "POLLERR", "POLLNVAL"
 EXIT_REFUSED = 2
-# A probe gives this on a machine that cannot be the judge, such as one whose file system
-# takes O_DIRECT for a hint.
+# A probe's result on a machine that cannot serve as the reference, such as one whose
+# file system treats O_DIRECT as a hint.
 UNFIT = "'unfit'"
 
 
@@ -55,7 +55,7 @@ def prepare_python(raftsim, folder):
 
 
 def prepare_go(raftsim, folder):
-    """Go's kit has no real files, so the steps are built into the program."""
+    """Like prepare_python. The steps are built in, because a node has no real files."""
     shutil.copytree(HERE / "go", folder, dirs_exist_ok=True)
     source = (folder / "language.go").read_text()
     probes = all_probes(line.split('"')[1] for line in source.splitlines()
@@ -68,7 +68,7 @@ def prepare_go(raftsim, folder):
 
 
 def prepare_native(raftsim, folder):
-    """CPython is a dynamically linked program like any other."""
+    """Like prepare_python, but runs CPython as a native server."""
     interpreter = [os.path.realpath(sys.executable), "-B", HERE / "python/native.py"]
     probes = all_probes(output(*interpreter, "list").split())
     path = folder / "steps.txt"
@@ -77,7 +77,7 @@ def prepare_native(raftsim, folder):
 
 
 def native_settings(command, folder):
-    """The kit shows the program the files beside its settings."""
+    """Writes a server's settings, in their own folder, and returns the path."""
     path = folder / "settings/probes.json"
     path.parent.mkdir(exist_ok=True)
     path.write_text(json.dumps({
@@ -127,7 +127,7 @@ def run_natively(program, arguments, n_peers, folder):
 
 
 def scenario(n_peers):
-    """A peer that is told to die waits for its crash. No other probe takes hours."""
+    """Returns a scenario that crashes a peer every 10 hours, for the step `kill`."""
     return {
         "description": "Probes run, and one peer after the other is killed.",
         "nodes": 1 + n_peers,
@@ -139,7 +139,7 @@ def scenario(n_peers):
 
 
 def run_under_kit(raftsim, kit, node, probes, first, end, folder):
-    """A refusal or a crash ends the run, so the next one begins after that probe."""
+    """Returns the results by probe. After a refusal or a crash, a new run goes on."""
     results = {}
     while first < end:
         with tempfile.TemporaryDirectory(dir=folder) as scratch:

@@ -1,4 +1,4 @@
-"""Reads table.txt, and writes its steps in the form that the interpreters take."""
+"""Reads table.txt's probes (sequences of system calls), and encodes their steps."""
 
 import fcntl
 import os

@@ -1,5 +1,5 @@
-// changing NODE NODES MEMBERS: the Raft with glue for changes of the members
-// and for transfers. MEMBERS has a digit for each of the first ones.
+// changing NODE NODES MEMBERS: runs raft.h's Raft with callbacks for membership
+// changes and leader transfers. MEMBERS has a digit per initial member.
 #include <raftsim/native.h>
 
 #include "raft.h"

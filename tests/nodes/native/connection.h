@@ -1,4 +1,4 @@
-// TCP on 127.0.0.1, with calls that block.
+// Blocking TCP connections on 127.0.0.1, for the test server in this folder.
 #ifndef NATIVE_CONNECTION_H
 #define NATIVE_CONNECTION_H
 
@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-// After an error it is closed, and each call fails.
+// A TCP stream. An error closes it; then write gives false, and reads nullopt.
 class Connection
 {
   public:
@@ -21,7 +21,7 @@ class Connection
     std::optional<std::string> read(size_t size);
     std::optional<std::string> read_line();
 
-    // Connects if need be, sends a line, and returns the line that answers it.
+    // Connects if needed, sends a line, and returns the reply line or nullopt.
     std::optional<std::string> call(int port, const std::string &request);
 
   private:

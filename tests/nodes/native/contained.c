@@ -1,5 +1,5 @@
-/* contained COMMAND...: runs it under a seccomp filter. As in Docker, address
- * randomization cannot be turned off. Real sockets cannot be opened either. */
+/* contained COMMAND...: runs the command under a seccomp filter that forbids
+ * turning address randomization off, as Docker does, and opening sockets. */
 #include <errno.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>

@@ -1,4 +1,4 @@
-// The environment variable DEFECT plants defects in the server.
+// The environment variable DEFECT lists bugs to plant, separated by spaces.
 #ifndef NATIVE_DEFECT_H
 #define NATIVE_DEFECT_H
 

@@ -1,5 +1,5 @@
-/* ends HOW: a node for the native kit that comes to an end. It is not a Raft.
- * Node 1 alone keeps the clients' values, and node 2 does what HOW names. */
+/* ends HOW: a test server, not a Raft, that crashes, exits or hangs as HOW
+ * says. Node 1 stores the clients' values; node 2 fails (node 1 deadlocks). */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <fcntl.h>

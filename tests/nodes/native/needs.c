@@ -1,7 +1,7 @@
-/* This program does what packaged servers do at their start, and prints the
- * results. They have to be the same on Linux and in the native kit, whether it
- * is linked statically or not. With an argument, it prints what would differ
- * between two runs if it came from the real machine. */
+/* This program makes the system calls that packaged servers make at startup,
+ * and prints the results. They must be the same on Linux and under raftsim,
+ * whether it is linked statically or not. With an argument, it prints values
+ * that would differ between two runs if they came from the real machine. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -66,7 +66,7 @@ static void use_large_map(void)
     print_result("unmap", munmap(map, (size_t)(10240 * MIB)));
 }
 
-/* Go checks that a handler runs on the stack that it is told of. */
+/* Prints whether it runs on sigaltstack's stack, which Go's handlers check. */
 static void print_stack(int signal)
 {
     stack_t now;
@@ -107,7 +107,7 @@ static void send_ignored_signals(void)
            pthread_kill(other, SIGUSR1));
 }
 
-/* Go up to 1.13 calls this page, which not every Linux has. */
+/* Reads the clock by the vsyscall page, if it exists, as Go up to 1.13 does. */
 static void read_old_clock(void)
 {
     int (*read_day)(struct timeval * day, void *zone);

@@ -1,6 +1,6 @@
-/* A store on one node, at the port 7001, that has no protocol of its own. The
- * variables WRITTEN, FOUND and MISSING are its replies, in which these stand
- * for something:
+/* A single-node test store on port 7001, whose wire format is configurable.
+ * The environment variables WRITTEN, FOUND and MISSING are templates for its
+ * replies, with these placeholders:
  *
  *   @v  the value           @n  its size
  *   @h  its first 10 bytes  @t  the rest    @x  the rest's size in hexadecimal
@@ -14,7 +14,7 @@
  * "odd" with ODD. It prints its arguments, and its first request, with '~' for
  * a zero.
  *
- * With the variable GLUE, it also shows the state of a
+ * With the variable GLUE, it also reports a Raft state to raftsim: that of a
  * leader whose log has the writes that it has kept. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -53,7 +53,7 @@ static const char *variable(const char *name)
     return text != NULL ? text : "";
 }
 
-/* Returns whether the connection stays open. */
+/* Sends the template `form`. Returns whether the connection stays open. */
 static bool reply(int client, const char *form, const char *value)
 {
     for (;; form += 2) {

@@ -1,5 +1,5 @@
-// service NODE NODES: a key-value service on the Raft, which raftsim's clients
-// reach through the protocol "glue". Writes and reads go through the log.
+// service NODE NODES: a key-value service on raft.h's Raft, which raftsim's
+// clients call through callbacks. Writes and reads go through the log.
 #include <raftsim/native.h>
 
 #include "tests/nodes/native/defect.h"

@@ -1,8 +1,8 @@
 /* A Raft of one node, whose state is a mapped file. It never syncs, so it
- * survives a kill and not a loss of power. These variables change it:
+ * survives a kill and not a loss of power. Environment variables:
  *
  *   CUTS=N     it keeps the first N characters of a command
- *   HIDES=N    the same, and it shows a command that was cut as no command
+ *   HIDES=N    it reports a command of over N characters as empty
  *
  * It prints the length of its first command. */
 #define _GNU_SOURCE
@@ -14,10 +14,10 @@
 #define PAGE_BYTES 4096
 #define MAX_ENTRIES 200
 
-/* A kill can fall among the stores of a step only if it commits nothing. */
+/* The commit's delay. A kill can split only a step that commits nothing. */
 #define COMMIT_US 10000
 
-/* The count is in an earlier page than any entry. */
+/* The mapped file. `gap` puts the count in an earlier page than any entry. */
 static struct {
     uint64_t term, count;
     char gap[PAGE_BYTES];

@@ -1,6 +1,6 @@
-// tricks NAME [TEXT]: a node for the native kit that does one odd thing. It is
-// not a Raft, and its glue answers each `state` with TEXT, in which "|" ends a
-// line.
+// tricks NAME [TEXT]: a test server for raftsim's adapter for native servers.
+// It is not a Raft: it runs the case NAME of TRICKS. A thread, its "glue",
+// answers each `state` query of raftsim with TEXT, in which "|" ends a line.
 #include <fcntl.h>
 #include <linux/aio_abi.h>
 #include <netinet/in.h>
@@ -24,7 +24,7 @@
 
 static std::mutex state_lock;
 static int glue_stream;
-static std::string answer; // of the glue
+static std::string answer; // the reply to a `state` query
 
 static int connect_to(int type, int port)
 {
@@ -135,7 +135,7 @@ static void collect(aio_context_t context, long least)
     }
 }
 
-// It also runs outside the kit, to be compared.
+// Prints the results of Linux's AIO calls. It also runs without raftsim.
 static void use_aio()
 {
     aio_context_t context = 0;
@@ -177,7 +177,7 @@ static void connect_under_lock()
     connect_to(SOCK_STREAM, 7001);
 }
 
-// As a runtime that stops all threads for a moment.
+// Holds the state's lock for 1 ms, like a runtime that stops all threads.
 static void lock_briefly()
 {
     state_lock.lock();
@@ -213,7 +213,7 @@ static void poll_under_lock()
     }
 }
 
-// The glue counts entries from the snapshot, which moves before the log is cut.
+// Reports a snapshot first, and cuts the log only after a sync.
 static void compact_in_halves()
 {
     answer = "follower 3 0 2|snapshot 2 2|3 1|4 2|5 3";

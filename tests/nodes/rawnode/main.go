@@ -1,4 +1,4 @@
-// etcd's RawNode as a node, with fixed members and without snapshots.
+// Runs etcd's RawNode as a node of raftsim, with fixed members and without snapshots.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Carries out the steps of ../table.txt, as ../python/interpreter.py does and describes.
-// ../run.py fills steps.txt in a copy of this folder, so there is no argument TABLE.
+// Runs the probes (sequences of system calls) of ../table.txt in Go, on Linux or under raftsim, and
+// prints their results. ../run.py fills steps.txt; ../python/interpreter.py gives its format.
 package main
 
 import (
@@ -19,9 +19,9 @@ import (
 //go:embed steps.txt
 var table string
 
-const mostShown = 32 // bytes
+const mostShown = 32 // a longer result is printed as its size in bytes
 
-// These two differ between Linux and raftsim; node.go has the other side.
+// die kills this process, and awaitDeath waits for a peer's end. node.go replaces both.
 var die = func() { syscall.Kill(os.Getpid(), syscall.SIGKILL); select {} }
 var awaitDeath = func() { os.Stdin.Read(make([]byte, 1)) }
 
@@ -71,7 +71,7 @@ func perform(words []string) string {
 	return strings.Join(shown, " ")
 }
 
-// listen has no keep-alives, which would go on for the hours until a peer's crash.
+// listen opens a port without keep-alives, which would go on for hours until a peer's crash.
 func listen(port int) net.Listener {
 	config := net.ListenConfig{KeepAlive: -1}
 	return must(config.Listen(context.Background(), "tcp", fmt.Sprint("127.0.0.1:", port)))
@@ -84,7 +84,7 @@ func serve(listener net.Listener) {
 	}
 }
 
-// peers are the peer, and those that take its place when it is killed.
+// peers is the connection to a helper process, and the ports of its successors after a kill.
 type peers struct {
 	ports      []string
 	connection net.Conn

@@ -14,11 +14,11 @@ import (
 	"time"
 )
 
-// As in the table, a probe waits for events. This time is only used to see that something
-// does not happen, or where both orders give the same result.
+// short is a wait that is used only to see that something does not happen, or where both orders
+// give the same result. Otherwise a probe waits for events.
 const short = 20 * time.Millisecond
 
-// kind leaves out the addresses and paths of an error.
+// kind returns an error without its addresses and paths.
 func kind(err error) any {
 	var number syscall.Errno
 	for _, known := range []error{os.ErrDeadlineExceeded, net.ErrClosed, os.ErrClosed} {
@@ -55,7 +55,7 @@ func narrow() (near, far *net.TCPConn) {
 
 func one() []byte { return make([]byte, 1) }
 
-// Probes of what only Go has. Each returns what it has seen. ../run.py reads their names.
+// language has probes of Go's library, whose results ../run.py compares on Linux and raftsim.
 var language = map[string]func() []any{
 	"deadlines": func() []any {
 		near, far := narrow()

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Node 1 runs the probes, and the others are its peers. No node is a Raft.
+// Under raftsim, node 1 runs the probes, and the other nodes run its "peer" steps. None is a Raft.
 func init() {
 	timeout := [2]time.Duration{150 * time.Millisecond, 300 * time.Millisecond}
 	raftsim.Run(raftsim.Options{ElectionTimeout: timeout}, func(n *raftsim.Node) raftsim.Raft {

@@ -77,7 +77,7 @@ func poll(fd, events int) int {
 	return int(request.happened)
 }
 
-// wait sleeps between its looks, because Go never blocks in poll.
+// wait polls for the events, with sleeps in between, because Go never blocks in poll.
 func wait(fd, events int) error {
 	for pause := time.Millisecond; poll(fd, events) == 0; pause *= 2 {
 		if pause > waitTimeout {
@@ -161,7 +161,7 @@ func both(fds [2]int, err error) (int, int, error) {
 	return fds[0], fds[1], err
 }
 
-// Each takes numbers and strings. It returns an error, or anything else that is shown.
+// operations has the steps of ../table.txt. Each takes ints and strings, and returns its results.
 var operations = map[string]any{
 	"own": func(name string) string { return strings.TrimSpace(fmt.Sprintln(language[name]()...)) },
 	"finish": func() {

@@ -13,13 +13,13 @@ import (
 	"unsafe"
 )
 
-// These calls come before Run, also in the process that only declares.
+// These initializers run before raftsim.Run, even in a process that only reports its features.
 var (
 	initialized = time.Now()
 	early       = os.WriteFile("early", []byte("written before Run"), 0o600)
 )
 
-// clocks sleeps during its start, for longer than the node is down.
+// clocks prints checks of the simulated clocks. It sleeps at startup for longer than a downtime.
 func clocks(n *raftsim.Node) {
 	if n.ID != 1 {
 		return
@@ -74,10 +74,10 @@ func greets(n *raftsim.Node) {
 	}
 }
 
-// onStack hides its argument from the compiler, as golang.org/x/sys does.
+// onStack calls syscall.Syscall indirectly, as x/sys does, so its arguments stay on the stack.
 var onStack = syscall.Syscall
 
-// statAtDepth tells a file's size. At some depth, the stack has to move during the call.
+// statAtDepth returns a file's size. At some depth of recursion, the stack moves during the call.
 func statAtDepth(fd uintptr, depth int) int64 {
 	var stat syscall.Stat_t
 	if depth > 0 {
@@ -97,7 +97,7 @@ func content(name string) string {
 	return string(b)
 }
 
-// system makes the calls that the kit does more for than to pass them on.
+// system prints the results of system calls that the Go adapter does not merely forward.
 func system(n *raftsim.Node) {
 	if n.ID == 1 && n.Life == 1 {
 		must(early)

@@ -1,6 +1,6 @@
 //go:build raftsim
 
-// A node that is no Raft, and does what its argument names.
+// A test node for raftsim, not a Raft. It runs the case in `deeds` that its argument names.
 package main
 
 import (
@@ -63,7 +63,7 @@ func assert(holds bool, state string) {
 	}
 }
 
-// counts measures half a second in short sleeps.
+// counts prints how long 500 sleeps of a millisecond take.
 func counts(n *raftsim.Node) {
 	go func() {
 		began := time.Now()
@@ -74,7 +74,7 @@ func counts(n *raftsim.Node) {
 	}()
 }
 
-// gobs holds Encode and Decode against package gob, with values that bring new types.
+// gobs compares raftsim.Encode and Decode with package gob, on values that introduce new types.
 func gobs(*raftsim.Node) {
 	type inner struct{ N int }
 	type outer struct{ Any []interface{} }
@@ -91,7 +91,7 @@ func gobs(*raftsim.Node) {
 	}
 }
 
-// shows makes State call f after a while.
+// shows returns a case in which the node reports the state f() after 100 ms.
 func shows(f func() raftsim.State) func(*raftsim.Node) {
 	return func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { state = f }) }
 }

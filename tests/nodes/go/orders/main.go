@@ -1,9 +1,9 @@
 //go:build raftsim
 
-// A Raft with snapshots and a service, whose steps end in the middle of a change. It assigns
-// its variables in a random order, and is held up between them. It installs a snapshot in two
-// writes: the snapshot first, and then the removal of a log that conflicts with it. The
-// arguments plant defects.
+// A test Raft with snapshots and a key-value service, which lets raftsim see half-made changes: it
+// assigns its variables in a random order, and is delayed between them. It installs a snapshot in
+// two writes: the snapshot first, and then the removal of a log that conflicts with it. The
+// command-line arguments plant defects.
 package main
 
 import (
@@ -84,7 +84,7 @@ func (s *Server) save() {
 	s.node.Sync()
 }
 
-// delay may be delayed before a lock, sleeps with one, or waits for the disk.
+// delay lets other goroutines run: it takes a lock, sleeps with one, or waits for the disk.
 func (s *Server) delay() {
 	var other sync.Mutex
 	switch rand.Intn(3) {
@@ -145,7 +145,7 @@ func (s *Server) compact(_, _ uint64) {
 	s.save()
 }
 
-// apply runs beside all changes, as the goroutine of a state machine does.
+// apply applies the entries that follow index. It runs without the lock, in its own goroutine.
 func (s *Server) apply(committed []entry, index uint64) {
 	time.Sleep(s.node.ElectionMin / 50)
 	for _, e := range committed {
@@ -166,14 +166,14 @@ func (s *Server) commitTo(index uint64) {
 	}
 }
 
-// toEach calls f for each node, in a goroutine that has the turn.
+// toEach calls f for each node, in a goroutine that holds the lock `turn`.
 func (s *Server) toEach(f func(id int)) {
 	for id := 1; id <= s.node.Nodes; id++ {
 		go func(id int) { s.enter(); f(id); s.leave() }(id)
 	}
 }
 
-// call gives up the turn while it waits. It returns nil without a reply in the request's term.
+// call releases `turn` during an RPC. It returns nil if that fails or the term has changed.
 func (s *Server) call(id int, method string, r Request) *Reply {
 	var reply Reply
 	s.leave()
@@ -300,7 +300,7 @@ func (s *Server) Append(r Request, reply *Reply) {
 	s.commitTo(r.Commit)
 }
 
-// execute waits, however long it takes, until an entry is applied at the index of its own.
+// execute appends a command, and waits without a timeout until an entry is applied at its index.
 func (s *Server) execute(key, command string) error {
 	if s.enter(); !s.leads {
 		s.leave()
@@ -332,7 +332,7 @@ func (s *Server) state() raftsim.State {
 		}}
 }
 
-// describeVotes needs no method's name, because only a request for a vote has From.
+// describeVotes decodes vote RPCs for raftsim. Only a request for a vote has From set.
 func describeVotes(args, reply interface{}) raftsim.Message {
 	if r := args.(Request); r.From == 0 {
 		return raftsim.Message{}

@@ -2,5 +2,5 @@
 
 package raft
 
-// State is for ../sockets.
+// State exports the method that reports a server's Raft state to raftsim, for use in ../sockets.
 var State = (*Server).state

@@ -19,7 +19,7 @@ func init() {
 	})
 }
 
-// state takes the lock only in the middle of a step, where the traced goroutine holds it.
+// state reports r's state to raftsim. The flags make it lock, block or write, as a faulty one may.
 func (r *Raft) state() raftsim.State {
 	if r.stateLocks {
 		r.mu.Lock()

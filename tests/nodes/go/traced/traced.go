@@ -1,5 +1,5 @@
-// Package traced is not a Raft. Each command names a method that changes the state, or
-// blocks, in another way, for the tests of traced steps.
+// Package traced tests how raftsim traces a state change to its source line. It is not a Raft: each
+// client command names a method, which changes the state or blocks in its own way.
 package traced
 
 import (

@@ -14,7 +14,7 @@ function sync(path) {
 }
 
 /**
- * A crash leaves either the old file or the new one.
+ * Replaces the state file atomically: a crash leaves either the old file or the new one.
  * @param {string} text
  */
 function save(text) {
@@ -33,7 +33,7 @@ const raft = new Raft(id, nodes, JSON.parse(saved));
 const socket = dgram.createSocket("udp4");
 let timer = setTimeout(step);
 
-/** No message leaves before the state that it depends on is durable. */
+/** Runs the timers, saves the state if it has changed, and only then sends the outbox. */
 function step() {
   raft.tick();
   const stored = raft.stored();

@@ -1,4 +1,4 @@
-// Figure 2 of the Raft paper.
+// A test Raft in JavaScript, after Figure 2 of the paper. main.js does its I/O.
 "use strict";
 
 const HEARTBEAT_MS = 40;
@@ -39,7 +39,7 @@ class Raft {
   }
 
   /**
-   * The entry leaves with the next heartbeat.
+   * Appends a command if this node leads. The entry is sent with the next heartbeat.
    * @param {string} command
    */
   propose(command) {
@@ -88,7 +88,7 @@ class Raft {
   }
 
   /**
-   * Returns whether so many peers are a majority with this node.
+   * Returns whether `count` peers and this node together are a majority.
    * @param {number} count
    */
   suffice(count) {
@@ -134,7 +134,7 @@ class Raft {
   }
 
   /**
-   * The leader counts itself, because it has stored all that it has sent.
+   * Notes that a peer's log matches up to index, and commits. The leader has stored all that it has sent.
    * @param {number} peer @param {number} index
    */
   advance(peer, index) {

@@ -1,5 +1,5 @@
-// This program uses the parts of Go's runtime that need something of the native
-// kit. The lines that begin with "same" have to be those of Linux.
+// This program uses the parts of Go's runtime that raftsim's adapter for native servers has to
+// support. Output lines that begin with "same" must be the same as on Linux.
 package main
 
 import (
@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// The collector stops this goroutine with SIGURG.
+// collectBesideWork runs the garbage collector, which stops a busy goroutine with SIGURG.
 func collectBesideWork() {
 	var isDone int32
 	go func() {
@@ -27,7 +27,7 @@ func collectBesideWork() {
 	fmt.Println("same: collected")
 }
 
-// The handler of SIGSEGV asks for its stack.
+// survive recovers from a nil dereference. Go's handler of SIGSEGV queries its signal stack.
 func survive() {
 	defer func() { fmt.Println("same:", recover()) }()
 	var none *int
@@ -41,7 +41,7 @@ func breakPipe() {
 	fmt.Println("same:", err)
 }
 
-// time.Now reads the vDSO, and the others make system calls.
+// readClocks compares time.Now, which reads the vDSO, with clocks that make system calls.
 func readClocks() {
 	var day syscall.Timeval
 	before := time.Now()

@@ -1,4 +1,4 @@
-// This node for the native kit panics in a goroutine.
+// A test server for raftsim's adapter for native servers. It panics in a goroutine.
 package main
 
 import (
