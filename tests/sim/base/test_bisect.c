@@ -1,3 +1,4 @@
+/* Tests SIM_BISECT, the macro for binary searches. */
 #include <criterion/criterion.h>
 
 #include "sim/base/bisect.h"

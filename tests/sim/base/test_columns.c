@@ -1,3 +1,5 @@
+/* Tests the writer that stores rows of integers as JSON, column by column and
+ * as differences. */
 #include <criterion/criterion.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* The reader of JSON, compared with cJSON. */
+/* Tests the JSON reader by comparing it with cJSON on random documents. */
 #include "sim/base/json.h"
 
 #include <cjson/cJSON.h>
@@ -83,6 +83,7 @@ static void make_number(struct sim_prng *prng, struct buffer *buffer)
     add(buffer, PICK_ONE(prng, exponents));
 }
 
+/* Appends a random JSON value that is nested at most `depth` levels deep. */
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
 static void make_value(struct sim_prng *prng, struct buffer *buffer, int depth)
 {
@@ -112,6 +113,7 @@ static void make_value(struct sim_prng *prng, struct buffer *buffer, int depth)
     }
 }
 
+/* Asserts that `value` equals cJSON's `item`. `text` is for the messages. */
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
 static void compare(const struct sim_json *json,
                     const struct sim_json_value *value, const cJSON *item,

@@ -1,3 +1,4 @@
+/* Tests the formatting of parts per million as a percentage. */
 #include <criterion/criterion.h>
 
 #include "sim/base/percent.h"

@@ -1,4 +1,5 @@
-/* The builder of text, and the forms of times. */
+/* Tests the string builder sim_text, and the formatting of times and
+ * durations. */
 #include "sim/base/text.h"
 
 #include <criterion/criterion.h>

@@ -1,4 +1,7 @@
-/* The checks that compare logs with requests, and leaders with their votes. */
+/* Tests the checks that compare logs with the requests of clients, and leaders
+ * with their votes. A `struct paper` is a hand-written history of a cluster,
+ * which paper_finish() expects to violate a property, or none (HOLDS). A tip
+ * identifies a log by its last entry. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -10,8 +13,8 @@ static const struct sim_node_type type = {
     .shows = SIM_SHOWS_ALL,
 };
 
-/* Tells the checker that it sees all, so that nothing else may have
- * happened. */
+/* Declares to the checker that nodes expose their whole state, so that it
+ * assumes no hidden events. */
 static void set_type(struct paper *c)
 {
     sim_checker_set_type(c->checker, &type);

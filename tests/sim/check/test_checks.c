@@ -1,4 +1,5 @@
-/* Identifiers of checks, which saved failures hold. */
+/* Tests the table of checks, which lists each way in which a run can fail.
+ * Saved failures hold the checks' identifiers, so these must not change. */
 #include <criterion/criterion.h>
 #include <ctype.h>
 #include <stdio.h>
@@ -12,14 +13,16 @@
 
 #define LINE_SIZE 512
 
+/* Returns the name of the check's property, or "contract" if it checks the
+ * interface between a node and the simulator. */
 static const char *owner_of(enum sim_check check)
 {
     enum sim_property property = sim_check_property(check);
     return property == SIM_CONTRACT ? "contract" : sim_property_name(property);
 }
 
-/* Returns the first check from `from` on that has the words; SIM_CHECK_COUNT if
- * none has. */
+/* Returns the first check from index `from` on with this owner and kind, or
+ * SIM_CHECK_COUNT if there is none. */
 static enum sim_check find_check(int from, const char *owner, const char *kind)
 {
     for (int i = from; i < SIM_CHECK_COUNT; i++) {
@@ -71,7 +74,7 @@ Test(checks, exist_for_each_property)
     }
 }
 
-/* A failure that 7f2cc16 saved has nothing else to be recognised by. */
+/* Failures that revision 7f2cc16 saved are recognised only by these texts. */
 Test(checks, know_all_released_texts)
 {
     bool is_released[SIM_CHECK_COUNT] = {false};
@@ -103,8 +106,8 @@ Test(checks, know_all_released_texts)
     }
 }
 
-/* So many characters fit a phone. A placeholder is longer than most of its
- * values. */
+/* The number of characters that fit a phone's screen. A headline is measured
+ * with its placeholders, which are longer than most of their values. */
 #define LONGEST_HEADLINE 56u
 
 Test(checks, each_violation_has_a_short_headline)

@@ -1,8 +1,11 @@
-/* Two cases for each row of sim/node/exemptions.def. The row's history passes,
- * and fails the check that the row relaxes once that one exemption is taken
- * away. The row's nearest defect fails in spite of the exemption.
+/* Tests each row of sim/node/exemptions.def. An exemption relaxes a check for
+ * nodes that may correctly do something unusual. The row's history must pass,
+ * and must fail the relaxed check once the exemption is taken away. The row's
+ * nearest defect must fail in spite of the exemption.
  *
- * A case that needs a real program is a case of a transcript instead. */
+ * A `struct paper` is a hand-written history of a cluster. A program is a node
+ * that runs as a child process. Cases that need a real one are in transcripts,
+ * the command-line tests in tests/commands/. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -13,9 +16,12 @@
 #include "tests/sim/check/checker_harness.h"
 #include "tests/support/sim_harness.h"
 
-/* The cases return the check or the rule that fails, or this. */
+/* A case returns the name of the check or rule that fails, or this if none
+ * does. */
 #define PASSES "nothing"
 
+/* What a case plays: the row's correct history, with or without the exemption,
+ * or its nearest defect. */
 enum variant { HISTORY, HISTORY_WITHOUT_EXEMPTION, DEFECT };
 
 /* --- histories that the checker sees -------------------------------------- */
@@ -36,7 +42,8 @@ static void classify(const uint8_t *bytes, size_t size,
     *message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
 }
 
-/* Returns the type of a program, or of an adapter if that is NULL. */
+/* Returns a node type for `program`, or for an in-process node if that is
+ * NULL. */
 static struct sim_node_type type_of(const struct sim_program *program,
                                     uint32_t assumes)
 {
@@ -55,12 +62,15 @@ static struct paper *start(struct sim_node_type type)
     return c;
 }
 
+/* Asserts that the flag `exemption` is set, and clears it for the variant
+ * HISTORY_WITHOUT_EXEMPTION. */
 #define WITHHOLD(exemption, variant)                                           \
     do {                                                                       \
         cr_assert(exemption, "the type does not have the exemption");          \
         (exemption) = (variant) != HISTORY_WITHOUT_EXEMPTION;                  \
     } while (0)
 
+/* Frees the history, and returns the name of the failed check, or PASSES. */
 static const char *finish(struct paper *c)
 {
     const struct sim_violation *violation = sim_checker_violation(c->checker);
@@ -373,6 +383,7 @@ static const char *call_timeouts(enum variant variant)
 
 /* --- the rows and their cases --------------------------------------------- */
 
+/* The rows of exemptions.def, whose first comment describes the fields. */
 static const struct row {
     const char *name, *history, *relaxes, *defect, *found_by;
 } rows[] = {
@@ -381,6 +392,7 @@ static const struct row {
 #include "sim/node/exemptions.def"
 };
 
+/* How each exemption is tested. */
 static const struct cases {
     const char *name;
     const char *(*run)(enum variant variant);
@@ -412,9 +424,10 @@ static const struct cases {
      "## A removed node may exit", "## A removed node may exit"},
 };
 
-/* Returns whether the case with this title has one of two texts. */
-static bool case_contains(const char *transcript, const char *title, const char *one,
-                  const char *other)
+/* Returns whether the transcript's case with this title contains `one` or
+ * `other`. */
+static bool case_contains(const char *transcript, const char *title,
+                          const char *one, const char *other)
 {
     char *text = harness_read_file(transcript, NULL);
     char *begin = strstr(text, title);
@@ -435,11 +448,13 @@ static void expect_cases(const struct row *row, const struct cases *of)
                   row->relaxes);
         cr_expect(sim_check_named(row->found_by) != SIM_CHECK_COUNT, "%s",
                   row->found_by);
-        cr_expect(case_contains(of->transcript, of->history, "\n  AS EXPECTED\n",
-                        "\n  \"verdict\":\"as_expected\"\n"),
+        cr_expect(case_contains(of->transcript, of->history,
+                                "\n  AS EXPECTED\n",
+                                "\n  \"verdict\":\"as_expected\"\n"),
                   "%s", row->history);
-        cr_expect(case_contains(of->transcript, of->defect, "\n  [1]\n", "\n  [3]\n"),
-                  "%s", row->defect);
+        cr_expect(
+            case_contains(of->transcript, of->defect, "\n  [1]\n", "\n  [3]\n"),
+            "%s", row->defect);
         return;
     }
     const char *expected[] = {[HISTORY] = PASSES,

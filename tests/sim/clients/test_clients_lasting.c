@@ -1,5 +1,5 @@
-/* Appends, deletes and keys that are written once, against a service that the
- * test plays. */
+/* Tests how simulated clients check appends, deletes and write-once keys. Each
+ * test plays the key-value service, and chooses its answers. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -7,6 +7,7 @@
 #include "sim/clients/service.h"
 #include "tests/sim/clients/clients_harness.h"
 
+/* A write that was sent: the tag that its answer needs, and its value. */
 struct call {
     uint64_t tag;
     uint8_t value[8];
@@ -16,6 +17,7 @@ static struct sim_clients *clients;
 static struct sim_client_action action;
 static uint64_t now_us;
 
+/* Creates the clients. If `is_stale`, the service may give stale reads. */
 static void begin(const struct sim_workload *workload, bool is_stale)
 {
     clients = sim_clients_new(workload, 3, SIM_FEATURE_READS, 1);
@@ -27,6 +29,7 @@ static void begin(const struct sim_workload *workload, bool is_stale)
                       true);
 }
 
+/* Creates clients that send only what the test submits. */
 static void begin_script(bool is_stale)
 {
     struct sim_workload workload = workload_of(0);
@@ -57,6 +60,7 @@ static struct call send_write(enum sim_write_way way)
     return call;
 }
 
+/* Sends a write to the key "k", and answers it with `how`. */
 static struct call do_write(enum sim_write_way way, enum sim_answer how)
 {
     struct call call = send_write(way);
@@ -64,8 +68,8 @@ static struct call do_write(enum sim_write_way way, enum sim_answer how)
     return call;
 }
 
-/* Answers the read that was just sent with the values of `n` calls. Returns
- * what that shows. */
+/* Answers the pending read with the concatenated values of `n` calls. Returns
+ * the anomaly that this answer reveals, or SIM_MISREAD_NONE. */
 static enum sim_misread_kind give_list(const struct call *calls, uint32_t n)
 {
     uint8_t list[4 * sizeof calls->value];
@@ -85,6 +89,7 @@ static enum sim_misread_kind give_list(const struct call *calls, uint32_t n)
         .kind;
 }
 
+/* Sends a read of the key "k", and answers it as give_list() does. */
 static enum sim_misread_kind do_read(const struct call *calls, uint32_t n)
 {
     const struct sim_client_order request = {.operation = SIM_OPERATION_READ,
@@ -93,7 +98,8 @@ static enum sim_misread_kind do_read(const struct call *calls, uint32_t n)
     return give_list(calls, n);
 }
 
-/* Gives each last read the same answer, until the reader is done. */
+/* Runs the final read of a key, and answers each attempt as give_list() does.
+ * Returns the anomaly of the last attempt. */
 static enum sim_misread_kind read_back(const struct call *calls, uint32_t n)
 {
     uint64_t key = 0;

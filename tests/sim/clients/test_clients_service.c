@@ -1,10 +1,12 @@
-/* The clients of a node's own service, which has no sessions. */
+/* Tests the simulated clients of a node that has its own key-value service.
+ * Such a service has no sessions, so each retry is a separate operation. */
 #include <criterion/criterion.h>
 
 #include "sim/clients/service.h"
 #include "tests/sim/clients/clients_harness.h"
 
-/* One client of three servers, and its first attempt at the operation. */
+/* Returns one client of three servers, which has sent its first attempt at
+ * `operation`. If `reads`, the service also serves reads. */
 static struct sim_clients *begin(enum sim_operation operation, bool reads,
                                  struct sim_client_action *action)
 {
@@ -20,6 +22,7 @@ static struct sim_clients *begin(enum sim_operation operation, bool reads,
     return clients;
 }
 
+/* Wakes the client at the time that it has asked for in `action`. */
 static void wake(struct sim_clients *clients, struct sim_client_action *action)
 {
     sim_clients_wake(clients, 0, action->wake_at_us, action);

@@ -1,4 +1,5 @@
-/* What clients see: latencies, the longest wait, and its reason. */
+/* Tests the statistics of simulated clients: latencies, the longest wait for an
+ * answer, and the reason that is reported for it. */
 #include "sim/clients/waits.h"
 
 #include <criterion/criterion.h>

@@ -1,12 +1,14 @@
-/* What a scenario expects of the answers to clients. */
+/* Tests a scenario's expectations about the answers to clients:
+ * "answered_within" and "answers_at_least". */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "tests/support/sim_harness.h"
 
-/* The leader is cut off from 2 s to 5 s; its clients wait for half a second
- * before they ask another node. */
+/* A scenario whose leader is cut off from 2 s to 5 s. Clients wait for half a
+ * second before they ask another node. The two %s take more keys of the
+ * workload, and the expectations. */
 #define ISOLATED                                                               \
     "{'description': 'd', 'nodes': 5, 'duration': '6s', 'workload':"           \
     " {'clients': 4, 'operations': {'set': 1}%s}, 'faults':"                   \
@@ -69,7 +71,7 @@ Test(expect_responses, are_met_or_missed)
     }
 }
 
-/* The whole reason: what the disks and links of the scenario take. */
+/* The report of a late answer ends with its cause, such as a slow disk. */
 Test(expect_responses, are_late_for_a_reason)
 {
     static const struct {
@@ -125,7 +127,7 @@ Test(expect_responses, commits_are_no_answers)
     cr_assert(harness_unmet(&result, "/expect/during/0/answers_at_least"));
 }
 
-/* "It will never be known" is no answer. */
+/* A reply that the outcome is unknown does not count as an answer. */
 Test(expect_responses, a_closed_session_is_no_answer)
 {
     struct sim_result result = harness_run(

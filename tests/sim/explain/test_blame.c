@@ -1,5 +1,6 @@
-/* Each heuristic of sim/explain/blame.c, and its nearest counterexample, on the
- * records of three programs with threads. */
+/* Tests sim/explain/blame.c, which finds the step and the state changes that
+ * caused a failure. Each heuristic gets a case and its nearest counterexample,
+ * as a hand-written history of three multi-threaded nodes. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -25,7 +26,8 @@
  *   *N  it takes N such steps
  *   ^N  it writes a snapshot up to index N
  *
- * The last event is the violation. The starts are step 0. */
+ * The last event violates `check`. The nodes start in step 0. `blame` is the
+ * expected text of describe(). */
 struct row {
     const char *name;
     const char *events[MAX_EVENTS];
@@ -33,6 +35,7 @@ struct row {
     const char *blame;
 };
 
+/* The recording of a history, with the number and the node of its last step. */
 struct stage {
     struct sim_log_tree *tree;
     struct sim_memberships *memberships;
@@ -41,6 +44,8 @@ struct stage {
     uint32_t node;
 };
 
+/* Returns the log whose entries have these terms, written as in an event. A tip
+ * identifies a log by its last entry. */
 static sim_tip log_of(struct sim_log_tree *tree, const char *terms)
 {
     sim_tip tip = SIM_ROOT;
@@ -53,6 +58,8 @@ static sim_tip log_of(struct sim_log_tree *tree, const char *terms)
     return tip;
 }
 
+/* Records one step. `sign` and `number` are the event's suffix, such as
+ * ">2". */
 static void take_step(struct stage *stage, const struct sim_view *view,
                       sim_tip tip, char sign, uint32_t number)
 {
@@ -91,6 +98,7 @@ static void take_step(struct stage *stage, const struct sim_view *view,
     }
 }
 
+/* Parses one event, and records its steps. */
 static void play(struct stage *stage, const char *event)
 {
     char *rest;
@@ -120,6 +128,7 @@ static void play(struct stage *stage, const char *event)
     }
 }
 
+/* Appends a summary of `blame` to `text`, in the form of a row's `blame`. */
 static void describe(const struct sim_blame *blame, struct sim_text *text)
 {
     if (!blame->led_there) {
@@ -209,7 +218,7 @@ static void expect_blame(const struct row *row)
         expect_blame(&(rows)[i]);                                              \
     }
 
-/* Node 1 wins term 1 in step 3. */
+/* The events in which node 1 wins term 1, in step 3. */
 #define ELECTED "1 c 1 1 - 0 >2", "2 f 1 1 - 0 >1", "1 l 1 1 - 0 <0"
 
 Test(blame, a_term_that_goes_back)

@@ -1,6 +1,6 @@
-/* An explanation is true as it is shown. These tests read the explanations of
- * many failures as a person does, by their text, and compare them with the run.
- */
+/* Tests that the explanations of failures are true. It parses what the printed
+ * lines of many explanations claim about faults, and compares that with the
+ * recorded run. An explanation is a `struct sim_why_story`. */
 #include <criterion/criterion.h>
 #include <ctype.h>
 #include <inttypes.h>
@@ -16,7 +16,8 @@
 
 #define SEEDS 24u
 
-/* The words of a line claim this. */
+/* The faults that one line of an explanation claims for the interval `time`.
+ * `cut[a][b]` says that no message passes from node a to node b. */
 struct claim {
     struct sim_interval time;
     uint32_t state; /* The state of `nodes`, or 0. */
@@ -31,6 +32,7 @@ static const char *text_after(const char *text, const char *words)
     return found != NULL ? found + strlen(words) : NULL;
 }
 
+/* If `*text` begins with `words`, advances past them and returns true. */
 static bool skip(const char **text, const char *words)
 {
     bool has = strncmp(*text, words, strlen(words)) == 0;
@@ -51,6 +53,7 @@ static struct sim_set read_set(const char **text)
     return set;
 }
 
+/* Returns the number of nodes that `text` lists after `words`. */
 static int count_after(const char *text, const char *words)
 {
     const char *at = text_after(text, words);
@@ -58,6 +61,7 @@ static int count_after(const char *text, const char *words)
     return (int)sim_set_count(&set);
 }
 
+/* Marks all links from one set of nodes to another as cut. */
 static void cut(struct claim *claim, struct sim_set from, struct sim_set to)
 {
     SIM_SET_FOR_EACH (a, &from) {
@@ -137,12 +141,15 @@ static struct claim read_claim(const struct sim_why_line *line,
 
 /* --- what must hold ------------------------------------------------------- */
 
+/* The numbers of explanations, and of claims of each kind, that were
+ * checked. */
 struct tally {
-    char run[128]; /* The words for the present run. */
+    char run[128]; /* The current run's description, for messages. */
     unsigned explanations, cuts, states, counts;
 };
 
-/* The timeline is kept apart from the events from which lines are made. */
+/* Asserts that the claim holds for its whole interval in the run's timeline,
+ * which is recorded independently of the events behind the lines. */
 static void expect_claim_in_timeline(const struct sim_recorder *rec,
                                      const struct claim *claim,
                                      const char *text,
@@ -171,8 +178,10 @@ static void expect_claim_in_timeline(const struct sim_recorder *rec,
     }
 }
 
-/* A message may have arrived before the cut, and waited for a paused node. Its
- * line then has to say so. */
+/* Asserts that no line shows a message that crosses a claimed cut, or a step of
+ * a node that is claimed to be down or paused. A message may have arrived
+ * before the cut and waited for a paused node, but then its line has to say
+ * so. */
 static void expect_no_crossing(const struct sim_why_story *story,
                                const struct claim *claim, const char *text,
                                const struct tally *tally)
@@ -228,7 +237,8 @@ static void expect_true_faults(const struct sim_recorder *rec,
     }
 }
 
-/* If the violation's node breaks the rule in a line, it is the guilty one. */
+/* Asserts that the violation's node is the one blamed, if a line shows it
+ * breaking the blamed rule. */
 static void expect_same_node(const struct sim_why_story *story,
                              const struct sim_violation *violation,
                              const struct tally *tally)
@@ -244,6 +254,7 @@ static void expect_same_node(const struct sim_why_story *story,
     }
 }
 
+/* Runs the scenario `text`, and checks its explanation at several lengths. */
 static void read_explanations(const char *text,
                               const struct sim_node_type *type, uint64_t seed,
                               struct tally *tally)
@@ -283,6 +294,8 @@ static void read_explanations(const char *text,
     sim_scenario_free(scenario);
 }
 
+/* Checks the explanations of a scenario file, for several defective nodes and
+ * many seeds. */
 static void read_failures(const char *file)
 {
     static const struct broken_type *const types[] = {

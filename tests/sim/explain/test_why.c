@@ -1,5 +1,7 @@
-/* The explanation names the defect of a broken node, and none of a sound
- * one. */
+/* Tests the explanation of a failed run: it must name the defect of a
+ * deliberately broken node, and blame no correct one. why_told() runs a
+ * scenario, and returns its explanation (`story`) in at most the given number
+ * of lines. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -13,6 +15,8 @@
 
 #define MAX_WORDS 5u
 
+/* A defective node, a scenario's keys (`body`), and the expected
+ * explanation. */
 struct diagnosis_case {
     const struct broken_type *type;
     const char *body;
@@ -21,7 +25,8 @@ struct diagnosis_case {
     const char *rule;             /* a part of the rule; NULL: none is known */
 };
 
-/* Node 3 becomes leader while node 1 has a lease, and is cut off. */
+/* A scenario in which node 3 becomes leader while node 1, which is cut off,
+ * still has a lease. */
 #define SHORT_LEASE                                                            \
     "'nodes': 3, 'duration': '2s',"                                            \
     "'raft': {'lease_reads': true, 'pre_vote': false},"                        \
@@ -104,7 +109,7 @@ static const struct diagnosis_case cases[] = {
      NULL},
 };
 
-/* The words come in lines that follow each other, or in one. */
+/* Asserts that the expected texts appear in order, each in a later line. */
 static void expect_words(const struct sim_why_story *story,
                          const struct diagnosis_case *expected)
 {
@@ -337,7 +342,7 @@ Test(why, a_message_that_waited_for_a_paused_node_did_not_cross_the_cut)
     sim_why_story_free(&reported.story);
 }
 
-/* A lease that lasts too long by the fault of a clock, long before. */
+/* A lease lasts too long because of a much earlier clock fault. */
 Test(why, a_clock_that_spoils_a_lease_is_reported)
 {
     struct told reported =

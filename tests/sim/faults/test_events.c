@@ -1,4 +1,5 @@
-/* What observers learn of faults: all of it, whatever the size. */
+/* Tests the events that are recorded for injected faults, and their
+ * descriptions, at any size of the cluster. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -7,7 +8,8 @@
 
 #define SIZE 1024u
 
-/* Returns a rig whose steps are done by hand. */
+/* Returns a recorded test cluster of `n` nodes. rig_do() injects its faults: 0
+ * is `action`, given as JSON members, and 1 heals everything. */
 static struct rig *recorded_rig(uint32_t n, const char *action)
 {
     char text[SIZE];
@@ -30,7 +32,8 @@ static const struct sim_world_event *last_event(const struct rig *rig)
     return rec->records[rec->n_records - 1].rare->event;
 }
 
-/* The links that the network blocks, as a summary has to say it. */
+/* Appends the text that a summary must have for the blocked links, and returns
+ * their number. */
 static uint32_t describe_blocked(const struct rig *rig, struct sim_text *text)
 {
     struct sim_set senders = {{0}};

@@ -1,4 +1,5 @@
-/* Histories with appends: the judge against a search through all orders. */
+/* Tests the linearizability checker on histories with appends, by comparing it
+ * with a brute-force search through all orders of the operations. */
 #include "sim/history/linearizability.h"
 
 #include <criterion/criterion.h>
@@ -11,14 +12,16 @@
 
 /* --- values ---------------------------------------------------------------
  *
- * A value is a string of a and b, whose number tells it: a 1, then a bit for
- * each letter, less one. So the empty string is 0, which is no value. */
+ * A value is a string of a and b, encoded as a number: a binary 1 followed by a
+ * bit for each letter, minus one. The empty string is 0, and means no value. */
 
 enum { MAX_LETTERS = 14, N_TEXTS = 2 << MAX_LETTERS };
 
-/* This is longer than any value that is read, whatever is appended. */
+/* Stands for any value that is longer than all that are read, whatever is
+ * appended to it. */
 #define TOO_LONG UINT64_MAX
 
+/* The letters of each encoded value, as the checker looks them up. */
 struct texts {
     struct sim_history_contents base;
     uint8_t letters[N_TEXTS][MAX_LETTERS];
@@ -67,11 +70,11 @@ static struct texts *new_texts(void)
 
 enum { N_OPERATIONS = 7 };
 
-/* A part of a history, and what is to be believed of it. */
+/* A window of a history, and the operations that must take effect in it. */
 struct hypothesis {
     const struct sim_history *history;
-    uint64_t start;   /* what returned before is gone */
-    uint64_t end;     /* what was invoked after is not there yet */
+    uint64_t start;   /* operations that returned earlier are left out */
+    uint64_t end;     /* operations invoked later are left out */
     unsigned certain; /* bits: these operations took effect; others may have */
 };
 
@@ -102,8 +105,8 @@ static bool take_effect(const struct sim_history_operation *operation,
     return false;
 }
 
-/* Returns whether the operation can take effect when `done` have, and nothing
- * else. */
+/* Returns whether operation `i` can take effect next, after exactly the
+ * operations in the bit set `done`. */
 static bool can_be_next(const struct hypothesis *hypothesis, unsigned done,
                         uint32_t i)
 {
@@ -141,9 +144,9 @@ static void reach(struct reached *reached, unsigned done, uint64_t value)
     reached->n[done]++;
 }
 
-/* Starts from no value; in a window that starts later, from any. The values
- * that make a difference are those that an operation asks about, and what these
- * can have grown from. */
+/* Sets the initial values: the empty one, or any value for a window that starts
+ * later. Only those values matter that an operation reads or expects, and their
+ * prefixes. */
 static void start(struct reached *reached, const struct hypothesis *hypothesis)
 {
     memset(reached->n, 0, sizeof(reached->n));
@@ -165,6 +168,7 @@ static void start(struct reached *reached, const struct hypothesis *hypothesis)
     }
 }
 
+/* Returns whether any order of the operations satisfies the hypothesis. */
 static bool has_order(const struct hypothesis *hypothesis)
 {
     static struct reached reached;
@@ -205,7 +209,8 @@ static unsigned operations_within(const struct sim_history *history,
     return bits;
 }
 
-/* Returns where the shortest prefix without an order ends; 0: nowhere. */
+/* Returns the end of the shortest prefix that is not linearizable, or 0 if the
+ * whole history is linearizable. */
 static uint64_t end_of_order(const struct sim_history *history)
 {
     for (uint64_t end = 1; end <= UINT64_C(2) * N_OPERATIONS; end++) {
@@ -220,6 +225,7 @@ static uint64_t end_of_order(const struct sim_history *history)
 
 /* --- tiny histories ------------------------------------------------------- */
 
+/* An operation in flight. It is `done` once it has taken effect. */
 struct pending {
     uint32_t id;
     bool done;
@@ -245,8 +251,8 @@ static struct sim_history_request random_request(struct sim_prng *prng,
     return request;
 }
 
-/* Returns a few operations of a correct store. The first `n_right` are right in
- * everything; the next one to return reports something else. */
+/* Returns a random history of a correct store, in which the operation that
+ * returns after `n_right` others gets a falsified result. */
 static struct sim_history *tiny_history(struct texts *texts, uint64_t seed,
                                         uint32_t n_right)
 {
@@ -289,6 +295,8 @@ static struct sim_history *tiny_history(struct texts *texts, uint64_t seed,
     return history;
 }
 
+/* Asserts that the operations which the checker reports are not linearizable,
+ * and that none of them can be left out. */
 static void check_window(const struct sim_history *history, uint64_t end,
                          const struct sim_linearizability *verdict,
                          uint64_t seed)

@@ -1,4 +1,5 @@
-/* How the files of histories may be written, and which are refused. */
+/* Tests the reader of client histories (Jepsen's EDN and logs, JSON Lines and
+ * traces): which spellings it accepts, and how it reports invalid files. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -45,6 +46,7 @@ static char *replace(const char *text, const char *from, const char *to)
     "{'record': 'call', 'operation': 1, 'kind': 'write', 'key': 'k', " value   \
     ": 'v'}\n"
 
+/* Invalid files, each with the line and the message of its error. */
 static const struct refusal {
     const char *text;
     size_t line;
@@ -159,7 +161,7 @@ static char *describe(const char *text)
     return out.bytes;
 }
 
-/* Expects a variant of a text, which it frees, to be read alike. */
+/* Expects `variant` to give the same operations as `text`. Frees `variant`. */
 static void expect_alike(const char *text, char *variant)
 {
     char *expected = describe(text);

@@ -8,7 +8,7 @@
 #include "sim/random/prng.h"
 #include "tests/support/effort.h"
 
-/* Reads a valid history, and frees its text. */
+/* Returns whether a valid history is linearizable, and frees `text`. */
 static bool is_linearizable(char *text)
 {
     struct operations operations = operations_new(text, strlen(text));
@@ -177,6 +177,7 @@ Test(values, nested_values_are_equal_in_any_spelling_and_differ_in_any_number)
 #define READ(value) OP("read", "nil", value)
 #define APPEND(value) OP("append", value, value)
 
+/* Returns whether a history, given as a constant string, is linearizable. */
 static bool passes(const char *history)
 {
     return is_linearizable(sim_format("%s", history));

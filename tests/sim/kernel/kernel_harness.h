@@ -1,4 +1,7 @@
-/* Two kernels in a small world of their own, for tests. */
+/* A test fixture with two simulated kernels, of nodes 1 and 2, and the clock,
+ * network and disks around them. A kernel serves the system calls of a node's
+ * process, which runs in steps. Between the functions below, both nodes are
+ * within a step. */
 #ifndef TESTS_KERNEL_HARNESS_H
 #define TESTS_KERNEL_HARNESS_H
 
@@ -34,40 +37,49 @@ struct pair {
     struct sim_kernels *kernels;
     struct sim_prng prng;
     uint64_t now_us;
-    uint32_t loss_ppm;    /* as many packets are doubled */
-    bool is_cut, is_full; /* the link; the disks */
-    uint32_t muted_node;  /* the node whose packets are all lost, or 0 */
+    uint32_t loss_ppm;   /* the chance of loss, and also of duplication */
+    bool is_cut;         /* The link loses all packets. */
+    bool is_full;        /* The disk of node 1 is full. */
+    uint32_t muted_node; /* the node whose packets are all lost, or 0 */
     struct in_flight *in_flight;
     size_t n_in_flight, capacity;
     uint64_t n_wakings[3]; /* by node: steps that pending events have caused */
-    char reported[512];    /* the latest report about files */
-    struct sim_call_result reply; /* of the latest call */
+    char reported[512];    /* the latest message about files, as "NODE: text" */
+    struct sim_call_result reply; /* the result of the latest system call */
 };
 
-/* Starts both machines, and begins their second steps. */
+/* Returns two running machines that are past their first step, in which syncs
+ * take no time. pair_free() frees them. */
 struct pair *pair_new(uint64_t seed);
+/* Is like pair_new(). With `fsync_keeps_names`, the fsync of a file also makes
+ * its name durable, as on ext4. */
 struct pair *pair_with_names(uint64_t seed, bool fsync_keeps_names);
 void pair_free(struct pair *pair);
 
-/* Makes a call with int for each number, and a C string for each string. */
+/* Makes the system call `name` on a node, with an int for each number and a C
+ * string for each string. Returns its result, or a negative error. */
 int64_t call(struct pair *pair, uint32_t node, const char *name, ...);
 
-/* Writes bytes that may have zeros. */
+/* Calls write() with bytes that may include zeros, and returns its result. */
 int64_t write_bytes(struct pair *pair, uint32_t node, int fd,
                     const uint8_t *bytes, size_t size);
 
 /* Returns whether the first value of the latest call is this text. */
 bool returned_text(const struct pair *pair, const char *text);
 
-/* Ends both steps, lets the time pass, and begins the next ones. */
+/* Ends the steps of both nodes, lets `us` microseconds pass with their packets
+ * and alarms, and begins the next steps. */
 void advance(struct pair *pair, uint64_t us);
 
-/* Syncs a descriptor of node 1, and returns the result. */
+/* Calls fsync() on node 1, and completes it, with an I/O error if `fails`.
+ * Returns 0 or a negative error. */
 int64_t sync_file(struct pair *pair, int fd, bool fails);
 
-/* Ends the node's step, and at once its process. */
+/* Ends the node's step, and kills its process or cuts its power. `unfinished`
+ * says what is left of its pending writes. */
 void crash(struct pair *pair, uint32_t node, bool lost_power,
            enum sim_unfinished unfinished);
+/* Starts a new process on the node, and begins its first step. */
 void restart(struct pair *pair, uint32_t node);
 
 #endif

@@ -1,4 +1,5 @@
-/* What crashes and errors of the disk leave of a kernel's files. */
+/* Tests what is left of a simulated kernel's files after crashes, power
+ * failures and disk errors. All files are on node 1. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -33,7 +34,8 @@ static int create_durable(struct pair *pair, const char *path, const char *text)
     return fd;
 }
 
-/* Returns the file's size, and leaves its bytes in the reply. */
+/* Returns the file's size or a negative error, and leaves its bytes in
+ * `pair->reply`. */
 static int64_t read_file(struct pair *pair, const char *path)
 {
     int64_t fd = call(pair, 1, "open", -1, path, 0);
@@ -45,6 +47,7 @@ static bool file_equals(struct pair *pair, const char *path, const char *text)
     return read_file(pair, path) >= 0 && returned_text(pair, text);
 }
 
+/* Cuts the power of node 1 after its current step, and restarts it. */
 static void cut_power(struct pair *pair, enum sim_unfinished unfinished)
 {
     advance(pair, 1);
@@ -217,6 +220,9 @@ Test(kernel_files, a_kill_falls_between_any_two_calls_of_the_last_step)
 /* What a power failure has made of appended data. */
 enum { IS_WHOLE = 1, IS_TORN = 2, HAS_ZEROS = 4, IS_OVERTAKEN = 8 };
 
+/* Appends to two files without a sync, cuts the power, and returns the flags
+ * above. IS_OVERTAKEN means that the later write survived, but not all of the
+ * earlier one. */
 static unsigned append_and_fail(uint64_t seed, enum sim_unfinished unfinished)
 {
     uint8_t record[3 * SECTOR];

@@ -1,4 +1,5 @@
-/* What a power failure leaves of names, by POSIX and on real file systems. */
+/* Tests which file names survive a power failure in the simulated kernel, under
+ * POSIX's guarantees and under those of real file systems such as ext4. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -43,6 +44,8 @@ static void take_step(struct pair *pair, const char *step)
     cr_assert_geq(result, 0, "%s", step);
 }
 
+/* Returns a pair whose node 1 has taken the steps, which end with NULL, lost
+ * power, and restarted. */
 static struct pair *after_power_failure(const char *const *steps,
                                         bool keeps_names)
 {

@@ -1,4 +1,5 @@
-/* Streams between kernels, over a network that loses, doubles and reorders. */
+/* Tests TCP streams between two simulated kernels, over a network that loses,
+ * duplicates and reorders packets. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -17,6 +18,7 @@ static void listen_at(struct pair *pair, uint32_t node)
     cr_assert_eq(call(pair, node, "listen", fd, 8), 0);
 }
 
+/* Begins to connect from node 1 to node 2, and returns the descriptor. */
 static int dial(struct pair *pair)
 {
     int fd = (int)call(pair, 1, "socket", 1);
@@ -37,6 +39,7 @@ static struct pair *connected(uint64_t seed, uint32_t loss_ppm)
     return pair;
 }
 
+/* Returns the byte that the test stream has at `offset`. */
 static uint8_t byte_at(uint64_t offset)
 {
     return (uint8_t)(offset * 7 + offset / 251);
@@ -172,6 +175,7 @@ Test(kernel_streams, a_dial_does_not_take_the_port_of_a_server)
     pair_free(pair);
 }
 
+/* Turns keep-alives on for the client's socket, every 15 seconds. */
 static void keep_alive(struct pair *pair)
 {
     call(pair, 1, "setsockopt", CLIENT, 1, 9, 1);

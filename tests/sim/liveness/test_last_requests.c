@@ -1,4 +1,5 @@
-/* After a run, a client asks for everything that the nodes offer. */
+/* Tests the liveness check at the end of a run, in which an extra client sends
+ * one request of each kind that the nodes support. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>
@@ -38,7 +39,7 @@ Test(last_requests, are_for_everything_that_nodes_offer)
     free(trace.text);
 }
 
-/* The run is what it would be without them. */
+/* The last requests change neither the run's hash nor its counts. */
 Test(last_requests, are_not_counted)
 {
     struct sim_result checked = run(NULL, false);

@@ -1,4 +1,5 @@
-/* How much a node may receive without advancing. */
+/* Tests the detection of livelocks: how many messages and bytes a lagging node
+ * may receive without making progress. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -16,6 +17,7 @@ struct stalled {
     struct sim_laggard laggard, nodes[4];
 };
 
+/* Initializes `s`, and lets the detector take its first look at it. */
 static void stall(struct stalled *s)
 {
     memset(s, 0, sizeof *s);
@@ -35,6 +37,8 @@ static void stall(struct stalled *s)
     sim_livelock_exhausts(s->nodes, &s->cluster, false);
 }
 
+/* Lets node 3 receive this many messages and MiB within `ms` milliseconds, and
+ * returns the kind of livelock that is then detected. */
 static enum sim_livelock_kind receive(struct stalled *s, uint64_t ms,
                                       uint64_t messages, uint64_t mib)
 {

@@ -1,5 +1,7 @@
-/* "keeps_promises": each of its checks sees a node that breaks it, and raft/
- * passes the same runs, with the same hashes as without it. */
+/* Tests the expectation "keeps_promises", which checks that a node obeys its
+ * settings and that its declared features work. Each check must catch a node
+ * with the matching defect. The library raft/ must pass the same runs, with the
+ * same hashes as without the expectation. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -13,6 +15,8 @@
 
 /* --- nodes that go by other settings than they were given ----------------- */
 
+/* Defines the defective node type `name`, which applies the statement `change`
+ * to its options. */
 #define ALTERS_OPTIONS(name, change)                                           \
     static void alter_##name(struct sim_node_options *options)                 \
     {                                                                          \
@@ -90,7 +94,8 @@ static bool choose_anyway(struct broken_node *self, struct sim_input *input)
     return true;
 }
 
-/* It steps down at its next look at the quorum. */
+/* Drops append responses from 1 s to 1.9 s, so that the leader steps down at
+ * its next check of the quorum. */
 static bool ignore_late_answers(struct broken_node *self,
                                 struct sim_input *input)
 {
@@ -161,7 +166,8 @@ static void wait_for_heartbeat(struct broken_node *self,
     }
 }
 
-/* It waits only in an incarnation in which it has followed another leader. */
+/* Acts like wait_for_heartbeat(), but only once the node has followed another
+ * leader since its start. */
 static void wait_once_it_followed(struct broken_node *self,
                                   const struct sim_input *input)
 {
@@ -193,6 +199,7 @@ static const struct broken_type stays_slow = {.outputs = wait_once_it_followed};
 
 /* --- the table ------------------------------------------------------------ */
 
+/* These macros are parts of scenarios, with ' in place of ". */
 #define BASE "'nodes': 3, 'duration': '2s', 'network': {'delay': '1ms'}"
 #define IDLE BASE ", 'workload': {'clients': 0}"
 #define BUSY                                                                   \
@@ -205,6 +212,8 @@ static const struct broken_type stays_slow = {.outputs = wait_once_it_followed};
 #define FALLS_BEHIND                                                           \
     ", 'faults': [{'at': '1s', 'isolate': 'a follower', 'for': '100ms'}]"
 
+/* A defective node, the check that it must fail, the scenario's keys, and the
+ * SIM_PROMISES_ flags that the node does not declare. */
 static const struct row {
     const struct broken_type *defect;
     enum sim_check check;

@@ -1,4 +1,5 @@
-/* While a majority works, clients are served, and leaders stay. */
+/* Tests two liveness checks: while a majority works, clients must be served,
+ * and leaders must stay in office. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>
@@ -15,6 +16,8 @@ static struct sim_result run(const char *text, const struct sim_node_type *type)
     return harness_run(text, 1, &options);
 }
 
+/* Expects the defective `type` to fail `check` in the scenario `text`, with
+ * `words` in the message, and a correct node to pass. */
 static void expect_unserved(const char *text, const struct broken_type *type,
                             const char *check, const char *words)
 {
@@ -66,7 +69,7 @@ Test(served, a_cluster_that_commits_nothing_has_the_headline_of_that_stall)
                     "Clients were not served by a working majority");
 }
 
-/* It is the same while a minority is down. */
+/* Clients have to be served while a minority is down, too. */
 Test(served, a_broken_minority_is_no_exemption)
 {
     expect_unserved(RUN(", 'workload': {'operations': {'read': 1}},"
@@ -82,7 +85,7 @@ Test(served, leaders_stay)
                     "leaders do not stay");
 }
 
-/* What correct nodes cannot do, they are not accused for. */
+/* No failure is reported where even correct nodes cannot serve clients. */
 Test(served, only_a_majority_that_works_has_to_serve)
 {
     static const char *const list[] = {

@@ -1,5 +1,6 @@
-/* Traits alone say what a node hides. Here is a server that shows its role and
- * its term, but neither a log nor commits. */
+/* Tests the checks on a node that hides a part of its state. The mock server
+ * here declares that it exposes its role and term, but neither its log nor its
+ * commits. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -39,6 +40,8 @@ static void destroy(struct sim_node *node)
     free(node);
 }
 
+/* Adds a successful result for the request `tag` to the outputs, and returns
+ * it. */
 static struct sim_output *answer(struct server *server, uint64_t tag)
 {
     struct sim_output *output =
@@ -90,6 +93,8 @@ static void inspect(const struct sim_node *node, struct sim_view *view)
     view->hard_state.term = leads;
 }
 
+/* The next four functions are stubs for the callbacks of a program, which is a
+ * node that runs as a child process. */
 static bool begin(struct sim_node *node, const struct sim_program_start *start,
                   struct sim_image *found)
 {

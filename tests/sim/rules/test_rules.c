@@ -1,4 +1,6 @@
-/* Sound nodes keep every rule; a broken one fails under the rule's name. */
+/* Tests the rules, which say what a Raft node may do in a single step. Correct
+ * ("sound") nodes must keep every rule, and a defective one must fail under the
+ * name of the rule that it breaks. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -60,6 +62,7 @@ Test(rules, a_rule_guards_safety_or_availability)
 
 /* --- the verdict ---------------------------------------------------------- */
 
+/* Runs a scenario with the keys `body`, and with the rules checked. */
 static struct sim_result run_by_rules(const char *body,
                                       const struct sim_node_type *type)
 {
@@ -72,6 +75,8 @@ static struct sim_result run_by_rules(const char *body,
     return harness_run(text, 1, &options);
 }
 
+/* Expects the defective `type` to break `rule` without violating a property,
+ * and a correct node to pass. */
 static void expect_failure(const char *body, const struct broken_type *type,
                            const char *rule)
 {
@@ -117,6 +122,8 @@ Test(rules, a_learner_that_leads_is_named_as_the_cause)
 
 /* --- sound runs ----------------------------------------------------------- */
 
+/* Expects `type` to keep all rules in scenarios/NAME, with up to `seeds`
+ * seeds. */
 static void expect_sound_of(const struct sim_node_type *type, const char *name,
                             unsigned seeds)
 {

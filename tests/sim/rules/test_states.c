@@ -1,6 +1,7 @@
-/* The rules for a node with threads, whose steps do not show what they react
- * to. Each test writes down a history that breaks one, and the nearest history
- * of a correct node. */
+/* Tests the rules, which say what a Raft node may do in a step, on a
+ * multi-threaded node. Its steps do not show which message they react to. Each
+ * test writes down a history that breaks a rule, and the nearest correct
+ * history. A tip identifies a log by its last entry. */
 #include <criterion/criterion.h>
 
 #include "sim/model/memberships.h"
@@ -40,7 +41,8 @@ static void begin(void)
     }
 }
 
-/* Ends the history, which breaks this rule first. */
+/* Expects `name` to be the first rule that the history breaks, and frees the
+ * history. */
 static void expect(const char *name)
 {
     const struct sim_rule *rule = sim_rules_check_run(rec, true).rule;
@@ -50,7 +52,9 @@ static void expect(const char *name)
     sim_log_tree_free(tree);
 }
 
-/* Records a step to what `views` and `tips` say, which is durable at once. */
+/* Records a step after which the node has the state in `views` and `tips`,
+ * durably. `received` is a message's number, or REC_NONE for a timer. `output`
+ * may be NULL. */
 static void step_with(uint32_t node, uint32_t received,
                       const struct sim_output *output)
 {
@@ -76,6 +80,7 @@ static void step(uint32_t node)
     step_with(node, REC_NONE, NULL);
 }
 
+/* Records that a message is sent, and returns its number. */
 static uint32_t post(uint32_t from, uint32_t to, struct sim_message message)
 {
     uint32_t number = sim_recorder_send(rec, from, to, &message);
@@ -83,6 +88,7 @@ static uint32_t post(uint32_t from, uint32_t to, struct sim_message message)
     return number;
 }
 
+/* Records a message that the simulator cannot decode. */
 static void post_bytes(uint32_t from, uint32_t to)
 {
     post(from, to, (struct sim_message){.kind = SIM_MESSAGE_OTHER});
@@ -112,7 +118,8 @@ static void write_log(uint32_t node, const char *terms)
     step(node);
 }
 
-/* Its messages cannot be read. */
+/* Elects `winner` with the vote of `other`, by messages that the simulator
+ * cannot decode. */
 static void elect(uint32_t winner, uint64_t term, uint32_t other)
 {
     become(winner, SIM_CANDIDATE, term, winner);
@@ -223,7 +230,7 @@ Test(states, a_node_may_note_the_leader_as_its_vote)
     expect(NO_VIOLATION);
 }
 
-/* Node 1 leads, by messages that can be read. */
+/* Elects node 1, by a vote that the simulator can decode. */
 static void elect_readably(uint64_t term)
 {
     become(1, SIM_CANDIDATE, term, 1);
@@ -329,6 +336,8 @@ Test(states, a_follower_takes_back_only_what_it_cannot_have_promised)
 
 /* --- commits and snapshots ------------------------------------------------ */
 
+/* Records a step in which the node gets the log `terms`, with a snapshot up to
+ * `index`. */
 static void install(uint32_t node, const char *terms, uint64_t index)
 {
     struct sim_output output = {.kind = SIM_OUTPUT_WRITE};

@@ -1,4 +1,5 @@
-/* The tree of keys: that it can be walked, and that its rows are sound. */
+/* Tests the table that defines the JSON keys of scenario files. Each key is a
+ * row, and the rows form a tree. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -62,7 +63,8 @@ Test(keys, a_wrong_path_finds_nothing)
     }
 }
 
-/* Puts the key into an object that has no keys like those of other objects. */
+/* Puts the key into an object where it does not belong, and expects the error
+ * to say where it does. */
 static void expect_placed(const struct sim_key *key, const char *path)
 {
     char text[128];
@@ -82,6 +84,8 @@ Test(keys, each_is_shown_its_place_if_it_stands_elsewhere)
     walk(&sim_key_top, "", expect_placed);
 }
 
+/* Expects the key to have a description, and a field that fits its range and
+ * its default. */
 static void expect_sound(const struct sim_key *key, const char *path)
 {
     enum sim_form form = key->type->form;
@@ -112,7 +116,8 @@ Test(keys, rows_are_described_and_fit_their_fields)
     walk(&sim_key_top, "", expect_sound);
 }
 
-/* In a step, each example stands between `before` and `after`. */
+/* Expects the example of each variant of `type` to parse as a fault, between
+ * the JSON texts `before` and `after`. */
 static void expect_examples(const struct sim_key_type *type, const char *before,
                             const char *after)
 {

@@ -1,4 +1,5 @@
-/* The short forms of ranges. */
+/* Tests the short forms of ranges in scenario files, such as "1s..2s", and
+ * their expansion. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +23,8 @@ static char *problems_of(const char *text)
     return found.bytes;
 }
 
-/* Expects that `value` is spelled out as `whole`, and is read as that is. */
+/* Expects `value` of the key `name` to be expanded to `whole`, and both to give
+ * the same errors. `before` and `after` are the JSON around the key. */
 static void expect_same(const char *before, const char *after, const char *name,
                         const char *value, const char *whole)
 {

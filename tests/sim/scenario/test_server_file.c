@@ -1,9 +1,11 @@
-/* The values that the native kit gets from a server's file. */
+/* Tests the reader of a server's file: the JSON settings that say how raftsim
+ * runs a native server. */
 #include <criterion/criterion.h>
 #include <string.h>
 
 #include "sim/scenario/server_file.h"
 
+/* The beginning of each file, with two required keys. */
 #define REQUIRED                                                               \
     "{\"election_timeout_ms\": [1.505e2, 300], \"addresses\": [\"a:1\"], "
 
@@ -57,7 +59,7 @@ Test(server_file, nested_keys_reach_their_fields)
     cr_assert_not(file.client.calls[SIM_SERVER_APPEND].is_given);
 }
 
-/* Releases took these bytes, although JSON does not have them. */
+/* These bytes are not valid JSON, but are accepted for compatibility. */
 Test(server_file, strings_keep_control_characters_and_latin_1)
 {
     read_file(REQUIRED "\"command\": \"a \\\"\tb\\u0020\\\\\n\", \"state\": "

@@ -1,5 +1,7 @@
-/* The shipped swarms against the table of keys: together they draw each key
- * over its range and use each word, or `exemptions` says why not. */
+/* Tests that the swarms cover the scenario format. A swarm is a scenario whose
+ * settings and faults are drawn from the seed. Together, scenarios/swarm*.json
+ * must draw each key over a wide range and use each keyword, unless
+ * `exemptions` gives a reason. */
 #include <criterion/criterion.h>
 #include <glob.h>
 #include <stdio.h>
@@ -9,8 +11,8 @@
 #include "sim/scenario/reader.h"
 #include "tests/support/sim_harness.h"
 
-/* An amount counts as drawn with so many values, of which the largest is so
- * many times the smallest above 0. */
+/* A numeric key is covered if it has MIN_VALUES distinct values, and the
+ * largest is at least MIN_RATIO times the smallest one above 0. */
 #define MIN_VALUES 3u
 #define MIN_RATIO 10u
 
@@ -18,9 +20,9 @@
 #define NO_SERVICE "raft/ has no service of its own."
 #define SCRIPTED "It is for scripts; a nemesis draws its moments."
 
-/* A path stands for the keys below it too; PATH=WORD for one word. A key that
- * stands in several places is named by the first path at which it falls short.
- */
+/* The keys that need not be covered. A path includes the keys below it, and
+ * PATH=WORD means one keyword. A key that occurs in several places is named by
+ * the first path at which it is not covered. */
 static const struct exemption {
     const char *path, *reason;
 } exemptions[] = {
@@ -66,17 +68,18 @@ static const struct exemption {
     {NULL, NULL},
 };
 
-/* What the swarms have for one key, or for one word. */
+/* The values that the swarms give one key, or their use of one keyword. */
 struct use {
     const void *owner; /* a key's row; a word's table */
     const char *word;
-    uint64_t amounts[MIN_VALUES]; /* the first that differ */
+    uint64_t amounts[MIN_VALUES]; /* the first distinct values */
     size_t n_amounts;
-    uint64_t min_amount, max_amount; /* above 0 */
+    uint64_t min_amount, max_amount; /* among the values above 0 */
     bool is_drawn;
-    bool is_reported; /* that it falls short */
+    bool is_reported; /* Its lack of coverage was handled. */
 };
 
+/* All uses so far, which exemptions were needed, and the file being read. */
 struct survey {
     struct use uses[1024];
     size_t n_uses;
@@ -123,7 +126,8 @@ static struct use *use_of_word(struct survey *survey,
 
 /* --- what the swarms have ------------------------------------------------- */
 
-/* A flag is 0 or 1; a clock's rate counts by its size. */
+/* Reads a number, a flag as 0 or 1, or a quantity without its sign. Returns
+ * false for any other string. */
 static bool read_amount(const struct sim_json_value *value, uint64_t *amount)
 {
     const char *text = sim_json_string(value);
@@ -167,8 +171,8 @@ static void note_word(struct survey *survey, const struct sim_key_type *type,
     }
 }
 
-/* `value` is that of `key`, or a part of it. Its amounts also count for
- * `whole`, the distribution around it. */
+/* Records the uses in `value`, which is the value of `key` or a part of it. Its
+ * amounts also count for `whole`, the enclosing distribution. */
 /* NOLINTNEXTLINE(misc-no-recursion): values are nested. */
 static void note_value(struct survey *survey, const struct sim_key *key,
                        const struct sim_key *whole,
@@ -214,8 +218,8 @@ static void note_file(struct survey *survey, const char *name)
 
 /* --- what they should have ------------------------------------------------ */
 
-/* Returns what is missing, or NULL. Where "one_of" cannot stand, one value
- * does. */
+/* Returns how the key's coverage falls short, or NULL. Unless `is_open`, which
+ * means that "one_of" may stand in its value, a single value is enough. */
 static const char *lack_of(const struct sim_key *key, const struct use *use,
                            bool is_open)
 {
@@ -243,6 +247,7 @@ static const char *lack_of(const struct sim_key *key, const struct use *use,
                : NULL;
 }
 
+/* Fails if `lack` is not NULL and no exemption covers `path`. */
 static void expect_exemption(struct survey *survey, struct use *use,
                              const char *path, const char *lack)
 {
@@ -275,6 +280,7 @@ static void check_keywords(struct survey *survey,
     }
 }
 
+/* Checks the coverage of all keys below `key`, whose path is `path`. */
 /* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
 static void check_keys(struct survey *survey, const struct sim_key *key,
                        const char *path, bool is_parent_open)

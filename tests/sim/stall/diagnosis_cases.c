@@ -34,6 +34,7 @@ struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     return run_type(scenario, NULL, seed, recorded);
 }
 
+/* Returns whether `text` begins with `words`, in which '#' matches a number. */
 static bool begins_with(const char *text, const char *words)
 {
     for (; *words != '\0'; words++) {
@@ -55,7 +56,7 @@ static bool has_words(const char *text, const char *words)
     return *text != '\0';
 }
 
-/* The lines hold these words, in this order. */
+/* Expects the explanation's lines to contain the case's texts, in order. */
 static void expect_lines(const struct sim_why_story *story,
                          const struct diagnosis_case *expected)
 {

@@ -1,6 +1,7 @@
-/* Test cases for the diagnosis of stalls: a scenario that misses what it
- * expects, the causes that have to be found, and the text that has to be
- * printed. */
+/* Table-driven tests for the diagnosis of runs that stall or miss an
+ * expectation. A case has a scenario, the causes that must be found, and the
+ * text that must be printed. A symptom is what was missed, such as a commit or
+ * a leader. */
 #ifndef TESTS_DIAGNOSIS_CASES_H
 #define TESTS_DIAGNOSIS_CASES_H
 
@@ -9,14 +10,14 @@
 #define MAX_LINES 6u
 
 struct diagnosis_case {
-    const char *body;                 /* the scenario, for harness_parse() */
-    const struct sim_node_type *type; /* NULL: raft/ */
+    const char *body;                 /* the scenario's keys, with ' for " */
+    const struct sim_node_type *type; /* NULL for the built-in Raft */
 
     /* The causes of the first symptom, with each of 20 seeds that has one: */
     enum sim_cause_kind
         causes[SIM_MAX_CAUSES]; /* in their order, among others */
     enum sim_cause_kind never;  /* a cause that must not be found */
-    bool by_chance; /* only some seeds have them, by which node leads */
+    bool by_chance;             /* Two seeds with these causes are enough. */
 
     /* With seed 1; '#' stands for a number: */
     const char *text;             /* a part of the causes' text; NULL: none */
@@ -24,11 +25,15 @@ struct diagnosis_case {
     const char *lines[MAX_LINES]; /* parts of its lines, in their order */
 };
 
+/* Runs each case with several seeds, and reports mismatches as test
+ * failures. */
 void expect_cases(const struct diagnosis_case *cases, size_t count);
 
 #define EXPECT_CASES(cases) expect_cases(cases, sizeof(cases) / sizeof *(cases))
 
-/* Returns a whole run, which is to be freed before the scenario. */
+/* Runs a scenario with the built-in Raft, and returns the finished simulation.
+ * The caller frees it before the scenario. If `recorded`, the run keeps the
+ * records that a diagnosis needs. */
 struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
                                   uint64_t seed, bool recorded);
 

@@ -1,4 +1,6 @@
-/* A diagnosis names what to change: settings, links or members. */
+/* Tests that the diagnosis of a missed expectation names its causes, such as
+ * settings, links or members. diagnosis_cases.h describes the fields of a
+ * case. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -414,6 +416,7 @@ Test(missed_causes, a_leader_that_is_idle_or_waits_is_reported)
     EXPECT_CASES(cases);
 }
 
+/* Is an input filter that drops each message with log entries. */
 static bool has_no_entries(struct broken_node *self, struct sim_input *input)
 {
     struct sim_message message = {0};
@@ -508,6 +511,7 @@ static void wait_for_an_hour(struct sim_node_options *options)
     options->election_timeout_max_us = UINT64_C(3600000000);
 }
 
+/* Makes the node ask for a timer 10 ms after each step. */
 static void tick(struct broken_node *self, const struct sim_input *input)
 {
     struct sim_output *timer = broken__output(self, SIM_OUTPUT_TIMER);

@@ -1,4 +1,6 @@
-/* The timeline, and what has to hold of every diagnosis under random faults. */
+/* Tests the timeline, which records the faults of a run as epochs without a
+ * change, and the diagnosis of stalls, under random faults and in corner
+ * cases. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -99,8 +101,9 @@ static bool commits_new_entry(const struct sim_recorder *rec,
     return false;
 }
 
-/* Checks that a question has causes, and that nothing new is committed where no
- * majority is said to work. Returns whether that is said. */
+/* Asserts that the unmet expectation `number` has causes, and that nothing new
+ * is committed while the diagnosis says that no majority works. Returns whether
+ * it says so. */
 static bool check_diagnosis(struct sim_simulation *simulation, uint32_t number,
                             const struct sim_symptom *symptom,
                             const struct sim_diagnosis *diagnosis,
@@ -234,7 +237,8 @@ Test(stall, time_without_a_leader_is_of_the_whole_wait_however_many_faults)
                  result.longest_wait.waited_us);
 }
 
-/* Describes what was in the way of the first unmet expectation. */
+/* Runs the scenario `text`, and writes the causes of its first unmet
+ * expectation to `words`. */
 static void describe_first_obstacle(const char *text,
                                     const struct sim_node_type *type,
                                     uint64_t seed,

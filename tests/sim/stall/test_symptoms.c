@@ -1,4 +1,6 @@
-/* Each kind of symptom is diagnosed with its causes. */
+/* Tests the diagnosis of each kind of missed expectation, such as too few
+ * commits or no leader. Each case has a scenario and the causes that must be
+ * found; diagnosis_cases.h describes its fields. */
 #include <criterion/criterion.h>
 
 #include "tests/sim/stall/diagnosis_cases.h"
@@ -321,7 +323,7 @@ Test(missed, progress)
     EXPECT_CASES(cases);
 }
 
-/* Only what waited, and had the time, is told as missing. */
+/* A result is reported as missing only if there was enough time for it. */
 Test(missed, nothing_is_expected_too_soon)
 {
     static const struct diagnosis_case cases[] = {
@@ -519,7 +521,7 @@ Test(missed, a_leader_has_nothing_to_do)
     EXPECT_CASES(cases);
 }
 
-/* Only what is so of the whole time is said of it. */
+/* A statement about a time window must hold for the whole window. */
 Test(missed, a_leader_is_reported_since_it_leads)
 {
     static const struct diagnosis_case cases[] = {
@@ -562,7 +564,7 @@ Test(missed, who_never_answered_is_reported_apart)
     EXPECT_CASES(cases);
 }
 
-/* A removal long before is told if the members still are those. */
+/* A much earlier removal is reported if it is still the last change. */
 Test(missed, the_last_change_of_the_members_is_reported)
 {
     static const struct diagnosis_case cases[] = {
