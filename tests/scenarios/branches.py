@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Measures by gcov which branches of raft/ the swarms take, and lists the others.
+"""Measures with gcov which branches of the library raft/ the swarms take, and lists
+the others. A swarm is a scenario whose settings and faults are drawn from the seed.
 
     branches.py RAFTSIM_GCOV [SEEDS]   (at the top of the tree)
 
@@ -10,7 +11,7 @@ they were taken or not:
 - those of a statement that begins with `assert(`;
 - those of the VALIDATORS, and of all functions that these call, by gcc's call graph.
 
-The exit code is 1 if less than MIN_PERCENT percent of the others were taken. Most of the
+The exit code is 1 if less than MIN_PERCENT of the others were taken. Most of the
 rest need a state that correct servers and hosts do not cause, a value at the limit of its
 type, another byte order, a snapshot above 32 MiB, or a call that the simulator does not
 make.
@@ -29,7 +30,7 @@ from typing import NamedTuple
 SEEDS = 1000
 MIN_PERCENT = 93
 
-# The function behind each answer by which raft/ calls an argument invalid.
+# The functions that validate arguments in raft/, each with the error that it causes.
 VALIDATORS = (
     "raft_config_error",  # RAFT_BAD_CONFIG
     "image_is_sound",  # RAFT_BAD_IMAGE
@@ -56,7 +57,8 @@ def run_swarms(raftsim: Path, seeds: int) -> None:
 
 
 def count_branches(objects: Path) -> Counter[Branch]:
-    """How often each was taken. The copies of a function in a header count as one."""
+    """Returns how often each branch was taken. The copies of a function in a header count
+    as one."""
     command = ["gcov", "--branch-probabilities", "--json-format", "--stdout"]
     reports = subprocess.check_output([*command, *objects.glob("*.gcno")])
     counts: Counter[Branch] = Counter()
@@ -71,7 +73,8 @@ def count_branches(objects: Path) -> Counter[Branch]:
 
 
 def validating_functions(objects: Path) -> set[tuple[str, str]]:
-    """Their files and names. gcc's titles tell static functions of one name apart."""
+    """Returns the file and name of the VALIDATORS and of all functions that they call.
+    The call graph's titles distinguish static functions of the same name."""
     calls, places = defaultdict(set), {}
     for graph in map(Path.read_text, objects.glob("*.ci")):
         edge = r'sourcename: "(.*?)" targetname: "(.*?)"'
@@ -88,6 +91,7 @@ def validating_functions(objects: Path) -> set[tuple[str, str]]:
 
 
 def assertion_lines(text: str) -> set[int]:
+    """Returns the numbers of the lines that belong to assert statements."""
     lines: set[int] = set()
     for statement in re.finditer(r"^ *assert\([^;]*;", text, re.MULTILINE):
         first = text.count("\n", 0, statement.start()) + 1

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""What a scenario claims does not hang on luck, and each part of it tests something.
+"""Runs each file of scenarios/ with several seeds, to check that its expectations do
+not depend on luck, and with --strict, to check that each part of it tests something.
 
     claims.py RAFTSIM [--long]   (at the top of the tree)
 """
@@ -13,11 +14,12 @@ from pathlib import Path
 
 LONG = "--long" in sys.argv[2:]
 SEEDS = 10 if LONG else 3
+# A swarm is a scenario whose settings and faults are drawn from the seed.
 SWARM_SEEDS = 200 if LONG else 30
 
 
 def check(file: Path) -> tuple[int, int]:
-    """The numbers of runs, and of those that passed."""
+    """Runs one scenario. Returns the numbers of runs and of runs that passed."""
     is_swarm = file.name.startswith("swarm")
     seeds = SWARM_SEEDS if is_swarm else SEEDS
     command = [sys.argv[1], "run", str(file), "--seeds", f"1..{seeds}"]
@@ -28,7 +30,7 @@ def check(file: Path) -> tuple[int, int]:
     good = verdicts.count("as_expected")
     if done.returncode == 0 and good == seeds:
         return seeds, good
-    subprocess.run(command, check=False)  # for its words
+    subprocess.run(command, check=False)  # prints the failure
     return seeds, min(good, seeds - 1)
 
 

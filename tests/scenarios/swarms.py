@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Runs many seeds of the swarms, which have to test all that the simulator knows.
+"""Runs many seeds of the swarms: scenarios whose settings and faults are drawn from
+the seed. Together they have to exercise everything that the simulator can check.
 
     swarms.py RAFTSIM   (at the top of the tree)
 
@@ -17,6 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 SWARMS = "swarm", "swarm-leases", "swarm-hosts"
 SEEDS = int(os.environ.get("RAFTSIM_SEEDS") or 2000)
 SEEDS_FOR_COVERAGE = 2000
+# The number of seeds that one process runs.
 BATCH = 100
 
 
@@ -27,6 +29,7 @@ def run_batch(swarm: str, first: int) -> subprocess.CompletedProcess:
 
 
 def all_counted(counts: Counter, verb: str) -> bool:
+    """Prints the counts. Returns whether there are any, and none of them is zero."""
     for name, times in counts.items():
         print(f"{name} {verb} {times} times")
     never = [name for name, times in counts.items() if times == 0]
@@ -36,7 +39,8 @@ def all_counted(counts: Counter, verb: str) -> bool:
 
 
 def check_swarm(swarm: str, reached: Counter) -> bool:
-    """Adds the coverage of its runs to `reached`."""
+    """Returns whether all runs of a swarm passed and each property was evaluated. Adds
+    the coverage of the runs to `reached`."""
     evaluated: Counter = Counter()
     good, codes, failures = 0, set(), []
     with ThreadPoolExecutor(os.cpu_count()) as pool:

@@ -1,5 +1,7 @@
-"""What the nodes were asked for, held against what their logs take: commands and
-sessions of clients, and changes of the members.
+"""Checks that each command, session and membership change in a log was requested.
+
+This is a part of second_opinion.py, which checks the trace of a run without the
+simulator's code. hold() raises an exception if a property is violated.
 """
 
 from typing import Dict, List, Optional, Set, Tuple
@@ -13,15 +15,16 @@ NON_MEMBER, LEARNER, VOTER = 0, 1, 2
 
 
 def member_rank(members: Members, number: int) -> int:
-    """Returns a node's standing. An old voter that is nothing else is on its way out."""
+    """Returns VOTER, LEARNER or NON_MEMBER. A node that is only in the old half of a
+    joint configuration counts as a non-member."""
     if number in members.voters:
         return VOTER
     return LEARNER if number in members.learners else NON_MEMBER
 
 
 def is_as_sent(logged: Entry, sent: Entry) -> bool:
-    """A session's entry says how many sessions are kept, which no client
-    decides."""
+    """Returns whether a log entry matches a request. The payload of a session's entry is
+    ignored, because the server chooses it."""
     if logged.kind != sent.kind:
         return False
     if sent.kind == "session":
@@ -41,6 +44,8 @@ def read_request(cause: dict, term: int) -> Optional[Entry]:
 
 
 class Requests:
+    """The requests that nodes have accepted so far, and the checks against them."""
+
     def __init__(self) -> None:
         self.logged: Set[Place] = set()  # every entry that any log ever had
         self.accepted: Dict[Place, Entry] = {}  # as the client sent it
@@ -49,7 +54,7 @@ class Requests:
         self.changes: Dict[int, Tuple[int, Members]] = {}
 
     def take(self, number: int, record: dict) -> None:
-        """Node `number` was asked for something, or not, and answered."""
+        """Notes the request, if any, that node `number` accepted in a step's record."""
         self.latest = None
         for output in record["outputs"]:
             if output["kind"] != "accepted":
@@ -64,8 +69,8 @@ class Requests:
                 self.changes[number] = (term, members)
 
     def new_places(self, log: List[Entry]) -> List[Place]:
-        """Returns the entries that no log had before. What comes before an entry that is
-        known is known, too, because Log Matching holds."""
+        """Notes and returns the positions that no log had before. By Log Matching, all
+        entries before a known one are known too."""
         new = []
         for index in range(len(log), 0, -1):
             place = (log[index - 1].term, index)
@@ -76,8 +81,8 @@ class Requests:
         return new[::-1]
 
     def log(self, number: int, log: List[Entry]) -> None:
-        """Clients asked for all that is new in the log of node `number`. What
-        was accepted in this step is compared by answer()."""
+        """Checks that clients requested each new command and session in the log of node
+        `number`. answer() checks the one that was accepted in this step."""
         for place in self.new_places(log):
             entry = log[place[1] - 1]
             if entry.kind not in ("command", "session") or place == self.latest:
@@ -88,8 +93,8 @@ class Requests:
                  "client sent, or not so")
 
     def answer(self, number: int, log: List[Entry]) -> None:
-        """What node `number` accepted in this step is in its log, or will
-        be."""
+        """Checks that the request accepted in this step is at its position in the log of
+        node `number`, unless the log is still shorter."""
         if self.latest is None or self.latest[1] > len(log):
             return
         term, index = self.latest
@@ -100,9 +105,9 @@ class Requests:
 
     def change(self, number: int, term: int, old: Members,
                new: Members) -> None:
-        """Node `number`, leader of `term`, changes the members: each is what it
-        was, or what was asked for, or on the way from one to the other. The old
-        voters leave as the joint configuration says."""
+        """Checks a membership change by node `number`, the leader of `term`: each node's
+        rank must lie between its old rank and the requested one. Leaving a joint
+        configuration needs no request."""
         if old == new or (old.old_voters and not new.old_voters):
             return
         accepted_in, asked = self.changes.get(number, (0, old))

@@ -1,11 +1,13 @@
-/* A disk that fails, for a program that is started with LD_PRELOAD=this: the
- * file that FAILING_DISK names says how, as long as it is there.
+/* An LD_PRELOAD library that makes the disk of the server raftkv fail. The
+ * environment variable FAILING_DISK names a control file. While that exists,
+ * its content selects the failure:
  *
- *   error   a sync fails, and the next ones succeed, as systems do that have
- * given up what they could not write full    there is no room for more hang a
- * sync ends when the file is gone
+ *   error  One sync fails and removes the control file. Later syncs succeed,
+ *          as on systems that drop the data which they could not write.
+ *   full   Writes fail with ENOSPC.
+ *   hang   A sync blocks until the control file is gone.
  *
- * This is so for files whose path has "/table-" or "/new-table" in it. */
+ * Only files with "/table-" or "/new-table" in their path are affected. */
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -26,7 +28,7 @@ static bool is_table_file(int file)
            strstr(target, "/new-table") != NULL;
 }
 
-/* Returns whether this is how the disk fails now. */
+/* Returns whether the control file selects `mode`, and `file` is affected. */
 static bool has_failure_mode(int file, const char *mode)
 {
     char word[16] = "";
@@ -41,14 +43,15 @@ static bool has_failure_mode(int file, const char *mode)
            is_table_file(file);
 }
 
-/* Finds the function that one of these hides. ISO C has no other way from an
- * address to a function. */
+/* Stores the C library's function `name` in the pointer at `function`. It uses
+ * memcpy, because ISO C cannot cast a data pointer to a function pointer. */
 static void find_real(const char *name, void *function)
 {
     void *found = dlsym(RTLD_NEXT, name);
     memcpy(function, &found, sizeof found);
 }
 
+/* Injects the selected failure, or calls the real sync function `name`. */
 static int sync_with(int file, const char *name)
 {
     int (*real)(int);
@@ -65,7 +68,7 @@ static int sync_with(int file, const char *name)
     return real(file);
 }
 
-/* These replace the functions that the names stand for. */
+/* These replace the C library's functions, whose symbol names they have. */
 int fail_fsync(int file) __asm__("fsync");
 int fail_fdatasync(int file) __asm__("fdatasync");
 ssize_t fail_pwrite(int file, const void *bytes, size_t size,

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the most memory and disk that each of three servers of raftkv needs when
+"""Measures the peak memory and disk use of three raftkv key-value servers when
 the cluster is full: 64 MiB of values of 500 KB, overwritten, and then a restart.
 
     kv_footprint.py RAFTKV [WRITES]
@@ -12,6 +12,7 @@ import time
 
 from kv_servers import Client, Cluster, Refused
 
+# The number of values of 500 KB that fill the cluster.
 KEYS = 134
 
 

@@ -1,5 +1,4 @@
-"""A network between servers of raftkv that can be cut: all of them connect to each
-other through it."""
+"""TCP proxies between raftkv key-value servers, with which a test can cut links."""
 
 import contextlib
 import socket
@@ -7,8 +6,8 @@ import threading
 
 
 class Network:
-    """Each server advertises a door here, which leads to where it listens. The
-    first line of a link identifies the server that connects."""
+    """A proxy for each server, which advertises the proxy's port in place of its own. The
+    first line on a connection names the sending and the receiving server."""
 
     def __init__(self):
         self.changed = threading.Condition()
@@ -17,15 +16,16 @@ class Network:
         self.listeners = []
 
     def add_proxy(self, port):
-        """Opens a new door to a port, and returns the door's own port."""
+        """Starts a proxy that forwards to `port`, and returns the proxy's own port."""
         listener = socket.create_server(("127.0.0.1", 0), backlog=64)
         self.listeners.append(listener)
-        threading.Thread(target=self._accept_connections, args=(listener, port), daemon=True).start()
+        threading.Thread(target=self._accept_connections, args=(listener, port),
+                         daemon=True).start()
         return listener.getsockname()[1]
 
     def cut(self, pairs, resets=False):
-        """From now on nothing passes; what is on its way stays there, or is lost
-        with the connection."""
+        """Blocks the (sender, receiver) pairs until heal(). Data in flight is held back.
+        With `resets`, the connections are shut down and that data is lost."""
         with self.changed:
             self.cuts |= set(pairs)
             if resets:
@@ -81,7 +81,8 @@ class Network:
             self.changed.wait_for(lambda: pair not in self.cuts)
 
     def _pump(self, source, target, pair):
-        """Copies what passes; ends both sides when one ends."""
+        """Forwards data while the pair is not cut. Shuts both sockets down when one
+        ends."""
         with contextlib.suppress(OSError):
             while data := source.recv(1 << 18):
                 self._wait_until_uncut(pair)

@@ -1,4 +1,5 @@
-"""Servers of raftkv on this machine, and a client for them."""
+"""Test support for raftkv, the replicated key-value server with the protocol of Redis:
+local server processes, clusters of them, a client, and base classes for tests."""
 
 import contextlib
 import ctypes
@@ -14,10 +15,11 @@ import unittest
 
 
 class Refused(Exception):
-    """A server's error."""
+    """An error reply from a server."""
 
 
 def request(*words):
+    """Encodes a command in the protocol of Redis."""
     parts = [word if isinstance(word, bytes) else str(word).encode() for word in words]
     return b"*%d\r\n" % len(parts) + b"".join(
         b"$%d\r\n%s\r\n" % (len(part), part) for part in parts)
@@ -60,6 +62,7 @@ class Client:
         return {b"-": Refused, b":": int, b"+": str, b"$": lambda _: None}[kind](text)
 
     def receive(self):
+        """Returns the next answer, or raises it if it is an error."""
         answer = self.answer()
         if isinstance(answer, Refused):
             raise answer
@@ -82,7 +85,7 @@ def free_port():
 
 
 def end_with_parent():
-    """However the test ends, its servers do not outlive it."""
+    """Makes a child process die with its parent. It is for Popen's preexec_fn."""
     ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
 
 
@@ -112,6 +115,7 @@ class Server:
         return self.process.wait(60)
 
     def ask(self, *words):
+        """Sends one command on a new connection, and returns the answer."""
         with Client(self.port, self.host) as client:
             return client(*words)
 
@@ -137,7 +141,7 @@ class Server:
         return int(status.split("VmHWM:")[1].split()[0]) >> 10
 
     def table(self):
-        """Returns the path of its table-N."""
+        """Returns the path of its newest SQLite database, which is named table-N."""
         return max((path for path in self.folder.glob("table-*")
                     if path.name[6:].isdigit()), key=lambda path: int(path.name[6:]))
 
@@ -147,6 +151,7 @@ class Server:
             return [data for data, in file.execute("SELECT data FROM entries")]
 
     def stderr(self):
+        """Returns what the server has printed to stderr, over all of its starts."""
         return self.log.read_text("utf-8")
 
 
@@ -187,6 +192,7 @@ class Cluster:
         return server
 
     def leader(self):
+        """Waits for a leader, and returns the one with the highest term."""
         found = []
 
         def look():
@@ -199,13 +205,14 @@ class Cluster:
         return found[-1]
 
     def kinds(self):
-        """Returns what the leader says of the members: voter, learner, ..."""
+        """Returns the kind of each member according to the leader, such as "voter"."""
         info = self.leader().info()
         return [value.split()[1] for name, value in info.items()
                 if name.startswith("member")]
 
     @staticmethod
     def wait(condition, what, seconds=60):
+        """Polls until condition() is true. `what` describes it in the TimeoutError."""
         end = time.monotonic() + seconds
         while not condition():
             if time.monotonic() > end:
@@ -216,12 +223,13 @@ class Cluster:
 class Case(unittest.TestCase):
     """A test with a folder of its own, whose servers and clients end with it."""
 
-    program = None  # raftkv
+    program = None  # the path of raftkv, which a subclass sets
 
     def setUp(self):
         self.folder = pathlib.Path(self.enter(tempfile.TemporaryDirectory()))
 
     def enter(self, what):
+        """Enters a context manager until the test ends, and returns its value."""
         entered = what.__enter__()
         self.addCleanup(what.__exit__, None, None, None)
         return entered
@@ -230,7 +238,7 @@ class Case(unittest.TestCase):
         return self.enter(Cluster(self.program, self.folder, count, network))
 
     def raftkv(self, *words):
-        """Runs a command that is to end by itself."""
+        """Runs raftkv with these arguments until it exits, and returns the result."""
         return subprocess.run([self.program, *words], capture_output=True, text=True,
                               check=False, timeout=30, preexec_fn=end_with_parent)
 

@@ -1,4 +1,4 @@
-"""A client of raftkv that sends without waiting, and knows what each answer must be."""
+"""A pipelining client of the key-value server raftkv, which checks each answer."""
 
 import queue
 import socket
@@ -8,9 +8,10 @@ import zlib
 
 from kv_servers import Client, Refused
 
+# The sizes of a value's padding, repeated by their weights.
 SIZES = (0,) * 40 + (100,) * 15 + (3000,) * 7 + (70000, 200000)
 KEYS = 20
-WINDOW = 300  # requests without an answer
+WINDOW = 300  # the maximum number of requests in flight
 
 
 def padded(name):
@@ -19,7 +20,7 @@ def padded(name):
 
 
 def unpadded(value):
-    """Returns the value's name; another kind of value stays as it is."""
+    """Returns the name that padded() made the value from, or any other value as it is."""
     is_whole = isinstance(value, str) and value == padded(value.rstrip())
     return value.rstrip() if is_whole else value
 

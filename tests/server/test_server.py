@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Uses raftkv as people do: a cluster, its clients, and servers that come and go.
+"""End-to-end tests of the key-value server raftkv: commands, restarts, membership
+changes, recovery from a lost majority, and invalid input.
 
     test_server.py RAFTKV
 """
@@ -18,6 +19,7 @@ from kv_servers import Case, Client, Refused, Server, free_port
 RAFTKV = sys.argv.pop(1)
 
 # What Redis answers; an error begins with these words.
+# Commands in order, each with the answer of Redis. An error gives only its prefix.
 DIALOGUE = [
     (("PING",), "PONG"),
     (("PING", "here"), "here"),
@@ -168,7 +170,8 @@ class TestServer(Case):
         cluster.wait(lambda: cluster.kinds() == ["voter"], "the others are out")
         # One of the old cluster is not let in, but may come with a new folder.
         behind.start()
-        cluster.wait(lambda: "one of another cluster" in behind.stderr(), "it is kept out")
+        cluster.wait(lambda: "one of another cluster" in behind.stderr(),
+                     "it is kept out")
         behind.end()
         behind.folder = behind.folder.with_name("new")
         behind.start("--join", f"127.0.0.1:{last.port}")
@@ -183,7 +186,7 @@ class TestServer(Case):
                          "(SELECT max(position) FROM entries)")
 
     def test_whoever_is_left_can_go_on(self):
-        """That holds for a server that had left, or whose disk forgets, at another
+        """Recovery works even for a removed server with a damaged log and a new
         address."""
         cluster = self.cluster(2)
         left, other = cluster.servers

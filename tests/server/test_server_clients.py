@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Real clients use raftkv with their defaults, and its answers are compared with those
-of Redis. What needs a client that is not installed is skipped.
+"""Tests the key-value server raftkv with real Redis clients, and compares its answers
+with those of Redis. A test is skipped if its client is not installed.
 
     test_server_clients.py RAFTKV [SEED [CONNECTIONS]]
 """
@@ -28,10 +28,13 @@ del sys.argv[1:]
 KEYS = "a", "b", "c", "", "a b", "\r\n", b"\xff\x00"
 VALUES = ("0", "1", "-1", "007", "+1", " 1", "1.5", "-0", "", "text", "$-1", "$-1\r\n",
           "_\r\n", 2**63 - 1, -2**63, 2**63, b"\x00\xff", "x" * 5000, "y" * 70000)
-INLINE_WORDS = (b"plain", b'"a b"', b"'a b'", b'""', b"''", b'"\\x41\\n\\t\\"\\\\\\q\\xZ1"',
-         b"'it\\'s \\n'", b'a"b c"', b"back\\slash", b"12", b"\xc3\xa4")
+# Values for inline commands, with each kind of quoting.
+INLINE_WORDS = (b"plain", b'"a b"', b"'a b'", b'""', b"''",
+                b'"\\x41\\n\\t\\"\\\\\\q\\xZ1"',
+                b"'it\\'s \\n'", b'a"b c"', b"back\\slash", b"12", b"\xc3\xa4")
+# Requests after which the server closes the connection.
 CLOSING_REQUESTS = (b'SET a "open\r\n', b"SET a 'x'y\r\n", b"*x\r\n", b"*1\r\nGET\r\n",
-          b"*1\r\n$-1\r\n", b"QUIT now\r\n")
+                    b"*1\r\n$-1\r\n", b"QUIT now\r\n")
 
 
 def random_request(rng, in_transaction):
@@ -93,7 +96,8 @@ def read_normalized_answer(file):
         return line + file.read(int(line[1:]) + 2)
     if kind not in (b"*", b"%"):
         return line or None
-    items = [read_normalized_answer(file) for _ in range(int(line[1:]) * (2 if kind == b"%" else 1))]
+    items = [read_normalized_answer(file)
+             for _ in range(int(line[1:]) * (2 if kind == b"%" else 1))]
     if items[:1] == [b"$6\r\nserver\r\n"]:
         for place in 1, 3, 7, 13:  # server, version, id, modules
             items[place] = None
@@ -101,6 +105,7 @@ def read_normalized_answer(file):
 
 
 def answers(port, requests):
+    """Sends the requests on one connection, and returns the normalized answers."""
     with Client(port) as client:
         client.socket.sendall(b"".join(requests))
         file = io.BytesIO(client.file.read())

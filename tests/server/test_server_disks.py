@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Disks of raftkv that fail, fill up, hang, or change what they hold.
+"""Tests the key-value server raftkv on disks that fail, fill up, hang or corrupt data.
 
     test_server_disks.py RAFTKV FAILING_DISK.so
 """
@@ -31,7 +31,7 @@ class TestDisks(unittest.TestCase):
         return cluster
 
     def on_failing_disk(self, cluster, server):
-        """Starts a server again, on a disk that self.fault tells how to fail."""
+        """Restarts a server on a disk whose failure the file self.fault selects."""
         server.end()
         server.start(env=dict(os.environ, LD_PRELOAD=FAILING_DISK,
                               FAILING_DISK=str(self.fault)))
@@ -92,8 +92,8 @@ class TestDisks(unittest.TestCase):
         self.assertEqual(server.ask("GET", "x"), "2")
 
     def test_what_the_disk_changed_is_not_believed(self):
-        """That holds for the file and for SQLite's log beside it, of which SQLite would
-        drop the rest."""
+        """Corruption is detected in the database, and in its write-ahead log, where
+        SQLite would silently drop the rest."""
         for name, problem in (("", "has changed or lost"), ("-wal", "lost the last")):
             with self.subTest(name), tempfile.TemporaryDirectory() as folder:
                 with Cluster(RAFTKV, folder, 1) as cluster:

@@ -37,15 +37,16 @@ from kv_streams import Stream, padded, unpadded
 
 SERVERS = 5
 CLIENTS = 6
-DEPTHS = 1, 1, 1, 1, 2, 3, 8  # the depths of their pipelines
+DEPTHS = 1, 1, 1, 1, 2, 3, 8  # the pipeline depths that a client draws from
 STREAMS = 3
-MAX_WAIT_S = 5  # for a write, while a majority is whole
-KEYS = 6  # at a time; others every KEYS_S seconds
+MAX_WAIT_S = 5  # the longest time without an answered write, while a majority works
+KEYS = 6  # the number of shared keys, which are replaced every KEYS_S seconds
 KEYS_S = 15
 
 
 class Recorder:
-    """A client that writes down what it asks for, and what it was told."""
+    """A client that records its requests and their answers as a history, until the
+    instant `end`."""
 
     def __init__(self, number, folder, ports, end, rng):
         self.number = number
@@ -93,7 +94,7 @@ class Recorder:
         key = f"{epoch}-{self.rng.randrange(KEYS)}"
         value = f"{self.number}.{next(self.values)}"
         kind = self.rng.choice(("write", "write", "read", "read", "read",
-                                   "compare_and_set", "delete", "count"))
+                                "compare_and_set", "delete", "count"))
         words = {
             "read": ("GET", key),
             "write": ("SET", key, padded(value)),
@@ -139,7 +140,8 @@ class Recorder:
 
 
 def run_streams(ports, end, rng, verdicts):
-    """Runs streams one after the other, each until its connection ends."""
+    """Runs one Stream after the other until the instant `end`, and adds their verdicts:
+    None for a correct answer, or a description of a wrong one."""
     old_keys = ["none"]
     while time.monotonic() < end:
         try:
@@ -170,7 +172,8 @@ def increment_both_counters(ports, end, rng, verdicts):
 
 
 def probe_availability(place, ports, end, answer_times):
-    """Writes through one server, again and again, and notes when that was answered."""
+    """Writes through one server until the instant `end`, and notes the time of each
+    answer."""
     client = None
     while time.monotonic() < end:
         try:
@@ -198,14 +201,14 @@ def write_large_values(ports, end):
 
 
 class Faults:
-    """What goes wrong, one after the other."""
+    """Injects random faults into a cluster, one at a time."""
 
     def __init__(self, cluster, ports, rng):
         self.cluster = cluster
         self.ports = ports  # which clients use
         self.network = cluster.network
         self.rng = rng
-        self.hits_leader = False  # whether the present fault does
+        self.hits_leader = False  # whether the current fault hits the leader
 
     def victims(self, max_count):
         """Returns some servers, the leader first if it is among them."""
@@ -306,8 +309,8 @@ class Faults:
 
 
 def outages_by_fault(answer_times, faults):
-    """Returns, for each kind of fault and whether it hit the leader, the longest times in
-    which no write was answered, one for each fault, in ms."""
+    """Returns a list for each (kind of fault, whether it hit the leader). It has, for
+    each such fault, the longest time in ms without an answered write."""
     found = collections.defaultdict(list)
     for i, (name, hits_leader, began) in enumerate(faults):
         first = max(bisect.bisect(answer_times, began) - 1, 0)
@@ -321,7 +324,7 @@ def outages_by_fault(answer_times, faults):
 
 
 def print_outages(found):
-    """Prints the waits, and returns the longest where a majority was whole, in s."""
+    """Prints the outages, and returns the longest one in seconds, except for kill_all."""
     print("fault       leader  times  median  longest time without an answered write")
     for (name, hits_leader), times in sorted(found.items()):
         print(f"{name:11} {'hit' if hits_leader else 'spared':6} {len(times):6} "
@@ -331,7 +334,7 @@ def print_outages(found):
 
 
 def check_counter(cluster, recorders):
-    """No INCR was lost, and none was applied twice."""
+    """Asserts that no INCR was lost, and that none was applied twice."""
     total = int(cluster.leader().ask("GET", "count") or 0)
     answers = [answer for each in recorders for answer in each.counted]
     maybe = sum(each.maybe_counted for each in recorders)
@@ -351,7 +354,7 @@ def check_history(raftsim, folder):
 
 
 def run(raftkv, raftsim, folder, seconds, rng):
-    """Returns the exit code: 0 if all is as promised."""
+    """Runs the whole test in `folder`, and returns the exit code: 0 if it passes."""
     network = Network() if rng.random() < 0.7 else None
     with Cluster(raftkv, folder, SERVERS, network) as cluster:
         ports = [server.port for server in cluster.servers]
@@ -365,7 +368,8 @@ def run(raftkv, raftsim, folder, seconds, rng):
             ports, end, random.Random(rng.random()), verdicts))
             for work in [run_streams] * STREAMS + [increment_both_counters] * 2]
         answer_times = []
-        threads += [threading.Thread(target=probe_availability, args=(n, ports, end, answer_times))
+        threads += [threading.Thread(target=probe_availability,
+                                     args=(n, ports, end, answer_times))
                     for n in range(SERVERS)]
         for thread in threads:
             thread.daemon = True  # they do not outlive a failure

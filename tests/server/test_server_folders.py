@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Folders of raftkv: of earlier formats, copied, incomplete, and with other files.
+"""Tests how the key-value server raftkv opens data folders: those in earlier formats,
+copies, incomplete ones, and those with unrelated files.
 
     test_server_folders.py RAFTKV
 """
@@ -27,7 +28,7 @@ class TestFolders(Case):
         return server
 
     def from_fixture(self, name):
-        """Returns the server of a copy of a folder in server_formats/."""
+        """Returns a server, not yet started, on a copy of server_formats/NAME."""
         server = Server(RAFTKV, self.folder / f"format-{name}")
         shutil.copytree(FORMATS / name, server.folder)
         server.host, server.port = "127.73.75.86", 7001

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Clients that ask raftkv for too much: they are told so, and its memory is bounded.
+"""Tests that the key-value server raftkv rejects excessive requests with an error, and
+that its memory stays bounded.
 
     test_server_limits.py RAFTKV
 """
@@ -44,8 +45,8 @@ class TestLimits(Case):
         self.assertLess(server.peak_mib(), 150)
 
     def test_nothing_waits_for_ever(self):
-        """Neither a pipeline for a majority, nor the server for a client that never
-        reads. Both take five seconds, which they share here."""
+        """A pipeline without a majority times out, and so does a client that never reads.
+        Both take five seconds, so they share one test."""
         cluster = self.cluster(2)
         left, lost = cluster.servers
         lost.end()
@@ -79,7 +80,7 @@ class TestLimits(Case):
         self.assertEqual(server.entries().count(batch), 2)
 
     def flood(self, server, count, requests):
-        """Starts clients that send this and read nothing."""
+        """Starts `count` clients that send the bytes `requests` and never read."""
         for _ in range(count):
             client = self.enter(Client(server.port))
             with contextlib.suppress(ConnectionError):

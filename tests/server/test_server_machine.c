@@ -1,4 +1,5 @@
-/* raftkv's state machine: what its log makes of it, and what an image keeps. */
+/* Tests the state machine of the key-value server raftkv: applying log entries,
+ * each of which has a batch of commands, and saving and loading snapshots. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -27,6 +28,8 @@ static struct buffer batch(enum batch_kind command, struct slice first,
     return commands;
 }
 
+/* Applies the entry that opens session `name` and closes session `closed`, or
+ * none if that is 0. */
 static void open_session(struct machine *machine, uint64_t name,
                          uint64_t closed)
 {
@@ -35,7 +38,8 @@ static void open_session(struct machine *machine, uint64_t name,
     machine_apply(machine, name, &entry);
 }
 
-/* Applies a command, and compares its one answer. */
+/* Applies and frees a batch in session 1, and asserts that its only reply is
+ * `wanted`. */
 static void expect_reply(struct machine *machine, enum raft_verdict verdict,
                          uint64_t sequence, struct buffer commands,
                          const char *wanted)
@@ -64,7 +68,7 @@ static struct buffer increment_batch(const char *key)
     return batch(BATCH_ADD, text(key), (struct slice){0});
 }
 
-/* Returns the machine of another server, which gets a snapshot. */
+/* Returns a new machine that has loaded a snapshot of `machine`. */
 static struct machine copy_of(const struct machine *machine)
 {
     struct machine copy = {0};
@@ -125,6 +129,7 @@ Test(server_machine, takes_no_more_than_it_may_hold)
     machine_free(&machine);
 }
 
+/* Returns a batch in which a server asks to join the cluster. */
 static struct buffer join(const char *address, uint64_t identity, uint8_t flags)
 {
     uint8_t number[8];
@@ -135,6 +140,7 @@ static struct buffer join(const char *address, uint64_t identity, uint8_t flags)
     return commands;
 }
 
+/* Returns a batch that removes server `id`. */
 static struct buffer leave(uint64_t id)
 {
     uint8_t number[8];
@@ -172,6 +178,8 @@ Test(server_machine, gives_no_number_twice)
     machine_free(&copy);
 }
 
+/* Expects batch_is_known() to return `is_known` for the batch, and false
+ * without its last byte. Frees the batch. */
 static void expect_known(struct buffer commands, bool is_known)
 {
     struct slice batch = {commands.bytes, commands.size};
@@ -236,6 +244,7 @@ static void queue(struct buffer *transaction, enum batch_kind kind,
     buffer_free(&one);
 }
 
+/* Begins a batch with one transaction, to which queue() adds the commands. */
 static struct buffer transaction_of(uint32_t format, uint32_t n_commands)
 {
     struct buffer commands = {0};
@@ -290,7 +299,7 @@ Test(server_machine, applies_no_part_of_a_transaction_without_room)
     machine_free(&machine);
 }
 
-/* The list of one whose log ends early, or late, is no matter. */
+/* Recovery leaves server 3 as the only one, however many servers had joined. */
 Test(server_machine, knows_the_only_one_that_is_left)
 {
     for (uint64_t known = 0; known <= 5; known++) {

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Pipelines and transactions of raftkv: all answers come, in the order of the requests.
+"""Tests pipelines and transactions of the key-value server raftkv: each request is
+answered, and in order.
 
     test_server_pipelines.py RAFTKV
 """
@@ -78,7 +79,7 @@ class TestOneServer(SharedCase):
     program = RAFTKV
 
     def test_all_answers_come(self):
-        """That holds even if the requests alone exceed the system's buffers."""
+        """All answers arrive, even if the requests alone exceed the socket buffers."""
         with Client(self.server.port) as client:
             for size, count, key in ((100000, 100, "k"), (1000, 10000, "k"),
                                      (2000, 10000, "k" * 2000)):
