@@ -90,8 +90,6 @@ static bool is_crash_losing_writes(const struct sim_action *action)
     return action->kind == SIM_ACTION_CRASH && action->lost_us > 0;
 }
 
-/* A nemesis counts even if this seed has not enabled it, unless the reader has
- * skipped its action, as it does when it reads a validated text again. */
 bool sim_scenario_loses_writes(const struct sim_scenario *scenario)
 {
     bool any = false;
@@ -102,7 +100,8 @@ bool sim_scenario_loses_writes(const struct sim_scenario *scenario)
         any = any || is_crash_losing_writes(&scenario->faults[i].action);
     }
     for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
-        any = any || is_crash_losing_writes(&scenario->nemeses[i].action);
+        any = any || (scenario->nemeses[i].enabled &&
+                      is_crash_losing_writes(&scenario->nemeses[i].action));
     }
     return any;
 }

@@ -320,3 +320,20 @@ Test(swarms, draw_each_key_and_word_or_say_why_not)
     globfree(&files);
     free(survey);
 }
+
+Test(swarms, a_nemesis_that_the_seed_leaves_out_loses_no_writes)
+{
+    unsigned n_enabled = 0;
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct sim_scenario *scenario = harness_parse(
+            "{'description': 'x', 'duration': '1s', 'nemeses': [{'chance': "
+            "'50%', 'every': '1s', 'crash': 'a node', 'for': '1s', "
+            "'lost_writes': 'all'}]}",
+            seed);
+        cr_expect_eq(sim_scenario_loses_writes(scenario),
+                     scenario->nemeses[0].enabled);
+        n_enabled += scenario->nemeses[0].enabled;
+        sim_scenario_free(scenario);
+    }
+    cr_expect(n_enabled > 0 && n_enabled < 20);
+}
