@@ -146,7 +146,7 @@ static void mend_disk(struct sim_injector *injector, uint32_t node)
 {
     const struct sim_machine *machine = &injector->cluster->machines[node];
     mix_disk(injector, node);
-    sim_cluster_retire(injector->cluster, node);
+    sim_cluster_stop_if_disk_failed(injector->cluster, node);
     if (machine->node == NULL && machine->stopped &&
         !sim_disk_is_full(machine->disk) &&
         injector__latest(injector, SETS_DOWN, node) == NULL) {

@@ -120,8 +120,8 @@ uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
         sim_max(cluster->now_us, awaits_report ? host->state.report_us : 0));
 }
 
-bool host__saves(struct sim_cluster *cluster, uint32_t node,
-                 const struct sim_input *input)
+bool host__defer_snapshot(struct sim_cluster *cluster, uint32_t node,
+                          const struct sim_input *input)
 {
     const struct sim_machine *machine = &cluster->machines[node];
     struct sim_host *host = machine->host;
@@ -134,7 +134,7 @@ bool host__saves(struct sim_cluster *cluster, uint32_t node,
     if (end_us == cluster->now_us) {
         return false;
     }
-    host->state.saves = true;
+    host->state.is_saving = true;
     host->state.snapshot = *input;
     if (size > 0) {
         host->image = sim_grow(host->image, &host->image_capacity, size, 1);
@@ -180,12 +180,12 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
     }
 }
 
-bool host__keeps(struct sim_cluster *cluster, uint32_t node,
-                 const struct sim_event *event)
+bool host__defer_input(struct sim_cluster *cluster, uint32_t node,
+                       const struct sim_event *event)
 {
     struct sim_host *host = cluster->machines[node].host;
     struct sim_host_state *state = &host->state;
-    if (state->serves ||
+    if (state->is_serving ||
         (state->inbox_count == 0 && state->busy_until_us <= cluster->now_us)) {
         return false;
     }
@@ -217,9 +217,9 @@ static void serve_inbox(struct sim_cluster *cluster, uint32_t node)
     struct sim_host_state *state = &host->state;
     if (state->busy_until_us <= cluster->now_us) {
         struct sim_event event = take_from_inbox(host);
-        state->serves = true;
+        state->is_serving = true;
         sim_cluster_handle(cluster, &event);
-        state->serves = false;
+        state->is_serving = false;
     }
     if (state->inbox_count > 0) {
         plan(cluster, node, TASK_INBOX,
@@ -251,15 +251,15 @@ void host__event(struct sim_cluster *cluster, const struct sim_event *event)
     }
     switch ((enum task)(event->b % TASKS)) {
     case TASK_REPORT:
-        if (state->owes_report && !host__keeps(cluster, node, event)) {
+        if (state->owes_report && !host__defer_input(cluster, node, event)) {
             state->owes_report = false;
             state->reported_write_id = machine->durable_write_id;
             cluster__report_written(cluster, node);
         }
         break;
     case TASK_SNAPSHOT:
-        if (!host__keeps(cluster, node, event)) {
-            state->saves = false;
+        if (!host__defer_input(cluster, node, event)) {
+            state->is_saving = false;
             cluster__step(cluster, node, &state->snapshot);
         }
         break;

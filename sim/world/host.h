@@ -40,14 +40,14 @@ struct sim_host {
         uint64_t reported_write_id;
         bool owes_report;   /* later writes are not reported yet */
         uint64_t report_us; /* when that report is due */
-        bool saves;         /* `snapshot` is not handed in yet */
+        bool is_saving;     /* `snapshot` is not handed in yet */
         struct sim_input snapshot;
         uint64_t busy_until_us;    /* the state machine works until then */
         uint64_t stalled_until_us; /* the same, if that takes longer than from
                                       one heartbeat to the next */
         size_t inbox_first, inbox_count;
-        bool serves; /* an input from the inbox is being handled */
-    } state;         /* all zero while the machine is down */
+        bool is_serving; /* an input from the inbox is being handled */
+    } state;             /* all zero while the machine is down */
 };
 
 /* Returns a host, or NULL if the scenario never makes this one late. */
@@ -65,8 +65,8 @@ void host__event(struct sim_cluster *cluster, const struct sim_event *event);
 
 /* Returns whether the event, an input for the node, waits for the state
  * machine; it is handled again afterwards. */
-bool host__keeps(struct sim_cluster *cluster, uint32_t node,
-                 const struct sim_event *event);
+bool host__defer_input(struct sim_cluster *cluster, uint32_t node,
+                       const struct sim_event *event);
 
 /* Returns when the node's timer, which is due, fires: now, or later. */
 uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node);
@@ -82,8 +82,8 @@ uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
 
 /* Returns whether this SNAPSHOT is handed in later; the host then keeps a
  * copy. */
-bool host__saves(struct sim_cluster *cluster, uint32_t node,
-                 const struct sim_input *input);
+bool host__defer_snapshot(struct sim_cluster *cluster, uint32_t node,
+                          const struct sim_input *input);
 
 /* Keeps the state machine busy with an APPLY or a RESTORE. */
 void host__work(struct sim_cluster *cluster, uint32_t node,

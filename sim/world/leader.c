@@ -39,7 +39,7 @@ void cluster__find_leader(struct sim_cluster *cluster)
     look_at_leaders_members(cluster);
 }
 
-bool cluster__look_at_members(struct sim_cluster *cluster, uint32_t node)
+bool cluster__update_members(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_configuration members = cluster->initial;

@@ -146,8 +146,8 @@ bool cluster__end_kernel_step(struct sim_cluster *cluster,
 
 /* --- events --------------------------------------------------------------- */
 
-bool cluster__is_of_kernel(const struct sim_cluster *cluster,
-                           const struct sim_packet *packet)
+bool cluster__is_kernel_packet(const struct sim_cluster *cluster,
+                               const struct sim_packet *packet)
 {
     return world_of(cluster)->kernels != NULL && packet->from != SIM_NONE &&
            sim_kernel_is_packet(packet->bytes, packet->size);

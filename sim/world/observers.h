@@ -111,8 +111,8 @@ void observers__add_tips(const struct sim_cluster *cluster,
 
 /* Returns the part of the log `tip`, up to `index` at most, that the observers
  * can do without, or SIM_NO_TIP. */
-sim_tip observers__spare(const struct sim_cluster *cluster, sim_tip tip,
-                         uint64_t index, const struct sim_set *gone);
+sim_tip observers__reclaimable(const struct sim_cluster *cluster, sim_tip tip,
+                               uint64_t index, const struct sim_set *gone);
 
 /* Lets the observers forget all below `index`. `held` gets the configurations
  * that they still hold. */

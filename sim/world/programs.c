@@ -166,7 +166,7 @@ static void await_restart(struct sim_cluster *cluster, uint32_t node)
                          SIM_QUEUE_EXITED, node, machine->incarnation);
 }
 
-void cluster__look_for_exit(struct sim_cluster *cluster, uint32_t node)
+void cluster__handle_exit(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_program_end end = cluster->type->program->end(machine->node);
