@@ -22,8 +22,8 @@ sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "..", "tools"))
 from benchmark import callgrind  # noqa: E402
 
 SHORT, LONG = 1000, 20000
-MOST = 1.10
-PART = ["--skip-steps", "300", "--steps", "700"]
+MAX_RATIO = 1.10
+MEASURED_STEPS = ["--skip-steps", "300", "--steps", "700"]
 
 CUT = {"cut": {"from": 1, "to": 2}, "for": "1ms"}
 
@@ -46,7 +46,7 @@ def windows(n):
 
 
 # The keys of a scenario with so many steps, rules or windows.
-WAYS = {
+SCENARIO_KEYS = {
     "at": script(lambda i: {"at": f"{100 + 2 * i}ms"}),
     "after": script(lambda i: {"after": "2ms"}),
     "when": script(lambda i: {"when": {"committed": i + 2}}),
@@ -55,7 +55,7 @@ WAYS = {
 }
 
 
-def write(folder, way, steps):
+def write_scenario(folder, way, steps):
     path = os.path.join(folder, f"{way}-{steps}.json")
     scenario = {
         "description": f"{steps} steps",
@@ -63,7 +63,7 @@ def write(folder, way, steps):
         "duration": "1h",
         "workload": {"clients": 4, "rate": "200/s"},
         "expect": {"progress_within": "never"},
-        **WAYS[way](steps),
+        **SCENARIO_KEYS[way](steps),
     }
     with open(path, "w", encoding="utf-8") as file:
         json.dump(scenario, file)
@@ -76,22 +76,24 @@ def main():
         return 2
     with tempfile.TemporaryDirectory() as folder:
         commands = {
-            (way, steps): [sys.argv[1], write(folder, way, steps), *PART]
-            for way in WAYS
+            (way, steps): [
+                sys.argv[1], write_scenario(folder, way, steps), *MEASURED_STEPS
+            ]
+            for way in SCENARIO_KEYS
             for steps in (SHORT, LONG)
         }
         counted = callgrind.count_all(commands, os.cpu_count() or 1)
     good = True
-    for way in WAYS:
+    for way in SCENARIO_KEYS:
         short, long = (
             counted[way, steps].instructions / counted[way, steps].told["steps"]
             for steps in (SHORT, LONG)
         )
-        good = good and long <= MOST * short
+        good = good and long <= MAX_RATIO * short
         print(
             f'"{way}": {short:.0f} instructions a step under {SHORT:,} of them, '
             f"{long:.0f} under {LONG:,}: {long / short:.2f} times, "
-            f"at most {MOST:.2f}"
+            f"at most {MAX_RATIO:.2f}"
         )
     return 0 if good else 1
 

@@ -12,7 +12,7 @@ import tempfile
 
 RAFTSIM, SOURCE = sys.argv[1:3]
 del sys.argv[1:3]
-OWN = pathlib.Path(SOURCE, "tests", "histories")
+OWN_HISTORIES = pathlib.Path(SOURCE, "tests", "histories")
 
 
 def check(*arguments, text=None):
@@ -36,7 +36,7 @@ def check_all(texts, *options):
     return [json.loads(line) for line in out.splitlines()]
 
 
-def as_seen(operation):
+def without_unseen_result(operation):
     """Returns the operation without a result that its client never got."""
     result = "value" if operation["kind"] == "read" else "succeeded"
     return {name: value for name, value in operation.items()
@@ -45,7 +45,8 @@ def as_seen(operation):
 
 def lines(operations):
     """Returns the operations in JSON Lines."""
-    return "".join(json.dumps(as_seen(each)) + "\n" for each in operations)
+    return "".join(json.dumps(without_unseen_result(each)) + "\n"
+                   for each in operations)
 
 
 # --- all orders ---------------------------------------------------------------
@@ -95,7 +96,7 @@ def is_linearizable(operations, value=None):
 
 # --- histories ----------------------------------------------------------------
 
-def stored(operations, chance, values, first=None, ending=0.9):
+def add_correct_results(operations, chance, values, first=None, ending=0.9):
     """Gives the operations, which have a kind, a key and a start, the values and
     ends that a correct store would; the share `ending` of them end."""
     for each in operations:
@@ -128,7 +129,7 @@ def random_history(seed, kinds=None, first=None):
         time += chance.randrange(20)
         operations.append({"client": client, "key": chance.choice("xxxy"),
                            "kind": chance.choice(kinds), "start": time})
-    stored(operations, chance, iter(values), first)
+    add_correct_results(operations, chance, iter(values), first)
     results = [each for each in operations if each["kind"] in ("read", "cas")]
     if seed % 2 and results:
         wrong = chance.choice(results)

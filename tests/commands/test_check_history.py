@@ -22,19 +22,19 @@ import unittest
 
 sys.dont_write_bytecode = True
 from history_harness import (  # noqa: E402
-    OWN, RAFTSIM, SOURCE, check, check_all, has_order, is_linearizable, lines,
-    random_history, stored)
+    OWN_HISTORIES, RAFTSIM, SOURCE, check, check_all, has_order, is_linearizable, lines,
+    random_history, add_correct_results)
 
-SHARED = pathlib.Path(os.environ.get("HISTORIES", "none"))
-SEEDS = 1000
+EXTERNAL_HISTORIES = pathlib.Path(os.environ.get("HISTORIES", "none"))
+N_SEEDS = 1000
 
 
 class Verdicts(unittest.TestCase):
     """What is linearizable, and what is not."""
 
     def test_own_histories(self):
-        for path in sorted(OWN.glob("*.txt")):
-            for history in OWN.glob(path.stem + ".*"):
+        for path in sorted(OWN_HISTORIES.glob("*.txt")):
+            for history in OWN_HISTORIES.glob(path.stem + ".*"):
                 if history != path:
                     code, out = check(history)
                     expected = path.read_text()
@@ -42,18 +42,18 @@ class Verdicts(unittest.TestCase):
                     self.assertEqual(code, expected.startswith("not"))
 
     def test_histories_of_others(self):
-        if not SHARED.is_dir():
-            self.skipTest(f"{SHARED} is not there")
-        table = (SHARED / "expected.tsv").read_text().split("\n")[1:-1]
+        if not EXTERNAL_HISTORIES.is_dir():
+            self.skipTest(f"{EXTERNAL_HISTORIES} is not there")
+        table = (EXTERNAL_HISTORIES / "expected.tsv").read_text().split("\n")[1:-1]
         expected = dict(line.split("\t") for line in table)
-        _, out = check("--json", *(SHARED / name for name in expected))
+        _, out = check("--json", *(EXTERNAL_HISTORIES / name for name in expected))
         found = {pathlib.Path(each["history"]).name:
                  "yes" if each["linearizable"] else "no"
                  for each in map(json.loads, out.splitlines())}
         self.assertEqual(found, expected)
 
     def test_random_histories(self):
-        histories = [random_history(seed) for seed in range(SEEDS)]
+        histories = [random_history(seed) for seed in range(N_SEEDS)]
         expected = [is_linearizable(each) for each in histories]
         found = check_all([lines(each) for each in histories])
         self.assertEqual([each["linearizable"] for each in found], expected)
@@ -61,7 +61,7 @@ class Verdicts(unittest.TestCase):
                          for seed, verdict in enumerate(found)
                          if not verdict["linearizable"])
         self.assertGreater(n_reported, 20)
-        self.assertGreater(expected.count(False), SEEDS // 10)
+        self.assertGreater(expected.count(False), N_SEEDS // 10)
 
     def check_possible(self, seed, found):
         """Checks the values that the last operation is said to have been able to meet:
@@ -101,7 +101,7 @@ class Verdicts(unittest.TestCase):
                             expected)
 
     def test_the_hint_at_an_initial_value(self):
-        path = OWN / "initial-value.edn"
+        path = OWN_HISTORIES / "initial-value.edn"
         for value, code in ("0", 0), ("1", 1), ('"0"', 1), ("0 1", 2), ("[", 2):
             self.assertEqual(check("--initial-value", value, path)[0], code)
         self.assertIn("The register, at first 1:",
@@ -161,7 +161,7 @@ def long_history(seed, values, ending):
     chance = random.Random(seed)
     operations = [{"key": "x", "kind": chance.choice(["read", "write", "cas"]),
                    "start": 5 * i} for i in range(6000)]
-    return stored(operations, chance, values, ending=ending)
+    return add_correct_results(operations, chance, values, ending=ending)
 
 
 def one_by_one(start, *steps):
@@ -241,7 +241,7 @@ class Contradictions(unittest.TestCase):
     """The operations that are named contradict each other."""
 
     def test_of_recorded_histories(self):
-        histories = [random_history(seed) for seed in range(1, 4 * SEEDS, 2)]
+        histories = [random_history(seed) for seed in range(1, 4 * N_SEEDS, 2)]
         n_with_sources = 0
         for history, found in zip(histories, check_all(list(map(lines, histories)))):
             if found["linearizable"] is not False:

@@ -20,19 +20,19 @@ from pathlib import Path
 
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
 
-FAILS = {
+UNMET_EXPECTATION = {
     "description": "It asks for too much.",
     "duration": "300ms",
     "workload": {"clients": 0},
     "expect": {"commits_at_least": 1000},
 }
-VIOLATES = {
+SAFETY_VIOLATION = {
     "description": "A follower loses its disk.",
     "duration": "2s",
     "workload": {"rate": "20/s"},
     "faults": [{"at": "1s", "crash": "a follower", "lost_writes": "all", "for": "1ms"}],
 }
-DIES = {"description": "x", "faults": [{"at": "500ms", "crash": "leader"}]}
+LEADER_CRASH = {"description": "x", "faults": [{"at": "500ms", "crash": "leader"}]}
 
 # Every command that runs the node of a saved failure, here corpus/f.json.
 READERS = (
@@ -47,19 +47,19 @@ READERS = (
 HOSTILE = "\x1b[2J\x9b\u202e$(touch marker);`touch marker`/../../out\n::error::x\n"
 
 
-def strings(value, path=()):
+def string_paths(value, path=()):
     """Yields the places of the strings in a document; of a list, those of its first
     item."""
     if isinstance(value, str):
         yield path
     elif isinstance(value, dict):
         for key, item in value.items():
-            yield from strings(item, (*path, key))
+            yield from string_paths(item, (*path, key))
     elif isinstance(value, list) and value:
-        yield from strings(value[0], (*path, 0))
+        yield from string_paths(value[0], (*path, 0))
 
 
-def spoilt(document, path):
+def with_hostile_text(document, path):
     copy = json.loads(json.dumps(document))
     holder = copy
     for key in path[:-1]:
@@ -97,10 +97,10 @@ class Folder(unittest.TestCase):
         self.raftsim("run", "s.json", "--failures", "saved")
         return json.loads((self.work / "saved/s-1.json").read_text("utf-8"))
 
-    def names(self, node):
-        self.write("corpus/f.json", {**self.failure(FAILS), "node": node})
+    def save_failure_of(self, node):
+        self.write("corpus/f.json", {**self.failure(UNMET_EXPECTATION), "node": node})
 
-    def ran(self):
+    def has_run(self):
         marker = self.work / "marker"
         there = marker.exists()
         marker.unlink(missing_ok=True)
@@ -114,31 +114,31 @@ class Consent(Folder):
         script.chmod(0o755)
         nodes = "touch marker", "touch\tmarker", "./node", str(script), f"{NODES}/tick.so"
         for node in nodes:
-            self.names(node)
+            self.save_failure_of(node)
             for words in READERS:
                 with self.subTest(node=node, command=words[0]):
-                    code, said = self.raftsim(*words)
-                    self.assertFalse(self.ran())
-                    self.assertEqual(code, 2, said)
-                    self.assertIn(f"\n    {node.replace(chr(9), '?')}\n", said)
+                    code, output = self.raftsim(*words)
+                    self.assertFalse(self.has_run())
+                    self.assertEqual(code, 2, output)
+                    self.assertIn(f"\n    {node.replace(chr(9), '?')}\n", output)
 
     def test_the_line_to_type_works_and_is_remembered(self):
-        self.names("sh -c 'touch marker'")
+        self.save_failure_of("sh -c 'touch marker'")
         line = self.raftsim(*READERS[0])[1].splitlines()[-1]
         self.raftsim(*shlex.split(line)[1:])
-        self.assertTrue(self.ran())
+        self.assertTrue(self.has_run())
         for words in READERS[0], READERS[1], READERS[2], READERS[4]:
             self.raftsim(*words)
-            self.assertTrue(self.ran(), words)
+            self.assertTrue(self.has_run(), words)
         self.assertEqual(
             {path.name for path in self.work.iterdir()},
             {"corpus", "s.json", "saved"},
         )
-        self.names("sh -c 'touch marker; true'")
+        self.save_failure_of("sh -c 'touch marker; true'")
         self.assertEqual(self.raftsim(*READERS[0])[0], 2)
 
     def sweeps_and_replays(self, node):
-        self.write("s.json", FAILS)
+        self.write("s.json", UNMET_EXPECTATION)
         self.raftsim("sweep", "s.json", "--seeds", "1..1", "--node", node)
         return self.replays(self.work / "raftsim-failures/s-1.json")
 
@@ -170,11 +170,11 @@ class Consent(Folder):
         (self.top / "other/my_raft.py").write_text("open('marker', 'w')\n")
         for node in f"{sys.executable} -m my_raft", f"sh {script}":
             self.work = self.top / "work"
-            self.names(node)
+            self.save_failure_of(node)
             self.raftsim(*READERS[0], "--node", node)
             self.work = self.top / "other"
             self.assertEqual(self.raftsim("replay", "../work/corpus/f.json")[0], 2)
-            self.assertFalse(self.ran(), node)
+            self.assertFalse(self.has_run(), node)
 
     def test_it_is_remembered_without_a_home(self):
         del self.environment["HOME"]
@@ -187,11 +187,11 @@ class Consent(Folder):
 
     def test_an_installed_node_needs_no_consent(self):
         self.environment["RAFTSIM_NODES"] = NODES
-        self.names("tick")
+        self.save_failure_of("tick")
         self.assertTrue(self.replays("corpus/f.json"))
 
     def test_a_terminal_is_asked(self):
-        self.names("touch marker")
+        self.save_failure_of("touch marker")
         for answer, runs in (b"\n", False), (b"no\n", False), (b"y\n", True):
             ours, theirs = pty.openpty()
             os.write(ours, answer)
@@ -201,45 +201,45 @@ class Consent(Folder):
             while not shown.endswith(b"END"):
                 shown += os.read(ours, 4096)
             self.assertIn(b"touch marker", shown)
-            self.assertEqual(self.ran(), runs, answer)
+            self.assertEqual(self.has_run(), runs, answer)
             os.close(ours)
             os.close(theirs)
 
     def test_a_pipe_is_not_asked(self):
-        self.names("touch marker")
+        self.save_failure_of("touch marker")
         (self.work / "yes").write_text("y\n")
         with open(self.work / "yes", "rb") as yes:
             self.assertEqual(self.raftsim(*READERS[0], stdin=yes)[0], 2)
-        self.assertFalse(self.ran())
+        self.assertFalse(self.has_run())
 
 
 class Text(Folder):
     def stays_text(self, name, document, commands, skip=()):
-        for path in strings(document):
+        for path in string_paths(document):
             if path[0] in skip:
                 continue
-            self.write(name, spoilt(document, path))
+            self.write(name, with_hostile_text(document, path))
             for words in commands:
                 with self.subTest(field=path, command=words[0]):
-                    code, said = self.raftsim(*words)
-                    self.assertIn(code, (0, 1, 2, 3), said)
-                    self.assertNotRegex(said, "[\x1b\x9b\u202e]|(^|\n) *::error")
-                    self.assertNotRegex(said, r"To [^\n']*\$\(touch")
-                    self.assertFalse(self.ran())
+                    code, output = self.raftsim(*words)
+                    self.assertIn(code, (0, 1, 2, 3), output)
+                    self.assertNotRegex(output, "[\x1b\x9b\u202e]|(^|\n) *::error")
+                    self.assertNotRegex(output, r"To [^\n']*\$\(touch")
+                    self.assertFalse(self.has_run())
         self.assertEqual(len(list(self.top.iterdir())), 4)
 
     def test_each_field_of_a_saved_failure(self):
         commands = [*READERS[:2], READERS[4]]
-        failure = {**self.failure(VIOLATES), "node": "builtin"}
+        failure = {**self.failure(SAFETY_VIOLATION), "node": "builtin"}
         self.stays_text("corpus/f.json", failure, commands, ["scenario", "decisions"])
         only_head = {key: failure[key] for key in failure if key != "decisions"}
-        self.write("corpus/f.json", spoilt(only_head, ["file"]))
+        self.write("corpus/f.json", with_hostile_text(only_head, ["file"]))
         for words in READERS[2:4]:
             self.assertNotIn("\x1b", self.raftsim(*words)[1])
 
     def test_each_field_of_a_death(self):
         self.environment["STRANGE"] = "abort"
-        self.write("s.json", DIES)
+        self.write("s.json", LEADER_CRASH)
         node = ["--node", f"{NODES}/dies.so"]
         self.raftsim("sweep", "s.json", "--seeds", "1..1", *node)
         file = min((self.work / "raftsim-failures").iterdir())
@@ -247,7 +247,7 @@ class Text(Folder):
         self.stays_text("corpus/f.json", failure, READERS[:2], ["scenario"])
 
     def test_each_field_of_a_report(self):
-        self.write("corpus/f.json", self.failure(VIOLATES))
+        self.write("corpus/f.json", self.failure(SAFETY_VIOLATION))
         self.raftsim(
             "sweep", "s.json", "--seeds", "1..2", "--corpus", "corpus", "--json", "r.json"
         )
@@ -260,8 +260,8 @@ class Text(Folder):
 
     def test_each_field_of_a_scenario(self):
         commands = [[word, "s.json"] for word in ("check", "run", "explain")]
-        self.stays_text("s.json", VIOLATES, commands)
-        self.write("s.json", {**VIOLATES, HOSTILE: 1})
+        self.stays_text("s.json", SAFETY_VIOLATION, commands)
+        self.write("s.json", {**SAFETY_VIOLATION, HOSTILE: 1})
         self.assertNotIn("\x1b", self.raftsim("check", "s.json")[1])
 
 

@@ -22,11 +22,11 @@ from pathlib import Path
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
 TESTS = Path(__file__).resolve().parents[1]
 PROMPT = re.compile(r"\((Pdb|gdb)\) $")
-QUIET = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
+NO_CLIENTS = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
 
 # The leader's clock drifts by more than its lease allows.
 STALE_READ = {
-    **QUIET, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
+    **NO_CLIENTS, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
     "clocks": [{"nodes": 1, "rate": "-90%"}],
     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "60ms", "isolate": 1},
                {"at": "500ms", "propose": {"to": "leader", "key": "k", "value": "a"}},
@@ -42,14 +42,14 @@ def works_in(process, folder):
 
 
 class Session:
-    """The command on a terminal. `said` is what it printed up to the last prompt."""
+    """The command on a terminal. `output` is what it printed up to the last prompt."""
 
     def __init__(self, words, folder, environment):
         self.terminal, other = pty.openpty()
         self.process = subprocess.Popen(words, cwd=folder, env=environment, stdin=other,
                                         stdout=other, stderr=other)
         os.close(other)
-        self.said = self.read()
+        self.output = self.read()
 
     def read(self):
         text = ""
@@ -65,8 +65,8 @@ class Session:
 
     def type(self, line):
         os.write(self.terminal, line.encode() + b"\n")
-        self.said = self.read()
-        return self.said
+        self.output = self.read()
+        return self.output
 
     def close(self):
         self.process.kill()
@@ -101,8 +101,8 @@ class Folder(unittest.TestCase):
 
     def refused(self, *words):
         session = self.debug(*words)
-        self.assertEqual(session.process.wait(), 2, session.said)
-        return session.said
+        self.assertEqual(session.process.wait(), 2, session.output)
+        return session.output
 
 
 class LateVote(Folder):
@@ -113,11 +113,11 @@ class LateVote(Folder):
             source.replace("and self.voted_for in (None, candidate)", "")
         )
         (self.folder / "mine.py").write_text(self.raftsim("help", "example-node").stdout)
-        self.save("mine.py", nodes=2, duration="50ms", **QUIET,
+        self.save("mine.py", nodes=2, duration="50ms", **NO_CLIENTS,
                   faults=[{"at": "10ms", "expire_timer": [1, 2]}])
         report = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
         self.assertRegex(
-            self.debug().said,
+            self.debug().output,
             rf"shows in the guilty step, {report['first_breach']['step']}, but its code "
             r"runs in step (\d+).\nNode \d is stopped in step \1.\n",
         )
@@ -133,11 +133,11 @@ class Pdb(Folder):
         (self.folder / "threaded_raft.py").write_text(
             source.replace(guilty, f"{guilty}; assert voter == self.me")
         )
-        self.save(f"{sys.executable} threaded.py", duration="1s", **QUIET)
+        self.save(f"{sys.executable} threaded.py", duration="1s", **NO_CLIENTS)
 
     def test_it_stops_before_the_guilty_statement_and_leaves_the_run_as_it_was(self):
         pdb = self.debug()
-        self.assertRegex(pdb.said, r"is stopped in step \d+.\n> .*\)count_vote\(\)\n"
+        self.assertRegex(pdb.output, r"is stopped in step \d+.\n> .*\)count_vote\(\)\n"
                          r"-> self.votes.add\(voter\)")
         self.assertIn("\n1 False\n", pdb.type("print(len(self.votes), voter == self.me)"))
         self.assertEqual(re.findall(r"\)(\w+)\(\)$", pdb.type("where"), re.M),
@@ -151,7 +151,7 @@ class Pdb(Folder):
 
     def test_a_named_step_and_a_breakpoint_in_another_thread(self):
         pdb = self.debug("--step", "2")
-        self.assertRegex(pdb.said, r"Node 2 is stopped in step 2.\n> .*\)__init__\(\)")
+        self.assertRegex(pdb.output, r"Node 2 is stopped in step 2.\n> .*\)__init__\(\)")
         self.assertIn("threaded_raft.py", pdb.type("step"))
         pdb.type("break Raft.see_term")
         self.assertRegex(pdb.type("continue"),
@@ -195,8 +195,8 @@ class Gdb(Folder):
         self.save(f"{NODES}/dies.so", duration="1s",
                   faults=[{"at": "400ms", "crash": "leader"}])
         gdb = self.debug()
-        step = int(re.search(r"Running to step (\d+)", gdb.said)[1])
-        self.assertNotIn("SIGABRT", gdb.said)
+        step = int(re.search(r"Running to step (\d+)", gdb.output)[1])
+        self.assertNotIn("SIGABRT", gdb.output)
         gdb.type("break strange_step")
         self.assertIn("received signal SIGABRT", gdb.type("continue"))
         gdb = self.debug("--step", str(step - 1))
@@ -208,7 +208,7 @@ class Gdb(Folder):
         report = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
         step = (report["first_breach"] or report["violation"])["step"]
         gdb = self.debug()
-        self.assertIn(f"Running to step {step}.", gdb.said)
+        self.assertIn(f"Running to step {step}.", gdb.output)
         self.assertRegex(gdb.type("info symbol $pc"), r"\n(raft_)?step")
         self.assertIn("steps, as recorded:", gdb.type("continue"))
 
@@ -222,17 +222,17 @@ class NativeGdb(Folder):
         (self.folder / "n.json").write_text(json.dumps({
             "command": f"{NODES}/native/ends abort", "election_timeout_ms": [150, 300],
             "addresses": ["127.0.0.1:{7000+node}"], "client": {"protocol": "redis"}}))
-        self.save("n.json", duration="1s", **QUIET)
+        self.save("n.json", duration="1s", **NO_CLIENTS)
 
     def debug(self, *words):
         session = super().debug("--node", "n.json", *words)
-        if "ptrace: " in session.said:
+        if "ptrace: " in session.output:
             self.skipTest("gdb may not attach itself here")
         return session
 
     def test_it_stops_at_the_line_of_a_crash(self):
         gdb = self.debug()
-        self.assertRegex(gdb.said, r"in end \(\) at .*ends.c:\d+\n\d+\s+abort\(\);")
+        self.assertRegex(gdb.output, r"in end \(\) at .*ends.c:\d+\n\d+\s+abort\(\);")
         self.assertIn('"abort"', gdb.type("print how"))
         gdb.type("set confirm off")
         self.assertIn("as recorded", gdb.type("quit"))
@@ -242,7 +242,7 @@ class NativeGdb(Folder):
         report = json.loads(
             self.raftsim("explain", "f/s-1.json", "--node", "n.json", "--json").stdout)
         gdb = self.debug("--step", str(report["diagnosis"]["step"]))
-        self.assertIn("Node 2 is stopped", gdb.said)
+        self.assertIn("Node 2 is stopped", gdb.output)
         gdb.type("break end")
         self.assertRegex(gdb.type("continue"), r"Breakpoint 2, end \(\)")
         self.assertIn('is("null")', gdb.type("next"))

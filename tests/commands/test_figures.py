@@ -21,7 +21,7 @@ import zlib
 from pathlib import Path
 
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
-DIES = ["--node", f"{NODES}/dies.so"]
+DYING_NODE = ["--node", f"{NODES}/dies.so"]
 
 
 class Folder(unittest.TestCase):
@@ -95,38 +95,41 @@ class Deaths(Folder):
         files = "bad.json", "dies.json", "good.json"
         for how in "abort", "kill", "exit":
             with self.subTest(how=how):
-                said = self.raftsim("run", *files, *DIES, code=3, STRANGE=how)
-                self.assertRegex(said, r"s:\n  bad.json.*\n.*\n  dies.json.* ended")
-                self.assertTrue(said.splitlines()[-1].startswith(
-                    "1 of 3 scenarios as expected"), said)
-                lines = self.raftsim("run", *files, *DIES, "--json", code=3, STRANGE=how)
+                output = self.raftsim("run", *files, *DYING_NODE, code=3, STRANGE=how)
+                self.assertRegex(output, r"s:\n  bad.json.*\n.*\n  dies.json.* ended")
+                self.assertTrue(output.splitlines()[-1].startswith(
+                    "1 of 3 scenarios as expected"), output)
+                lines = self.raftsim("run", *files, *DYING_NODE, "--json", code=3,
+                                     STRANGE=how)
                 self.assertEqual(
                     [json.loads(line)["verdict"] for line in lines.splitlines()],
                     ["unexpected", "died", "as_expected"],
                 )
 
     def test_seeds_end_with_their_totals(self):
-        said = self.raftsim(
-            "run", "good.json", "bad.json", "dies.json", "--seeds", "1..5", *DIES,
+        output = self.raftsim(
+            "run", "good.json", "bad.json", "dies.json", "--seeds", "1..5", *DYING_NODE,
             code=3, STRANGE="abort",
         )
-        self.assertIn("1 of 3 runs as expected", said)
-        self.assertRegex(said, "To reproduce the first failure: .* run bad.json")
+        self.assertIn("1 of 3 runs as expected", output)
+        self.assertRegex(output, "To reproduce the first failure: .* run bad.json")
 
     def test_every_command_outlives_the_node(self):
-        self.raftsim("run", "dies.json", *DIES, "--failures=.", code=3, STRANGE="abort")
-        said = self.raftsim("replay", "dies-1.json", code=3, STRANGE="abort")
-        self.assertIn("STILL FAILING", said)
-        said = self.raftsim("explain", "dies.json", *DIES, code=3, STRANGE="abort")
-        step = int(re.search(r"node \d ended its process in step (\d+)", said)[1])
-        for words in ["dies-1.json"], ["dies.json", *DIES]:
+        self.raftsim("run", "dies.json", *DYING_NODE, "--failures=.", code=3,
+                     STRANGE="abort")
+        output = self.raftsim("replay", "dies-1.json", code=3, STRANGE="abort")
+        self.assertIn("STILL FAILING", output)
+        output = self.raftsim("explain", "dies.json", *DYING_NODE, code=3,
+                              STRANGE="abort")
+        step = int(re.search(r"node \d ended its process in step (\d+)", output)[1])
+        for words in ["dies-1.json"], ["dies.json", *DYING_NODE]:
             reported = self.page(*words, STRANGE="abort")["explanation"]
             self.assertIn(f"in step {step} ", reported["contract"])
             self.assertEqual(reported["run_steps"], step - 1)
 
     def test_a_signal_to_the_command_alone_ends_the_run_in_good_order(self):
         self.write("long.json", duration="1000h")
-        words = [RAFTSIM, "run", "long.json", *DIES, "--trace", "trace"]
+        words = [RAFTSIM, "run", "long.json", *DYING_NODE, "--trace", "trace"]
         with subprocess.Popen(words, cwd=self.folder, stdout=subprocess.PIPE) as run:
             trace = self.folder / "trace"
             while run.poll() is None and not (trace.exists() and trace.stat().st_size):

@@ -17,8 +17,8 @@ from pathlib import Path
 
 RAFTSIM, SOURCE = (Path(path).resolve() for path in sys.argv[1:3])
 
-GOOD = {"description": "x", "duration": "400ms"}
-FAILS = {**GOOD, "expect": {"elections_at_most": 0}}
+PASSING_SCENARIO = {"description": "x", "duration": "400ms"}
+FAILING_SCENARIO = {**PASSING_SCENARIO, "expect": {"elections_at_most": 0}}
 
 # Each command writes the file "f" again, and makes the file of that name.
 WRITERS = {
@@ -41,7 +41,7 @@ KINDS = {
     "hunt": "a table of 'raftsim hunt'",
 }
 READERS = ("check f", "merge f", "replay f")
-TAKERS = {
+ACCEPTING_COMMANDS = {
     "sweep": ["merge f f --json -"],
     "test": ["merge f --json -"],
     "measure": ["measure good.json --seeds 1..2 -j 1 --beside f --json -"],
@@ -50,7 +50,7 @@ TAKERS = {
 }
 
 
-def late(document):
+def with_marks_last(document):
     """Returns the document with its marks at the end, after much white space and after
     texts that look like the marks of another kind."""
     text = json.dumps(dict(reversed(document.items())))
@@ -64,7 +64,7 @@ LAYOUTS = {
     "compact": lambda document: json.dumps(document, separators=(",", ":")),
     "tabs": lambda document: "\n" + json.dumps(document, indent="\t"),
     "windows": lambda document: json.dumps(document, indent=4).replace("\n", "\r\n"),
-    "late": late,
+    "late": with_marks_last,
 }
 
 
@@ -74,8 +74,8 @@ class FileKinds(unittest.TestCase):
         cls.folder = Path(tempfile.mkdtemp())
         cls.addClassCleanup(shutil.rmtree, cls.folder)
         cls.file = cls.folder / "f"
-        (cls.folder / "good.json").write_text(json.dumps(GOOD))
-        (cls.folder / "fails.json").write_text(json.dumps(FAILS))
+        (cls.folder / "good.json").write_text(json.dumps(PASSING_SCENARIO))
+        (cls.folder / "fails.json").write_text(json.dumps(FAILING_SCENARIO))
         (cls.folder / "corpus").mkdir()
         (cls.folder / "corpus/f.json").symlink_to(cls.file)
         cls.texts = {}
@@ -119,14 +119,14 @@ class FileKinds(unittest.TestCase):
 
     def test_each_command_answers_as_it_does_for_the_original(self):
         for name, text in self.texts.items():
-            for command in (*READERS, *TAKERS.get(name, ())):
+            for command in (*READERS, *ACCEPTING_COMMANDS.get(name, ())):
                 if (name, command) == ("shrunk", "replay f"):
                     continue  # The message has the line on which the object begins.
                 self.file.write_text(text)
                 expected = self.answer(command)
                 if command == "check f" and name in KINDS:
                     self.assertIn(f"this is {KINDS[name]}, not", expected[1][0])
-                if command in TAKERS.get(name, ()):
+                if command in ACCEPTING_COMMANDS.get(name, ()):
                     self.assertNotEqual(expected[0], 2, expected)
                 for layout in self.layouts(name):
                     with self.subTest(file=name, layout=layout, command=command):
@@ -165,10 +165,10 @@ class FileKinds(unittest.TestCase):
     def test_a_report_may_be_larger_than_a_scenario(self):
         for name in "sweep", "test", "measure":
             self.file.write_text(self.texts[name])
-            expected = self.answer(TAKERS[name][0])
+            expected = self.answer(ACCEPTING_COMMANDS[name][0])
             large = {"a": "x" * (9 << 20), **json.loads(self.texts[name])}
             self.file.write_text(json.dumps(large))
-            self.assertEqual(self.answer(TAKERS[name][0]), expected)
+            self.assertEqual(self.answer(ACCEPTING_COMMANDS[name][0]), expected)
             self.assertNotEqual(self.raftsim(WRITERS[name])[0], 2)
 
 

@@ -16,7 +16,8 @@ import unittest
 
 sys.dont_write_bytecode = True
 from history_harness import (  # noqa: E402
-    as_seen, OWN, check, check_all, is_linearizable, lines, random_history)
+    without_unseen_result, OWN_HISTORIES, check, check_all, is_linearizable, lines,
+    random_history)
 
 # Values that all differ, each with the ways to write it in EDN and in JSON.
 VALUES = {
@@ -59,7 +60,7 @@ def in_lines(operations, chance):
     for each in operations:
         yield Line(as_map(True, **{
             name: spell(value) if name in ("value", "expected") else json.dumps(value)
-            for name, value in as_seen(each).items()}))
+            for name, value in without_unseen_result(each).items()}))
 
 
 def in_trace(operations, chance):
@@ -260,7 +261,7 @@ class Files(unittest.TestCase):
 
     def test_utf_16(self):
         for name in "appended.edn", "stale-read.jsonl", "with-analysis.log":
-            text = (OWN / name).read_text()
+            text = (OWN_HISTORIES / name).read_text()
             self.assertEqual(check("-", text=text.encode("utf-16")),
                              check("-", text=text))
 

@@ -97,7 +97,7 @@ def samples_of(records):
     }
 
 
-def ended(runs, weights):
+def ended_shares(runs, weights):
     """Returns the share of waits that ended until each length (Kaplan-Meier)."""
     waits = sorted((sample, weight) for run, weight in zip(runs, weights)
                    for sample in run)
@@ -112,14 +112,14 @@ def ended(runs, weights):
     return shares
 
 
-def interval(runs):
+def median_interval(runs):
     """Returns the first lengths that the sign test does not call too short, and too
     long."""
     runs = [run for run in runs if run]
     total = sum(map(len, runs))
     nudge = 1e-6
-    shares = ended(runs, [1] * len(runs))
-    nudged = [ended(runs, [1 + nudge * (i == k) for k in range(len(runs))])
+    shares = ended_shares(runs, [1] * len(runs))
+    nudged = [ended_shares(runs, [1 + nudge * (i == k) for k in range(len(runs))])
               for i in range(len(runs))]
     low = high = None
     for length, share in shares.items():
@@ -135,10 +135,10 @@ def interval(runs):
 
 def metrics(runs):
     """Returns the figures, with None where too few waits ended."""
-    shares = ended(runs, [1] * len(runs))
+    shares = ended_shares(runs, [1] * len(runs))
     found = {name: next((at for at, share in shares.items() if share >= p - 1e-9), None)
              for name, p in [("median", 0.5), ("p99", 0.99), ("worst", 1)]}
-    found["median_low"], found["median_high"] = interval(runs)
+    found["median_low"], found["median_high"] = median_interval(runs)
     return found
 
 

@@ -17,8 +17,8 @@ from pathlib import Path
 
 RAFTSIM, SOURCE = (Path(path).resolve() for path in sys.argv[1:3])
 
-GOOD = {"description": "x", "duration": "400ms"}
-FAILS = {**GOOD, "expect": {"elections_at_most": 0}}
+PASSING_SCENARIO = {"description": "x", "duration": "400ms"}
+FAILING_SCENARIO = {**PASSING_SCENARIO, "expect": {"elections_at_most": 0}}
 
 # Each command reads the file {}, which is of the kind beside it.
 READERS = {
@@ -65,15 +65,15 @@ class OddFiles(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = Path(tempfile.mkdtemp())
         cls.addClassCleanup(shutil.rmtree, cls.folder)
-        (cls.folder / "good.json").write_text(json.dumps(GOOD))
-        (cls.folder / "fails.json").write_text(json.dumps(FAILS))
+        (cls.folder / "good.json").write_text(json.dumps(PASSING_SCENARIO))
+        (cls.folder / "fails.json").write_text(json.dumps(FAILING_SCENARIO))
         cls.raftsim("sweep fails.json --seeds 1..1 -j 1 --failures saved --json sweep")
         cls.raftsim("test --runs 1 -j 1 --json test")
         cls.raftsim("measure good.json --seeds 1..1 -j 1 --json measure")
         shutil.copy(cls.folder / "saved/fails-1.json", cls.folder / "failure")
         history = (SOURCE / "tests/histories/stale-read.jsonl").read_text()
         documents = {
-            "scenario": GOOD,
+            "scenario": PASSING_SCENARIO,
             "history": json.loads(history.splitlines()[0]),
             # The kit gets as far as asking for the keys that are missing.
             "native": {"command": "./server", "addresses": ["127.0.0.1:{7000+node}"]},
@@ -150,7 +150,7 @@ class OddFiles(unittest.TestCase):
                 self.assertIn(f"huge.json: {limit}", text)
 
     def test_each_reader_of_scenarios_limits_their_values(self):
-        many = json.dumps({**GOOD, "faults": [0] * 200_000}).encode()
+        many = json.dumps({**PASSING_SCENARIO, "faults": [0] * 200_000}).encode()
         for name in "check", "run", "sweep --seeds 1..1", "explain", "shrink", "view":
             with self.subTest(command=name):
                 code, text = self.answer(name + " {}", many)
@@ -158,7 +158,8 @@ class OddFiles(unittest.TestCase):
                 self.assertEqual(text.count(f"f.json: {SCENARIO_TOO_LARGE}"), 1, text)
 
     def test_commas_in_a_string_are_not_values(self):
-        text = json.dumps({**GOOD, "description": '"' + "," * 200_001}).encode()
+        scenario = {**PASSING_SCENARIO, "description": '"' + "," * 200_001}
+        text = json.dumps(scenario).encode()
         self.assertEqual(self.answer("check {}", text)[0], 0)
 
 

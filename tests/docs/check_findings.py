@@ -38,7 +38,7 @@ WORDS = {
 }
 
 
-def used(scenario):
+def used_keys(scenario):
     raft = scenario.get("raft", {})
     yield from (k for k in raft if (k, raft[k]) != ("pre_vote", True))
     network = scenario.get("network", {})
@@ -68,7 +68,7 @@ def main():
         name = str(file.relative_to(FOLDER))
         scenario = json.loads(file.read_text("utf-8"))
         needs = scenario["description"].partition("Needs: ")[2]
-        words = [WORDS.get(key, f"the unknown {key}") for key in used(scenario)]
+        words = [WORDS.get(key, f"the unknown {key}") for key in used_keys(scenario)]
         for word in words + ["two voters"] * (scenario["nodes"] == 2):
             if not needs or word not in needs:
                 problems.add(f"{name}: the description does not name {word or 'it'}")

@@ -15,7 +15,7 @@ from pathlib import Path
 MAP = "sim/README.md"
 
 # The rest of the simulator does not depend on which Raft it runs.
-USERS = {
+ALLOWED_USERS = {
     "raft": ("sim/builtin", "tools/benchmark", "tools/server"),
     "sim/builtin": (
         "tools/benchmark",
@@ -104,7 +104,7 @@ def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
         if used not in layers:
             faults.append(f'{place}: write "{match[1]}" with its path from the top')
         elif user != used and (
-            layers[user] >= layers[used] or user not in USERS.get(used, (user,))
+            layers[user] >= layers[used] or user not in ALLOWED_USERS.get(used, (user,))
         ):
             faults.append(f"{place}: {user}/ may not use {used}/ ({match[1]})")
     return faults

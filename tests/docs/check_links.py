@@ -18,7 +18,7 @@ CODE = re.compile(r"(`+)(?!`).+?(?<!`)\1(?!`)", re.S)
 INLINE = re.compile(r"\]\(\s*<?([^)\s>]+)>?(?:\s+\"[^\"]*\")?\s*\)")
 REFERENCE = re.compile(r"^ {0,3}\[[^\]]+\]:\s*<?([^\s>]+)", re.M)
 HEADING = re.compile(r"^ {0,3}#{1,6}[ \t]+(.+?)[ \t]*#*[ \t]*$", re.M)
-GIVEN = re.compile(r"<a\s[^>]*?(?:id|name)=\"([^\"]+)\"")
+HTML_ANCHOR = re.compile(r"<a\s[^>]*?(?:id|name)=\"([^\"]+)\"")
 
 
 def links(text: str) -> Iterator[str]:
@@ -32,7 +32,7 @@ def anchors(text: str) -> set[str]:
     """Returns the anchors: a heading's words in lower case, without punctuation and with
     '-' for each space. A repeated name also gets its number."""
     text = prose(text)
-    found = set(GIVEN.findall(text))
+    found = set(HTML_ANCHOR.findall(text))
     seen: dict[str, int] = {}
     for heading in HEADING.findall(text):
         words = re.sub(r"!?\[([^\]]*)\]\([^)]*\)", r"\1", heading).lower()

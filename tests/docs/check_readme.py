@@ -92,7 +92,7 @@ def check_generated(file: Path, update: bool) -> tuple[int, int]:
     return count, 1
 
 
-def is_run(command: str, build: Path) -> bool:
+def is_runnable(command: str, build: Path) -> bool:
     begins = RUN.match(command)
     if begins is None or ("--start-from git" in command and not shutil.which("git")):
         return False
@@ -126,7 +126,7 @@ def cheaply(command: str) -> str:
     )
 
 
-def fails(command: str, tree: Path) -> str | None:
+def failure_of(command: str, tree: Path) -> str | None:
     """Returns what a command without output says if it fails."""
     done = run(command, tree)
     if done.returncode == 0 or re.search("^UNDECIDED: 1 run", done.stdout, re.M):
@@ -181,7 +181,7 @@ def check_command(
 ) -> str | None:
     """Returns what is wrong with an example, unless an update has mended it."""
     if not wanted:
-        return fails(command if page == TUTORIAL else cheaply(command), tree)
+        return failure_of(command if page == TUTORIAL else cheaply(command), tree)
     done = run(command, tree)
     got = done.stdout.rstrip("\n").split("\n")
     if matches(wanted, got):
@@ -216,7 +216,7 @@ def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
                     save(example, tree / example.file)
                 continue
             for command, wanted in commands(example):
-                if not is_run(command, build):
+                if not is_runnable(command, build):
                     break
                 count += 1
                 problem = check_command(page, command, wanted, tree, update)

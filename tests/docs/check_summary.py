@@ -25,7 +25,7 @@ RUNS = (
 )
 
 
-def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
+def printed_labels(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
     """Returns the labels of the figures, and the words around the properties."""
     summary = subprocess.run(
         [raftsim, "run", *arguments],
@@ -40,7 +40,7 @@ def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
     return {*labels, *re.findall(r"^    (\w+|\?) {2,}[A-Z]", properties, re.M)}
 
 
-def explained() -> set[str]:
+def explained_labels() -> set[str]:
     """Returns the labels in the first column of the table."""
     text = PAGE.read_text("utf-8")
     table = text.partition("| line | meaning |")[2].partition("\n\n")[0]
@@ -50,12 +50,14 @@ def explained() -> set[str]:
 
 def main() -> int:
     raftsim, tick = sys.argv[1:]
-    lines = printed(raftsim, "scenarios/leader-crash.json", "--node", tick, "--rules")
+    lines = printed_labels(
+        raftsim, "scenarios/leader-crash.json", "--node", tick, "--rules"
+    )
     for run in RUNS:
-        lines |= printed(raftsim, *run)
+        lines |= printed_labels(raftsim, *run)
     for seed in range(1, 6):  # not each has a backlog at its end
-        lines |= printed(raftsim, "-", "--seed", str(seed), scenario=OVERLOAD)
-    known = explained()
+        lines |= printed_labels(raftsim, "-", "--seed", str(seed), scenario=OVERLOAD)
+    known = explained_labels()
     for label in sorted(lines - known):
         print(f"{PAGE} does not explain the line '{label}'")
     for label in sorted(known - lines):

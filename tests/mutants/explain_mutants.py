@@ -36,7 +36,7 @@ SCENARIOS = [
 ]
 FOLDERS = [TOP / "scenarios", TOP / "tests/mutants"]
 SEEDS = "1..12000"  # the most seeds of each scenario
-ENOUGH = 95  # per cent
+MIN_PERCENT = 95  # per cent
 
 Step = dict[str, Any]
 
@@ -230,7 +230,7 @@ def main() -> int:
         options.output.write_text(text, encoding="utf-8")
     explanations = [explanation for row in rows for explanation in row.explanations]
     agree = sum(explanation.agrees for explanation in explanations)
-    return 0 if 100 * agree >= ENOUGH * len(explanations) > 0 else 1
+    return 0 if 100 * agree >= MIN_PERCENT * len(explanations) > 0 else 1
 
 
 if __name__ == "__main__":

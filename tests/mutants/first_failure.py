@@ -40,12 +40,12 @@ def build(raftsim, folder, arguments):
             for mutant in json.loads(done.stdout)["mutants"] if mutant["built"]}
 
 
-def ended_s():
+def ended_cpu_s():
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
 
 
-def running_s(process):
+def running_cpu_s(process):
     """Returns the processor time of a process and all below it."""
     top = Path("/proc", str(process))
     try:
@@ -54,12 +54,12 @@ def running_s(process):
                     for child in file.read_text().split()]
     except OSError:
         return 0
-    return sum(map(int, ticks)) / 100 + sum(map(running_s, children))
+    return sum(map(int, ticks)) / 100 + sum(map(running_cpu_s, children))
 
 
 def measure(raftsim, node, options, limit_s):
     """Returns words for the result, and the time to the failure, or infinity."""
-    before_s, seen_s = ended_s(), 0
+    before_s, seen_s = ended_cpu_s(), 0
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "report.json")
         test = subprocess.Popen(
@@ -71,12 +71,13 @@ def measure(raftsim, node, options, limit_s):
             try:
                 test.wait(0.25)
             except subprocess.TimeoutExpired:
-                seen_s = max(seen_s, running_s(test.pid))
+                seen_s = max(seen_s, running_cpu_s(test.pid))
         test.send_signal(signal.SIGINT)
         if test.wait() == 2 or not file.exists():
             return "refused", math.inf
         report = json.loads(file.read_text())
-    took_s = max(ended_s() - before_s, seen_s)  # nobody waits for a killed worker's nodes
+    # The nodes of a killed worker are not waited for, so ended_cpu_s() may lack them.
+    took_s = max(ended_cpu_s() - before_s, seen_s)
     failing = [finding["check"] for finding in report["findings"] if finding["fails"]]
     words = f"{(failing or ['not found'])[0]}, {report['runs']} runs, {took_s:.1f} s"
     return words, took_s if failing else math.inf

@@ -23,23 +23,23 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-MOST_STEPS = 300
-MOST_ACTIONS = 12
+MAX_STEPS = 300
+MAX_ACTIONS = 12
 
 PR_SET_CHILD_SUBREAPER = 36
 
 # The runs of `raftsim test` for each library.
-LIBRARIES = {"etcd": 1000, "libraft": 1000, "hashicorp": 300, "pysyncobj": 40}
+RUNS_BY_LIBRARY = {"etcd": 1000, "libraft": 1000, "hashicorp": 300, "pysyncobj": 40}
 
 # For a result that claims to need no seed; `shrink` has tried none of the last two.
-SEEDS = [1, 77777, 123456789]
+RECHECK_SEEDS = [1, 77777, 123456789]
 
 
 @dataclass
 class Row:
     name: str
     check: str
-    before: int
+    steps_before: int
     steps: int
     actions: int
     needs_seed: bool
@@ -47,7 +47,7 @@ class Row:
     problem: str
 
     def is_small(self):
-        return (self.steps <= MOST_STEPS and self.actions <= MOST_ACTIONS
+        return (self.steps <= MAX_STEPS and self.actions <= MAX_ACTIONS
                 and not self.problem)
 
 
@@ -59,7 +59,7 @@ def call(*words):
     return done.stdout
 
 
-def read(path):
+def read_json(path):
     return json.loads(path.read_text(encoding="utf-8"))
 
 
@@ -73,7 +73,7 @@ def save_failure(raftsim, scenario, seed, node, folder):
 
 def can_be_shrunk(path):
     """Returns whether the failure can be shrunk; a run that hangs cannot."""
-    failure = read(path)["failure"]
+    failure = read_json(path)["failure"]
     return failure["what"] not in ("died", "not_repeatable") or "SIG" in failure["kind"]
 
 
@@ -82,7 +82,7 @@ def failures_of_mutants(raftsim, options, folder):
     if not report.exists():
         call(raftsim, "hunt", "--draw", options.draw, "--seed", options.seed, "--runs",
              "30", "-j", "1", "--build", folder / "drawn", "--json", report)
-    for mutant in read(report)["mutants"]:
+    for mutant in read_json(report)["mutants"]:
         if mutant["result"] in ("found", "died"):
             words = shlex.split(mutant["command"])
             saved = folder / "failures" / mutant["name"]
@@ -96,8 +96,8 @@ def failures_of_mutants(raftsim, options, folder):
 def failures_of_library(raftsim, library, folder):
     saved = folder / "failures" / library
     if not saved.exists():
-        call(raftsim, "test", "--node", library, "--runs", LIBRARIES[library], "-j", "1",
-             "--no-shrink", "--failures", saved)
+        call(raftsim, "test", "--node", library, "--runs", RUNS_BY_LIBRARY[library],
+             "-j", "1", "--no-shrink", "--failures", saved)
     return [(f"{library} {path.stem}", path) for path in sorted(saved.glob("*.json"))]
 
 
@@ -112,20 +112,20 @@ def processor_seconds(pid):
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 
 
-def shrink(raftsim, path, node, small, limit):
+def shrink(raftsim, path, node, shrunk, limit_s):
     """Returns what `shrink` prints, and its processor time. That includes the programs of
     nodes, which outlive their parents and are then waited for here."""
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     began = children_seconds()
     with subprocess.Popen([raftsim, "shrink", path, "--node", node, "-j", "1", "--time",
-                           "1h", "-o", small], stderr=subprocess.PIPE, text=True) as run:
+                           "1h", "-o", shrunk], stderr=subprocess.PIPE, text=True) as run:
         while (ended := os.waitpid(-1, os.WNOHANG)[0]) != run.pid:
-            if children_seconds() - began + processor_seconds(run.pid) >= limit:
+            if children_seconds() - began + processor_seconds(run.pid) >= limit_s:
                 run.send_signal(signal.SIGINT)
                 break
             time.sleep(0 if ended else 0.05)
-        said = run.communicate()[1]
-    return said, children_seconds() - began
+        stderr = run.communicate()[1]
+    return stderr, children_seconds() - began
 
 
 def check_of(saved):
@@ -133,13 +133,13 @@ def check_of(saved):
     return failure.get("rule") or failure.get("check") or failure["what"]
 
 
-def problem_of(raftsim, saved, small):
+def problem_of(raftsim, saved, shrunk):
     """Returns what is wrong with a result, seen by running it."""
-    scenario = read(small)
-    for seed in [scenario["seed"]] if "seed" in scenario else SEEDS:
+    scenario = read_json(shrunk)
+    for seed in [scenario["seed"]] if "seed" in scenario else RECHECK_SEEDS:
         with tempfile.TemporaryDirectory() as folder:
-            path = save_failure(raftsim, small, seed, saved["node"], Path(folder))
-            again = path and read(path)
+            path = save_failure(raftsim, shrunk, seed, saved["node"], Path(folder))
+            again = path and read_json(path)
         if not again:
             return f"seed {seed} does not fail"
         if check_of(again) != check_of(saved):
@@ -149,17 +149,17 @@ def problem_of(raftsim, saved, small):
     return ""
 
 
-def measure(raftsim, name, path, folder, limit):
-    saved = read(path)
-    small = folder / f"{name}.json"
-    said, seconds = shrink(raftsim, path, saved["node"], small, limit)
-    sizes = re.search(r"from (\d+) steps? to (\d+).* and (\d+) action", said)
+def measure(raftsim, name, path, folder, limit_s):
+    saved = read_json(path)
+    shrunk = folder / f"{name}.json"
+    stderr, seconds = shrink(raftsim, path, saved["node"], shrunk, limit_s)
+    sizes = re.search(r"from (\d+) steps? to (\d+).* and (\d+) action", stderr)
     if sizes is None:
         steps = saved.get("steps", 0)
         return Row(name, check_of(saved), steps, steps, 0, True, seconds,
-                   said.strip().rpartition(": ")[2])
-    return Row(name, check_of(saved), *map(int, sizes.groups()), "seed" in read(small),
-               seconds, problem_of(raftsim, saved, small))
+                   stderr.strip().rpartition(": ")[2])
+    return Row(name, check_of(saved), *map(int, sizes.groups()),
+               "seed" in read_json(shrunk), seconds, problem_of(raftsim, saved, shrunk))
 
 
 def summary(title, rows):
@@ -167,7 +167,7 @@ def summary(title, rows):
         return statistics.median_low(getattr(row, field) for row in rows)
 
     return (f"| {title} | {len(rows)} | {sum(row.is_small() for row in rows)} | "
-            f"{sum(not row.needs_seed for row in rows)} | {median('before')} | "
+            f"{sum(not row.needs_seed for row in rows)} | {median('steps_before')} | "
             f"{median('steps')} | {median('actions')} | {median('seconds'):.1f} |")
 
 
@@ -188,8 +188,9 @@ def measure_all(options, folder):
                 continue
             row = measure(raftsim, name, path, folder, options.seconds)
             groups.setdefault(title, []).append(row)
-            print(f"| {name} | {row.check} | {row.before} | {row.steps} | {row.actions} "
-                  f"| {'needed' if row.needs_seed else 'any'} | {row.seconds:.1f} "
+            print(f"| {name} | {row.check} | {row.steps_before} | {row.steps} "
+                  f"| {row.actions} | {'needed' if row.needs_seed else 'any'} "
+                  f"| {row.seconds:.1f} "
                   f"| {row.problem or ('' if row.is_small() else 'large')} |", flush=True)
     return groups
 
@@ -200,7 +201,7 @@ def main():
     parser.add_argument("--draw", type=int, default=0, metavar="N",
                         help="so many mechanical mutants, of which about half fail")
     parser.add_argument("--seed", type=int, default=1, help="of the draw")
-    parser.add_argument("--library", nargs="+", default=[], choices=LIBRARIES)
+    parser.add_argument("--library", nargs="+", default=[], choices=RUNS_BY_LIBRARY)
     parser.add_argument("--only", default="", metavar="REGEX", help="of the names")
     parser.add_argument("--seconds", type=float, default=60)
     parser.add_argument("--share", type=int, default=90, metavar="PERCENT")
@@ -218,7 +219,8 @@ def main():
     print("\n| | failures | end small | need no seed | median steps | left | actions "
           "| seconds |\n|---|---:|---:|---:|---:|---:|---:|---:|")
     groups["all"] = rows
-    groups[f"all of over {MOST_STEPS} steps"] = [r for r in rows if r.before > MOST_STEPS]
+    groups[f"all of over {MAX_STEPS} steps"] = [
+        row for row in rows if row.steps_before > MAX_STEPS]
     print("\n".join(summary(title, group) for title, group in groups.items() if group))
     enough = 100 * sum(row.is_small() for row in rows) >= options.share * len(rows)
     return 0 if enough else 1
