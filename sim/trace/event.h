@@ -1,5 +1,5 @@
-/* Events outside the nodes, as data: faults and their consequences. Observers
- * read the fields, and only event.c writes them as text. */
+/* Events of the simulated world around the nodes, such as faults and their
+ * consequences, as structs. Only event.c formats them as text. */
 #ifndef SIM_TRACE_EVENT_H
 #define SIM_TRACE_EVENT_H
 
@@ -9,24 +9,24 @@
 
 /* The comments name the fields that each kind fills. */
 enum sim_world_event_kind {
-    /* It has `action`, `nodes`, `links`, and its own `number`. */
+    /* A fault begins: `action`, `nodes`, `links`, and its serial `number`. */
     SIM_WORLD_FAULT,
-    SIM_WORLD_FAULT_END, /* It has the same fields. */
+    SIM_WORLD_FAULT_END, /* It ends, with the same fields. */
     /* These events have one `node`. */
-    SIM_WORLD_CRASH,        /* It has `role`, `term` and what is unfinished. */
+    SIM_WORLD_CRASH,        /* It has `role`, `term` and `unfinished`. */
     SIM_WORLD_STOP,         /* It has `role` and `term`. */
     SIM_WORLD_STOP_PUT_OFF, /* The node transfers its leadership first. */
     SIM_WORLD_EXIT,         /* A program exits with the code `number`. */
     SIM_WORLD_RESTART,
-    SIM_WORLD_OTHER_SETTINGS, /* They apply after the node's restart. */
-    SIM_WORLD_NEW_VERSION,    /* The node is about to start with it. */
-    SIM_WORLD_SLOW_APPLY,     /* It takes `number` microseconds. */
-    SIM_WORLD_SLOW_RESTORE,   /* It takes `number` microseconds. */
+    SIM_WORLD_OTHER_SETTINGS, /* It has restarted with other options. */
+    SIM_WORLD_NEW_VERSION,    /* The node starts with an upgrade. */
+    SIM_WORLD_SLOW_APPLY,     /* Applying takes `number` microseconds. */
+    SIM_WORLD_SLOW_RESTORE,   /* Restoring takes `number` microseconds. */
     SIM_WORLD_PAUSE,
     SIM_WORLD_RESUME,
     SIM_WORLD_WRITE_FAILED,  /* `number` identifies the write. */
     SIM_WORLD_DOWN_BY_WRITE, /* A failed write took the node down. */
-    /* The node is left with `term` and `number` entries. */
+    /* Durable writes are lost; `term` and `number` entries are left. */
     SIM_WORLD_WRITES_LOST,
     SIM_WORLD_FILES, /* `text` says what has happened to the node's files. */
     SIM_WORLD_CLAIM, /* The node says that it leads `term`, which may be 0. */
@@ -34,26 +34,25 @@ enum sim_world_event_kind {
     SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
     SIM_WORLD_NOTHING_TO_CORRUPT,
     SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */
-    /* It has `record` and an entry's index in `number`, or a program's `text`.
-     */
+    /* Corruption stops it: `record` and the index `number`, or its `text`. */
     SIM_WORLD_START_REFUSED,
     SIM_WORLD_REQUEST_LOST,  /* The request came from a client. */
     SIM_WORLD_RESPONSE_LOST, /* The answer was for a client. */
     /* These events concern the whole run. */
-    /* It has `action`, and `text` is the request's outcome. */
+    /* The operator's request `action` has the outcome `text`. */
     SIM_WORLD_OPERATOR,
     SIM_WORLD_SCENARIO_END,   /* Everything heals. */
-    SIM_WORLD_LAST_REQUESTS,  /* The last requests begin. */
-    SIM_WORLD_LAST_REQUEST,   /* `text` names the request. */
+    SIM_WORLD_LAST_REQUESTS,  /* Each kind of request is tried once more. */
+    SIM_WORLD_LAST_REQUEST,   /* A client makes one; `text` names it. */
     SIM_WORLD_LIVENESS_CHECK, /* `text` says what `node` has to do. */
     SIM_WORLD_OVERLOAD,       /* `number` entries are not committed. */
-    SIM_WORLD_TEXT, /* A program that uses the library has given `text`. */
+    SIM_WORLD_TEXT, /* The simulator's caller has added the note `text`. */
 };
 
 struct sim_world_event {
     enum sim_world_event_kind kind;
     uint32_t node;
-    /* The step or nemesis that caused the event, or NULL. */
+    /* The cause: a scripted step or a nemesis (random fault), or NULL. */
     const struct sim_action *origin;
     /* The fault itself, which differs from `origin` if another step heals
      * it. */
@@ -65,7 +64,7 @@ struct sim_world_event {
     uint32_t n_nodes, n_links;
     bool hides_role; /* `role` and `term` are not known. */
     enum sim_role role;
-    /* Whether writes were unfinished. The next field is their outcome. */
+    /* Whether writes were in progress; `unfinished` says which survive. */
     bool has_unfinished;
     enum sim_unfinished unfinished;
     enum sim_record record;
@@ -78,9 +77,10 @@ struct sim_world_event {
 struct sim_world_event *
 sim_world_event_copy(const struct sim_world_event *event);
 
-/* Returns its node, its nodes, and both ends of its links. */
+/* Returns all nodes of the event: `node`, `nodes` and the ends of `links`. */
 struct sim_set sim_world_event_nodes(const struct sim_world_event *event);
 
+/* Returns whether `links` has the link from `from` to `to`. */
 bool sim_world_event_has_link(const struct sim_world_event *event,
                               uint32_t from, uint32_t to);
 
@@ -89,22 +89,21 @@ bool sim_world_event_has_link(const struct sim_world_event *event,
 void sim_world_event_describe(struct sim_text *text,
                               const struct sim_world_event *event);
 
-/* Appends the same, but only counts more than SIM_LISTED_LINKS links: "cut: (4
- * links, all to 3) (/faults/0)". */
+/* Appends that text, but with a count in place of more than SIM_LISTED_LINKS
+ * links: "cut: (4 links, all to 3) (/faults/0)". */
 #define SIM_LISTED_LINKS 2u
 void sim_world_event_summarize(struct sim_text *text,
                                const struct sim_world_event *event);
 
-/* Appends " (/faults/2)"; nothing for NULL. */
+/* Appends the origin's JSON path, as in " (/faults/2)"; nothing for NULL. */
 void sim_origin_describe(struct sim_text *text,
                          const struct sim_action *origin);
 
-/* Writes the event's line to the trace. It does not enter the hash. */
+/* Writes the event's line to the trace, without changing the run's hash. */
 void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event);
 
-/* Returns whether a step or a nemesis caused the line that a sink is being
- * given. */
+/* Returns whether the line being written to the trace's sink has an origin. */
 bool sim_trace_has_cause(const struct sim_trace *trace);
 
 #endif

@@ -1,4 +1,4 @@
-/* The first members, and what their disks hold before the first start. */
+/* Finds a new cluster's members, and fills the disks before the first start. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

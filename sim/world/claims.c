@@ -1,4 +1,5 @@
-/* Takes what nodes that hide their state say of themselves.
+/* Tracks the leader among nodes that hide their role but announce that they
+ * lead, and passes these claims to the checker.
  *
  * A claim to lead may come at any time after the election, and the node may
  * have been deposed meanwhile. That does not matter to Election Safety, which

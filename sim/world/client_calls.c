@@ -1,5 +1,5 @@
-/* Between clients and machines: requests and answers on their way, and when a
- * client is woken. */
+/* Carries requests and answers between simulated clients and machines, and
+ * schedules the clients' wake-ups. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 

@@ -11,7 +11,7 @@ struct sim_cluster;
 struct sim_crash {
     uint64_t time_us;
     uint32_t node;
-    char *files; /* Text on what the node's files lost, or NULL. */
+    char *files; /* What the node's files lost, in words, or NULL. */
 };
 
 /* The crashes are in the order of time. */

@@ -1,4 +1,4 @@
-/* Disks that lose what they had reported as durable. */
+/* Rolls a simulated disk back, so that it loses writes reported as durable. */
 #include <assert.h>
 
 #include "sim/base/memory.h"

@@ -1,5 +1,5 @@
-/* Notes why the calls of a service failed. A stall quotes that if the nodes
- * hide their commits, because nothing else can explain it. */
+/* Records why reads and writes through a node's own client API failed. If the
+ * nodes hide their commits, the report of a stall quotes these reasons. */
 #include <stdio.h>
 #include <string.h>
 

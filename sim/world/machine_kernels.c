@@ -1,5 +1,5 @@
-/* Connects the kernels (kernel.h) to the cluster: their packets, alarms and
- * syncs, and the steps that their events cause. */
+/* Connects the simulated kernels, which serve the system calls of nodes, to the
+ * cluster's network, event queue and disks. */
 #include "sim/world/cluster_internal.h"
 
 /* The id of a sync on the disk is its ticket plus this. */

@@ -1,5 +1,6 @@
-/* Finds the rule of /network/messages that covers a message, in a time that
- * does not grow with the number of rules. */
+/* Finds the rule that applies to a message, among those of the scenario's
+ * /network/messages, such as "delay the third vote request from 1 to 2". The
+ * time for that does not grow with the number of rules. */
 #ifndef SIM_MESSAGE_RULES_H
 #define SIM_MESSAGE_RULES_H
 

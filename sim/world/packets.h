@@ -17,14 +17,14 @@ struct sim_packet {
     size_t capacity;
     union {
         struct {                        /* between nodes: */
-            struct sim_message message; /* what it is about */
+            struct sim_message message; /* its kind, term and so on */
             uint64_t given_term;        /* the sender's term when it made it */
             uint64_t posted_us;         /* when it left */
-            uint32_t recorded;          /* its number for observers */
+            uint32_t recorded;          /* its number in the recorder */
         };
         struct { /* from a client: */
             enum sim_request_kind request;
-            uint64_t tag; /* the attempt */
+            uint64_t tag; /* identifies the client's attempt */
             uint64_t session,
                 sequence; /* the command's position in its session */
         };
@@ -46,8 +46,7 @@ uint32_t sim_packets_put(struct sim_packets *pool, uint32_t from, uint32_t to,
 uint32_t sim_packets_put_reply(struct sim_packets *pool, uint32_t from,
                                const struct sim_reply *reply);
 
-/* Returns the packet in a slot. It and its bytes are valid until that is
- * free. */
+/* Returns the packet in a slot. It is valid until its last copy is dropped. */
 struct sim_packet *sim_packets_get(struct sim_packets *pool, uint32_t slot);
 
 /* Returns the number of slots, used and free. */

@@ -1,5 +1,5 @@
-/* Begins the incarnations of nodes that are programs (sim/node/program.h), and
- * handles the data that they keep on their own. */
+/* Handles nodes that run as child processes (sim/node/program.h): their starts,
+ * failures and exits, and the data that they store on their own. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 #include "sim/world/store.h"

@@ -1,5 +1,5 @@
-/* The data that a program keeps on its disk: bytes by key, and the changes that
- * are not durable yet. Changes become durable in their order. */
+/* The simulated key-value storage of a node that runs as a child process, with
+ * the changes that are not durable yet. They become durable in their order. */
 #ifndef SIM_STORE_H
 #define SIM_STORE_H
 
@@ -12,21 +12,23 @@ struct sim_store;
 struct sim_store *sim_store_new(void);
 void sim_store_free(struct sim_store *store); /* may be NULL */
 
-/* Copies the changes. Their sync covers them and all before them. */
+/* Queues copies of the changes. If `changes->sync` is not 0, the sync with that
+ * number covers them and all earlier ones. */
 void sim_store_change(struct sim_store *store,
                       const struct sim_data_changes *changes);
 
-/* Makes durable what this sync covers; UINT64_MAX covers everything. */
+/* Makes the changes durable that sync number `sync` covers; UINT64_MAX: all. */
 void sim_store_sync(struct sim_store *store, uint64_t sync);
 
-/* Keeps none, all or a prefix of the changes that are not durable. */
+/* Keeps none, all or a random prefix of the changes that are not durable. */
 void sim_store_crash(struct sim_store *store, enum sim_unfinished unfinished,
                      struct sim_prng *prng);
 
-/* Returns how many bytes it has copied so far, which is what it costs. */
+/* Returns how many bytes the store has copied so far, as a measure of cost. */
 uint64_t sim_store_bytes_moved(const struct sim_store *store);
 
-/* Returns what is durable, sorted by key; it is valid until that changes. */
+/* Returns the durable items, sorted by key. They are valid until they
+ * change. */
 const struct sim_data *sim_store_read(const struct sim_store *store,
                                       size_t *count);
 
