@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Checks that a step costs the same in a long script as in a short one.
+"""Checks that the simulator's cost per step does not grow with the length of a scenario's
+script of faults.
 
     check_script.py MEASURE
 
@@ -21,23 +22,31 @@ sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "..", "tools"))
 # pylint: disable=wrong-import-position
 from benchmark import callgrind  # noqa: E402
 
+# The numbers of scripted faults, rules or windows in the two scenarios.
 SHORT, LONG = 1000, 20000
+# The limit on instructions per step in the long scenario, relative to the short one.
 MAX_RATIO = 1.10
+# The options of MEASURE that select the part of the run that is counted.
 MEASURED_STEPS = ["--skip-steps", "300", "--steps", "700"]
 
+# The fault that the scripts repeat.
 CUT = {"cut": {"from": 1, "to": 2}, "for": "1ms"}
 
 
 def script(begin):
+    """Returns a function that makes a script of n faults; begin(i) gives the trigger of
+    fault i."""
     return lambda n: {"faults": [{**begin(i), **CUT} for i in range(n)]}
 
 
 def rules(n):
+    """Returns the scenario's keys for n rules that each delay one message."""
     messages = [{"number": 2 * i + 1, "delay": "1ms"} for i in range(n)]
     return {"network": {"messages": messages}}
 
 
 def windows(n):
+    """Returns the scenario's keys for n time windows, each with an expectation."""
     during = [
         {"from": f"{5 * i}ms", "until": f"{5 * i + 5}ms", "answered_within": "9s"}
         for i in range(n)
@@ -45,7 +54,7 @@ def windows(n):
     return {"expect": {"progress_within": "never", "during": during}}
 
 
-# The keys of a scenario with so many steps, rules or windows.
+# For each kind of list, a function that returns a scenario's keys with n items.
 SCENARIO_KEYS = {
     "at": script(lambda i: {"at": f"{100 + 2 * i}ms"}),
     "after": script(lambda i: {"after": "2ms"}),
@@ -56,6 +65,7 @@ SCENARIO_KEYS = {
 
 
 def write_scenario(folder, way, steps):
+    """Writes a scenario with `steps` items of the kind `way`, and returns its path."""
     path = os.path.join(folder, f"{way}-{steps}.json")
     scenario = {
         "description": f"{steps} steps",

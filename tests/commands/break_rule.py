@@ -1,4 +1,5 @@
-"""Breaks a safety rule in the template, by a change of one line.
+"""Breaks a safety rule of Raft in the template, which is raftsim's minimal Raft in
+Python, by a change of one line. Tests use it to see that raftsim names that rule.
 
   break_rule.py RULE   prints the changed template
   break_rule.py cases  prints the rules that have such a change
@@ -10,7 +11,7 @@ from pathlib import Path
 
 TEMPLATE = Path(__file__).resolve().parents[2] / "tools/nodes/template.py"
 
-# For each rule: a part of one line, and what takes its place.
+# For each rule's name: a text of the template, and the faulty text that replaces it.
 CASES = {
     "commit_within_request": ('min(m["commit"], match)',
                               'min(m["commit"], len(self.log))'),
@@ -46,7 +47,8 @@ CASES = {
                         ' and m["granted"]'),
 }
 
-# Why the template cannot break the other rules, or cannot do harm by that.
+# The rules without a case, by the reason why the template cannot break them, or cannot do
+# harm by that.
 REASONS = {
     "It does not show its commit index.": ["commit_never_falls", "applies_committed"],
     "raftsim stores its log, as its answers show it, before anything is applied.": [

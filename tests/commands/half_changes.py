@@ -1,9 +1,9 @@
-"""Three nodes that follow a script, in which node 1 shows half of a change.
+"""A scripted fake Raft of three nodes, in which node 1 shows a half-updated state.
 
   half_changes.py CASE [at-rest]
 
 Node 1 leads term 1, and keeps a stale entry 2. Node 2 leads term 2, and commits three
-entries. Node 1 says that the half is unfinished, unless it is `at-rest`.
+entries. Node 1 marks the half-updated state as unfinished, unless `at-rest` is given.
 """
 
 import json
@@ -18,7 +18,7 @@ OLD_REQUEST = {"to": 3, "kind": "vote_request", "term": 1, "last_term": 0,
 HEARTBEAT = {"to": 3, "kind": "append_request", "term": 2, "prev_index": 2,
              "prev_term": 1, "commit": 1, "entries": []}
 
-# What node 1 answers at the ticks from 12 on.
+# For each CASE, node 1's answers to its timer from tick 12 on. HALF marks a partial one.
 CASES = {
     "commit": [DEPOSED, HALF | {"commit": 2}, {"truncate": 2, "append": [NEW, NEW]}],
     "applies-stale": [DEPOSED, HALF | {"commit": 2, "apply": [{"index": 1},

@@ -1,5 +1,7 @@
-"""Helpers for the tests of `raftsim check-history`: they run it, make histories, and
-judge them without it. They take RAFTSIM and SOURCE from the command line."""
+"""Helpers for the tests of `raftsim check-history`, the linearizability checker. They run
+it, generate histories of client operations, and check these by brute force. Importing
+this module removes RAFTSIM (the command) and SOURCE (the top of the source tree) from the
+command line."""
 
 import functools
 import json
@@ -12,11 +14,13 @@ import tempfile
 
 RAFTSIM, SOURCE = sys.argv[1:3]
 del sys.argv[1:3]
+# The folder of the project's sample histories.
 OWN_HISTORIES = pathlib.Path(SOURCE, "tests", "histories")
 
 
 def check(*arguments, text=None):
-    """Returns the exit code and what was printed."""
+    """Runs `raftsim check-history` with `text` as its input, and returns the exit code
+    and the standard output."""
     if isinstance(text, str):
         text = text.encode()
     done = subprocess.run([RAFTSIM, "check-history", *map(str, arguments)],
@@ -26,7 +30,7 @@ def check(*arguments, text=None):
 
 
 def check_all(texts, *options):
-    """Returns the JSON for each of the texts, from one run."""
+    """Checks each text as a history file, in one run, and returns the JSON verdicts."""
     with tempfile.TemporaryDirectory() as folder:
         files = [pathlib.Path(folder, str(i)) for i in range(len(texts))]
         for file, text in zip(files, texts):
@@ -52,7 +56,8 @@ def lines(operations):
 # --- all orders ---------------------------------------------------------------
 
 def effect(operation, value):
-    """Returns the value after the operation, in a list; empty if its result is wrong."""
+    """Applies the operation to a key that holds `value`. Returns a list with the new
+    value, or an empty list if the operation's result is impossible."""
     ended = "end" in operation
     if operation["kind"] == "read":
         return [value] if not ended or operation["value"] == value else []
@@ -67,8 +72,8 @@ def effect(operation, value):
 
 
 def has_order(operations, value=None):
-    """Returns whether the operations, all of one key, can have happened one by one. One
-    without an end need not happen, nor one that is "optional"."""
+    """Returns whether the operations, all on one key that starts as `value`, are
+    linearizable. An operation without an end, or an "optional" one, may be left out."""
     ends = [each.get("end", math.inf) for each in operations]
     must = {i for i, each in enumerate(operations)
             if "end" in each and not each.get("optional")}
@@ -90,6 +95,8 @@ def has_order(operations, value=None):
 
 
 def is_linearizable(operations, value=None):
+    """Returns whether the operations on each key are linearizable; keys start as
+    `value`."""
     return all(has_order([each for each in operations if each["key"] == key], value)
                for key in {each["key"] for each in operations})
 
@@ -97,8 +104,10 @@ def is_linearizable(operations, value=None):
 # --- histories ----------------------------------------------------------------
 
 def add_correct_results(operations, chance, values, first=None, ending=0.9):
-    """Gives the operations, which have a kind, a key and a start, the values and
-    ends that a correct store would; the share `ending` of them end."""
+    """Adds the values and end times of a correct store to operations that have a kind, a
+    key and a start, and returns them. `chance` is a random.Random, `values` yields the
+    values to write, `first` is the initial value of each key, and `ending` is the
+    probability that an operation ends."""
     for each in operations:
         each["at"] = each["start"] + chance.randrange(30)
     store = {}
@@ -116,7 +125,8 @@ def add_correct_results(operations, chance, values, first=None, ending=0.9):
 
 
 def random_history(seed, kinds=None, first=None):
-    """Returns operations of a correct store; with an odd seed, one result is changed."""
+    """Returns eight random operations on a correct store whose keys start as `first`.
+    With an odd seed, one result is then changed at random."""
     chance = random.Random(seed)
     if seed % 3:
         values = chance.choices("abc", k=8)

@@ -25,12 +25,14 @@ from history_harness import (  # noqa: E402
     OWN_HISTORIES, RAFTSIM, SOURCE, check, check_all, has_order, is_linearizable, lines,
     random_history, add_correct_results)
 
+# A folder of histories from other projects, with their verdicts in expected.tsv.
 EXTERNAL_HISTORIES = pathlib.Path(os.environ.get("HISTORIES", "none"))
+# The number of random histories that are compared with the brute-force search.
 N_SEEDS = 1000
 
 
 class Verdicts(unittest.TestCase):
-    """What is linearizable, and what is not."""
+    """Tests that the command says correctly whether a history is linearizable."""
 
     def test_own_histories(self):
         for path in sorted(OWN_HISTORIES.glob("*.txt")):
@@ -64,9 +66,9 @@ class Verdicts(unittest.TestCase):
         self.assertGreater(expected.count(False), N_SEEDS // 10)
 
     def check_possible(self, seed, found):
-        """Checks the values that the last operation is said to have been able to meet:
-        they lack the one that it returned, and include all with which there is an
-        order."""
+        """Checks the values that the message says the key could have had at the last
+        operation. They must include each value that allows an order, and not the one that
+        was read. Returns False if the message lists none."""
         reported = found["message"].partition("could only be ")[2]
         if not reported:
             return False
@@ -157,7 +159,8 @@ class Verdicts(unittest.TestCase):
 
 
 def long_history(seed, values, ending):
-    """Returns correct operations on one key, about six at once."""
+    """Returns 6,000 linearizable operations on one key, about six at a time. `values`
+    yields the values to write, and `ending` is the probability that an operation ends."""
     chance = random.Random(seed)
     operations = [{"key": "x", "kind": chance.choice(["read", "write", "cas"]),
                    "start": 5 * i} for i in range(6000)]
@@ -165,6 +168,8 @@ def long_history(seed, values, ending):
 
 
 def one_by_one(start, *steps):
+    """Returns operations that do not overlap, from (kind, value) pairs, from time `start`
+    on."""
     return [{"key": "x", "kind": kind, "value": value,
              "start": start + 2 * i, "end": start + 2 * i + 1}
             for i, (kind, value) in enumerate(steps)]
@@ -215,11 +220,11 @@ class LongHistories(unittest.TestCase):
 
 
 def contradict(named, others, firsts, last=math.inf):
-    """Returns whether the named operations have no order, from any of the first values,
-    even if each of the others is done at any time at all, or never. Only a write that
-    ended before a named write of its value keeps its time, and what begins after `last`.
-    A compare-and-set that failed could be explained by any write: then all keep their
-    times."""
+    """Returns whether the operations `named` in a report cannot be linearized from any
+    initial value in `firsts`, even if each of the `others` may take effect at any time,
+    or never. Others that start after the time `last` are left out. A write that ended
+    before a named write of its value keeps its time. If a named compare-and-set failed,
+    all keep their times, because any write could explain it."""
     are_free = all(each.get("succeeded", True) or "end" not in each for each in named)
     loose = []
     for other in others:
@@ -238,7 +243,7 @@ def contradict(named, others, firsts, last=math.inf):
 
 
 class Contradictions(unittest.TestCase):
-    """The operations that are named contradict each other."""
+    """Tests that the operations in a report really contradict each other."""
 
     def test_of_recorded_histories(self):
         histories = [random_history(seed) for seed in range(1, 4 * N_SEEDS, 2)]

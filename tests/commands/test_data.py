@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""A file is data: nothing in it runs unasked, and what it says stays text.
+"""Tests that raftsim treats its input files as untrusted data. It does not run a command
+that a saved failure names without the user's consent, and no string of a file reaches the
+terminal or a shell as control characters or code.
 
     test_data.py RAFTSIM NODES
 
@@ -20,6 +22,8 @@ from pathlib import Path
 
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
 
+# Three scenarios. The first two fail; the third makes the adapter dies.so end its
+# process.
 UNMET_EXPECTATION = {
     "description": "It asks for too much.",
     "duration": "300ms",
@@ -43,13 +47,14 @@ READERS = (
     ["sweep", "first-election", "--seeds", "1..1", "--corpus", "corpus"],
 )
 
-# It would clear a terminal, start a command, leave the folder, and speak to GitHub.
+# A string that would clear a terminal, run a command, leave the folder and issue a
+# command to GitHub Actions, if raftsim passed it on unescaped.
 HOSTILE = "\x1b[2J\x9b\u202e$(touch marker);`touch marker`/../../out\n::error::x\n"
 
 
 def string_paths(value, path=()):
-    """Yields the places of the strings in a document; of a list, those of its first
-    item."""
+    """Yields the path of each string in a JSON document. In a list, it looks only at the
+    first item."""
     if isinstance(value, str):
         yield path
     elif isinstance(value, dict):
@@ -60,6 +65,7 @@ def string_paths(value, path=()):
 
 
 def with_hostile_text(document, path):
+    """Returns a copy of the document with HOSTILE appended to the string at `path`."""
     copy = json.loads(json.dumps(document))
     holder = copy
     for key in path[:-1]:
@@ -69,6 +75,8 @@ def with_hostile_text(document, path):
 
 
 class Folder(unittest.TestCase):
+    """A base class that runs raftsim in temporary working and home folders."""
+
     def setUp(self):
         self.top = Path(tempfile.mkdtemp()).resolve()
         self.addCleanup(shutil.rmtree, self.top)
@@ -93,14 +101,18 @@ class Folder(unittest.TestCase):
         (self.work / name).write_text(json.dumps(document), "utf-8")
 
     def failure(self, scenario):
+        """Runs a failing scenario, and returns the JSON of its saved failure."""
         self.write("s.json", scenario)
         self.raftsim("run", "s.json", "--failures", "saved")
         return json.loads((self.work / "saved/s-1.json").read_text("utf-8"))
 
     def save_failure_of(self, node):
+        """Writes corpus/f.json, a saved failure that names `node` as the Raft to run."""
         self.write("corpus/f.json", {**self.failure(UNMET_EXPECTATION), "node": node})
 
     def has_run(self):
+        """Returns whether a planted command has created its marker file, and removes
+        that."""
         marker = self.work / "marker"
         there = marker.exists()
         marker.unlink(missing_ok=True)
@@ -108,6 +120,8 @@ class Folder(unittest.TestCase):
 
 
 class Consent(Folder):
+    """Tests that the node of a saved failure runs only after the user has allowed it."""
+
     def test_no_command_runs_a_node_unasked(self):
         script = self.work / "node"
         script.write_text("#!/bin/sh\ntouch marker\n")
@@ -138,11 +152,15 @@ class Consent(Folder):
         self.assertEqual(self.raftsim(*READERS[0])[0], 2)
 
     def sweeps_and_replays(self, node):
+        """Saves a failure with this --node, and returns whether it replays without the
+        option."""
         self.write("s.json", UNMET_EXPECTATION)
         self.raftsim("sweep", "s.json", "--seeds", "1..1", "--node", node)
         return self.replays(self.work / "raftsim-failures/s-1.json")
 
     def replays(self, file):
+        """Returns whether `raftsim replay` runs the saved failure, and does not refuse
+        it."""
         return "STILL FAILING" in self.raftsim("replay", str(file))[1]
 
     def test_a_relative_path_counts_in_its_folder_alone(self):
@@ -214,7 +232,11 @@ class Consent(Folder):
 
 
 class Text(Folder):
+    """Tests that hostile strings in files are only ever printed as harmless text."""
+
     def stays_text(self, name, document, commands, skip=()):
+        """Puts HOSTILE into each string of the document in turn, except under the keys in
+        `skip`, saves that as `name`, and checks the output of each command."""
         for path in string_paths(document):
             if path[0] in skip:
                 continue

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""'raftsim replay --debug', as a user at a terminal meets it.
+"""Tests 'raftsim replay --debug', which replays a saved failure and stops in pdb or gdb
+at the step that is to blame. The tests drive it through a pseudo-terminal.
 
     test_debug.py RAFTSIM NODES
 
@@ -22,9 +23,10 @@ from pathlib import Path
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
 TESTS = Path(__file__).resolve().parents[1]
 PROMPT = re.compile(r"\((Pdb|gdb)\) $")
+# The scenario keys for a run without clients and without a check of progress.
 NO_CLIENTS = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
 
-# The leader's clock drifts by more than its lease allows.
+# A scenario with a stale read: the leader's clock drifts by more than its lease allows.
 STALE_READ = {
     **NO_CLIENTS, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
     "clocks": [{"nodes": 1, "rate": "-90%"}],
@@ -35,6 +37,7 @@ STALE_READ = {
 
 
 def works_in(process, folder):
+    """Returns whether the process with this id has `folder` as its working directory."""
     try:
         return os.path.samefile(f"/proc/{process}/cwd", folder)
     except OSError:
@@ -42,7 +45,8 @@ def works_in(process, folder):
 
 
 class Session:
-    """The command on a terminal. `output` is what it printed up to the last prompt."""
+    """A command that runs on a pseudo-terminal. `output` is what it printed between the
+    last input and the next prompt."""
 
     def __init__(self, words, folder, environment):
         self.terminal, other = pty.openpty()
@@ -64,6 +68,7 @@ class Session:
         return text
 
     def type(self, line):
+        """Enters a line, and returns the output up to the next prompt."""
         os.write(self.terminal, line.encode() + b"\n")
         self.output = self.read()
         return self.output
@@ -75,6 +80,8 @@ class Session:
 
 
 class Folder(unittest.TestCase):
+    """A base class that saves and debugs failures in a temporary folder."""
+
     def setUp(self):
         self.folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder)
@@ -100,12 +107,15 @@ class Folder(unittest.TestCase):
         return session
 
     def refused(self, *words):
+        """Asserts that --debug exits with 2 for these options, and returns its output."""
         session = self.debug(*words)
         self.assertEqual(session.process.wait(), 2, session.output)
         return session.output
 
 
 class LateVote(Folder):
+    """Tests a double vote that shows only in a later step than the code that casts it."""
+
     def test_it_says_why_it_stops_before_the_step_that_explain_names(self):
         """The second vote shows only when its thread has waited for an fsync."""
         source = self.raftsim("help", "example").stdout
@@ -124,6 +134,8 @@ class LateVote(Folder):
 
 
 class Pdb(Folder):
+    """Tests debugging a Raft in Python with pdb."""
+
     def setUp(self):
         """The Raft crashes at another node's first vote, in a line that ran before."""
         super().setUp()
@@ -184,6 +196,8 @@ class Pdb(Folder):
 
 @unittest.skipIf(shutil.which("gdb") is None, "there is no gdb")
 class Gdb(Folder):
+    """Tests debugging a Raft that runs inside raftsim's process with gdb."""
+
     def debug(self, *words):
         # LeakSanitizer cannot run in a process that is being traced.
         options = os.environ.get("ASAN_OPTIONS", "")
@@ -216,6 +230,8 @@ class Gdb(Folder):
 @unittest.skipIf(shutil.which("gdb") is None or not Path(NODES, "native/ends").exists(),
                  "there is no gdb, or no native kit")
 class NativeGdb(Folder):
+    """Tests debugging a native server, which runs as a process of its own, with gdb."""
+
     def setUp(self):
         """Node 2 aborts."""
         super().setUp()
@@ -253,6 +269,8 @@ class NativeGdb(Folder):
 
 
 class Refusals(Folder):
+    """Tests the errors for runs that cannot be debugged."""
+
     def test_each_says_what_is_missing(self):
         self.save("builtin", duration="1s", expect={"commits_at_least": 9999})
         self.assertIn("no single step is to blame", self.refused())

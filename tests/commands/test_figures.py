@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Figures and exit codes are right when a run does not end well.
+"""Tests the numbers and exit codes that raftsim reports for runs that end badly: in an
+outage, or because the Raft under test kills the process.
 
     test_figures.py RAFTSIM NODES
 
@@ -21,10 +22,14 @@ import zlib
 from pathlib import Path
 
 RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
+# The options for an adapter that ends its process, in the way that the environment
+# variable STRANGE names.
 DYING_NODE = ["--node", f"{NODES}/dies.so"]
 
 
 class Folder(unittest.TestCase):
+    """A base class that runs raftsim in a temporary folder."""
+
     def setUp(self):
         self.folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder)
@@ -33,6 +38,8 @@ class Folder(unittest.TestCase):
         (self.folder / name).write_text(json.dumps({"description": "x", **scenario}))
 
     def raftsim(self, *words, code=0, **variables):
+        """Runs raftsim with these environment variables, asserts the exit code, and
+        returns the standard output."""
         done = subprocess.run(
             [RAFTSIM, *words], cwd=self.folder, env={**os.environ, **variables},
             capture_output=True, text=True, check=False, timeout=100,
@@ -41,7 +48,7 @@ class Folder(unittest.TestCase):
         return done.stdout
 
     def page(self, *words, **variables):
-        """Returns what the page of a run holds."""
+        """Runs `raftsim view`, and returns the JSON data that its HTML page embeds."""
         if "zlib was missing" in subprocess.run(
             [RAFTSIM, "view", "none"], capture_output=True, text=True, check=False
         ).stderr:
@@ -53,7 +60,11 @@ class Folder(unittest.TestCase):
 
 
 class Outages(Folder):
+    """Tests the report of an outage from which the cluster never recovers."""
+
     def run_with(self, *faults, **more):
+        """Runs a scenario with a follower's crash and these faults; returns the JSON
+        result."""
         self.write(
             "s.json", duration="10s", expect={"progress_within": "never"},
             faults=[{"at": "1s", "crash": "a follower"}, *faults], **more,
@@ -84,6 +95,8 @@ class Outages(Folder):
 
 
 class Deaths(Folder):
+    """Tests that commands finish their reports when a node ends the process."""
+
     def setUp(self):
         super().setUp()
         self.write("dies.json", faults=[{"at": "500ms", "crash": "leader"}])
@@ -140,6 +153,8 @@ class Deaths(Folder):
 
 
 class Lengths(Folder):
+    """Tests that run, explain and view agree on the steps and the duration of a run."""
+
     def test_all_commands_report_the_same(self):
         for name in "leader-crash", "wan", "first-election":
             run = json.loads(self.raftsim("run", name, "--json"))

@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""A command treats each of raftsim's files alike, whatever layout its JSON has.
+"""Tests that raftsim recognizes the kind of each file that it writes (report, trace,
+saved failure) after its JSON has been reformatted. A "mark" is a key that identifies the
+kind, such as "format".
 
     test_file_kinds.py RAFTSIM SOURCE
 
@@ -20,7 +22,7 @@ RAFTSIM, SOURCE = (Path(path).resolve() for path in sys.argv[1:3])
 PASSING_SCENARIO = {"description": "x", "duration": "400ms"}
 FAILING_SCENARIO = {**PASSING_SCENARIO, "expect": {"elections_at_most": 0}}
 
-# Each command writes the file "f" again, and makes the file of that name.
+# For each kind of file, the command that writes it to the file "f".
 WRITERS = {
     "sweep": "sweep fails.json --seeds 1..2 -j 1 --failures saved --json f",
     "test": "test --runs 2 -j 1 --json f",
@@ -29,6 +31,7 @@ WRITERS = {
     "jsonl": "run good.json --trace-format jsonl --trace f",
     "etcd": "run good.json --trace-format etcd-tla --trace f",
 }
+# For each kind of file, what `raftsim check` calls it when it refuses the file.
 KINDS = {
     "sweep": "a report of 'raftsim sweep'",
     "test": "a report of 'raftsim test'",
@@ -40,7 +43,9 @@ KINDS = {
     "runs": "the output of 'raftsim run --json'",
     "hunt": "a table of 'raftsim hunt'",
 }
+# The commands that are tried on every kind of file.
 READERS = ("check f", "merge f", "replay f")
+# For each kind of file, commands that must accept it.
 ACCEPTING_COMMANDS = {
     "sweep": ["merge f f --json -"],
     "test": ["merge f --json -"],
@@ -59,6 +64,7 @@ def with_marks_last(document):
     return "{" + " " * 5000 + before * ("format" not in document) + text[1:]
 
 
+# Functions that serialize a JSON document, each in another way.
 LAYOUTS = {
     "sorted": lambda document: json.dumps(document, sort_keys=True, indent=2),
     "compact": lambda document: json.dumps(document, separators=(",", ":")),
@@ -112,7 +118,8 @@ class FileKinds(unittest.TestCase):
             yield layout
 
     def answer(self, command):
-        """Returns what the command says, without the figures of the wall clock."""
+        """Returns the command's exit code, its output without timings, and its error if
+        it exits with 2."""
         code, output, errors = self.raftsim(command)
         lines = [line for line in output.splitlines() if "steps a second" not in line]
         return code, lines, errors if code == 2 else ""

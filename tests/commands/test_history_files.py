@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""How `raftsim check-history` reads files: each line is checked, or counted as
-skipped, or refused with its number.
+"""Tests how `raftsim check-history` reads histories of client operations in each of its
+formats. Every line must be checked, counted as skipped, or refused with its number.
 
     test_history_files.py RAFTSIM SOURCE
 
@@ -19,7 +19,8 @@ from history_harness import (  # noqa: E402
     without_unseen_result, OWN_HISTORIES, check, check_all, is_linearizable, lines,
     random_history)
 
-# Values that all differ, each with the ways to write it in EDN and in JSON.
+# For each abstract value of a history, its equivalent spellings in EDN (Jepsen's
+# notation) and in JSON.
 VALUES = {
     None: (["nil"], ["null"]),
     "a": (["100", "+100", "100N"], ["100", "100.0", "1e2", "0.1E+3"]),
@@ -33,22 +34,27 @@ VALUES = {
     "h": ([":nil"], ["false"]),
 }
 
+# A line of a history file, and the reason why the reader should skip it, or None.
 Line = collections.namedtuple("Line", "text skipped", defaults=[None])
 
 
 def spelled(chance, is_json):
+    """Returns a function that picks a random spelling of a key of VALUES. Here and below,
+    `chance` is a random.Random."""
     return lambda value: chance.choice(VALUES[value][is_json])
 
 
 def as_map(is_json, **fields):
-    """Returns a map of fields that are texts already; None leaves one out."""
+    """Returns a JSON or EDN map of fields that are already spelled; None omits a
+    field."""
     form = '"{}": {}' if is_json else ":{} {}"
     return "{" + ", ".join(form.format(name, value) for name, value in fields.items()
                            if value is not None) + "}"
 
 
 def instants(operations):
-    """Returns the beginnings and ends in their order: (is_end, number, operation)."""
+    """Returns the starts and ends of the operations in time order, each as (is_end, the
+    operation's index, the operation)."""
     found = [(each[field], field == "end", i, each)
              for i, each in enumerate(operations) for field in ("start", "end")
              if field in each]
@@ -56,6 +62,7 @@ def instants(operations):
 
 
 def in_lines(operations, chance):
+    """Yields the history as Lines of JSON Lines, one for each operation."""
     spell = spelled(chance, True)
     for each in operations:
         yield Line(as_map(True, **{
@@ -64,6 +71,7 @@ def in_lines(operations, chance):
 
 
 def in_trace(operations, chance):
+    """Yields the history as Lines of a raftsim trace, mixed with other records."""
     yield Line('{"record":"run","version":1}', "other_record")
     for is_end, number, each in instants(operations):
         if chance.random() < 0.3:
@@ -77,7 +85,8 @@ def in_trace(operations, chance):
 
 
 def events(operations, chance, is_json, has_tuples):
-    """Yields the fields of Jepsen's events, and why each is skipped if it is."""
+    """Yields Jepsen's events for the history, each as its fields and the reason to skip
+    it, or None. With `has_tuples`, the key is part of the value."""
     spell = spelled(chance, is_json)
     word = '"{}"'.format if is_json else ":{}".format
     pair = ("[{}, {}]" if is_json else "[{} {}]").format
@@ -99,6 +108,7 @@ def events(operations, chance, is_json, has_tuples):
 
 
 def in_edn(operations, chance):
+    """Yields the history as Lines of Jepsen's events in EDN, with some comments."""
     for fields, skipped in events(operations, chance, False, chance.random() < 0.5):
         if chance.random() < 0.1:
             yield Line(chance.choice(["; ", "#_"]) + as_map(False, **fields), "comment")
@@ -106,11 +116,13 @@ def in_edn(operations, chance):
 
 
 def in_json(operations, chance):
+    """Yields the history as Lines of Jepsen's events in JSON."""
     for fields, skipped in events(operations, chance, True, chance.random() < 0.5):
         yield Line(as_map(True, **fields), skipped)
 
 
 def in_log(operations, chance):
+    """Yields the history as Lines of Jepsen's log, mixed with other messages."""
     reported = []
     for fields, skipped in events(operations, chance, False, True):
         if chance.random() < 0.2:
@@ -126,12 +138,13 @@ FORMATS = [in_lines, in_edn, in_json, in_log, in_trace]
 
 
 def text_of(written):
+    """Returns the content of a file with these Lines."""
     return "".join(line.text + "\n" for line in written)
 
 
 def common_history(seed):
-    """Returns a history that every format can express: events have no compare-and-set
-    that met another value."""
+    """Returns a random history that every format can express. It has no failed
+    compare-and-set, because Jepsen's events cannot express one."""
     operations = random_history(seed, ["read", "read", "write", "cas"])
     return [each for each in operations if each.get("succeeded", True)]
 
@@ -170,8 +183,9 @@ class Formats(unittest.TestCase):
 
 
 def damaged(line):
-    """Yields the line with a word missing, misspelled or replaced, or cut off there. A
-    key that is another one makes another history, not a damaged one."""
+    """Yields variants of the line in which a word or field is missing, misspelled or
+    replaced, or that are cut off. The key "x" is not changed, because that would give
+    another valid history."""
     for word in re.finditer(r'"\w+"|:?\w+', line):
         before, text, after = line[:word.start()], word[0], line[word.end():]
         if text != '"x"':
@@ -183,6 +197,8 @@ def damaged(line):
 
 
 class Damage(unittest.TestCase):
+    """Tests that a damaged line never makes a bad history pass without a warning."""
+
     def test_damage_is_never_passed_in_silence(self):
         """A stale read stays one, or the output shows what was not understood."""
         operations = [
@@ -226,13 +242,16 @@ class Damage(unittest.TestCase):
 
 
 def edn(*steps):
-    """Returns one client's operations from steps (f, value invoked, value of the ok)."""
+    """Returns one client's history in EDN. Each step is (function, value of the :invoke,
+    value of the :ok)."""
     return "".join(as_map(False, process=0, type=end, f=f":{f}", value=value) + "\n"
                    for f, *values in steps
                    for end, value in zip((":invoke", ":ok"), values))
 
 
 class Values(unittest.TestCase):
+    """Tests how unusual values in a history are reported."""
+
     def test_an_ok_with_another_value_gets_a_remark(self):
         self.assertIn("1 operation is ok with another value than invoked, first in "
                       "line 2", check("-", text=edn(("write", 1, 2)))[1])
@@ -257,7 +276,7 @@ class Values(unittest.TestCase):
 
 
 class Files(unittest.TestCase):
-    """How files are written, and what is wrong with them."""
+    """Tests the encodings of files, and the errors for files that are refused."""
 
     def test_utf_16(self):
         for name in "appended.edn", "stale-read.jsonl", "with-analysis.log":

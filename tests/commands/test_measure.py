@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""The figures of 'raftsim measure', computed again from the traces of the same runs.
+"""Tests the statistics of 'raftsim measure', such as the time to a new leader, by
+computing them again from the traces of the same runs.
 
     test_measure.py RAFTSIM FOLDER
 
@@ -23,7 +24,9 @@ RAFTSIM = os.path.abspath(sys.argv[1])
 del sys.argv[1:3]
 
 SEEDS = "1..16"
+# The duration of each run.
 END_US = 3_000_000
+# The time that an answer takes from a node to its client.
 CLIENT_DELAY_US = 500
 LEADER_CRASHES = {
     "description": "The leader crashes again and again, until the very end.",
@@ -39,6 +42,7 @@ LEADER_CRASHES = {
 
 
 def raftsim(*words):
+    """Runs a subcommand on LEADER_CRASHES with all SEEDS, and returns its output."""
     with tempfile.TemporaryDirectory() as folder:
         with open(os.path.join(folder, "s.json"), "w", encoding="utf-8") as file:
             json.dump(LEADER_CRASHES, file)
@@ -49,7 +53,7 @@ def raftsim(*words):
 
 
 def traces(setting):
-    """Returns the records of each run."""
+    """Returns the trace records of each run, with `setting` given to --set."""
     runs = []
     text = raftsim("run", "--set", setting, "--trace", "-", "--trace-format", "jsonl")
     for record in (json.loads(line) for line in text.splitlines() if line[0] == "{"):
@@ -61,12 +65,14 @@ def traces(setting):
 
 
 def wait(since_us, ends_us):
-    """Returns a wait's length and whether it is censored; `ends_us` may end it."""
+    """Returns the time from `since_us` to the earliest of `ends_us`, and False. Without
+    any end the wait is censored: it returns the time to the run's end, and True."""
     return (min(ends_us) - since_us, False) if ends_us else (END_US - since_us, True)
 
 
 def samples_of(records):
-    """Returns the samples by the report's names, in thousandths of their units."""
+    """Returns one run's samples for each metric of the report. A sample is (value in
+    thousandths of the metric's unit, whether it is censored)."""
     of = collections.defaultdict(list)
     for record in records:
         of[record["record"]].append(record)
@@ -98,7 +104,8 @@ def samples_of(records):
 
 
 def ended_shares(runs, weights):
-    """Returns the share of waits that ended until each length (Kaplan-Meier)."""
+    """Returns the Kaplan-Meier estimate: for each length, the share of waits that ended
+    by then. `runs` has each run's samples, and `weights` each run's weight."""
     waits = sorted((sample, weight) for run, weight in zip(runs, weights)
                    for sample in run)
     at_risk = sum(weight for _, weight in waits)
@@ -113,8 +120,8 @@ def ended_shares(runs, weights):
 
 
 def median_interval(runs):
-    """Returns the first lengths that the sign test does not call too short, and too
-    long."""
+    """Returns the bounds of the median's confidence interval by a sign test, with None
+    for a bound that the samples do not reach."""
     runs = [run for run in runs if run]
     total = sum(map(len, runs))
     nudge = 1e-6
@@ -134,7 +141,8 @@ def median_interval(runs):
 
 
 def metrics(runs):
-    """Returns the figures, with None where too few waits ended."""
+    """Returns the median with its interval, the 99th percentile and the worst value, with
+    None where too few waits ended."""
     shares = ended_shares(runs, [1] * len(runs))
     found = {name: next((at for at, share in shares.items() if share >= p - 1e-9), None)
              for name, p in [("median", 0.5), ("p99", 0.99), ("worst", 1)]}
@@ -143,6 +151,9 @@ def metrics(runs):
 
 
 class Metrics(unittest.TestCase):
+    """Compares the report with the recomputed statistics, at two rates of message
+    loss."""
+
     VARY = ("--vary", "network.drop=0%,35%")
 
     @classmethod
@@ -155,7 +166,9 @@ class Metrics(unittest.TestCase):
         ]
 
     def check(self, index, name, slack=0, sign=1):
-        """`slack`: how much too high a figure may be. `sign` -1: lower is worse."""
+        """Checks the metric `name` in row `index` of the report, and returns it. `slack`
+        is the fraction by which a value may be too high. `sign` is -1 if lower is
+        worse."""
         reported = self.rows[index][name]
         runs = [[(sign * length, is_censored) for length, is_censored in run[name]]
                 for run in self.samples[index]]

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Every reader of JSON takes the same odd files, and refuses others in the same words.
+"""Tests that all of raftsim's commands that read JSON accept the same unusual encodings,
+and refuse malformed or oversized files with the same messages.
 
     test_odd_files.py RAFTSIM SOURCE
 
@@ -20,7 +21,7 @@ RAFTSIM, SOURCE = (Path(path).resolve() for path in sys.argv[1:3])
 PASSING_SCENARIO = {"description": "x", "duration": "400ms"}
 FAILING_SCENARIO = {**PASSING_SCENARIO, "expect": {"elections_at_most": 0}}
 
-# Each command reads the file {}, which is of the kind beside it.
+# Commands, in which {} stands for a file, and the kind of file that each reads.
 READERS = {
     "check {}": "scenario",
     "run {}": "scenario",
@@ -33,6 +34,7 @@ READERS = {
     "explain {}": "failure",
 }
 
+# Functions that encode a file's text in ways that every command must accept.
 ACCEPTED = {
     "byte order mark": lambda text: text.encode("utf-8-sig"),
     "CR LF": lambda text: text.replace("\n", "\r\n").encode(),
@@ -42,7 +44,7 @@ ACCEPTED = {
     "more than 8 MiB": lambda text: text.encode() + b" " * (9 << 20),
 }
 
-# Each of these is put before the first key, in the second line.
+# Mistakes that are inserted before a file's first key, each with its error message.
 REFUSED = {
     "/* why */": "JSON has no comments",
     "\u201ckey\u201d: 1,": "this is a typographic quotation mark",
@@ -50,7 +52,8 @@ REFUSED = {
     "\u00a0": "this is a non-breaking or other special space",
 }
 
-# A history may also be EDN, in which these are valid.
+# More such mistakes. They are not tried on a history, which may be in Clojure's EDN,
+# where they are valid.
 REFUSED_IN_JSON = {
     '"key": True,': "write true, in small letters",
     '"key": [1,],': "remove this comma",
@@ -98,11 +101,15 @@ class OddFiles(unittest.TestCase):
         return done.returncode, "\n".join(lines)
 
     def answer(self, command, content, name="f.json"):
+        """Runs the command on a file with this content; returns the exit code and
+        output."""
         (self.folder / name).write_bytes(content)
         code, text = self.raftsim(command.format(name))
         return code, text.replace(name, "f.json")
 
     def expect_refusal(self, command, content, place, words):
+        """Asserts that the command refuses the content with `words` at the line
+        `place`."""
         with self.subTest(command=command, words=words):
             code, text = self.answer(command, content.encode())
             self.assertEqual(code, 2)

@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Checks that each finding in etcd's library names all that its scenario uses.
+"""Checks the scenarios in scenarios/etcd, each of which reproduces a finding in etcd's
+Raft library. After "Needs: ", a description must name every unusual setting and fault
+that its scenario uses.
 
     check_findings.py [FOLDER]
 
@@ -16,7 +18,8 @@ from pathlib import Path
 
 FOLDER = Path(__file__).resolve().parents[2] / "scenarios/etcd"
 
-# Keys of "raft", of a rule and of a step, with the words for them; "": usual.
+# For each key of a scenario's settings, message rules and faults, the words that the
+# description must have. An ordinary key has "", and need not be named.
 WORDS = {
     "lease_reads": "reads by lease",
     "pre_vote": "no pre-vote",
@@ -39,6 +42,7 @@ WORDS = {
 
 
 def used_keys(scenario):
+    """Yields the keys of the Raft settings, message rules and faults of a scenario."""
     raft = scenario.get("raft", {})
     yield from (k for k in raft if (k, raft[k]) != ("pre_vote", True))
     network = scenario.get("network", {})
@@ -50,6 +54,7 @@ def used_keys(scenario):
 
 
 def print_list(folder):
+    """Prints a Markdown list of the folder's scenarios with their descriptions."""
     for file in sorted(folder.rglob("*.json")):
         name = file.relative_to(folder)
         description = json.loads(file.read_text("utf-8"))["description"]

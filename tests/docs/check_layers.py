@@ -4,7 +4,12 @@
 Each folder of sim/ and tools/ is a module, and so is raft/. A file includes
 headers of its own module and of modules below it. The order is that of the table
 "Modules" in sim/README.md. The calls of the native kit follow that order too.
-Each file of tests has to be in its meson.build.
+Each file of tests has to be in its meson.build. Further checks keep certain knowledge
+within a few files.
+
+The native kit is the adapter that runs native servers under raftsim. A "program" is a
+node that runs as a child process, and a "black box" is one that shows nothing of its
+state. A "fault" here is a message about a broken rule.
 """
 
 import os
@@ -12,9 +17,11 @@ import re
 import sys
 from pathlib import Path
 
+# The page whose table "Modules" gives the order of the layers.
 MAP = "sim/README.md"
 
-# The rest of the simulator does not depend on which Raft it runs.
+# The only modules that may include these two, so that the rest of the simulator does not
+# depend on which Raft it runs.
 ALLOWED_USERS = {
     "raft": ("sim/builtin", "tools/benchmark", "tools/server"),
     "sim/builtin": (
@@ -53,10 +60,11 @@ KNOW_BLACK_BOXES = (
 # a kit's build script. A step of a run must not start another raftsim.
 KNOW_OWN_PATH = ("tools/command/cli/self.c", "tools/command/program/launch.c")
 
+# The folder of the native kit.
 KIT = "tools/nodes/native"
 
-# The kit's model of Linux runs any program. So it takes only these from the simulator,
-# and does not speak of what the program is.
+# The kit's model of Linux must run any program. So it may include only these headers, and
+# must not have the words of KIT_LINUX_FOREIGN.
 KIT_LINUX_HEADERS = (f"{KIT}/linux/", "sim/base/", "sim/configuration.h", "sim/kernel/",
                      "sim/random/")
 KIT_LINUX_FOREIGN = re.compile(r"\bRaft|\b(?:election|leader|client|glue)")
@@ -82,7 +90,7 @@ def read_rows(top: Path, page: str) -> list[list[str]]:
 
 
 def read_layers(top: Path) -> dict[str, int]:
-    """Returns the row of each module."""
+    """Returns each module's row in the table. A module may use only later rows."""
     return {name: row for row, names in enumerate(read_rows(top, MAP)) for name in names}
 
 
@@ -92,7 +100,7 @@ def module_of(path: str) -> str:
 
 
 def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
-    """Returns the faults of a source file."""
+    """Returns a fault for each include of the file that breaks the order of layers."""
     user = module_of(path)
     if user not in layers:
         return [f'{path}: give {user}/ a row in the table "Modules" of {MAP}']
@@ -161,7 +169,8 @@ def knowledge_of_kit_linux(top: Path) -> list[str]:
 
 
 def calls_of_observers(top: Path) -> list[str]:
-    """Returns a fault for each call of an observer by another file of sim/world."""
+    """Returns a fault wherever a file of sim/world other than observers.c calls the
+    trace, the checker, coverage or the recorder."""
     call = re.compile(r"\bsim_(?:trace|checker|situations|recorder)_\w+\(")
     return [
         f"{path.relative_to(top)}: {match[0]}) belongs in observers.c"
@@ -172,7 +181,8 @@ def calls_of_observers(top: Path) -> list[str]:
 
 
 def questions_for_programs(top: Path) -> list[str]:
-    """Returns a fault wherever code asks whether a node is a program, not for a trait."""
+    """Returns a fault wherever code tests whether a node is a program. It should test the
+    capability that it needs, in sim/node/traits.h."""
     question = re.compile(r"\b(?:\w*type|complete)(?:->|\.)program\b|\bsim_program_of\b")
     return [
         f"{name}: {match[0]} is private; read a field of sim/node/traits.h"
@@ -184,7 +194,7 @@ def questions_for_programs(top: Path) -> list[str]:
 
 
 def mentions_of_black_boxes(top: Path) -> list[str]:
-    """Returns a fault for each file, other than a page, that may not have the term."""
+    """Returns a fault for each source outside KNOW_BLACK_BOXES that says "black box"."""
     term = re.compile(rb"black.?box", re.IGNORECASE)
     return [
         f'{name}: do not name a "black box"; read a field of sim/node/traits.h, and take '
@@ -198,7 +208,8 @@ def mentions_of_black_boxes(top: Path) -> list[str]:
 
 
 def uses_of_own_path(top: Path) -> list[str]:
-    """Returns a fault for each file that could start raftsim past the order of layers."""
+    """Returns a fault for each file outside KNOW_OWN_PATH that uses /proc/self/exe, with
+    which it could start raftsim and so bypass the layers."""
     return [
         f"{name}: do not use /proc/self/exe; return data, and let a higher module run it"
         for folder in ("sim", "tools/command")

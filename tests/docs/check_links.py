@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Follows every relative link of every page, and every anchor, as GitHub does.
+"""Checks that every relative link and anchor in the tree's Markdown pages resolves, by
+GitHub's rules.
 
     check_links.py [ROOT]
 
@@ -14,6 +15,8 @@ from urllib.parse import unquote
 
 from pages import pages, prose
 
+# Patterns of Markdown: a code span, an inline link, the definition of a reference link, a
+# heading, and an anchor in HTML.
 CODE = re.compile(r"(`+)(?!`).+?(?<!`)\1(?!`)", re.S)
 INLINE = re.compile(r"\]\(\s*<?([^)\s>]+)>?(?:\s+\"[^\"]*\")?\s*\)")
 REFERENCE = re.compile(r"^ {0,3}\[[^\]]+\]:\s*<?([^\s>]+)", re.M)

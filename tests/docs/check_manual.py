@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the rules of README.md and tools/manual/.
+"""Checks the size and the form of the users' manual: README.md and tools/manual/.
 
 - Outside their generated blocks, they have at most MAX_WORDS words, as wc counts them.
 - README.md has at most MAX_LINES lines.
@@ -21,12 +21,16 @@ from pages import commands, examples, is_for_users, pages
 MAX_WORDS = 21_000
 MAX_LINES = 200
 INDEX = Path("tools/manual/README.md")
+# A block of a page that is the output of a command.
 GENERATED = re.compile(r"^<!-- generated: .*?^<!-- end -->$", re.S | re.M)
+# A shell command that cuts down the output of another.
 FILTER = re.compile(r"(^|[|;&]\s*)(grep|head|tail|sed|awk|cut)\b")
+# A path that exists only in a checkout of the sources.
 CHECKOUT = re.compile(r"(?<![\w./-])(build|raft|sim|tests|tools)/")
 
 
 def problems_of(page: Path, text: str) -> Iterator[str]:
+    """Yields a message if the index lacks the page, and for each bad example in it."""
     if page.parent == INDEX.parent and page != INDEX:
         if f"({page.name}" not in INDEX.read_text("utf-8"):
             yield f"{INDEX} does not link to {page.name}"

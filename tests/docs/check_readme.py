@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Runs the commands in every page, and compares what comes out with what stands there.
+"""Runs the example commands in the tree's Markdown pages, and compares their output with
+what the pages show.
 
     check_readme.py [--update] RAFTSIM [FILE...]
 
@@ -40,17 +41,23 @@ from pathlib import Path
 
 from pages import Example, commands, examples, is_for_users, pages, prose
 
+# Files that are generated as a whole, each with the command that prints it.
 GENERATED_FILES = {
     "scenarios/schema/scenario.schema.json": "raftsim help schema",
 }
+# The start of a generated block; BLOCK matches the whole block.
 BEGIN = "<!-- generated:"
 BLOCK = re.compile(rf"^({BEGIN} ([^\n]+) -->\n)(.*?)^(<!-- end -->)$", re.S | re.M)
 TUTORIAL = Path("tools/manual/tutorial.md")
 ELLIPSIS = "..."
 SEEDS = 2  # the seeds of a command without output
+# The folders of the tree that are linked into a page's working folder.
 FOLDERS = "raft", "scenarios", "sim", "tests", "tools"
+# The commands that are run, by their first word.
 RUN = re.compile(r"(raftsim|build/\S*/raftsim\S*|cat|cc|cp|export|mkdir|sed) ")
+# Adapters for other Raft libraries, which a build may lack.
 ADAPTERS = "libraft", "etcd"
+# The shell command that makes a working folder a git repository with one commit.
 COMMIT = (
     "git init -q . && git -c user.name=x -c user.email=x@example.org "
     "commit -q --allow-empty -m x"
@@ -58,6 +65,7 @@ COMMIT = (
 
 
 def generate(command: str) -> str:
+    """Returns the output of a shell command, and exits if it fails or prints nothing."""
     done = subprocess.run(
         command, shell=True, stdout=subprocess.PIPE, encoding="utf-8", check=False
     )
@@ -67,7 +75,8 @@ def generate(command: str) -> str:
 
 
 def check_generated(file: Path, update: bool) -> tuple[int, int]:
-    """Returns the numbers of generated parts, and of files that are wrong."""
+    """Checks the file's generated parts, or with `update` rewrites them. Returns their
+    number, and 1 if the file is out of date, else 0."""
     text = file.read_text("utf-8")
     if str(file) in GENERATED_FILES:
         new, count = generate(GENERATED_FILES[str(file)]), 1
@@ -93,6 +102,7 @@ def check_generated(file: Path, update: bool) -> tuple[int, int]:
 
 
 def is_runnable(command: str, build: Path) -> bool:
+    """Returns whether the command matches RUN, and all that it needs is available."""
     begins = RUN.match(command)
     if begins is None or ("--start-from git" in command and not shutil.which("git")):
         return False
@@ -105,6 +115,7 @@ def is_runnable(command: str, build: Path) -> bool:
 
 
 def run(command: str, tree: Path) -> subprocess.CompletedProcess[str]:
+    """Runs a shell command in the folder `tree`, and captures its output."""
     return subprocess.run(
         command, shell=True, cwd=tree, stdin=subprocess.DEVNULL, capture_output=True,
         text=True, check=False,
@@ -112,7 +123,7 @@ def run(command: str, tree: Path) -> subprocess.CompletedProcess[str]:
 
 
 def cheaply(command: str) -> str:
-    """Returns the command with a budget of a few runs, and none of wall-clock time."""
+    """Returns the command changed to do only a few runs, so that it ends quickly."""
     command = command.partition(" #")[0]
     if re.match(r"raftsim test\b", command):
         return re.sub(r"--(time|runs) \S+", "", command) + " --runs 1"
@@ -127,7 +138,7 @@ def cheaply(command: str) -> str:
 
 
 def failure_of(command: str, tree: Path) -> str | None:
-    """Returns what a command without output says if it fails."""
+    """Runs a command, and returns its exit code and output if it fails, else None."""
     done = run(command, tree)
     if done.returncode == 0 or re.search("^UNDECIDED: 1 run", done.stdout, re.M):
         return None
@@ -143,8 +154,8 @@ def matches(wanted: list[str], got: list[str]) -> bool:
 
 
 def excerpt(wanted: list[str], got: list[str]) -> list[str]:
-    """Returns the lines of the output that are most like those shown, between the same
-    ellipses. Each part keeps its number of lines."""
+    """Returns the lines with which --update replaces `wanted`: the parts of the output
+    `got` that are most like it, between the same ellipses and with as many lines."""
     if ELLIPSIS not in wanted:
         return got
     shown: list[str] = []
@@ -179,7 +190,8 @@ def save(example: Example, file: Path) -> None:
 def check_command(
     page: Path, command: str, wanted: list[str], tree: Path, update: bool
 ) -> str | None:
-    """Returns what is wrong with an example, unless an update has mended it."""
+    """Runs an example, and returns what is wrong with it, or None. With `update`, it
+    rewrites the output on the page if it can."""
     if not wanted:
         return failure_of(command if page == TUTORIAL else cheaply(command), tree)
     done = run(command, tree)
@@ -196,7 +208,7 @@ def check_command(
 
 
 def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
-    """Returns the numbers of examples, and of those that are wrong."""
+    """Runs a page's examples; returns their number, and the number of wrong ones."""
     count = bad = 0
     blocks = list(examples(page.read_text("utf-8")))
     if not any(example.language == "console" for example in blocks):

@@ -59,7 +59,8 @@ def described(schema: object, root: dict[str, Any]) -> list[str]:
 
 
 def check_descriptions(schema: object, root: dict[str, Any], place: str = "") -> int:
-    """Checks the descriptions where an object's keys are defined, not just restricted."""
+    """Prints each key of the schema that does not have exactly one description, and
+    returns their number. `place` is the path of `schema` within `root`."""
     bad = 0
     if isinstance(schema, list):
         for i, value in enumerate(schema):
@@ -83,6 +84,8 @@ def keys_in(text: str) -> set[str]:
 
 
 def check_keys(raftsim: str) -> int:
+    """Checks that each key of the schema is documented; returns the number of
+    problems."""
     schema = json.loads(SCHEMA.read_text(encoding="utf-8"))
     keys = keys_of(schema)
     page = keys_in(FORMAT.read_text(encoding="utf-8"))
@@ -104,6 +107,7 @@ def check_keys(raftsim: str) -> int:
 
 
 def check_examples(raftsim: str) -> int:
+    """Runs the pages' JSON examples; returns how many fail, or 1 if there are none."""
     count = bad = 0
     for page in GUIDE, FORMAT:
         for example in examples(page.read_text(encoding="utf-8")):
@@ -129,7 +133,7 @@ def check_examples(raftsim: str) -> int:
 
 
 def check_list() -> int:
-    """The table links to each file: [wan](wan.json)."""
+    """Returns the number of scenarios that INDEX does not link to exactly once."""
     text = INDEX.read_text(encoding="utf-8")
     listed = re.findall(r"\[([\w-]+)\]\(\1\.json\)", text)
     bad = 0

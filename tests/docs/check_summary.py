@@ -3,9 +3,9 @@
 
     check_summary.py RAFTSIM TICK.so
 
-These runs print all lines there are. A line that the page does not explain is a
-fault, and so is one that it explains and no run prints. The working folder is the top of
-the tree.
+It makes runs that together print every kind of line. A line that the page does not
+explain is an error, and so is one that it explains and no run prints. TICK.so is a test
+adapter for a Raft that counts ticks. The working folder is the top of the tree.
 """
 
 import re
@@ -14,9 +14,11 @@ import sys
 from pathlib import Path
 
 PAGE = Path("tools/manual/output.md")
+# A scenario with more requests than the cluster can commit.
 OVERLOAD = """{"description": "More than the cluster can take.", "duration": "1s",
 "network": {"drop": "20%"}, "expect": {"progress_within": "500ms"},
 "workload": {"clients": 300, "rate": "max", "timeout": "20ms"}}"""
+# The arguments of further calls of `raftsim run`.
 RUNS = (
     ("scenarios/add-server.json", "--double-check", "1"),
     ("scenarios/snapshot-install.json",),
@@ -26,7 +28,8 @@ RUNS = (
 
 
 def printed_labels(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
-    """Returns the labels of the figures, and the words around the properties."""
+    """Calls `raftsim run` with `scenario` as its input, and returns the labels of the
+    lines in its summary."""
     summary = subprocess.run(
         [raftsim, "run", *arguments],
         input=scenario,
@@ -41,7 +44,7 @@ def printed_labels(raftsim: str, *arguments: str, scenario: str = "") -> set[str
 
 
 def explained_labels() -> set[str]:
-    """Returns the labels in the first column of the table."""
+    """Returns the labels in the first column of the page's table."""
     text = PAGE.read_text("utf-8")
     table = text.partition("| line | meaning |")[2].partition("\n\n")[0]
     cells = re.findall(r"^\| (`.*?`) \|", table, re.M)

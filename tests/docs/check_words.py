@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Checks three rules about words in the sources. The first one covers tests too.
+"""Checks three rules about names and comments in the sources. The first one covers tests
+too.
 
 - No name has a word of PRIVATE_WORDS, unless a file of the first release defines it.
 - No comment on a function, and no docstring, begins with "Of".
@@ -21,6 +22,7 @@ TOP = Path(__file__).resolve().parents[2]
 FOLDERS = ("raft", "sim", "tools")
 HEADERS = ("raft/*.h", "sim/**/*.h", "tools/**/*.h", "tests/support/*.h")
 
+# The parts of the patterns in OF.
 C_COMMENT = r"/\*+\s*Of\b(?:(?!\*/).)*\*/\n(?:/\*(?:(?!\*/).)*\*/\n)*"
 C_OF = C_COMMENT + r"(?!#|typedef\b)[^;{}=/]*\("
 SCRIPT_OF = r'"""Of\b|# Of\b[^\n]*\n(?: *#[^\n]*\n)* *(?:def\b|\w+\(\))'
@@ -73,9 +75,12 @@ FIXED_NAMES = {
     "weather": ("sim/scenario/",),  # a released field, as a macro's argument
 }
 
-# The lab's example has unusual names on purpose, because the kit must not need any.
+# Git pathspecs for files that are not checked: the records of releases, and a sample Raft
+# whose names are unusual on purpose.
 LEFT_OUT = (":!tests/released", ":!tests/nodes/lab")
 
+# The parts of the patterns in TOKEN, which by suffix match a comment, a string or an
+# identifier.
 STRING = r""""(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'"""
 NAME = r"|(?P<member>\.|->)?\b(?P<name>[A-Za-z_]\w*)"
 C_TOKEN = r"/\*.*?\*/|//[^\n]*|`[^`]*`|" + STRING + NAME
@@ -112,7 +117,8 @@ def new_files() -> list[str] | None:
 
 
 def comments_with_of(name: str) -> list[str]:
-    """Returns a fault for each such comment on a function of the file."""
+    """Returns a message for each comment on a function of the file that begins with
+    "Of"."""
     pattern = OF.get(Path(name).suffix)
     if pattern is None or not (TOP / name).is_file():
         return []

@@ -1,10 +1,12 @@
-"""The pages of the manual: every .md file of the tree, and what is written in it."""
+"""Helpers for the checks of the documentation. They find the tree's Markdown pages, and
+extract their code blocks and example commands."""
 
 import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
+# A fenced code block. The groups are the fence, the language and the content.
 FENCE = re.compile(r"^(```+|~~~+)([^\n`]*)\n(.*?)^\1[ \t]*$", re.S | re.M)
 
 
@@ -14,7 +16,7 @@ class Example(NamedTuple):
     line: int
     language: str
     text: str
-    file: str | None  # `its name`, if the line above names one
+    file: str | None  # the file name in backticks on the line above the block, if any
 
 
 def pages(root: Path) -> list[Path]:

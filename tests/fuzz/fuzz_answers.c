@@ -1,7 +1,8 @@
-/* Takes any lines as the declaration and the answers of three nodes that are
- * programs, in the order in which they are asked. They are refused or judged,
- * and the run can be traced and explained; raftsim itself does not fail. No
- * process is started: this file defines the functions of program/child.h. */
+/* libFuzzer target for raftsim's line protocol with nodes that run as child
+ * processes. The input's lines stand for the declaration and the answers of
+ * three nodes, in the order in which they are asked. raftsim may refuse them,
+ * but must not crash while it runs, traces and explains the run. No process is
+ * started: this file replaces the functions of program/child.h with stubs. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,11 +14,13 @@
 #include "tools/command/program/child.h"
 #include "tools/command/program/internal.h"
 
+/* The limit on the simulator's events for each input. */
 #define EVENTS 2000u
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
-/* The seeds complete-*.jsonl are what tests/nodes/complete.py answers in it. */
+/* The scenario of every run. The seed inputs complete-*.jsonl are the answers
+ * of tests/nodes/complete.py in this scenario. */
 static const char scenario_text[] =
     "{\"description\": \"x\", \"duration\": \"600ms\", \"workload\": "
     "{\"clients\": 1, \"rate\": \"20/s\", \"start\": \"300ms\"},"
@@ -27,7 +30,7 @@ static const char scenario_text[] =
     "{\"at\": \"460ms\", \"restart\": 1}, {\"at\": \"500ms\", \"remove\": 3},"
     "{\"at\": \"550ms\", \"transfer\": 2}]}";
 
-/* The lines that are left. */
+/* The lines of the input that have not been used as answers yet. */
 static char *rest;
 
 bool program_child_start(struct program_child *child, char *const *argv)
@@ -102,6 +105,7 @@ void program_end_idle_processes(void)
 {
 }
 
+/* Discards a line of the trace. */
 static void drop_line(struct sim_trace_sink *self, const char *text,
                       size_t size)
 {
@@ -110,6 +114,7 @@ static void drop_line(struct sim_trace_sink *self, const char *text,
     (void)size;
 }
 
+/* Runs the scenario with tracing, and explains the run if it has ended. */
 static void run(const struct sim_scenario *scenario,
                 const struct sim_node_type *type)
 {
@@ -129,7 +134,8 @@ static void run(const struct sim_scenario *scenario,
     sim_simulation_free(simulation);
 }
 
-/* The command keeps its types until it ends. */
+/* Frees the latest node type, which raftsim itself would keep until it
+ * exits. */
 static void free_type(void)
 {
     struct program *program = program__latest;

@@ -1,14 +1,17 @@
-/* Takes any bytes as a saved failure: they are refused, or its first steps can
- * be replayed from its decisions, and printed. */
+/* libFuzzer target for the files in which raftsim saves a failed run. An input
+ * is either refused, or its first events are replayed and the result is
+ * printed, without a crash. */
 #include <stdlib.h>
 
 #include "sim/builtin/raft_node.h"
 #include "tools/command/failure/replay.h"
 
+/* The limit on the simulator's events for each input. */
 #define EVENTS 500u
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
+/* Replays the start of the saved failure with the built-in Raft. */
 static void replay(struct artifact *artifact)
 {
     struct sim_options options = {.seed = artifact->seed,

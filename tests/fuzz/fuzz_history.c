@@ -1,5 +1,6 @@
-/* Takes any bytes as a file for `raftsim check-history`, in whatever format
- * they seem to be. They are read, judged, and reported in text and in JSON. */
+/* libFuzzer target for `raftsim check-history`, the linearizability checker.
+ * The input is a history in any of its formats. It is read, checked, and
+ * reported in text and in JSON. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,10 +9,11 @@
 #include "sim/base/utf8.h"
 #include "tools/command/subcommands/history/verdict.h"
 
-/* Enough for most inputs to get a verdict, and few enough to go on quickly. */
+/* The limit on the checker's search steps. It is enough for most inputs to get
+ * a verdict, and keeps the fuzzer fast. */
 #define STEPS 2000u
 
-/* Whatever the file had, the output is lines of text. */
+/* Asserts that the output is printable UTF-8 that ends a line, and frees it. */
 static void check_is_text(struct sim_text *text)
 {
     assert(text->size > 0);
@@ -28,6 +30,7 @@ static void check_is_text(struct sim_text *text)
     free(text->bytes);
 }
 
+/* Asserts that the fields of the checker's result are consistent. */
 static void check_verdict(const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;

@@ -1,7 +1,7 @@
 /* libFuzzer target: any bytes as the frames that another server sends to a
- * leader of raftkv, while a client waits there for a batch.
+ * leader of raftkv, the key-value server, while a client waits for its writes.
  *
- * Whatever the leader lets into its log, it can apply and put into a snapshot.
+ * The leader must be able to apply and to snapshot all that it appends.
  * The messages of raft/ within frames have a checksum, which keeps this fuzzer
  * out; fuzz_raft_message.c and fuzz_raft_step.c go behind it. */
 #include <assert.h>
@@ -12,7 +12,8 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-/* The batch is in the log, and the disk has not reported it yet. */
+/* Leaves the client waiting for two writes, which are in the log but which the
+ * disk has not yet reported as durable. */
 static void leave_waiting(struct server *server, int client)
 {
     struct slice requests = slice_of_text("INCR n\r\nSET k v GET\r\n");

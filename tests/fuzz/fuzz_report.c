@@ -1,5 +1,6 @@
-/* Takes any bytes as the report of a sweep: `raftsim merge` refuses them, or
- * writes a report that it can read again. */
+/* libFuzzer target for the JSON report of `raftsim sweep`, which runs many
+ * seeds. An input is either refused, or it can be written, read again, and
+ * merged by `raftsim merge`. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
@@ -18,7 +19,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
 #define PATH_SIZE 32u
 
-/* Returns a file in memory, which the caller closes. */
+/* Returns the descriptor of an in-memory file with these bytes, and writes its
+ * name to `path`. The caller closes it. */
 static int file_of(const void *bytes, size_t size, char path[PATH_SIZE])
 {
     int file = memfd_create("report", 0);
@@ -28,6 +30,7 @@ static int file_of(const void *bytes, size_t size, char path[PATH_SIZE])
     return file;
 }
 
+/* Returns whether the file is a valid report. The caller clears `report`. */
 static bool read_report(struct sweep_report *report, const char *path)
 {
     size_t size = 0;
@@ -38,6 +41,7 @@ static bool read_report(struct sweep_report *report, const char *path)
     return good;
 }
 
+/* Asserts that the report can be read after it is written as JSON. */
 static void read_again(const struct sweep_report *report)
 {
     char path[PATH_SIZE];

@@ -1,4 +1,5 @@
-/* libFuzzer target: any bytes as what a client sends to raftkv.
+/* libFuzzer target: any bytes as what a client sends to raftkv, the key-value
+ * server, in RESP, the protocol of Redis.
  *
  * The parser finds the same requests however the bytes are cut into pieces. A
  * whole server gives one well-formed answer to each request, and then ends the
@@ -13,12 +14,14 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
+/* A summary of the requests that the parser has found. */
 struct reading {
     uint64_t sum;     /* a hash of all requests */
-    size_t n_answers; /* that they ask for */
-    bool may_end;     /* one of them may be the last that is answered */
+    size_t n_answers; /* the number of answers that they need */
+    bool may_end;     /* a request may end the RESP conversation */
 };
 
+/* Adds a request, or a protocol error, to the summary. */
 static void note(struct reading *reading, enum resp_status status,
                  const struct resp_request *request)
 {
@@ -62,7 +65,7 @@ static struct reading read_all(struct slice bytes, size_t piece)
     return reading;
 }
 
-/* Skips one line and its string. Returns how many elements it announces. */
+/* Skips one RESP element. Returns the number of nested elements that follow. */
 static size_t pass_element(struct slice *replies)
 {
     const uint8_t *end = memmem(replies->bytes, replies->size, "\r\n", 2);
@@ -85,6 +88,7 @@ static size_t pass_element(struct slice *replies)
     return kind == '*' ? (size_t)number : kind == '%' ? 2 * (size_t)number : 0;
 }
 
+/* Returns the number of replies, and asserts that they are well-formed. */
 static size_t count_answers(struct slice replies)
 {
     size_t count = 0;

@@ -1,5 +1,6 @@
-/* Takes any bytes as a scenario: they are refused with a reason, or they expand
- * to a scenario that is valid as well, and whose run begins in the same way. */
+/* libFuzzer target for scenario files. An input is either refused with a
+ * reason, or its expansion, with all random choices made, is valid as well and
+ * gives a run that begins in the same way. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,10 +10,12 @@
 #include "sim/simulation.h"
 #include "tools/command/cli/input.h"
 
+/* The limit on the simulator's events for each run. */
 #define EVENTS 300u
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
+/* Returns the hash of the first events of a run with the built-in Raft. */
 static uint64_t hash_of(const struct sim_scenario *scenario, uint64_t seed)
 {
     struct sim_options options = {.seed = seed,

@@ -8,7 +8,8 @@
 
 /* --- in place of the clock and the disk ----------------------------------- */
 
-/* The functions that these replace have no argument to keep it in. */
+/* The time of the fake clock. It is global because uv_hrtime() has no
+ * argument. */
 static uint64_t now_ns;
 
 uint64_t uv_hrtime(void)

@@ -1,6 +1,7 @@
-/* A server of raftkv within a fuzzer: the only voter of its cluster, and its
- * leader. Its disk is done at once and keeps nothing, its clock stands still,
- * and it connects to no other server. Its clients are pairs of sockets. */
+/* An in-process raftkv (key-value) server for fuzzers. It is the only voter of
+ * its cluster, and its leader. Its disk completes writes at once and keeps
+ * nothing, its clock stands still, and it connects to no other server. Its
+ * clients connect through socket pairs. */
 #ifndef TESTS_KV_BARE_SERVER_H
 #define TESTS_KV_BARE_SERVER_H
 
@@ -9,16 +10,16 @@
 /* Returns a new server, which is server 1 of cluster 7. */
 struct server *bare_server_new(void);
 
-/* Returns the client's end of a new connection. */
+/* Connects a new client, and returns its socket, which the caller closes. */
 int bare_server_connect(struct server *server);
 
-/* Runs the server until it has nothing to do, and adds what it answers at this
- * socket to `replies`. Meanwhile `bytes` are sent, as far as it reads them. */
+/* Sends `bytes` on the socket, as far as the server reads them, and runs the
+ * server until it is idle. Appends its answers on that socket to `replies`. */
 void bare_server_talk(struct server *server, int socket, struct slice bytes,
                       struct buffer *replies);
 
-/* Checks that an image of its state gives the same state, and that clients
- * leave no weight behind. */
+/* Frees the server. Before that, it asserts that a snapshot of its state can be
+ * loaded again, and that no client memory is counted once all are closed. */
 void bare_server_free(struct server *server);
 
 #endif

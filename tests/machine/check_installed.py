@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Checks what is installed for people: pages, examples and completions.
+"""Checks an installation of raftsim: its documentation, scenarios, examples and shell
+completions.
 
     check_installed.py MESON BUILD
 
@@ -22,7 +23,8 @@ TUTORIAL = "tools/manual/tutorial.md"
 
 
 class Installed:
-    """An installation in another place than the one it was configured for."""
+    """An installation under `root`, which is not the prefix that it was configured for.
+    It collects the problems that the checks find."""
 
     def __init__(self, root: pathlib.Path) -> None:
         self.root = root
@@ -32,12 +34,15 @@ class Installed:
         self.environment["PATH"] = f"{self.raftsim.parent}:{os.environ['PATH']}"
 
     def find(self, end: str) -> pathlib.Path:
+        """Returns the installed path that ends with `end`, or exits if there is none."""
         for path in self.root.rglob(pathlib.Path(end).name):
             if str(path).endswith("/" + end):
                 return path
         sys.exit(f"{end} is not installed")
 
     def run(self, *command: str) -> str:
+        """Returns a command's output, and notes a problem if it fails or writes to
+        stderr."""
         done = subprocess.run(
             command,
             cwd=self.root,
@@ -56,7 +61,8 @@ class Installed:
 
 
 def check_files(at: Installed, left_out: str) -> None:
-    """The help names what is there, although the prefix is another one."""
+    """Checks that the paths in `raftsim --help` exist in the moved installation.
+    `left_out` lists the optional parts that were not built."""
     shown = at.run("raftsim", "--help")
     places = re.findall(r"^    (/\S+)$", shown, re.MULTILINE)
     at.expect("files in 'raftsim --help'", 4, len(places))
@@ -68,6 +74,7 @@ def check_files(at: Installed, left_out: str) -> None:
 
 
 def check_scenarios(at: Installed) -> None:
+    """Checks that the installed scenarios are valid, and point to the current schema."""
     folder = at.find("share/raftsim/scenarios")
     files = sorted(folder.glob("*.json"))
     at.expect("many scenarios", True, len(files) > 50)
@@ -82,7 +89,7 @@ def check_scenarios(at: Installed) -> None:
 
 
 def check_links(at: Installed) -> None:
-    """No link of the guides is dead, and no page of a release is gone."""
+    """Checks that the guides have no dead link, and that no released page is missing."""
     folder = at.find("share/doc/raftsim/guide").resolve()
     at.run(sys.executable, str(HERE.parent / "docs/check_links.py"), str(folder))
     for record in HERE.parent.glob("released/*/pages.txt"):
@@ -92,7 +99,7 @@ def check_links(at: Installed) -> None:
 
 
 def check_tutorial(at: Installed) -> None:
-    """Its commands print what it shows, in an empty folder."""
+    """Checks that the tutorial's commands print what it shows, in an empty folder."""
     done = subprocess.run(
         [sys.executable, "tests/docs/check_readme.py", at.raftsim, TUTORIAL],
         cwd=HERE.parents[1], env=at.environment, capture_output=True, text=True,
@@ -103,7 +110,8 @@ def check_tutorial(at: Installed) -> None:
 
 
 def examples(page: str) -> str:
-    """Those of a help page as a script, with fewer seeds and less time."""
+    """Returns the examples of a help page as a shell script, with fewer seeds and less
+    time."""
     section = re.search(r"^EXAMPLES\n((?: .*\n|\n)*)", page, re.MULTILINE)
     script = "\n".join(re.findall(r"^ {8}(.*)", section[1] if section else "", re.M))
     script = re.sub(r"--seeds 1\.\.\d{3,}", "--seeds 1..50", script)
@@ -122,8 +130,8 @@ def help_pages(at: Installed) -> list[str]:
 
 
 def check_examples(at: Installed) -> None:
-    """Those of each page work as typed, in their order, in an empty folder. Some show
-    a failure, for which the exit code is 1."""
+    """Checks that each help page's examples work in their order, in an empty folder.
+    Those that demonstrate a failure may exit with 1."""
     count = 0
     for topic in [["--help"]] + [["help", name] for name in help_pages(at)]:
         script = examples(at.run("raftsim", *topic))
@@ -146,7 +154,7 @@ def check_examples(at: Installed) -> None:
 
 
 def check_names(at: Installed) -> None:
-    """Shipped scenarios have names, and never stand in for a file of the user's."""
+    """Checks that shipped scenarios are found by name, but never hide a user's file."""
     shipped = at.find("share/raftsim/scenarios")
 
     def found(operand: str) -> str:
@@ -172,14 +180,15 @@ def check_names(at: Installed) -> None:
 
 
 def check_nodes(at: Installed) -> None:
-    """An adapter that is installed is found by its name."""
+    """Checks that --node finds each installed adapter of a Raft library by its name."""
     for adapter in at.root.rglob("lib*/**/raftsim/*.so"):
         scenario = at.find("scenarios/first-election.json")
         at.run("raftsim", "run", str(scenario), "--node", adapter.stem)
 
 
 def check_manual(at: Installed) -> None:
-    """A page for each topic, without a warning."""
+    """Checks that `raftsim help` shows each page of the manual, and that each topic has a
+    man page without warnings."""
     for file in (HERE.parents[1] / "tools/manual").glob("*.md"):
         title = file.read_text(encoding="utf-8").splitlines()[0]
         shown = at.run("raftsim", "help", file.name).splitlines()
@@ -196,6 +205,7 @@ def check_manual(at: Installed) -> None:
 
 
 def check_completions(at: Installed) -> None:
+    """Checks the completions for bash and fish, and the syntax of those for zsh."""
     (at.root / "mine.json").touch()
     (at.root / "mine.txt").touch()
     bash = at.find("bash-completion/completions/raftsim")

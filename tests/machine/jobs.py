@@ -20,14 +20,17 @@ from pathlib import Path
 
 import yaml
 
+# The folder of the sample CI jobs that users copy into their projects.
 CI = Path(__file__).resolve().parents[2] / "tools/ci"
 
 
 def load(name):
+    """Returns the parsed YAML file of this name in CI."""
     return yaml.safe_load((CI / name).read_text("utf-8"))
 
 
 def exports(variables, changes):
+    """Yields shell lines that export the job's variables, overridden by `changes`."""
     unknown = set(changes) - set(variables)
     if unknown:
         sys.exit(f"the job has no variable {unknown.pop()}")
@@ -36,7 +39,7 @@ def exports(variables, changes):
 
 
 def cached(key, path):
-    """The lines that restore a folder, and those that save it after the job."""
+    """Returns two shell lines: one restores `path` from the cache, and one saves it."""
     kept = f'"$JOB_CACHE/{key}"'
     return (
         f'[ ! -d {kept} ] || cp -R {kept} "{path}"',
@@ -45,11 +48,13 @@ def cached(key, path):
 
 
 def artifacts(paths):
-    """There are saved failures only if a run failed."""
+    """Returns shell lines that check that the job's artifacts exist. The folder of saved
+    failures is left out, because it exists only if a run failed."""
     return [f"test -s {path}" for path in paths if path != "raftsim-failures"]
 
 
 def expand(text):
+    """Returns the text with GitHub's ${{ ... }} expressions translated for the shell."""
     text = text.replace("${{ runner.temp }}", "$RUNNER_TEMP")
     text = re.sub(
         r"\$\{\{ steps\.(\w+)\.outputs\.(\w+) \}\}",
@@ -62,6 +67,8 @@ def expand(text):
 
 
 def github_steps(steps, last):
+    """Yields the shell lines for steps of a GitHub job, and appends to `last` those that
+    have to run after the job."""
     for step in steps:
         action = step.get("uses", "").partition("@")[0]
         if "run" in step:
@@ -82,6 +89,7 @@ def github_steps(steps, last):
 
 
 def github(changes):
+    """Yields the shell lines of the GitHub job; `changes` overrides its variables."""
     workflow = load("github.yml")
     last = []
     yield 'export CI=true GITHUB_ACTIONS=true RUNNER_TEMP="$(mktemp -d)"'
@@ -91,6 +99,7 @@ def github(changes):
 
 
 def gitlab(changes):
+    """Yields the shell lines of the GitLab job; `changes` overrides its variables."""
     job = load("gitlab.yml")["raftsim"]
     (path,) = job["cache"]["paths"]
     restore, save = cached(job["cache"]["key"], path)

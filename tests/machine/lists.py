@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""There is one list of dependencies: no other file tells apt to install a package that
-it has. There is also one list of stages for CI, which is in .ci/run."""
+"""Checks that two lists are not duplicated. Only tools/dependencies lists the packages
+that raftsim needs, so no other file may tell apt to install one of them. Only .ci/run
+lists the stages of CI."""
 
 import re
 import subprocess
@@ -11,6 +12,7 @@ TOP = Path(__file__).resolve().parents[2]
 
 
 def run(*command):
+    """Runs a command at the top of the tree, and returns its standard output."""
     return subprocess.run(
         command, cwd=TOP, check=True, stdout=subprocess.PIPE, text=True
     ).stdout

@@ -4,15 +4,15 @@
     explain_mutants.py RAFTSIM BUILD [--only NAME,...] [--failures N] [--jobs N]
                        [--keep DIR] [--output FILE]
 
-BUILD has the commands raftsim-NAME of the mutants, and explained.json says what
-each of them does wrong. For each mutant, N failures (default: 10) of different seeds
-are explained. A story agrees if the first step that it blames fits the mutant. A step
-is blamed falsely if it does not fit, or if RAFTSIM, the library without the defect,
-takes it as well.
+A mutant is the Raft library with one planted defect. BUILD has a command raftsim-NAME
+for each, and explained.json says which steps each of them does wrong. For each mutant,
+N failures (default: 10) of different seeds are explained. An explanation agrees if the
+first step that it blames is such a step. A step is blamed falsely if it is not, or if
+RAFTSIM, the library without the defect, takes it as well.
 
 With --keep, the failures stay in DIR, and the next run explains the same.
 
-Exits with 1 if fewer than 95 of 100 stories agree."""
+Exits with 1 if fewer than 95 of 100 explanations agree."""
 
 import argparse
 import concurrent.futures
@@ -25,6 +25,7 @@ import tempfile
 from typing import Any, NamedTuple
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
+# The scenarios in which failures are sought. Each draws its faults from the seed.
 SCENARIOS = [
     "scenarios/swarm.json",
     "scenarios/swarm-leases.json",
@@ -34,10 +35,12 @@ SCENARIOS = [
     "scenarios/swarm-load.json",
     "scenarios/swarm-timing.json",
 ]
+# The folders in which a scenario is looked up by its name.
 FOLDERS = [TOP / "scenarios", TOP / "tests/mutants"]
 SEEDS = "1..12000"  # the most seeds of each scenario
-MIN_PERCENT = 95  # per cent
+MIN_PERCENT = 95  # the share of explanations that must agree
 
+# A step in the JSON of `raftsim explain`, or a pattern for steps in explained.json.
 Step = dict[str, Any]
 
 
@@ -45,9 +48,9 @@ class Explanation(NamedTuple):
     """One failure, explained."""
 
     file: pathlib.Path
-    blamed: Step | None
-    agrees: bool
-    false_steps: list[Step]
+    blamed: Step | None  # the first step that is blamed
+    agrees: bool  # whether that step is the mutant's defect
+    false_steps: list[Step]  # the steps that are blamed falsely
 
 
 class Row(NamedTuple):
@@ -58,7 +61,8 @@ class Row(NamedTuple):
 
 
 def call(*arguments: str | pathlib.Path) -> str:
-    """Returns the standard output. A failure that is found is no error."""
+    """Runs a command, and returns its output. It may exit with the code of a failed
+    run."""
     done = subprocess.run(
         arguments, capture_output=True, text=True, cwd=TOP, check=False
     )
@@ -90,7 +94,7 @@ def seed_of(file: pathlib.Path) -> int:
 def find_failures(
     mutant: pathlib.Path, folder: pathlib.Path, count: int
 ) -> list[pathlib.Path]:
-    """Returns the files of so many failures, or fewer if there are not so many."""
+    """Saves up to `count` failures of the mutant in `folder`, and returns their files."""
     found: list[pathlib.Path] = []
     for scenario in scenarios_of(mutant.name.removeprefix("raftsim-")):
         missing = count - len(found)
@@ -107,7 +111,7 @@ def find_failures(
 
 
 def fits(step: Step, guilty: list[Step]) -> bool:
-    """Returns whether the step is one of those that the mutant does wrong."""
+    """Returns whether the step matches one of the mutant's patterns in `guilty`."""
     return any(
         all(step.get(name) in allowed for name, allowed in kind.items() if name != "who")
         for kind in guilty
@@ -117,9 +121,8 @@ def fits(step: Step, guilty: list[Step]) -> bool:
 def first_difference(
     mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path
 ) -> int:
-    """Returns the first step in which the mutant does something that the library without
-    the defect does not: up to there, the two runs are the same. It is kept beside
-    FILE."""
+    """Returns the first step in which the mutant's run differs from that of the correct
+    library. The result is cached beside `file`, the saved failure."""
     known = file.with_suffix(".step")
     if known.exists():
         return int(known.read_text(encoding="utf-8"))
@@ -169,7 +172,7 @@ def measure(
     options: argparse.Namespace,
     guilty: list[Step],
 ) -> Row:
-    """Returns the row of one mutant."""
+    """Finds and explains failures of one mutant, and returns its row."""
     mutant = build / f"raftsim-{name}"
     with tempfile.TemporaryDirectory() as temporary:
         folder = (options.keep or pathlib.Path(temporary)).resolve() / name
@@ -189,7 +192,8 @@ def table(rows: list[Row]) -> str:
 
 
 def show(row: Row) -> None:
-    """Prints what disagrees."""
+    """Prints the mutant's count, and each explanation that blames a wrong step or
+    none."""
     agree = sum(explanation.agrees for explanation in row.explanations)
     print(f"{row.name}: {agree} of {len(row.explanations)}", flush=True)
     for explanation in row.explanations:

@@ -2,6 +2,9 @@
 """Measures the processor time that `raftsim test` takes to its first failure, on
 mechanical mutants of a Raft in Python or Go, for each of several commands in turn.
 
+A mechanical mutant is the Raft with one automatically made change of its source. The
+commands are builds of raftsim that are to be compared.
+
 Building is not counted. Options that follow `--` go to `raftsim test`. Give it --runs,
 because a budget of --time depends on what else the machine does."""
 
@@ -20,6 +23,7 @@ from verdict_mutants import BUILDER
 
 
 def add_draw_options(parser):
+    """Adds the options that choose the Raft, and a random sample of --draw mutants."""
     parser.add_argument("--node", required=True, help="as for `raftsim hunt`")
     parser.add_argument("--source", required=True, action="append")
     parser.add_argument("--draw", type=int, default=40)
@@ -28,7 +32,8 @@ def add_draw_options(parser):
 
 
 def build(raftsim, folder, arguments):
-    """Returns the description of each mutant that compiles, by its name."""
+    """Builds the sample of mutants in `folder`, and returns the description of each one
+    that compiles, by its name."""
     done = subprocess.run(
         [sys.executable, "-B", BUILDER, "--raftsim", raftsim, "--node", arguments.node,
          *(f"--source={source}" for source in arguments.source),
@@ -41,12 +46,13 @@ def build(raftsim, folder, arguments):
 
 
 def ended_cpu_s():
+    """Returns the processor seconds of all child processes that have been waited for."""
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
 
 
 def running_cpu_s(process):
-    """Returns the processor time of a process and all below it."""
+    """Returns the processor seconds of the process with this id, and its descendants."""
     top = Path("/proc", str(process))
     try:
         ticks = (top / "stat").read_text().rpartition(")")[2].split()[11:15]
@@ -58,7 +64,8 @@ def running_cpu_s(process):
 
 
 def measure(raftsim, node, options, limit_s):
-    """Returns words for the result, and the time to the failure, or infinity."""
+    """Runs `raftsim test` on a mutant, for at most `limit_s` of processor time. Returns a
+    table cell, and the processor seconds to the first failure, or infinity if none."""
     before_s, seen_s = ended_cpu_s(), 0
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "report.json")

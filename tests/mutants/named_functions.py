@@ -2,6 +2,9 @@
 """Counts how often the verdict of `raftsim test` shows the function that a mechanical
 mutant of a Raft in Python or Go has changed, and how often it has exactly one cause.
 
+A mechanical mutant is the Raft with one automatically made change of its source. The
+verdict is the report of `raftsim test`, which groups the failures by their cause.
+
 A function counts if the verdict shows its source; to be listed as a caller is not enough.
 The script reads the text for people, because the JSON also has places that nobody sees.
 Options that follow `--` go to `raftsim test`."""
@@ -17,14 +20,16 @@ from first_failure import add_draw_options, build
 
 
 def function_at(file, line):
-    """Returns the file's name and the line that begins the function; names may repeat."""
+    """Returns a key for the function that contains this line: the file's name, and the
+    index of the function's first line. Names of functions would be ambiguous."""
     lines = Path(file).read_text().splitlines()[:int(line)]
     heads = [n for n, text in enumerate(lines) if re.match(r" *(async|def|func) ", text)]
     return Path(file).name, heads[-1:]
 
 
 def judge(raftsim, node, options):
-    """Returns the result of each cause, and the places that the unsafe ones show."""
+    """Runs `raftsim test` on a mutant. Returns the label of each cause, such as UNSAFE,
+    and the (file, line, function) of each source excerpt under the UNSAFE ones."""
     with tempfile.TemporaryDirectory() as folder:
         test = subprocess.run(
             [raftsim, "test", "-v", "--node", node, "--failures", folder, *options],

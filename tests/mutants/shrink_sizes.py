@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Measures how small `raftsim shrink` makes failures that it was not developed with:
-the first failure of each mechanical mutant of a draw, and a failure of each check
-that `raftsim test` sees fail in the packaged libraries.
+"""Measures how well `raftsim shrink` reduces a failing run to a small scenario, and
+prints Markdown tables. The failures come from two sources. One is a random sample of
+--draw mutants, which are copies of the built-in Raft with one automatically made change.
+The other is `raftsim test` on the third-party Raft libraries in --library.
 
 Each is shrunk with one job, and interrupted after --seconds of processor time, so a
 busy machine does not change the result. A result counts as small only if, run again, it
@@ -23,28 +24,34 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
+# A shrunk scenario is small if its run has at most MAX_STEPS simulator steps, and its
+# script has at most MAX_ACTIONS actions, such as faults and requests.
 MAX_STEPS = 300
 MAX_ACTIONS = 12
 
+# The option of prctl(2) that makes this process adopt its orphaned descendants.
 PR_SET_CHILD_SUBREAPER = 36
 
-# The runs of `raftsim test` for each library.
+# The number of runs that `raftsim test` gets to find failures in each library.
 RUNS_BY_LIBRARY = {"etcd": 1000, "libraft": 1000, "hashicorp": 300, "pysyncobj": 40}
 
-# For a result that claims to need no seed; `shrink` has tried none of the last two.
+# The seeds with which a shrunk scenario is run again if it claims to fail with any seed.
+# `shrink` itself has not tried the last two.
 RECHECK_SEEDS = [1, 77777, 123456789]
 
 
 @dataclass
 class Row:
-    name: str
-    check: str
-    steps_before: int
-    steps: int
-    actions: int
-    needs_seed: bool
-    seconds: float
-    problem: str
+    """The result of shrinking one failure, which is a row of the table."""
+
+    name: str  # the mutant, or the library and the failure's file
+    check: str  # the identifier of the check that fails
+    steps_before: int  # simulator steps of the original failure
+    steps: int  # simulator steps of the shrunk scenario
+    actions: int  # scripted actions of the shrunk scenario
+    needs_seed: bool  # whether the shrunk scenario names the seed that it fails with
+    seconds: float  # processor time of the shrinking
+    problem: str  # why the result is missing or does not reproduce, or ""
 
     def is_small(self):
         return (self.steps <= MAX_STEPS and self.actions <= MAX_ACTIONS
@@ -52,7 +59,8 @@ class Row:
 
 
 def call(*words):
-    """Returns the standard output of a command whose runs may fail."""
+    """Runs a raftsim command, and returns its standard output. It exits on an error, but
+    not if the command only reports failed runs."""
     done = subprocess.run([str(word) for word in words], capture_output=True, text=True)
     if done.returncode not in (0, 1, 3):
         sys.exit(f"{shlex.join(done.args)}: exit code {done.returncode}\n{done.stderr}")
@@ -64,20 +72,24 @@ def read_json(path):
 
 
 def save_failure(raftsim, scenario, seed, node, folder):
-    """Saves the failure of one run, and returns its path or None. A sweep survives a
-    node that dies."""
+    """Runs the scenario with one seed on the Raft `node`, and returns the path of the
+    failure that is saved in `folder`, or None. It uses `sweep`, which survives a node
+    that kills its process."""
     call(raftsim, "sweep", scenario, "--seeds", f"{seed}..{seed}", "--node", node,
          "--failures", folder, "--max-wall-time", "10s" if ".so" in node else "10m")
     return next(folder.glob("*.json"), None)
 
 
 def can_be_shrunk(path):
-    """Returns whether the failure can be shrunk; a run that hangs cannot."""
+    """Returns whether the saved failure can be shrunk. A run that hangs or is not
+    repeatable cannot."""
     failure = read_json(path)["failure"]
     return failure["what"] not in ("died", "not_repeatable") or "SIG" in failure["kind"]
 
 
 def failures_of_mutants(raftsim, options, folder):
+    """Yields the name and the saved failure of each sampled mutant that `raftsim hunt`
+    detects. Results that are already in `folder` are reused."""
     report = folder / "hunt.json"
     if not report.exists():
         call(raftsim, "hunt", "--draw", options.draw, "--seed", options.seed, "--runs",
@@ -94,6 +106,8 @@ def failures_of_mutants(raftsim, options, folder):
 
 
 def failures_of_library(raftsim, library, folder):
+    """Returns the name and the path of each failure that `raftsim test` saves for the
+    library. Failures that are already in `folder` are reused."""
     saved = folder / "failures" / library
     if not saved.exists():
         call(raftsim, "test", "--node", library, "--runs", RUNS_BY_LIBRARY[library],
@@ -102,6 +116,7 @@ def failures_of_library(raftsim, library, folder):
 
 
 def children_seconds():
+    """Returns the processor time of all child processes that have been waited for."""
     times = os.times()
     return times.children_user + times.children_system
 
@@ -113,8 +128,9 @@ def processor_seconds(pid):
 
 
 def shrink(raftsim, path, node, shrunk, limit_s):
-    """Returns what `shrink` prints, and its processor time. That includes the programs of
-    nodes, which outlive their parents and are then waited for here."""
+    """Shrinks the failure at `path` into the file `shrunk`, and interrupts that after
+    `limit_s` of processor time. Returns the command's standard error and its processor
+    time, including that of the nodes' processes."""
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     began = children_seconds()
     with subprocess.Popen([raftsim, "shrink", path, "--node", node, "-j", "1", "--time",
@@ -129,12 +145,15 @@ def shrink(raftsim, path, node, shrunk, limit_s):
 
 
 def check_of(saved):
+    """Returns the identifier of what failed in a saved failure: a rule, a check, or else
+    the kind of failure."""
     failure = saved["failure"]
     return failure.get("rule") or failure.get("check") or failure["what"]
 
 
 def problem_of(raftsim, saved, shrunk):
-    """Returns what is wrong with a result, seen by running it."""
+    """Runs the scenario in the file `shrunk`, and returns how it differs from the
+    original failure `saved`, or "" if it fails in the same way and in no more steps."""
     scenario = read_json(shrunk)
     for seed in [scenario["seed"]] if "seed" in scenario else RECHECK_SEEDS:
         with tempfile.TemporaryDirectory() as folder:
@@ -150,6 +169,7 @@ def problem_of(raftsim, saved, shrunk):
 
 
 def measure(raftsim, name, path, folder, limit_s):
+    """Shrinks the failure at `path`, checks the result, and returns its Row."""
     saved = read_json(path)
     shrunk = folder / f"{name}.json"
     stderr, seconds = shrink(raftsim, path, saved["node"], shrunk, limit_s)
@@ -163,6 +183,7 @@ def measure(raftsim, name, path, folder, limit_s):
 
 
 def summary(title, rows):
+    """Returns a line of the summary table, with the counts and medians of the rows."""
     def median(field):
         return statistics.median_low(getattr(row, field) for row in rows)
 
@@ -172,7 +193,8 @@ def summary(title, rows):
 
 
 def measure_all(options, folder):
-    """Returns the rows, by their source."""
+    """Shrinks all failures and prints a table of them. Returns the Rows by their source,
+    which is "mutants" or a library's name."""
     raftsim = options.build.resolve() / "tools/raftsim"
     sources = {}
     if options.draw > 0:
@@ -200,6 +222,7 @@ def main():
     parser.add_argument("build", type=Path, help="the build folder")
     parser.add_argument("--draw", type=int, default=0, metavar="N",
                         help="so many mechanical mutants, of which about half fail")
+    # --seed chooses the sample of mutants, and --only selects failures by their name.
     parser.add_argument("--seed", type=int, default=1, help="of the draw")
     parser.add_argument("--library", nargs="+", default=[], choices=RUNS_BY_LIBRARY)
     parser.add_argument("--only", default="", metavar="REGEX", help="of the names")

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Measures which mutants of this folder `raftsim test` finds, as it would for a user:
-without a scenario that was chosen for them. Each is built as a shared object, and
-tested until its first failure. Options that follow `--` go to `raftsim test`.
+"""Measures which mutants `raftsim test` finds. A mutant is the Raft library in raft/ with
+one of this folder's patches, which plants a defect. As for a user, no scenario is chosen
+for it. Each is built as a shared object, and tested until its first failure. Options that
+follow `--` go to `raftsim test`.
 
 The control, raft/ without a change, comes last. Exits with 1 if it fails, or if fewer
 mutants than --share are found."""
@@ -15,6 +16,7 @@ import time
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+# The script that compiles mutants.
 BUILDER = HERE.parents[1] / "tools/command/subcommands/hunt/build.py"
 
 

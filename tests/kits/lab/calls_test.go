@@ -1,6 +1,6 @@
 package lab
 
-// The inference of the fields of requests and replies, and what is then read from them.
+// Tests how the adapter for MIT 6.5840 lab Rafts infers the meaning of each field of their RPC structs.
 
 import (
 	"fmt"
@@ -59,7 +59,7 @@ func choose[T any](condition bool, yes, no T) T {
 	return no
 }
 
-// study shows the calls of one method to the inference as a survey does.
+// study gives the inference all sample calls of the RPC method `name`, whose kind is "vote" or "append".
 func (f *findings) study(name, kind string, request, reply func(call) interface{}) {
 	f.kinds[name] = kind
 	for _, c := range calls {

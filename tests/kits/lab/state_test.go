@@ -1,6 +1,6 @@
 package lab
 
-// The inference of a Raft's own fields, for structs as students write them.
+// Tests how the adapter for MIT 6.5840 lab Rafts infers which fields of a student's struct hold the Raft state.
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// A serverState has the numbers of the paper. Servers count from 0.
+// A serverState is the true Raft state from which a test builds a struct. Servers count from 0; vote -1 is none.
 type serverState struct {
 	term, vote, commit, applied, snapshot int
 	terms                                 []int // the terms of the entries from index 1 on
@@ -34,7 +34,7 @@ type entry struct {
 	Command     interface{}
 }
 
-// entries returns the log behind the snapshot, after so many placeholders.
+// entries returns the entries after the snapshot, preceded by this number of dummy entries.
 func (m serverState) entries(placeholders int) []entry {
 	all := make([]entry, placeholders)
 	for i := range all {
@@ -53,7 +53,7 @@ func convert[T any](entries []entry, to func(entry) T) (all []T) {
 	return all
 }
 
-// infer shows the history to the inference as a survey does.
+// infer runs the inference on the struct that build makes of each state in history; fields are --field options.
 func infer(t *testing.T, build func(serverState) interface{}, fields ...string) *findings {
 	f := newFindings()
 	if err := f.parseFieldOptions(fields); err != nil {
@@ -76,7 +76,7 @@ func infer(t *testing.T, build func(serverState) interface{}, fields ...string) 
 	return &f
 }
 
-// squeezed joins the lines of a summary.
+// squeezed joins the lines with commas, and collapses white space.
 func squeezed(lines []string) string {
 	return strings.Join(strings.Fields(strings.Join(lines, ", ")), " ")
 }
@@ -112,7 +112,7 @@ type raftLog struct {
 	Entries []entry
 }
 
-// common has the fields that a row is not about.
+// common holds the vote, commit index and snapshot index for test cases that vary only the log.
 type common struct{ vote, commit, snapshot int }
 
 func (m serverState) common() common { return common{m.vote, m.commit, m.snapshot} }

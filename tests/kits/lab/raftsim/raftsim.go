@@ -1,4 +1,4 @@
-// Package raftsim has what the tested files of the lab adapter use of the real one.
+// Package raftsim is a stub of raftsim's Go API: the log entry, message and gob helpers that the lab adapter's unit tests need.
 package raftsim
 
 import (
