@@ -88,10 +88,10 @@ static struct text text_of(const struct sim_history_contents *contents,
 
 /* --- what is appended, and to what ---------------------------------------- */
 
-static void collect(struct linear_appends *appends,
-                    const struct history_operation *const *operations,
-                    uint32_t n, const uint64_t *asked, uint32_t n_asked,
-                    uint64_t first)
+static void collect_values(struct linear_appends *appends,
+                           const struct history_operation *const *operations,
+                           uint32_t n, const uint64_t *asked, uint32_t n_asked,
+                           uint64_t first)
 {
     uint64_t *known =
         sim_calloc((size_t)n + n_asked + 2, sizeof(*appends->known));
@@ -156,7 +156,7 @@ static void add_step(struct builder *builder, uint32_t appended, uint32_t from,
 }
 
 /* Finds all that the text can have grown from. */
-static void go_back(struct builder *builder, const struct text *text)
+static void find_prefixes(struct builder *builder, const struct text *text)
 {
     value_at(builder, text->size);
     while (builder->n_open > 0) {
@@ -213,7 +213,7 @@ static void number_values(struct builder *builder, const uint64_t *asked,
         }
         if (bsearch(&texts[i].value, asked, n_asked, sizeof(*asked),
                     by_value) != NULL) {
-            go_back(builder, &texts[i]);
+            find_prefixes(builder, &texts[i]);
         }
         const uint64_t *slot = bsearch(&texts[i].value, appends->known, n,
                                        sizeof(*appends->known), by_value);
@@ -256,7 +256,7 @@ linear__appends_new(const struct history_operation *const *operations,
     struct linear_appends *appends = sim_calloc(1, sizeof(*appends));
     struct builder builder = {.appends = appends, .contents = contents};
     appends->n_values = LINEAR_FIRST_VALUE;
-    collect(appends, operations, n, asked, n_asked, first);
+    collect_values(appends, operations, n, asked, n_asked, first);
     index_strings(&builder);
     number_values(&builder, asked, n_asked);
     index_steps(appends);

@@ -6,7 +6,7 @@
 #include "sim/history/internal.h"
 
 /* With more values than this, there is no short explanation. */
-#define MOST_TRIED 64u
+#define MAX_TRIED 64u
 
 struct candidates {
     const struct sim_history *history;
@@ -16,13 +16,14 @@ struct candidates {
     struct tried {
         uint64_t value;
         bool possible;
-    } tried[MOST_TRIED + 1];
+    } tried[MAX_TRIED + 1];
     size_t n_tried;
 };
 
 /* Adds the value and returns true if it is to be tried. An unobserved value
  * that was not possible is tried again: another operation may write it. */
-static bool add(struct candidates *candidates, uint64_t value, uint32_t number)
+static bool add_candidate(struct candidates *candidates, uint64_t value,
+                          uint32_t number)
 {
     for (size_t i = 0; i < candidates->n_tried; i++) {
         const struct tried *tried = &candidates->tried[i];
@@ -31,7 +32,7 @@ static bool add(struct candidates *candidates, uint64_t value, uint32_t number)
             return false;
         }
     }
-    if (candidates->n_tried > MOST_TRIED) {
+    if (candidates->n_tried > MAX_TRIED) {
         return false;
     }
     candidates->tried[candidates->n_tried++] = (struct tried){.value = value};
@@ -39,7 +40,7 @@ static bool add(struct candidates *candidates, uint64_t value, uint32_t number)
 }
 
 /* Finds out whether the last operation could have seen the value just added. */
-static void try_it(struct candidates *candidates, uint32_t number)
+static void try_last_added(struct candidates *candidates, uint32_t number)
 {
     candidates->key->ops[candidates->last].needed = number;
     candidates->tried[candidates->n_tried - 1].possible =
@@ -53,20 +54,20 @@ static void try_given(struct candidates *candidates, struct linear_op *op)
     uint64_t value =
         sim_history_get(candidates->history, op->id)->request.value;
     uint32_t given = op->given;
-    if (add(candidates, value, given)) {
+    if (add_candidate(candidates, value, given)) {
         op->given = given == LINEAR_UNSEEN ? LINEAR_IMPOSSIBLE : given;
-        try_it(candidates, op->given);
+        try_last_added(candidates, op->given);
         op->given = given;
     }
 }
 
 /* Tries the initial value of the key in the same way. */
-static void try_first(struct candidates *candidates, uint32_t *first)
+static void try_initial(struct candidates *candidates, uint32_t *first)
 {
     uint32_t number = *first;
-    if (add(candidates, candidates->history->initial, number)) {
+    if (add_candidate(candidates, candidates->history->initial, number)) {
         *first = number == LINEAR_UNSEEN ? LINEAR_IMPOSSIBLE : number;
-        try_it(candidates, *first);
+        try_last_added(candidates, *first);
         *first = number;
     }
 }
@@ -79,10 +80,10 @@ static void try_needed(struct candidates *candidates,
         sim_history_get(candidates->history, op->id);
     bool saw = observed->request.kind == SIM_HISTORY_READ ||
                observed->result.saw_value;
-    if (add(candidates,
-            saw ? observed->result.value : observed->request.expected,
-            op->needed)) {
-        try_it(candidates, op->needed);
+    if (add_candidate(candidates,
+                      saw ? observed->result.value : observed->request.expected,
+                      op->needed)) {
+        try_last_added(candidates, op->needed);
     }
 }
 
@@ -90,9 +91,9 @@ static void try_all(struct candidates *candidates)
 {
     struct linear_key *key = candidates->key;
     if (candidates->window.start == 0) {
-        try_first(candidates, &key->starts.values[0]);
+        try_initial(candidates, &key->starts.values[0]);
     }
-    for (uint32_t i = 0; i < key->n_ops && candidates->n_tried <= MOST_TRIED;
+    for (uint32_t i = 0; i < key->n_ops && candidates->n_tried <= MAX_TRIED;
          i++) {
         struct linear_op *op = &key->ops[i];
         if (i == candidates->last || op->returned < candidates->window.start ||
@@ -111,7 +112,7 @@ static void try_all(struct candidates *candidates)
 
 /* Returns whether the last operation could have seen a value from before the
  * window that no other operation names. Then nearly any value is possible. */
-static bool can_meet_any(struct candidates *candidates)
+static bool can_see_any(struct candidates *candidates)
 {
     candidates->key->ops[candidates->last].needed = candidates->key->n_values++;
     return candidates->window.start != 0 &&
@@ -120,8 +121,8 @@ static bool can_meet_any(struct candidates *candidates)
 
 /* Returns the operation of the window that returns last. */
 static const struct sim_history_operation *
-last_of(const struct sim_history *history,
-        const struct sim_linearizability *verdict, uint32_t *id)
+last_returned(const struct sim_history *history,
+              const struct sim_linearizability *verdict, uint32_t *id)
 {
     const struct sim_history_operation *last = NULL;
     for (size_t i = 0; i < verdict->n_window; i++) {
@@ -138,14 +139,15 @@ last_of(const struct sim_history *history,
 size_t sim_linearizability_possible(const struct sim_history *history,
                                     const struct sim_linearizability *verdict,
                                     uint64_t max_work, uint64_t *values,
-                                    size_t most)
+                                    size_t max_values)
 {
     assert(verdict->verdict == SIM_NOT_LINEARIZABLE);
     uint32_t n;
     uint32_t id = 0;
     struct linear_key *key =
         linear__take_key(history, history__key(history, verdict->key), &n);
-    const struct sim_history_operation *last = last_of(history, verdict, &id);
+    const struct sim_history_operation *last =
+        last_returned(history, verdict, &id);
     struct candidates candidates = {
         .history = history,
         .key = key,
@@ -163,20 +165,20 @@ size_t sim_linearizability_possible(const struct sim_history *history,
     }
     if (last->request.kind == SIM_HISTORY_COMPARE_AND_SET &&
         last->result.succeeded) {
-        add(&candidates, last->request.expected,
-            LINEAR_IMPOSSIBLE); /* That value allows no order. */
+        add_candidate(&candidates, last->request.expected,
+                      LINEAR_IMPOSSIBLE); /* That value allows no order. */
     }
-    if (key->appends == NULL && !can_meet_any(&candidates)) {
+    if (key->appends == NULL && !can_see_any(&candidates)) {
         try_all(&candidates);
     }
     size_t n_values = 0;
     for (size_t i = 0; i < candidates.n_tried; i++) {
-        if (candidates.tried[i].possible && n_values++ < most) {
+        if (candidates.tried[i].possible && n_values++ < max_values) {
             values[n_values - 1] = candidates.tried[i].value;
         }
     }
     bool is_known = !candidates.window.undecided &&
-                    candidates.n_tried <= MOST_TRIED && n_values <= most;
+                    candidates.n_tried <= MAX_TRIED && n_values <= max_values;
     linear__window_free(&candidates.window);
     linear__key_free(key);
     return is_known ? n_values : 0;

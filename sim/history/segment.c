@@ -10,7 +10,7 @@
 
 /* A segment has this many operations of its own, or twice as many as were open
  * at its start if those are more. */
-#define LEAST_OPERATIONS 256u
+#define MIN_OPERATIONS 256u
 
 struct segment {
     const struct history_operation **operations; /* sorted by invocation */
@@ -18,9 +18,9 @@ struct segment {
     uint64_t start, end; /* as of a window */
 };
 
-static bool fails(const struct sim_history *history,
-                  const struct linear_key *key, const struct segment *segment,
-                  uint64_t *work_left)
+static bool segment_fails(const struct sim_history *history,
+                          const struct linear_key *key,
+                          const struct segment *segment, uint64_t *work_left)
 {
     struct linear_key *part = linear__key_new(
         segment->operations, segment->n_operations, key->starts.states,
@@ -37,7 +37,7 @@ static bool fails(const struct sim_history *history,
 
 /* Moves the segment to `start`, and keeps those of its first `n` operations
  * that are open then. */
-static void move_on(struct segment *segment, uint32_t n, uint64_t start)
+static void advance_segment(struct segment *segment, uint32_t n, uint64_t start)
 {
     segment->start = start;
     segment->n_operations = 0;
@@ -65,7 +65,7 @@ bool linear__find_segment(const struct sim_history *history,
     for (uint32_t first = 0; work_left > 0;) {
         uint32_t n_open = segment.n_operations;
         uint32_t half =
-            n_open > LEAST_OPERATIONS / 2 ? n_open : LEAST_OPERATIONS / 2;
+            n_open > MIN_OPERATIONS / 2 ? n_open : MIN_OPERATIONS / 2;
         bool is_last = (key->n_ops - first) / 2 <= half;
         uint32_t behind = is_last ? key->n_ops : first + 2 * half;
         for (uint32_t i = first; i < behind; i++) {
@@ -73,12 +73,12 @@ bool linear__find_segment(const struct sim_history *history,
                 history__get(history, key->ops[i].id);
         }
         segment.end = is_last ? window->end : key->ops[behind].invoked;
-        found = fails(history, key, &segment, &work_left);
+        found = segment_fails(history, key, &segment, &work_left);
         if (found || is_last) {
             break;
         }
         first += half;
-        move_on(&segment, n_open + half, key->ops[first].invoked);
+        advance_segment(&segment, n_open + half, key->ops[first].invoked);
     }
     if (found) {
         window->start = segment.start;

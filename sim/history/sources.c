@@ -57,7 +57,7 @@ static void index_writers(struct finder *finder)
     }
 }
 
-static void want(struct finder *finder, uint32_t value, uint32_t reader)
+static void queue_value(struct finder *finder, uint32_t value, uint32_t reader)
 {
     bool *was = reader != LINEAR_NONE ? finder->was_queued : finder->was_grown;
     if (value >= LINEAR_FIRST_VALUE && !was[value]) {
@@ -72,7 +72,7 @@ static void name_within(struct finder *finder, uint32_t i)
     const struct linear_op *op = &finder->window.key->ops[i];
     finder->is_named[i] = true;
     if (op->need == LINEAR_NEED_EQUAL) {
-        want(finder, op->needed, i);
+        queue_value(finder, op->needed, i);
     }
 }
 
@@ -113,7 +113,7 @@ static bool name_sources(struct finder *finder, uint32_t value)
         name_writers(finder, writers);
         has_source = has_source || writers->first != 0;
         if (writers->is_in_window) {
-            want(finder, step->from, LINEAR_NONE);
+            queue_value(finder, step->from, LINEAR_NONE);
         }
     }
     return has_source;
@@ -121,7 +121,8 @@ static bool name_sources(struct finder *finder, uint32_t value)
 
 /* Returns whether it matters when a value was written. If not, the value is
  * always available from now on. */
-static bool matters(struct linear_window *window, struct wanted wanted)
+static bool write_time_matters(struct linear_window *window,
+                               struct wanted wanted)
 {
     if (wanted.reader == LINEAR_NONE) {
         return true;
@@ -200,7 +201,7 @@ sim_linearizability_prove(const struct sim_history *history,
     }
     for (uint32_t i = 0; i < finder.n_queued; i++) {
         struct wanted wanted = finder.queue[i];
-        if (matters(&finder.window, wanted) &&
+        if (write_time_matters(&finder.window, wanted) &&
             !name_sources(&finder, wanted.value) &&
             wanted.reader != LINEAR_NONE && proof.unwritten == 0) {
             proof.unwritten = needed_by(history, key->ops[wanted.reader].id);

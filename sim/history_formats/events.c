@@ -74,16 +74,16 @@ static bool begin(struct operations *operations, const struct event *event,
 static bool is_about(struct operations *operations, const struct event *event,
                      const struct sim_history_request *request)
 {
-    struct sim_history_request said = *request;
+    struct sim_history_request reported = *request;
     if (event->function.begin != NULL &&
-        !operations_parse_kind(&event->function, &said)) {
+        !operations_parse_kind(&event->function, &reported)) {
         return false;
     }
     if (event->key.begin != NULL) {
-        said.key = operations_id(operations, &event->key);
+        reported.key = operations_id(operations, &event->key);
     }
-    return said.kind == request->kind && said.appends == request->appends &&
-           said.key == request->key;
+    return reported.kind == request->kind &&
+           reported.appends == request->appends && reported.key == request->key;
 }
 
 static bool end(struct operations *operations, const struct event *event,

@@ -209,12 +209,12 @@ bool fields_need(struct operations *operations, const struct fields *fields,
 bool fields_succeeded(struct operations *operations,
                       const struct fields *fields, bool *succeeded)
 {
-    const struct data_value *said = &fields->of[FIELD_SUCCEEDED];
-    *succeeded = data_is(said, "true");
+    const struct data_value *field = &fields->of[FIELD_SUCCEEDED];
+    *succeeded = data_is(field, "true");
     return fields_need(operations, fields, FIELD_SUCCEEDED,
                        "a compare_and_set that ended") &&
-           (*succeeded || data_is(said, "false") ||
-            operations_refuse(operations, said->begin,
+           (*succeeded || data_is(field, "false") ||
+            operations_refuse(operations, field->begin,
                               "\"succeeded\" is true or false, not '%.*s'",
-                              DATA_SHOWN(*said)));
+                              DATA_SHOWN(*field)));
 }

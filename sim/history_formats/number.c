@@ -5,7 +5,7 @@
 #include <string.h>
 
 /* More zeros than these are written as an exponent. */
-#define MOST_ZEROS 30
+#define MAX_ZEROS 30
 
 /* A word with a longer exponent is not taken for a number. */
 #define EXPONENT_DIGITS 9
@@ -92,11 +92,11 @@ static size_t put_digits(struct number *number, char *to)
 static size_t insert_point(char *to, size_t n, int64_t exponent, bool is_exact)
 {
     int64_t n_whole = (int64_t)n + exponent;
-    if (exponent >= 0 && (exponent <= MOST_ZEROS || is_exact)) {
+    if (exponent >= 0 && (exponent <= MAX_ZEROS || is_exact)) {
         memset(to + n, '0', (size_t)exponent);
         return (size_t)n_whole;
     }
-    if (exponent >= 0 || n_whole < -MOST_ZEROS) {
+    if (exponent >= 0 || n_whole < -MAX_ZEROS) {
         return n + (size_t)snprintf(to + n, NUMBER_MORE_BYTES / 2, "e%" PRId64,
                                     exponent);
     }
@@ -136,7 +136,7 @@ size_t number_canonical(const struct data_value *word, bool is_json, char *to)
     if (number.suffix == 'M') {
         to[size++] = 'M';
     } else if (!is_json && !is_integer && number.exponent >= 0 &&
-               number.exponent <= MOST_ZEROS) {
+               number.exponent <= MAX_ZEROS) {
         to[size++] = '.';
         to[size++] = '0';
     }

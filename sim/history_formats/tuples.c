@@ -144,9 +144,9 @@ static bool read_change(struct operations *operations,
 }
 
 /* Returns whether the invocation asked for another change than this one. */
-static bool is_other(struct operations *operations,
-                     const struct operation *operation,
-                     const struct operation_values *values)
+static bool ok_differs(struct operations *operations,
+                       const struct operation *operation,
+                       const struct operation_values *values)
 {
     const struct data_value *invoked = &values->invoked;
     const struct data_value *ok = &values->ok;
@@ -206,7 +206,7 @@ bool tuples_read(struct operations *operations)
         struct operation_values *values = &operations->values[i];
         if ((!is_keyed || take_key(operations, operation, values)) &&
             read_values(operations, operation, values) &&
-            is_other(operations, operation, values) && n_other++ == 0) {
+            ok_differs(operations, operation, values) && n_other++ == 0) {
             other_at = operation->ended_at;
         }
     }

@@ -85,9 +85,9 @@ static void spare_last(const struct sim_inode *file, uint8_t *bytes,
     memset(bytes + from, 0, size - from);
 }
 
-/* Returns how many of a file's bytes may be hit, up to `most`, and sets `*at`
- * to a random one of them. */
-static size_t draw_byte(const struct sim_inode *file, size_t most,
+/* Returns how many of a file's bytes may be hit, up to `max_count`, and sets
+ * `*at` to a random one of them. */
+static size_t draw_byte(const struct sim_inode *file, size_t max_count,
                         struct sim_prng *prng, size_t *at)
 {
     size_t size = (size_t)sim_min(file->live.n_stored, file->durable.n_stored);
@@ -99,7 +99,7 @@ static size_t draw_byte(const struct sim_inode *file, size_t most,
     if (!file->is_complete) {
         spare_last(file, bytes, size);
     }
-    for (size_t i = 0; i < size && count < most; i++) {
+    for (size_t i = 0; i < size && count < max_count; i++) {
         if (bytes[i] != 0 && bytes[i] == file->live.bytes[i] &&
             sim_prng_below(prng, ++count) == 0) {
             *at = i;
@@ -110,7 +110,7 @@ static size_t draw_byte(const struct sim_inode *file, size_t most,
 }
 
 static struct sim_inode *draw_file(const struct sim_fs *fs, bool is_complete,
-                                   size_t most, struct sim_prng *prng,
+                                   size_t max_count, struct sim_prng *prng,
                                    size_t *at)
 {
     struct sim_inode *drawn = NULL;
@@ -118,7 +118,7 @@ static struct sim_inode *draw_file(const struct sim_fs *fs, bool is_complete,
     for (size_t i = 0; i < fs->n_inodes; i++) {
         size_t offset = 0;
         size_t count = fs->inodes[i]->is_complete == is_complete
-                           ? draw_byte(fs->inodes[i], most, prng, &offset)
+                           ? draw_byte(fs->inodes[i], max_count, prng, &offset)
                            : 0;
         total += count;
         if (count > 0 && sim_prng_below(prng, total) < count) {
@@ -133,10 +133,11 @@ const struct sim_inode *
 sim_fs_corrupt(struct sim_fs *fs, enum sim_record record, struct sim_prng *prng)
 {
     bool is_complete = record != SIM_RECORD_ENTRY;
-    size_t most = record == SIM_RECORD_HARD_STATE ? START_SIZE : SIZE_MAX;
+    size_t max_count = record == SIM_RECORD_HARD_STATE ? START_SIZE : SIZE_MAX;
     size_t at = 0;
-    struct sim_inode *file = draw_file(fs, is_complete, most, prng, &at);
-    file = file != NULL ? file : draw_file(fs, !is_complete, most, prng, &at);
+    struct sim_inode *file = draw_file(fs, is_complete, max_count, prng, &at);
+    file =
+        file != NULL ? file : draw_file(fs, !is_complete, max_count, prng, &at);
     while (file != NULL && file->damaged_byte == 0) {
         file->damaged_byte =
             (uint8_t)(file->durable.bytes[at] ^ 1u << sim_prng_below(prng, 8));

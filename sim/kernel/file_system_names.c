@@ -34,7 +34,7 @@ static bool precedes_chosen(const struct sim_fs *fs, size_t at, size_t count)
     return false;
 }
 
-static void imply(const struct sim_fs *fs, struct fs_change *change)
+static void choose_as_implied(const struct sim_fs *fs, struct fs_change *change)
 {
     change->is_chosen = true;
     if (change->inode->implied_by_sync == 0) {
@@ -52,12 +52,12 @@ void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
               precedes_chosen(fs, i, count))) {
             continue;
         }
-        imply(fs, change);
+        choose_as_implied(fs, change);
         /* A rename is atomic. */
         if (change->begins_rename) {
-            imply(fs, change + 1);
+            choose_as_implied(fs, change + 1);
         } else if (i > 0 && change[-1].begins_rename) {
-            imply(fs, change - 1);
+            choose_as_implied(fs, change - 1);
         }
     }
 }

@@ -31,7 +31,8 @@ struct lookup {
     bool ends_in_slash;
 };
 
-static void provide(struct sim_kernel *kernel, struct lookup *lookup)
+static void create_durable_folder(struct sim_kernel *kernel,
+                                  struct lookup *lookup)
 {
     lookup->inode =
         sim_fs_create(kernel->fs, lookup->folder, lookup->name, true);
@@ -40,11 +41,12 @@ static void provide(struct sim_kernel *kernel, struct lookup *lookup)
 
 /* Goes on to the next part of a path. Returns an error, or 0. */
 static int64_t enter(struct sim_kernel *kernel, struct lookup *lookup,
-                     const uint8_t *part, size_t size, bool provides)
+                     const uint8_t *part, size_t size, bool creates_folders)
 {
     assert(size > 0);
-    if (lookup->inode == NULL && provides && lookup->folder->n_links > 0) {
-        provide(kernel, lookup);
+    if (lookup->inode == NULL && creates_folders &&
+        lookup->folder->n_links > 0) {
+        create_durable_folder(kernel, lookup);
     }
     if (lookup->inode == NULL || !lookup->inode->is_folder) {
         return lookup->inode == NULL ? -LINUX_ENOENT : -LINUX_ENOTDIR;
@@ -65,8 +67,8 @@ static int64_t enter(struct sim_kernel *kernel, struct lookup *lookup,
 }
 
 /* Follows a path. Returns an error, or 0. */
-static int64_t find(struct sim_kernel *kernel, struct path path, bool provides,
-                    struct lookup *lookup)
+static int64_t find(struct sim_kernel *kernel, struct path path,
+                    bool creates_folders, struct lookup *lookup)
 {
     const uint8_t *at = path.bytes;
     const uint8_t *end = at + path.size;
@@ -89,7 +91,7 @@ static int64_t find(struct sim_kernel *kernel, struct path path, bool provides,
         const uint8_t *slash = memchr(at, '/', (size_t)(end - at));
         size_t size = (size_t)((slash != NULL ? slash : end) - at);
         int64_t error =
-            size == 0 ? 0 : enter(kernel, lookup, at, size, provides);
+            size == 0 ? 0 : enter(kernel, lookup, at, size, creates_folders);
         if (error != 0) {
             return error;
         }
@@ -143,7 +145,7 @@ int64_t files__provide(struct sim_kernel *kernel,
     struct lookup lookup;
     int64_t error = find(kernel, path, true, &lookup);
     if (error == 0 && lookup.inode == NULL) {
-        provide(kernel, &lookup);
+        create_durable_folder(kernel, &lookup);
     }
     return error != 0 || lookup.inode->is_folder ? error : -LINUX_EEXIST;
 }
@@ -412,8 +414,9 @@ static int64_t check_rename(const struct lookup *from, const struct lookup *to)
 
 /* Marks a file that is renamed, or those in such a folder, as complete. A log
  * that was written anew is not, because its reader expects a torn end. */
-static void complete(const struct sim_kernel *kernel, struct sim_inode *inode,
-                     const struct sim_inode *replaced)
+static void mark_complete(const struct sim_kernel *kernel,
+                          struct sim_inode *inode,
+                          const struct sim_inode *replaced)
 {
     inode->replaces_log = replaced != NULL && (replaced->replaces_log ||
                                                sim_fs_has_batches(replaced));
@@ -437,7 +440,7 @@ int64_t files__rename(struct sim_kernel *kernel,
     int64_t error = find_both(kernel, arguments, &from, &to);
     error = error != 0 ? error : check_rename(&from, &to);
     if (error == 0 && from.inode != to.inode) {
-        complete(kernel, from.inode, to.inode);
+        mark_complete(kernel, from.inode, to.inode);
         sim_fs_rename(kernel->fs, from.folder, from.name, to.folder, to.name);
         from.folder->modified_us = to.folder->modified_us = kernel->call_us;
         set_label(from.inode, path_at(&arguments[2]));

@@ -42,14 +42,15 @@ static struct socket_option *find_option(const struct open_file *file,
 
 int64_t sockets__option(const struct open_file *file, int64_t name)
 {
-    static const struct socket_option usual[] = {
+    static const struct socket_option defaults[] = {
         {LINUX_SO_SNDBUF, BUFFER_SIZE}, {LINUX_SO_RCVBUF, BUFFER_SIZE},
         {LINUX_SO_LINGER, -1},          {LINUX_TCP_KEEPIDLE, 7200},
         {LINUX_TCP_KEEPINTVL, 75},      {LINUX_TCP_KEEPCNT, 9}};
     const struct socket_option *set =
         file != NULL ? find_option(file, name) : NULL;
-    for (size_t i = 0; set == NULL && i < sizeof usual / sizeof *usual; i++) {
-        set = usual[i].name == name ? &usual[i] : NULL;
+    for (size_t i = 0; set == NULL && i < sizeof defaults / sizeof *defaults;
+         i++) {
+        set = defaults[i].name == name ? &defaults[i] : NULL;
     }
     return set != NULL ? set->value : 0;
 }

@@ -158,7 +158,7 @@ static size_t segment_of(const struct sim_kernel *kernel)
 
 /* Returns how much of `size` bytes a read takes, as if the later segments were
  * still under way. */
-static size_t split(struct sim_kernel *kernel, size_t size)
+static size_t draw_read_size(struct sim_kernel *kernel, size_t size)
 {
     size_t segment = segment_of(kernel);
     if (size <= segment || !sim_prng_chance(&kernel->prng, SPLIT_PPM)) {
@@ -200,7 +200,7 @@ static int64_t read_stream(struct open_file *file, size_t size, bool peeks)
     }
     size_t wanted = size;
     size = size < sockets__unread_of(end) ? size : sockets__unread_of(end);
-    size = end->is_local || peeks ? size : split(kernel, size);
+    size = end->is_local || peeks ? size : draw_read_size(kernel, size);
     give_data(kernel,
               size > 0 ? peer->bytes + (peer->read - peer->first) : NULL, size,
               peer->node, peer->port);

@@ -10,9 +10,9 @@
  * far, which evens out bursts. A count grows if it gains 1 in two timeouts. */
 #define PERIOD_TIMEOUTS 6u
 
-#define LEAKED 1024u  /* This is the usual value of `ulimit -n`. */
-#define MOST 3000u    /* The native kit can hold 4096 of each. */
-#define PILED_UP 100u /* This excess over another node gets a remark. */
+#define MIN_LEAK_GROWTH 1024u /* This is the usual value of `ulimit -n`. */
+#define MAX_COUNT 3000u       /* The native kit can hold 4096 of each. */
+#define NOTABLE_EXCESS 100u   /* This excess over another node gets a remark. */
 
 /* A longer search could be taken for a run that hangs. */
 #define MAX_STEPS 50000u
@@ -76,10 +76,11 @@ static bool is_leak(const struct sim_cluster *cluster, uint32_t node,
                     enum sim_resource resource, const struct sim_growth *growth)
 {
     uint32_t count = count_of(cluster, node, resource);
-    if (resource == SIM_DESCRIPTORS && census_of(cluster, node).ended >= MOST) {
+    if (resource == SIM_DESCRIPTORS &&
+        census_of(cluster, node).ended >= MAX_COUNT) {
         return true;
     }
-    if (count <= growth->last || count <= growth->first + LEAKED) {
+    if (count <= growth->last || count <= growth->first + MIN_LEAK_GROWTH) {
         return false;
     }
     uint64_t second_us = sim_cluster_second_us(cluster);
@@ -89,7 +90,7 @@ static bool is_leak(const struct sim_cluster *cluster, uint32_t node,
     bool has_streams =
         census_of(cluster, node).live > (count - growth->first) / 8;
     bool is_idle = resource == SIM_DESCRIPTORS && !has_streams;
-    bool is_urgent = count >= MOST && !has_streams;
+    bool is_urgent = count >= MAX_COUNT && !has_streams;
     uint64_t grace_s = is_idle || is_urgent ? SHORT_GRACE_S : GRACE_S;
     return (is_idle && is_urgent) || (grown_us > grace_s * second_us &&
                                       grown_us > timeout_us + timeout_us / 4);
@@ -111,7 +112,7 @@ static void end(struct sim_leaks *leaks, const struct sim_cluster *cluster)
             worst = count > most ? node : worst;
             most = count > most ? count : most;
         }
-        if (most > least && most - least >= PILED_UP) {
+        if (most > least && most - least >= NOTABLE_EXCESS) {
             struct sim_text text =
                 sim_text_in(leaks->remark, sizeof leaks->remark);
             sim_text_add(&text, "no leak was shown, but node %u ends with ",
@@ -158,7 +159,7 @@ static void look(struct sim_leaks *leaks, struct sim_cluster *cluster)
             *growth = (struct sim_growth){count, count, count, now_us};
             continue;
         }
-        is_full = is_full || count >= MOST;
+        is_full = is_full || count >= MAX_COUNT;
         if (is_leak(cluster, node, resource, growth)) {
             char buffer[sizeof cluster->contract];
             struct sim_text text = sim_text_in(buffer, sizeof buffer);

@@ -281,7 +281,7 @@ void sim_progress_end(struct sim_progress *progress)
     progress->is_last_due = !progress->waits;
 }
 
-void sim_progress_look(struct sim_progress *progress, bool undone)
+void sim_progress_look(struct sim_progress *progress, bool fault_ended)
 {
     if (progress->cluster->scenario->expect.progress_within_us ==
         SIM_UNLIMITED) {
@@ -289,10 +289,10 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
     }
     uint64_t count = sim_faults_count(progress->faults);
     bool changed =
-        undone || count != progress->seen_faults ||
+        fault_ended || count != progress->seen_faults ||
         progress->cluster->counts.changes != progress->seen_changes ||
         progress->is_last_due;
-    if (undone && progress->tolerance.is_demanded) {
+    if (fault_ended && progress->tolerance.is_demanded) {
         keep_faults(progress);
     }
     bool calm = sim_progress_is_due(progress);

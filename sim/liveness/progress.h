@@ -75,8 +75,8 @@ void sim_progress_end(struct sim_progress *progress);
 
 /* Begins a wait, ends one, or reports to the checker that it is reached. Call
  * it after each event, unless something was broken before it and still is.
- * `undone` says that a fault ended in the event. */
-void sim_progress_look(struct sim_progress *progress, bool undone);
+ * `fault_ended` says that a fault ended in the event. */
+void sim_progress_look(struct sim_progress *progress, bool fault_ended);
 
 /* Handles a SIM_QUEUE_DEADLINE: reports to the checker if the wait of this
  * number still goes on. */

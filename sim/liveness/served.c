@@ -134,10 +134,10 @@ static void look_at_clients(struct sim_served *served)
     sim_checker_stall_is(cluster->checker, kind, SIM_NONE);
 }
 
-void sim_served_look(struct sim_served *served, bool undone)
+void sim_served_look(struct sim_served *served, bool fault_ended)
 {
     const struct sim_cluster *cluster = served->progress->cluster;
-    if (take_state(served) || undone ||
+    if (take_state(served) || fault_ended ||
         cluster->busy_until_us > served->since_us) {
         served->since_us = cluster->now_us;
         served->committed_before = cluster->committed;

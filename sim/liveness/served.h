@@ -37,7 +37,7 @@ struct sim_served sim_served_new(struct sim_progress *progress,
                                  const struct sim_operator *op);
 
 /* Reports to the checker if clients are not served. Call it after each event
- * if `on` is set; `undone` says that a fault ended in it. */
-void sim_served_look(struct sim_served *served, bool undone);
+ * if `on` is set; `fault_ended` says that a fault ended in it. */
+void sim_served_look(struct sim_served *served, bool fault_ended);
 
 #endif

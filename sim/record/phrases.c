@@ -84,14 +84,14 @@ void sim_rec_add_voters(struct sim_text *text,
 
 void sim_rec_add_send_time(struct sim_text *text,
                            const struct sim_recorder *rec, uint32_t record,
-                           const char *string)
+                           const char *verb)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent == NULL || sent->left_us == SIM_NEVER ||
         sim_rec_get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
         return;
     }
-    sim_text_add(text, ", %s at %s", string, sim_seconds(sent->left_us).text);
+    sim_text_add(text, ", %s at %s", verb, sim_seconds(sent->left_us).text);
 }
 
 void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last)

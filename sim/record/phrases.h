@@ -21,10 +21,10 @@ const char *sim_rec_input_name(const struct sim_recorder *rec, uint32_t record);
 void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last);
 
 /* Appends ", sent at 1.2 s" if the record's input message left long before it.
- * `string` stand for "sent". */
+ * `verb` stand for "sent". */
 void sim_rec_add_send_time(struct sim_text *text,
                            const struct sim_recorder *rec, uint32_t record,
-                           const char *string);
+                           const char *verb);
 
 /* Appends "1, 2, 3 and learner 4". */
 void sim_rec_add_members(struct sim_text *text,

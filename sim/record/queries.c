@@ -91,10 +91,10 @@ uint64_t sim_rec_arrival_us(const struct sim_recorder *rec, uint32_t record)
 }
 
 bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
-                     uint32_t what)
+                     uint32_t assumptions)
 {
     const struct sim_node_type *type = rec->machines[node].type;
-    return type != NULL && (type->assumes & what) != 0;
+    return type != NULL && (type->assumes & assumptions) != 0;
 }
 
 bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,

@@ -177,7 +177,7 @@ uint64_t sim_rec_arrival_us(const struct sim_recorder *rec, uint32_t record);
 
 /* Returns whether the node's type assumes any of these (SIM_ASSUMES_...). */
 bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
-                     uint32_t what);
+                     uint32_t assumptions);
 
 /* Returns whether it is a heartbeat that names no position in the log. */
 bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
