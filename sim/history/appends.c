@@ -1,4 +1,4 @@
-/* Numbers the values that appends can make.
+/* Numbers the values that appends can make, for the linearizability check.
  *
  * A value matters only if it can grow into an observed value: one that an
  * operation reads or compares. So each observed value is walked from its end.
@@ -8,8 +8,8 @@
  * sorted order, each shares them with the one before it.
  *
  * Usually each string is appended once, and then it is clear which value it
- * met: a needed value that only one operation can write was written by that
- * operation (linear__place_appends()). The append is then an ordinary
+ * extended: a needed value that only one operation can write was written by
+ * that operation (linear__place_appends()). The append is then an ordinary
  * compare-and-set. */
 #include <stdlib.h>
 #include <string.h>
@@ -155,7 +155,7 @@ static void add_step(struct builder *builder, uint32_t appended, uint32_t from,
              });
 }
 
-/* Finds all that the text can have grown from. */
+/* Adds a step for each append by which the text can have grown. */
 static void find_prefixes(struct builder *builder, const struct text *text)
 {
     value_at(builder, text->size);

@@ -254,8 +254,8 @@ void sim_linearizability_check(const struct sim_history *history,
                                uint64_t max_work,
                                struct sim_linearizability *verdict);
 
-/* Is told that a history is not linearizable, before the window is looked for.
- * Put this struct first in one of your own. */
+/* A callback that runs when a history fails, before its window is searched. Put
+ * this struct first in one of your own. */
 struct sim_linearizability_listener {
     void (*fails)(struct sim_linearizability_listener *listener);
 };
@@ -283,18 +283,17 @@ struct sim_linearizability_proof {
                            0: none */
 };
 
-/* Of a verdict that is SIM_NOT_LINEARIZABLE. Beyond `max_work` situations, each
- * value is taken to matter. */
+/* Returns the proof of a SIM_NOT_LINEARIZABLE verdict. Once the search has
+ * visited `max_work` states, each remaining value is taken to matter. */
 struct sim_linearizability_proof
 sim_linearizability_prove(const struct sim_history *history,
                           const struct sim_linearizability *verdict,
                           uint64_t max_work);
 
-/* Which values the last operation of a window to return can have met, if it did
- * not meet what it says: as the other operations have it that are not over when
- * the window starts. They are written to `values`, `max_values` at most.
- * Returns how many; 0: none, more than that, or that would take too long to
- * find out. Not for keys to which something is appended. */
+/* Writes to `values` what the last operation of a failed window could have seen
+ * instead, given the operations that are not over at the window's start.
+ * Returns their number, or 0 if there are none, more than `max_values`, or the
+ * search takes too long. It also returns 0 for a key with appends. */
 size_t sim_linearizability_possible(const struct sim_history *history,
                                     const struct sim_linearizability *verdict,
                                     uint64_t max_work, uint64_t *values,

@@ -1,6 +1,6 @@
-/* Finds the values that the last operation of a window could have seen. Each
- * value that the others write or need is tried in place of the one that it
- * saw. */
+/* Helps to explain a history that is not linearizable: finds the values that
+ * the last operation of the failing window could have seen, by trying each
+ * value that the other operations write or need. */
 #include <assert.h>
 
 #include "sim/history/internal.h"

@@ -1,9 +1,9 @@
-/* Finds the writes whose times a failed window depends on.
+/* Builds the proof that a history is not linearizable: the operations of the
+ * failing window, and the writes ("sources") whose times it depends on.
  *
- * Each value that the window needs is tried in turn. If there is no order even
- * when the value is always available, it does not matter when it was written,
- * and it stays available. Otherwise its sources are named, and the values that
- * they need are tried as well. */
+ * If the window fails even when a needed value is always available, the time of
+ * its write does not matter, and it stays available. Otherwise its sources are
+ * named in the proof, and the values that they need are tried as well. */
 #include <assert.h>
 #include <stdlib.h>
 

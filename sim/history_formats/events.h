@@ -1,4 +1,4 @@
-/* Builds operations from events, which have the types that Jepsen uses:
+/* Pairs the events of a Jepsen history into operations. Their types are:
  *
  *   invoke  An operation of the client begins.
  *   ok      It has happened. As in Knossos, this event's value counts, also
@@ -7,8 +7,7 @@
  *           other reasons, so this says nothing about the value.
  *   info    Its result is unknown: it may have happened, may yet, or never.
  *
- * The result of an operation that never ends is unknown too.
- */
+ * The result of an operation that never ends is unknown too. */
 #ifndef SIM_HISTORY_FORMATS_EVENTS_H
 #define SIM_HISTORY_FORMATS_EVENTS_H
 
@@ -22,21 +21,21 @@ struct event {
     const char *at; /* Position of the event in the text. */
 };
 
+/* Returns the type that a word such as "invoke" names, or EVENT_OTHER. */
 enum event_type events_type(const struct data_value *word);
 
 /* Returns whether the event's process has a number, as Jepsen's clients do. */
 bool events_is_numbered(const struct event *event);
 
-/* Returns whether it is an event of the nemesis, which has a name and does
- * nothing to a register. A client may have a name as well. */
+/* Returns whether the event is from Jepsen's fault injector, the nemesis: its
+ * process has a name, as a client's may, and it does not use a register. */
 bool events_is_fault(const struct event *event);
 
-/* Takes the next event. Returns false, and notes why, if it is invalid. */
+/* Begins or ends an operation. Returns false after operations_refuse(). */
 bool events_add(struct operations *operations, const struct event *event);
 
-/* Gives the operations their values, and their keys if these are part of the
- * values, once all events are there. Returns false if the history is refused
- * (tuples.c). */
+/* Sets the values of all operations after the last event, splitting off the key
+ * of each [key value] tuple. Returns false if the history is refused. */
 bool tuples_read(struct operations *operations);
 
 #endif

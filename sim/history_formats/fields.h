@@ -5,7 +5,7 @@
 
 #include "sim/history_formats/operations.h"
 
-/* The fields of all formats. */
+/* The names of fields in all formats. FIELD_F is Jepsen's :f, the function. */
 enum field {
     FIELD_KEY,
     FIELD_VALUE,
@@ -27,6 +27,7 @@ enum field {
     FIELD_COUNT
 };
 
+/* One map, and the value of each known field; all zero if the map lacks it. */
 struct fields {
     struct data_value map;
     struct data_value of[FIELD_COUNT];
@@ -38,7 +39,7 @@ struct fields {
  * JSON: a comment, a wrong quotation mark or an unusual space. */
 bool fields_is_json_typo(char first);
 
-/* Returns the reader of the map at its end, or at a problem. */
+/* Fills `fields` from the map. The returned reader has any syntax problem. */
 struct data_reader fields_read(const struct data_value *map,
                                struct fields *fields);
 
@@ -46,15 +47,16 @@ struct data_reader fields_read(const struct data_value *map,
 void fields_note_ignored(struct operations *operations,
                          const struct fields *fields);
 
-/* Adds a remark if ignored fields stand where similar known ones are missing.
- */
+/* Adds a remark (notes.h) naming ignored fields that look like typos. */
 void fields_remark_misspelt(struct notes *notes);
 
-/* Refuses the map unless it has the field, which `what` ("a read") needs. */
+/* Returns true if the map has the field. Otherwise refuses the file, saying
+ * that `what` (such as "a read") needs it, and returns false. */
 bool fields_need(struct operations *operations, const struct fields *fields,
                  enum field field, const char *what);
 
-/* Reads "succeeded" of a compare-and-set that ended, or refuses the map. */
+/* Reads the field "succeeded". Refuses the file and returns false if
+ * invalid. */
 bool fields_succeeded(struct operations *operations,
                       const struct fields *fields, bool *succeeded);
 

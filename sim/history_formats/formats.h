@@ -4,8 +4,8 @@
 
 #include "sim/history_formats/fields.h"
 
-/* Reads the operations' whole text, whatever its format. Each key starts with
- * the value `initial`. Returns false, and sets `problem`, if it is refused. */
+/* Parses `operations->text` in any format. Each key starts with the value
+ * `initial`. Returns false, and sets `problem`, if the file is invalid. */
 bool formats_read(struct operations *operations,
                   const struct data_value *initial);
 
@@ -24,26 +24,26 @@ bool log_read(struct operations *operations, const char *begin);
 /* Reads one of Jepsen's events: {:type :invoke, :process 0, :f :read}. */
 bool event_take(struct operations *operations, const struct fields *fields);
 
-/* Reads a record of a trace of raftsim: {"record": "call", "operation": 7,
- * ...}. Most can be skipped for their first field, without reading the
- * others. */
+/* Reads a record of raftsim's trace: {"record": "call", "operation": 7}. */
 bool record_take(struct operations *operations, const struct fields *fields);
+/* Skips a record, and returns true, if its first field shows it irrelevant. */
 bool record_skip(struct operations *operations, const struct data_value *map);
 
-/* Reads a whole operation with its times: {"client": 1, "kind": "read",
- * "start": 5.25, "end": 5.5, ...}. The order is that of the times, once all are
- * there. */
+/* Reads a span, which is a whole operation with its times: {"client": 1,
+ * "kind": "read", "start": 5.25, "end": 5.5, ...}. */
 bool span_take(struct operations *operations, const struct fields *fields);
+/* Numbers the starts and ends of all spans by time, after the last one. */
 void spans_finish(struct operations *operations);
 
 /* --- values that are equal in only some formats (normalize.c) ------------- */
 
-/* Does what operations_id() does, for a value in JSON Lines. */
+/* Returns the id of a JSON Lines value, noting if it is a number or a
+ * string. */
 uint64_t normalize_id(struct operations *operations,
                       const struct data_value *value);
 
-/* Gives equal values the same id, once all operations are there. Returns false
- * if the history is refused. */
+/* Gives one id to values that the format equates, such as "" and nil, after the
+ * last operation is read. Returns false if the history is refused. */
 bool normalize_values(struct operations *operations,
                       const struct data_value *initial);
 

@@ -23,6 +23,7 @@
 #define IDS_ITEM 0xfeu
 #define IDS_OTHER 0xffu
 
+/* The table of ids, and the state of the value that is being added. */
 struct ids {
     struct sim_intern *table;
     bool is_json;        /* Whether the next value is JSON, not EDN. */
@@ -42,10 +43,10 @@ struct value_bytes {
 struct ids ids_new(void);
 void ids_free(struct ids *ids);
 
-/* Returns the id of a value; 0 also if there is a problem. */
+/* Returns the id of a value. Returns 0 for nil, and if it sets `problem`. */
 uint64_t ids_add(struct ids *ids, const struct data_value *value);
 
-/* Returns the id of some bytes, which are not the table's own. */
+/* Returns the id of the bytes, which must not point into the table. */
 uint64_t ids_add_bytes(struct ids *ids, const void *bytes, size_t size);
 
 /* Returns the bytes that an id stands for. For 0, `at` is NULL. */
@@ -54,11 +55,13 @@ struct value_bytes ids_bytes(const struct ids *ids, uint64_t id);
 /* Returns whether these are the bytes of a list that has items. */
 bool ids_is_list(struct value_bytes value);
 
-/* Takes the first item off such a list, and returns it. */
+/* Removes the first item from a list that has items, and returns it. */
 struct value_bytes ids_take_item(struct value_bytes *list);
 
-/* Return the id of a list with this one item, and of its text as a string. */
+/* Returns the id of the list whose only item is the value `id`. */
 uint64_t ids_as_item(struct ids *ids, uint64_t id);
+/* Returns the id of an IDS_OTHER value's text as a string; any other id
+ * stays. */
 uint64_t ids_as_text(struct ids *ids, uint64_t id);
 
 #endif

@@ -1,8 +1,6 @@
-/* Jepsen's logs, and its history.txt: lines that end like `0 :invoke :cas [1
- * 2]`.
- *
- * After the run, Knossos prints parts of the history again, in the same words
- * but without the logger's. */
+/* Reads a history from a Jepsen log or history.txt, whose events are lines that
+ * end like `0 :invoke :cas [1 2]`. It skips the events that the checker Knossos
+ * prints again after the run, which lack the logger's prefix. */
 #include <string.h>
 
 #include "sim/history_formats/events.h"

@@ -1,11 +1,10 @@
 /* Decides which values are equal, where that depends on the whole history.
  *
- * In JSON Lines, a number is the same as a string of the letters that it is
- * written with anywhere in the file, because many a store gives back as a
- * string what was written as a number. "" and [] are no value there, nor in a
- * history of Jepsen's that has "get" or "append", as Porcupine's do. What is
- * appended is an item on a key that holds lists, and text on any other.
- */
+ * In JSON Lines, a number is the same as a string that spells it anywhere in
+ * the file, because many stores return a written number as a string. "" and []
+ * mean nil there, and in a Jepsen history that has "get" or "append", as
+ * Porcupine's do. An appended value is an item on a key that holds lists, and
+ * text on any other. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -9,7 +9,7 @@
 /* Why a line or a map is skipped. */
 enum skip {
     SKIP_COMMENT,
-    SKIP_FAULT,    /* an event of the nemesis */
+    SKIP_FAULT,    /* an event of Jepsen's fault injector */
     SKIP_INFO,     /* an info event of a client that waits for nothing */
     SKIP_LOG_LINE, /* a line of a log that has no event */
     SKIP_ANALYSIS, /* an event that is repeated after the run */
@@ -22,10 +22,10 @@ extern const struct skip_text {
     const char *one, *many; /* Noun for people, singular and plural. */
 } skip_texts[SKIP_COUNT];
 
-/* This many ignored fields are named. */
+/* The most names of ignored fields that are kept. */
 #define NOTES_MAX_IGNORED 16u
 
-/* More than there are kinds of remarks; each is made once at most. */
+/* A remark is a sentence that is printed with the verdict, each kind once. */
 #define NOTES_MAX_REMARKS 8u
 
 /* A zeroed struct is empty. Pointers point into the text of the file. */
@@ -46,14 +46,14 @@ struct notes {
     size_t n_remarks;
 };
 
+/* Counts a skipped line or map, which begins at `at`. */
 void notes_skip(struct notes *notes, enum skip reason, const char *at);
 
-/* Notes that a field of this name is ignored. Returns its note, or NULL if
- * there are too many. */
+/* Returns the note for an ignored field, adding it if new; NULL if full. */
 struct ignored *notes_ignore(struct notes *notes,
                              const struct data_value *name);
 
-/* Returns a new remark, which the caller writes. */
+/* Adds an empty remark, and returns it for the caller to write. */
 struct sim_text *notes_remark(struct notes *notes);
 
 void notes_free(struct notes *notes);

@@ -27,7 +27,7 @@ struct operation_time {
     uint64_t fraction; /* Only the first 18 digits count. */
 };
 
-/* Each of an operation's two events has a value. */
+/* The values of an operation's "invoke" and "ok" events in Jepsen's formats. */
 struct operation_values {
     struct data_value invoked;
     struct data_value ok;
@@ -42,6 +42,7 @@ struct operation {
     size_t began_at, ended_at; /* Offsets of those events in the file. */
 };
 
+/* A history file, and all that has been read from it so far. */
 struct operations {
     struct sim_history_contents contents;
     const char *text; /* The file, borrowed; it ends with a NUL. */
@@ -73,37 +74,36 @@ bool format_is_jepsen(enum format format);
 struct operations operations_new(const char *text, size_t size);
 void operations_free(struct operations *operations);
 
-/* Notes why the file cannot be read, as for printf(). The first reason counts.
- * Returns false. */
+/* Rejects the file: sets `problem` as by printf(), unless it is set already.
+ * `at` points to the cause in the text. Always returns false. */
 bool operations_refuse(struct operations *operations, const char *at,
                        const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Returns the id of a value (ids.h); 0 for nothing, and if it is refused. */
+/* Returns a value's id (ids.h); 0 for nil, or after refusing an invalid one. */
 uint64_t operations_id(struct operations *operations,
                        const struct data_value *value);
 
-/* Returns a slot that belongs to an id. For a client, or an operation's number
- * in a trace, it holds the index of the operation that is in flight. */
+/* Returns an id's writable slot. For a client, or an operation's number in a
+ * trace, it holds the index of the open operation, or SIM_INTERN_NO_NOTE. */
 uint32_t *operations_note(struct operations *operations, uint64_t id);
 
-/* Sets what a word such as "read" or "cas" asks for. Returns false if the word
- * is unknown. */
+/* Sets the request's kind from "read", "cas" and so on; false if unknown. */
 bool operations_parse_kind(const struct data_value *word,
                            struct sim_history_request *request);
 
-/* Does the same, and refuses an unknown word. */
+/* Like operations_parse_kind(), but an unknown word refuses the file. */
 bool operations_need_kind(struct operations *operations,
                           const struct data_value *word,
                           struct sim_history_request *request);
 
-/* Sets the key of the next operation, which stands at `at`. All have the field,
- * or none. */
+/* Sets the request's key for the operation at `at`. Refuses the file, and
+ * returns false, if the key is invalid or only some operations have one. */
 bool operations_key(struct operations *operations, const char *at,
                     const struct data_value *key,
                     struct sim_history_request *request);
 
-/* Adds an operation, and returns its number. */
+/* Appends a copy of the operation to `items`, and returns its index. */
 uint32_t operations_add(struct operations *operations,
                         const struct operation *operation);
 
@@ -114,9 +114,8 @@ size_t operations_count(const struct operations *operations,
 /* Returns the line of a position in the text, from 1. */
 size_t operations_line(const struct operations *operations, size_t at);
 
-/* Returns the history for the checker, which has to be freed before the
- * operations. `*numbers`, to be freed, maps each operation there to its number
- * here. */
+/* Returns a new history for the checker; free it before the operations.
+ * `*numbers`, which the caller frees, maps its ids to indexes of `items`. */
 struct sim_history *operations_history(const struct operations *operations,
                                        uint32_t **numbers);
 

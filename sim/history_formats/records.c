@@ -1,4 +1,4 @@
-/* Reads the calls and answers in a trace (sim/trace/RECORDS.md). */
+/* Reads a client history from raftsim's own trace (sim/trace/RECORDS.md). */
 #include "sim/history_formats/formats.h"
 
 static bool take_call(struct operations *operations,

@@ -1,7 +1,7 @@
-/* Reads operations with their times, in any order, so that the records of
- * several clients can simply be joined. Only the order of the times counts, not
- * their unit. Equal times have no known order, so a beginning then comes before
- * an end. */
+/* Reads a history in JSON Lines. Each line is a span: an operation with its
+ * start and end time. They come in any order, so that files can be joined. Only
+ * the order of the times counts, not their unit. At equal times, a start comes
+ * before an end. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -65,7 +65,7 @@ static size_t line_of(const struct operations *operations,
     return operations_line(operations, operation->began_at);
 }
 
-/* Refuses a history in which only some operations have a key. */
+/* Returns whether all values have a key. Refuses a history where some do. */
 static bool has_tuples(struct operations *operations)
 {
     struct examples examples = find_examples(operations);
@@ -143,7 +143,7 @@ static bool read_change(struct operations *operations,
     return true;
 }
 
-/* Returns whether the invocation asked for another change than this one. */
+/* Returns whether the "ok" event names another change than the invocation. */
 static bool ok_differs(struct operations *operations,
                        const struct operation *operation,
                        const struct operation_values *values)

@@ -5,17 +5,17 @@
 #include "sim/base/text.h"
 #include "sim/history_formats/operations.h"
 
-/* Appends 5, "two words", [1 2], or nothing. A string of one word has no quotes
- * in the formats that have nothing to confuse it with. What is too long for a
- * line loses its middle. */
+/* Appends the value with this id: 5, "two words", [1 2], or the word "nothing"
+ * for 0. A one-word string has quotes only in Jepsen's formats. A long value
+ * loses its middle. */
 void value_add(struct sim_text *text, const struct operations *operations,
                uint64_t value);
 
-/* Does the same for something that was appended. A list's item stands alone. */
+/* Like value_add(), but prints a list of one item without its brackets. */
 void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value);
 
-/* Does the same for a value's bytes, or for some of them. */
+/* Like value_add(), but takes a value's bytes, or a part of them. */
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
                      struct value_bytes value);
 

@@ -1,4 +1,4 @@
-/* This file finds a call's function, runs it, and collects its values. */
+/* Dispatches the system calls of a simulated kernel, and collects results. */
 #include <string.h>
 
 #include "sim/base/memory.h"

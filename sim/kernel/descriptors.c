@@ -1,5 +1,5 @@
-/* This file keeps the descriptors and their pending events, and has the calls
- * that take a descriptor of any kind. */
+/* Keeps a simulated kernel's descriptor table and pending poll() events, and
+ * implements the system calls that take a descriptor of any kind. */
 #include <stdlib.h>
 #include <string.h>
 

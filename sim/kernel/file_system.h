@@ -1,4 +1,4 @@
-/* A file system has the files of one machine: what its process sees, what is
+/* The simulated file system of one machine: what its process sees, what is
  * durable, and the changes between the two.
  *
  * Each change is made to the live state at once, and waits in a list. The sync
@@ -25,8 +25,7 @@
  * may belong to that: all from the third-last sync that has extended the file's
  * data, and all that its last three syncs have written. A file that
  * `is_complete` has no such bytes. It also spares zeros, and makes none,
- * because they mean unused space.
- */
+ * because they mean unused space. */
 #ifndef SIM_FILE_SYSTEM_H
 #define SIM_FILE_SYSTEM_H
 
@@ -43,7 +42,7 @@ struct sim_fs_name {
     struct sim_inode *inode;
 };
 
-/* A file has bytes, and a folder has sorted names. */
+/* The content of an inode: a file's bytes, or a folder's sorted names. */
 struct sim_fs_content {
     uint8_t *bytes;
     size_t size;
@@ -68,7 +67,7 @@ struct sim_inode {
     uint64_t modified_us;       /* Time of day, which the caller sets. */
     char *label;                /* Its name in reports. */
     struct sim_fs_content live; /* What the process sees. */
-    /* Set by the caller: closed and then renamed, so no crash has torn it. */
+    /* The caller saw it closed and then renamed, so no crash has torn it. */
     bool is_complete;
     bool replaces_log; /* An earlier file of its name was written in batches. */
     /* The byte that corruption has left at the offset `damaged_at`, or 0. */
@@ -84,8 +83,8 @@ struct sim_inode {
     bool is_stale;
     bool is_marked;             /* Scratch flag of a sync or a power failure. */
     uint32_t n_waiting, n_seen; /* Counts of its changes, in a power failure. */
-    /* Number of the first sync of another inode that has kept a name in this
-     * folder since the folder's own, or 0. */
+    /* Number of the first sync of another inode that made a name in this folder
+     * durable (`keeps_names`) since the folder's own sync, or 0. */
     uint64_t implied_by_sync;
 };
 
@@ -97,18 +96,18 @@ void sim_fs_free(struct sim_fs *fs); /* It accepts NULL. */
 
 struct sim_inode *sim_fs_root(const struct sim_fs *fs);
 
-/* Returns what has this name in a folder, or NULL. */
+/* Returns the inode with this name in the folder's live state, or NULL. */
 struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
                                  const char *name);
 
-/* Copies `size` bytes of a file that has them. */
+/* Copies live bytes of a file. The range must lie within the file. */
 void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
                  size_t size);
 
 /* Returns whether the files that have a name store more than the limit. */
 bool sim_fs_exceeds(struct sim_fs *fs, uint64_t limit_bytes);
 
-/* Returns whether `above` is the inode, or a folder on the way to it. */
+/* Returns whether `above` is the inode itself or one of its ancestors. */
 bool sim_fs_leads_to(const struct sim_inode *above,
                      const struct sim_inode *inode);
 
@@ -125,7 +124,7 @@ void sim_fs_release(struct sim_inode *inode);
 struct sim_inode *sim_fs_create(struct sim_fs *fs, struct sim_inode *folder,
                                 const char *name, bool is_folder);
 
-/* Gives the name to an inode, or removes it for NULL. */
+/* Makes the name refer to `inode`, or removes the name if `inode` is NULL. */
 void sim_fs_link(struct sim_fs *fs, struct sim_inode *folder, const char *name,
                  struct sim_inode *inode);
 void sim_fs_rename(struct sim_fs *fs, struct sim_inode *from, const char *name,
@@ -146,34 +145,35 @@ uint64_t sim_fs_sequence(const struct sim_fs *fs);
 /* Makes the inode's changes before that sequence number durable. */
 void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence);
 
-/* Does the same for all its changes, as a change that can be undone. */
+/* Queues a sync of all the inode's changes, which sim_fs_confirm() performs. */
 void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 
-/* Lets a sync fail. Like Linux, it never tries those writes again. They can be
- * read until the process ends. Changes of names and sizes go on waiting. */
+/* Fails a sync. As in Linux, its writes never become durable, but can be read
+ * until the process ends. Changes of names and sizes stay pending. */
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t sequence);
 
 /* --- crashes; `text` gets a description for a report, if there is one ----- */
 
-/* Says that the changes so far were certainly made, and cannot be undone. */
+/* Marks all changes so far as made, so that sim_fs_undo() leaves them. */
 void sim_fs_confirm(struct sim_fs *fs);
 
-/* Undoes the changes since then, from one on that `prng` picks, or all for
- * NULL: the process has ended before it made them. Returns whether there was
- * one to undo. sim_fs_restart() has to follow. */
+/* Undoes the unconfirmed changes from a random one on, or all if `prng` is
+ * NULL, as if the process had been killed before it made them. Returns whether
+ * any was undone. sim_fs_restart() has to follow. */
 bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
                  struct sim_text *text);
 
-/* Returns a folder with a name that is durable only through `keeps_names`, and
- * that later syncs have left so, or NULL. */
+/* Returns a folder that the process did not sync: one of its names is durable
+ * only through `keeps_names`, even after a later sync. NULL if there is
+ * none. */
 const struct sim_inode *sim_fs_unsynced_folder(const struct sim_fs *fs);
 
-/* Lets the power fail. sim_fs_restart() has to follow. */
+/* Applies a power failure (see above). sim_fs_restart() has to follow. */
 void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
                        struct sim_prng *prng, struct sim_text *text);
 
-/* Makes the live state what the next process finds. */
+/* Rebuilds the live state for a new process, without lost or undone changes. */
 void sim_fs_restart(struct sim_fs *fs);
 
 /* --- corruption ----------------------------------------------------------- */

@@ -1,4 +1,4 @@
-/* This file decides what a kill or a power failure leaves of a file system. */
+/* Decides what a kill or a power failure leaves of a simulated file system. */
 #include <string.h>
 
 #include "sim/kernel/file_system_internal.h"
@@ -80,13 +80,13 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
 
 /* --- a power failure ------------------------------------------------------ */
 
-/* An outage decides what is left of each part of each inode. */
+/* The random choices of one power failure. */
 struct outage {
     uint64_t salt;
     size_t n_kept; /* Length of the prefix of changes that is kept. */
 };
 
-/* An inode has these two parts beside its sectors. */
+/* Keys of the random draws for an inode's size and for where a write tears. */
 #define PART_SIZE UINT64_MAX
 #define PART_TEAR (UINT64_MAX - 1)
 
@@ -125,8 +125,8 @@ static void tear(const struct outage *outage, struct fs_change change)
     }
 }
 
-/* Sectors are not written once a truncation is lost, because they would be new
- * blocks. The file is then marked. */
+/* Makes random sectors of a write durable. After a lost truncation, which marks
+ * the file, none are, because they would be new blocks. */
 static void scatter(const struct outage *outage, const struct fs_change *change)
 {
     struct sim_inode *file = change->inode;

@@ -1,4 +1,4 @@
-/* This file decides which bit corruption flips. */
+/* Simulates disk corruption: picks a durable bit of a file, and flips it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,8 +6,8 @@
 #include "sim/base/numbers.h"
 #include "sim/kernel/file_system_internal.h"
 
-/* A record and the mark of its commit may take a sync each, and the end of the
- * record before them may be all that tells the two records apart. */
+/* The last syncs of a log are spared: a record and its commit mark may take one
+ * each, and only the record before may show where they begin. */
 #define SPARED_BATCHES 3u
 
 /* The number of bytes other than 0 that count as a file's start. */

@@ -1,10 +1,9 @@
-/* The files of a file system share what is declared here:
+/* Internal interface of the simulated file system (file_system.h):
  *
  *   file_system.c        inodes, changes and syncs
  *   file_system_names.c  the names that a sync keeps beyond POSIX
  *   file_system_crash.c  what the end of a process, or of the power, leaves
- *   file_system_damage.c the bit that corruption flips
- */
+ *   file_system_damage.c the bit that corruption flips */
 #ifndef SIM_FILE_SYSTEM_INTERNAL_H
 #define SIM_FILE_SYSTEM_INTERNAL_H
 
@@ -19,13 +18,13 @@ enum fs_change_kind {
     FS_SYNC, /* Takes effect when it is confirmed. */
 };
 
-/* A change waits until it is durable, and retains its inodes meanwhile. */
+/* A change that is not durable yet. It retains its inodes. */
 struct fs_change {
     enum fs_change_kind kind;
     bool begins_rename;      /* First half of a rename. */
     bool is_own_name;        /* Creates or renames its target. */
     bool follows_atomically; /* No kill falls just before it. */
-    bool is_chosen;          /* About to leave the list. */
+    bool is_chosen;          /* Selected to be made durable or dropped. */
     uint64_t sequence;
     struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
     /* What FS_NAME names, or NULL if it removes the name. */
@@ -56,26 +55,26 @@ void fs__resize(struct sim_fs_content *content, size_t size);
 void fs__store(struct sim_fs_content *content, size_t offset,
                const uint8_t *bytes, size_t size);
 
-/* Makes a change to the live or the durable content of its inode. */
+/* Applies the change to its inode's live content, or else the durable one. */
 void fs__apply(const struct fs_change *change, bool is_live);
 
-/* Gives a name in the live or the durable content of a folder. */
+/* Sets a name in a folder's live or durable content; NULL removes the name. */
 void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
                   struct sim_inode *inode);
 
-/* Returns what has the name in this content, or NULL. */
+/* Returns the inode with this name in a folder's content, or NULL. */
 struct sim_inode *fs__look_up(const struct sim_fs_content *content,
                               const char *name);
 
-/* Also chooses the changes of names that a sync of the inode keeps, among the
- * first `count`. */
+/* Sets `is_chosen` for those of the first `count` changes that a sync of the
+ * inode makes durable only because of `keeps_names`. */
 void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
                         size_t count);
 
 /* Updates a file's extents for a change that becomes durable. */
 void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change);
 
-/* Both remove the chosen changes from the list. Only the first applies them. */
+/* Both remove the changes with `is_chosen`. The first makes them durable. */
 void fs__make_chosen_durable(struct sim_fs *fs);
 void fs__drop_chosen(struct sim_fs *fs);
 

@@ -1,5 +1,5 @@
-/* This file decides which names the sync of a file or folder keeps on ext4, XFS
- * and btrfs, although POSIX promises none of them. */
+/* Decides which folder entries a simulated fsync() also makes durable, as on
+ * ext4, XFS and btrfs, although POSIX promises none of them. */
 #include <string.h>
 
 #include "sim/kernel/file_system_internal.h"

@@ -1,4 +1,5 @@
-/* These calls work on the data of open files, and on the disk below them. */
+/* Simulated system calls on open files, with syncs and the faults of the
+ * disk. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,7 +21,8 @@ enum linux_whence {
 #define MAX_RANDOM_SIZE (INT64_C(1) << 20)
 #define DISK_SIZE (INT64_C(1) << 36)
 
-/* A call with more data takes longer than the wait for its reply. */
+/* The most bytes of writes that are predicted; more take longer than a
+ * reply. */
 #define FORESEEN_SIZE 65536u
 
 /* --- a disk that fails ---------------------------------------------------- */
@@ -298,8 +300,8 @@ int64_t files__write(struct open_file *file, const struct sim_call_value *data)
     return write_at(file, data, &file->offset);
 }
 
-/* After an error the program may end, and would lose the calls that it has not
- * sent yet. */
+/* Predicts nothing after an error, because the process may then end and lose
+ * the calls that it has not sent yet. */
 bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
                              struct sim_file_foresight *foreseen)
 {
@@ -328,8 +330,8 @@ int64_t files__pwrite(struct sim_kernel *kernel,
     return offset < 0 ? -LINUX_EINVAL : write_at(file, data, &at);
 }
 
-/* A kit finds the changed pages of its maps, but not the order of the stores.
- * Only all of them together are a state that a killed process can leave. */
+/* Writes a changed part of a memory map. The order of the stores is unknown, so
+ * only all parts together are a state that a killed process can leave. */
 int64_t files__store(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {

@@ -1,13 +1,13 @@
-/* The kernel can predict the results of some calls, so that a
- * program does not have to wait for them. Such calls change no events of other
- * descriptors. A prediction has no effect. */
+/* The simulated kernel predicts the results of some system calls, so that a
+ * node's child process need not wait for them. Such calls change no events of
+ * other descriptors. Asking for a prediction changes nothing. */
 #ifndef SIM_KERNEL_FORESIGHT_H
 #define SIM_KERNEL_FORESIGHT_H
 
 #include "sim/kernel/kernel.h"
 
-/* A prediction that is valid until the descriptor has an event, or gets any
- * other call. */
+/* Predicted reads and writes of a socket, until its next event or other
+ * call. */
 struct sim_stream_foresight {
     /* Bytes that can be written without an error or an event. */
     size_t room;
@@ -17,7 +17,7 @@ struct sim_stream_foresight {
     size_t size;
 };
 
-/* A prediction that is valid until the step ends, or any other call is made. */
+/* Predicted writes and syncs of a file, until the step ends or another call. */
 struct sim_file_foresight {
     int64_t descriptor;
     size_t room;    /* Bytes that can be written without an error. */
@@ -25,8 +25,8 @@ struct sim_file_foresight {
     int64_t ticket; /* Ticket of the next fsync; later ones count up. */
 };
 
-/* These return false if they foresee nothing. The file is the last one that
- * "write" was called for. */
+/* These fill `foreseen`, or return false if they cannot predict. The file is
+ * the last one that "write" was called for. */
 bool sim_kernel_foresee_stream(const struct sim_kernel *kernel,
                                int64_t descriptor,
                                struct sim_stream_foresight *foreseen);

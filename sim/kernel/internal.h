@@ -1,4 +1,4 @@
-/* The files of the kernels share what is declared here:
+/* Internal interface of the simulated Linux kernels (kernel.h):
  *
  *   calls.def      the list of calls
  *   calls.c        how a call is found and made
@@ -8,8 +8,7 @@
  *   files.c        the data of open files, and the disk
  *   sockets.c      opening, connecting and closing sockets and pipes
  *   transfer.c     their data and events
- *   packets.c      what happens between the two ends of a stream; datagrams
- */
+ *   packets.c      what happens between the two ends of a stream; datagrams */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 
@@ -97,7 +96,7 @@ enum end_state {
     END_GONE, /* Was reset, has timed out, or has lost its power. */
 };
 
-/* Each end of a stream holds the bytes that it writes. */
+/* One end of a TCP connection, socket pair or pipe. It holds what it writes. */
 struct stream_end {
     struct stream_end *peer;
     /* The connecting end has an even number, and its peer the next. */
@@ -114,13 +113,13 @@ struct stream_end {
     uint8_t *bytes;
     size_t capacity;
     bool is_shut;         /* Writes no more. */
-    bool has_ended;       /* The peer has heard that it is shut. */
+    bool has_ended;       /* The peer has received its end of file. */
     bool is_full;         /* Waits to hear that the peer has read. */
     bool lingers;         /* Was closed first, and so keeps its port. */
     uint64_t posted;      /* Highest value that `sent` has had. */
     uint32_t last_posted; /* What post() returned for its last new data. */
 
-    bool is_abandoned; /* Its reset brings no data. */
+    bool is_abandoned; /* Ended by a crash; undelivered data is lost. */
     bool has_packet_due;
     bool awaits_retry;
     /* Retransmissions and keep-alives since the peer was last reached. */
@@ -185,6 +184,7 @@ struct open_file {
     int64_t events; /* Events of poll() as they were last seen. */
 };
 
+/* An fsync() or sync() whose result the process has not taken yet. */
 struct kernel_sync {
     int64_t ticket;
     int64_t result; /* What its call returns, or else its error. */
@@ -263,7 +263,7 @@ typedef int64_t kernel_call(struct sim_kernel *kernel,
 void kernel__add_number(struct kernel_numbers *numbers, int64_t number);
 uint64_t kernel__now_us(const struct sim_kernels *all);
 
-/* Returns the buffer of the kernels, with room for `size` bytes. */
+/* Returns the shared buffer for a call's data, with room for `size` bytes. */
 uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
 
 /* Returns what the descriptor refers to, or NULL. */
@@ -292,14 +292,14 @@ int64_t kernel__add_descriptor(struct open_file *file);
 
 void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
 
-/* Adds the file, which may be NULL, to the pending events if its events have
- * changed or if `is_new` says that more has arrived. */
+/* Queues a poll() event for the file, which may be NULL, if its events have
+ * changed or if `is_new` says that more data has arrived. */
 void kernel__update_events(struct open_file *file, bool is_new);
 
-/* Replaces the bytes of a text that cannot be printed. */
+/* Replaces control characters and invalid UTF-8 in the text. */
 void kernel__make_printable(char *text);
 
-/* Reports a text that may contain any name of a file, and frees it. */
+/* Makes the text printable, passes it to the world's report(), and frees it. */
 void kernel__report(const struct sim_kernel *kernel, char *text);
 
 /* These two add a value to the result of the current call. */
@@ -312,10 +312,10 @@ void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
 /* Gives the kernel a new file system with the folders that always exist. */
 void files__format(struct sim_kernel *kernel);
 
+/* Returns whether a fault has filled the node's disk. */
 bool files__is_full(const struct sim_kernel *kernel);
 
-/* Returns ENOSPC or EIO for a failed call, and reports the first of an
- * incarnation. */
+/* Returns -ENOSPC or -EIO. Reports the first such failure since the start. */
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode);
 
@@ -323,18 +323,24 @@ bool files__can_write(const struct open_file *file);
 
 void files__resize(struct sim_kernel *kernel, struct sim_inode *inode,
                    size_t size);
+/* All reads and writes return a size or a negated error number. */
 int64_t files__read(struct open_file *file, int64_t size);
 int64_t files__write(struct open_file *file, const struct sim_call_value *data);
 
 /* --- sockets.c and transfer.c --------------------------------------------- */
 
 int64_t sockets__read(struct open_file *file, int64_t size, bool peeks);
+/* For a datagram, a `port` of 0 means the connected peer. */
 int64_t sockets__write(struct open_file *file,
                        const struct sim_call_value *data, uint32_t node,
                        uint32_t port);
+/* Returns the socket's or pipe's current poll() events. */
 int64_t sockets__events(const struct open_file *file);
+/* Returns the value of an enum linux_option; its default if `file` is NULL. */
 int64_t sockets__option(const struct open_file *file, int64_t name);
+/* Returns how many bytes have arrived at this end and are not read yet. */
 size_t sockets__unread_of(const struct stream_end *end);
+/* Removes the oldest datagram from the socket's queue. */
 void sockets__drop_datagram(struct open_file *file);
 void sockets__close(struct open_file *file);
 
@@ -344,7 +350,7 @@ int64_t sockets__take_error(struct open_file *file);
 /* Gives the socket a free port if it has none. */
 void sockets__take_port(struct open_file *file);
 
-/* Returns the node that a call names, or 0 if there is none. */
+/* Returns `number` if it is the number of a node, or else 0. */
 uint32_t sockets__node_of(const struct sim_kernel *kernel, int64_t number);
 
 /* Returns whether at least half of the end's buffer is free. */
@@ -355,10 +361,10 @@ struct open_file *sockets__at_port(const struct sim_kernel *kernel,
                                    enum open_kind kind, uint32_t port,
                                    uint32_t from_node, uint32_t from_port);
 
-/* Lets a connection wait at its listener. */
+/* Adds an established connection to the listener's queue for accept(). */
 void sockets__queue(struct open_file *listener, struct stream_end *end);
 
-/* Lets a datagram wait at a socket, if there is room. */
+/* Adds a datagram to the socket's queue, or drops it if that is full. */
 void sockets__take_datagram(struct open_file *file, uint32_t node,
                             uint32_t port, const uint8_t *bytes, size_t size);
 
@@ -368,14 +374,14 @@ void sockets__take_datagram(struct open_file *file, uint32_t node,
 struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,
                                        uint32_t peer_node, uint32_t peer_port);
 
-/* Lets the end send a packet with the next packets__flush(). */
+/* Marks the end to send a packet in the next packets__flush(). */
 void packets__schedule(struct sim_kernel *kernel, struct stream_end *end);
 
 /* Ends a connection at this end, and informs the peer. */
 void packets__reset(struct sim_kernel *kernel, struct stream_end *end);
 
-/* Ends all connections of the machine, without the data that their peers still
- * lack. They are reset at once, unless it `is_silent`. */
+/* Ends all connections of a crashed machine, and loses their undelivered data.
+ * The peers get a reset, unless `is_silent`, as after a power failure. */
 void packets__abandon(struct sim_kernel *kernel, bool is_silent);
 
 /* Starts the end's keep-alives, if its socket wants them. */

@@ -1,4 +1,5 @@
-/* Starts, steps and stops the machines, and keeps their time of day. */
+/* Starts, steps and stops the simulated kernels, and keeps their time of
+ * day. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

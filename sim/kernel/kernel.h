@@ -1,10 +1,10 @@
-/* Each machine of a run has a kernel, which keeps the descriptors, files,
- * sockets and pipes of programs that make system calls. Linux is their model,
- * and they use its numbers for errors, flags and events, as on x86-64.
+/* A simulated Linux kernel for each machine. It keeps the descriptors, files,
+ * sockets and pipes of a program (a node that runs as a child process), and
+ * uses the x86-64 numbers for errors, flags and events.
  *
  * No call blocks. A socket that is not ready gives EAGAIN, and a call that
- * waits for the disk gives a ticket. What changes later is collected as pending
- * events, for which the caller wakes the program.
+ * waits for the disk gives a ticket, a number by which its result is delivered
+ * later. The caller wakes the program for such pending events.
  *
  * A stream's packet says how far its sender has written, and so stands for all
  * earlier ones too. A packet that is lost is sent again after a while. There
@@ -14,8 +14,7 @@
  * calls, unless the step has had an effect that others have seen. The later
  * changes of files are then undone, and the step's packets never arrive.
  *
- * The kernels know nothing of the cluster but struct sim_kernel_world.
- */
+ * The kernels know nothing of the cluster but struct sim_kernel_world. */
 #ifndef SIM_KERNEL_H
 #define SIM_KERNEL_H
 
@@ -66,13 +65,14 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
                                        const struct sim_call_value *arguments,
                                        uint64_t now_us);
 
-/* These two give the next pending event, or return false. It is a descriptor
- * with its events of poll(), or a ticket with its result. */
+/* These take the next pending event, or return false: a descriptor with its
+ * poll() events, or the ticket of a finished sync with its result. */
 bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
                            int64_t *events);
 bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
                           int64_t *result);
 
+/* Returns whether either function above may have an event to give. */
 bool sim_kernel_has_events(const struct sim_kernel *kernel);
 
 /* Returns by how much the time of day is ahead of the program's clock. */
@@ -81,13 +81,13 @@ uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
 /* Returns whether the disk has let a call fail in this incarnation. */
 bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 
-/* A disk is in the simulator's memory, with a live and a durable copy of each
- * byte. So it holds far less than the size that programs see. */
+/* The most data on one disk. It is far less than the size that programs see,
+ * because the simulator's memory holds a live and a durable copy. */
 #define SIM_KERNEL_DISK_MIB 512u
-#define SIM_KERNEL_MEMORY_MIB 4096u /* Resident: runtimes reserve far more. */
+#define SIM_KERNEL_MEMORY_MIB 4096u /* Limit of resident memory. */
 
-/* Returns whether the files have more data than that, without the holes at
- * their ends. No call fails for it, because the program is not at fault. */
+/* Returns whether the files, without holes at their ends, exceed
+ * SIM_KERNEL_DISK_MIB. No call fails for it: the program is not at fault. */
 bool sim_kernel_exceeds_disk(struct sim_kernel *kernel);
 
 /* Returns the first corrupted byte that any incarnation has read, as in "offset
@@ -96,7 +96,7 @@ const char *sim_kernel_damage_read(const struct sim_kernel *kernel);
 
 /* --- the world around them ------------------------------------------------ */
 
-/* A kernel posts this packet to another machine. */
+/* A packet that a kernel sends to another machine. */
 struct sim_kernel_packet {
     uint32_t from, to;
     const uint8_t *bytes;
@@ -106,11 +106,12 @@ struct sim_kernel_packet {
     uint32_t number; /* What post() returned for that packet. */
 };
 
-/* The cluster provides this to the kernels. All its times are virtual. */
+/* The cluster's network, disks and timers, for the kernels. Times are
+ * virtual. */
 struct sim_kernel_world {
     void *context;
     uint64_t retry_us;      /* First timeout for a retransmission. */
-    uint64_t second_us;     /* Length of a second of the programs' clocks. */
+    uint64_t second_us;     /* Virtual duration of a program's second. */
     bool has_scratch_files; /* Each incarnation begins without files. */
     bool fsync_keeps_names; /* See `keeps_names` in file_system.h. */
 
@@ -123,7 +124,7 @@ struct sim_kernel_world {
     /* Asks for a call of sim_kernels_fire_alarm() at that time. */
     void (*set_alarm)(void *context, uint32_t node, uint64_t at_us,
                       uint64_t alarm);
-    /* Asks for a call of sim_kernel_end_sync() when the disk has worked. */
+    /* Asks for a call of sim_kernel_end_sync() when the disk has finished. */
     void (*begin_sync)(void *context, uint32_t node, uint64_t ticket);
     bool (*is_disk_full)(void *context, uint32_t node);
     /* Reports what has happened to a node's files. */
@@ -145,22 +146,23 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed);
 /* Begins a later step. */
 void sim_kernel_begin_step(struct sim_kernel *kernel);
 
-/* Says by how much faults have moved the time of day, in the program's time. */
+/* Sets the total by which faults have shifted the program's time of day. */
 void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us);
 
-/* Sends what the step has written. If the step `is_seen` in another way, a
- * crash cannot undo it. That also holds for the first start, in which a
- * program may set its machine up. Returns whether anything was sent. */
+/* Ends the step, and returns whether it sent anything. `is_seen` means that it
+ * had another visible effect, so a crash cannot undo its changes of files. Nor
+ * can a crash undo the machine's first start, which may set it up. */
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen);
 
-/* Ends the process. If that is during a step, nothing of the step remains.
- * Otherwise SIM_UNFINISHED_KEPT undoes nothing. If it has
- * `lost_power`, the machine is silent until its next start. */
+/* Kills the process, and undoes a step under way. One that has just ended may
+ * be partly undone, except with SIM_UNFINISHED_KEPT. With `lost_power`,
+ * `unfinished` decides which unsynced changes survive, and the machine is
+ * silent until its next start. */
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng);
 
-/* Returns the path of the first folder in which a power failure has left a name
- * only because of `fsync_keeps_names`, or "". */
+/* Returns the path of the first folder that a program had not synced at a power
+ * failure, so that only `fsync_keeps_names` saved a name; or "". */
 const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels);
 
 bool sim_kernel_has_power(const struct sim_kernel *kernel);
@@ -191,12 +193,12 @@ bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
 void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
                          size_t size);
 
-/* These two take a packet that has reached a machine with power, or is lost. */
+/* These deliver a posted packet to a machine with power, or report its loss. */
 void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                          uint32_t to, const uint8_t *bytes, size_t size);
 void sim_kernels_lose(struct sim_kernels *kernels, const uint8_t *bytes);
 
-/* Takes an alarm of set_alarm() whose time has come. */
+/* Handles an alarm of set_alarm() whose time has come. */
 void sim_kernels_fire_alarm(struct sim_kernels *kernels, uint64_t alarm);
 
 /* Ends the oldest sync that was begun, with or without an error. */

@@ -1,4 +1,4 @@
-/* Packets travel between the two ends of a stream, or carry a datagram. */
+/* Simulated TCP and UDP: packets, retransmissions and keep-alives. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -198,8 +198,7 @@ static uint64_t next_probe_us(const struct sim_kernels *all,
            end->n_probes * option_us(all, end, LINUX_TCP_KEEPINTVL);
 }
 
-/* An alarm that rings too early sets the next, so only an earlier one is set.
- */
+/* Sets an alarm only if it is earlier, because each alarm sets the next. */
 void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end)
 {
     struct sim_kernels *all = kernel->all;
@@ -215,7 +214,7 @@ void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end)
     }
 }
 
-/* A probe takes no time, and only a cut loses it. */
+/* Sends a due keep-alive. It takes no time, and no random loss affects it. */
 static void probe(struct sim_kernel *kernel, struct stream_end *end)
 {
     struct sim_kernels *all = kernel->all;

@@ -1,4 +1,5 @@
-/* These calls follow a path, to open a file or to list or change names. */
+/* Simulated system calls that take a path: open, stat, mkdir, rename and
+ * more. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -66,7 +67,7 @@ static int64_t enter(struct sim_kernel *kernel, struct lookup *lookup,
     return 0;
 }
 
-/* Follows a path. Returns an error, or 0. */
+/* Resolves a path into `lookup`. Returns a negated error, or 0. */
 static int64_t find(struct sim_kernel *kernel, struct path path,
                     bool creates_folders, struct lookup *lookup)
 {

@@ -1,4 +1,4 @@
-/* These calls open, configure, connect and close sockets and pipes. */
+/* Simulated system calls that open, connect and close sockets and pipes. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,8 +15,8 @@ enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
 #define MAX_PORT 65535
 #define TIME_WAIT_S 60u
 
-/* A free port is this, plus a multiple of 100, plus the node. So nodes that
- * share an address in a kit have different ones. */
+/* An ephemeral port is this, plus a multiple of 100, plus the node. So nodes
+ * that share an IP address have different ones. */
 #define FIRST_FREE_PORT 32800u
 #define FREE_PORTS 280u
 

@@ -1,4 +1,4 @@
-/* This file reads and writes sockets and pipes, and knows their events. */
+/* Simulates reads, writes and poll() events of sockets and pipes. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +24,7 @@ enum linux_event {
 #define DATAGRAM_OVERHEAD 768u
 
 #define SEGMENT_SIZE 1448u
-#define SPLIT_PPM 250000u
+#define SPLIT_PPM 250000u /* The chance that a long read is cut short. */
 
 /* --- events --------------------------------------------------------------- */
 
@@ -208,8 +208,7 @@ static int64_t read_stream(struct open_file *file, size_t size, bool peeks)
     if (peer->is_full && end->state == END_OPEN && sockets__has_room(peer)) {
         packets__schedule(kernel, end);
     }
-    /* A kit may take a short read for the end of the data, as epoll(7) allows.
-     */
+    /* Signals data left by a short read, which epoll(7) takes for the end. */
     kernel__update_events(file, !peeks && size < wanted &&
                                     sockets__unread_of(end) > 0);
     return (int64_t)size;

@@ -1,5 +1,3 @@
-/* Takes the liveness checks of the audit in turn, and attempts each until it
- * passes or its time is over. */
 #include "sim/liveness/audit.h"
 
 #include <assert.h>

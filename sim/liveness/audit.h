@@ -1,5 +1,5 @@
 /* The audit is a series of liveness checks after the run. If nothing is broken,
- * the clients fall silent, and the cluster has to show that it works.
+ * the workload stops, and the cluster has to show that it works.
  *
  * Every run has the last requests (last_requests.c). With "keeps_promises"
  * there are more checks:
@@ -13,11 +13,10 @@
  * ends the audit without a result.
  *
  * While faults stay (majority.h), or if a minority is always later than an
- * election timeout, the checks rely on the other nodes alone, and those about
- * the pace are left out.
+ * election timeout, the checks rely on the other nodes alone, and those of
+ * speed are left out.
  *
- * What the run did is counted, and its hash taken, before the audit.
- */
+ * The audit is not part of the run's statistics or hash. */
 #ifndef SIM_AUDIT_H
 #define SIM_AUDIT_H
 
@@ -35,7 +34,7 @@ struct sim_audit {
 
     size_t row;      /* The current check's row in audit__checks. */
     uint32_t node;   /* The node that the check is about. */
-    uint64_t due_us; /* When it first began. Invariant: due_us <= began_us. */
+    uint64_t due_us; /* The check's first start, at most `began_us`. */
     uint64_t began_us, deadline_us;   /* Bounds of its current time limit. */
     struct sim_backlog queued_behind; /* Sampled when the deadline was set. */
     /* Invariant: attempts <= max_attempts, unless that is 0. */
@@ -47,7 +46,7 @@ struct sim_audit {
     bool is_open;               /* An attempt is under way. */
     uint64_t attempt_us;        /* Start of this attempt, or of the next. */
     uint64_t attempt_elections; /* Number of elections at that start. */
-    uint64_t mark;    /* An index, a count or a node, as the check likes. */
+    uint64_t mark;              /* The current check's scratch value. */
     uint64_t read_us; /* When the read after a write was sent, or SIM_NEVER. */
     bool was_taken;   /* The node did not reject the read at once. */
     struct sim_action request; /* The last request to the operator. */
@@ -57,15 +56,17 @@ struct sim_audit {
     bool has_read_back;
     uint64_t key;    /* Number of the key that is being read back, or 0. */
     uint32_t reader; /* The client that reads it. */
-    enum sim_probe_request asked; /* The request that the probe waits for. */
+    enum sim_probe_request asked; /* The pending last request. */
 
-    uint32_t subject;   /* The node that leaves the members and comes back. */
-    uint32_t paced_by;  /* The leader when `healed_us` was measured. */
-    uint64_t healed_us; /* Time of the quickest burst, or 0 if quick enough. */
+    uint32_t subject;  /* The voter that is removed and added again. */
+    uint32_t paced_by; /* The leader when `healed_us` was measured. */
+    /* Duration of the quickest burst of commands before the restart of all
+     * nodes, or 0 if it was quick enough. */
+    uint64_t healed_us;
 };
 
-/* Begins or continues the last reads, and returns whether they go on. Call it
- * before each event between the last wait for progress and the audit. */
+/* Reads back the written keys to find lost writes, and returns whether that
+ * goes on. Call it before each event from the last wait to the audit. */
 bool sim_audit_reads_back(struct sim_audit *audit);
 
 /* Begins the audit when the run is over. Does nothing if there are no checks,

@@ -8,7 +8,7 @@
  * does not explain so many in a row. */
 #define QUICK_ATTEMPTS 80u
 
-/* Commands at once, and how often the pace is measured by them. */
+/* The commands in a burst, and the most bursts that measure the speed. */
 #define BURST 8u
 #define BURSTS 16u
 

@@ -1,4 +1,4 @@
-/* The liveness checks of the audit, one row each. */
+/* The table of liveness checks that the audit makes after a run (audit.h). */
 #ifndef SIM_AUDIT_CHECKS_H
 #define SIM_AUDIT_CHECKS_H
 
@@ -7,7 +7,7 @@
 
 enum liveness_state {
     CHECK_WAITS,
-    CHECK_AGAIN, /* This attempt came to nothing. */
+    CHECK_AGAIN, /* This attempt failed; another may follow. */
     CHECK_PASSED,
 };
 
@@ -19,11 +19,12 @@ struct liveness_check {
     bool (*applies)(struct sim_audit *audit); /* NULL: it always applies. */
     void (*attempt)(struct sim_audit *audit); /* May be NULL. */
     enum liveness_state (*state)(struct sim_audit *audit);
-    /* Runs after the last attempt came to nothing; NULL: the check fails. */
+    /* Runs after the last attempt has failed. If NULL, the check fails. */
     void (*give_up)(struct sim_audit *audit);
     /* Returns the member that alone keeps the check from passing, because it
      * lacks committed entries, or SIM_NONE. May be NULL. */
     uint32_t (*find_straggler)(const struct sim_audit *audit);
+    /* What a failure reports, and how its diagnosis classifies it. */
     enum sim_check violation;
     enum sim_symptom_kind symptom;
     /* Attempts are a heartbeat apart. With 0, they go on until the deadline. */
@@ -31,23 +32,23 @@ struct liveness_check {
     uint32_t timeouts;    /* Least time for the check, in election timeouts. */
     bool outlasts_leader; /* An election does not end an attempt. */
     bool needs_all; /* The check is left out unless all nodes are reliable. */
-    bool in_every_run; /* Such a check sets its own deadlines. */
+    /* It runs without "keeps_promises" too, and sets its own deadlines. */
+    bool in_every_run;
 };
 
 /* The checks in their order; a row without `state` ends them. */
 extern const struct liveness_check audit__checks[];
 
-/* Has sim_audit_look() called at that time. */
+/* Schedules a call of sim_audit_look() at that time. */
 void audit__wake(struct sim_audit *audit, uint64_t time_us);
 
-/* Returns whether the cluster still has to work. Faults that stay may have come
- * to keep a correct Raft from that. */
+/* Returns whether a correct Raft would still work under the current faults. */
 bool audit__is_fair(struct sim_audit *audit);
 
-/* Returns how the report of a miss begins, for sim_progress_fail(). */
+/* Returns "after the run, with " and the faults, for sim_progress_fail(). */
 struct sim_text audit__begin_report(const struct sim_audit *audit);
 
-/* Begin the check of last_requests.c, and return its state after an event. */
+/* Begin the last client requests, and return their state after an event. */
 void audit__ask_last_requests(struct sim_audit *audit);
 enum liveness_state audit__last_requests_state(struct sim_audit *audit);
 

@@ -1,5 +1,6 @@
-/* Makes the last reads and requests of a run. A client asks for one at a time,
- * and each has to be answered within the scenario's progress_within.
+/* Checks that the cluster still serves clients at the end of a run. Each
+ * request, one at a time, needs an answer within the scenario's
+ * progress_within.
  *
  * If the nodes hide their commits, a lost write is seen only if a client asks
  * for it. So after the last wait for progress, the workload stops, and a client
@@ -8,11 +9,10 @@
  * may be stale, because no other read then shows a lost write, and if the
  * clients write keys that they do not overwrite.
  *
- * The last requests are a check of the audit. The probe asks for a session, a
- * write and a read in it, and the other reads that the nodes offer. While older
- * entries are still being committed, a request waits behind them, and its time
- * begins anew.
- */
+ * The last requests are a check of the audit (audit.h). The probe, raftsim's
+ * own client, asks for a session, a write and a read in it, and the other reads
+ * that the nodes offer. While older entries are still being committed, a
+ * request waits behind them, and its time begins anew. */
 #include <assert.h>
 
 #include "sim/clients/service.h"

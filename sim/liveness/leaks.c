@@ -10,15 +10,15 @@
  * far, which evens out bursts. A count grows if it gains 1 in two timeouts. */
 #define PERIOD_TIMEOUTS 6u
 
-#define MIN_LEAK_GROWTH 1024u /* This is the usual value of `ulimit -n`. */
-#define MAX_COUNT 3000u       /* The native kit can hold 4096 of each. */
-#define NOTABLE_EXCESS 100u   /* This excess over another node gets a remark. */
+#define MIN_LEAK_GROWTH 1024u /* The usual `ulimit -n`. */
+#define MAX_COUNT 3000u       /* A native server may have 4096 of each. */
+#define NOTABLE_EXCESS 100u   /* Over another node; it gets a remark. */
 
 /* A longer search could be taken for a run that hangs. */
 #define MAX_STEPS 50000u
 
-/* These are seconds of the program. A connect() gives up after 127. A timer
- * that is longer than the last of these is taken for a chore. */
+/* These are seconds of the node's clock. A connect() gives up after 127. A
+ * timer beyond the last of these is taken for a periodic job, not a timeout. */
 #define GRACE_S 150u
 #define SHORT_GRACE_S 15u
 #define LONGEST_TIMEOUT_S 600u

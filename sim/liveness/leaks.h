@@ -1,18 +1,16 @@
-/* Looks for descriptors and threads of programs that grow without bound.
+/* Finds leaks of descriptors and threads in nodes that are child processes.
  *
  * With "no_leaks", the cluster is left alone after the audit, with the faults
  * that stay. No client asks anything, so no thread can be waiting for a request
  * of its own. The search ends with the first period in which no count grows,
  * and none falls to a new low. For most Rafts, that is the first one.
  *
- * Pools fill and timeouts end, so a count has to grow in each period until it
- * has gained more than Linux's usual limit of descriptors. It also has to
- * outlast the program's longest timeout, and that of a connect(). The latter
- * does not matter if few streams are open or pending, for descriptors and for
- * as many threads as the kits can hold. For so many descriptors without
- * streams, neither matters, and so many sockets whose connection has ended need
- * not even grow. Anything less is a remark.
- */
+ * A leak is a count that grows in each period, by more than 1024 in all, and
+ * for longer than the process's longest timeout and that of a connect(). With
+ * few live connections, the wait is shorter for descriptors and for 3000
+ * threads, and 3000 descriptors need none. 3000 sockets whose connection has
+ * ended are always a leak. A smaller excess only gets a remark, which is a
+ * sentence in the report that does not fail the run. */
 #ifndef SIM_LEAKS_H
 #define SIM_LEAKS_H
 

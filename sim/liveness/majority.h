@@ -1,22 +1,21 @@
 /* Decides when a correct Raft has to work although something is broken.
  *
- * Both decisions here start from the core: the most voters that run, with the
- * scenario's disks and clocks, and with usual links to each other and to
- * clients. Another node is absent if it is down, paused or cut off from the
- * core in both directions. That is harmless, unless it still leads without
- * check quorum: clients stay with it as long as it tells them that it is busy.
+ * Both decisions here start from the core: the largest set of running voters
+ * without a fault of a disk, a clock, or a link among them or to clients.
+ * Another node is absent if it is down, paused or cut off from the core in both
+ * directions. That is harmless, unless it still leads without check quorum:
+ * clients stay with it as long as it tells them that it is busy.
  *
  * They differ in what the other nodes may do, because one is asked while faults
- * come and go, and the other about faults that stay. A diagnosis asks much
- * less, only whether a majority is possible: see sim/stall/majority.c.
- */
+ * come and go, and the other about faults that stay. sim/stall/majority.c asks
+ * only whether a majority is possible. */
 #ifndef SIM_MAJORITY_H
 #define SIM_MAJORITY_H
 
 #include "sim/base/text.h"
 #include "sim/faults/injector.h"
 
-/* Returns whether, by the scenario, no heartbeat is lost, or so late that a
+/* Returns whether the scenario's settings deliver every heartbeat before a
  * follower campaigns. Raft needs that (paper, 5.6), so nothing is demanded
  * during faults without it. */
 bool sim_majority_is_timely(const struct sim_cluster *cluster);
@@ -30,11 +29,12 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
                                  const struct sim_injector *injector,
                                  bool leader_stays);
 
-/* With "despite_faults", the faults that are active at the end of the duration
- * stay, and the last wait for progress and the audit hold the serving nodes to
- * what a whole cluster has to do. The faults heal as usual unless the scenario
- * is timely, has no witnesses, and a quorum of every configuration in use
- * serves. Besides absent nodes, there may then be:
+/* The faults that the cluster must tolerate. With "despite_faults", those that
+ * are active at the end of the duration stay, and the last wait for progress
+ * and the audit hold the serving nodes to what a whole cluster has to do. The
+ * faults heal as usual unless the scenario is timely, has no witnesses, and a
+ * quorum of every configuration in use serves. Besides absent nodes, there may
+ * then be:
  *
  *   - slow nodes, which serve like the core if a heartbeat and a round trip fit
  *     into the shortest election timeout. A Raft with threads or timeouts of
@@ -46,8 +46,7 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
  * A follower that is only slow has to catch up, however slow it is, unless the
  * leader's calls to it may time out.
  *
- * Invariant: `serving` is a subset of `following`.
- */
+ * Invariant: `serving` is a subset of `following`. */
 struct sim_tolerance {
     const struct sim_cluster *cluster;
     const struct sim_injector *injector;
@@ -65,8 +64,8 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance);
 void sim_tolerance_add_faults(struct sim_text *text,
                               const struct sim_tolerance *tolerance);
 
-/* Returns whether it is certain that no node leads. A node that does not show
- * its role is known by its messages, and alone it sends none. */
+/* Returns whether it is certain that no node leads. It is never certain for a
+ * sole voter that hides its role, because that sends no messages. */
 bool sim_has_no_leader(const struct sim_cluster *cluster);
 
 #endif

@@ -1,14 +1,14 @@
 /* Waits until the cluster commits a new command and applies it everywhere.
  *
- * A wait begins when all is well (see sim_faults_is_calm()): the probe proposes
- * a command. It is reached when there is a leader, the command is committed,
- * and every member by the leader's log has applied it: voters, old ones
- * included, learners and witnesses, but no node that is a non-member or is down
- * for good. It is missed when the scenario's progress_within is over, or in a
- * livelock (livelock.h). A fault ends it without a result; the next good moment
- * begins another. So does a change of the members that the operator got
- * accepted: a new member has to catch up first. When the scenario's duration is
- * over there is a last wait, though nothing was wrong.
+ * A wait begins when no fault is active: the probe, raftsim's own client,
+ * proposes a command. The wait succeeds when there is a leader, the command is
+ * committed, and every member by the leader's log has applied it: voters, old
+ * ones included, learners and witnesses, but no node that is a non-member or is
+ * down for good. It fails when the scenario's progress_within is over, or in a
+ * livelock (livelock.h). A fault ends it without a result; another begins when
+ * the faults end. An accepted change of the members restarts it too, because a
+ * new member has to catch up. A last wait always follows the scenario's
+ * duration.
  *
  * A wait also ends without a result if the time was too short for the load: in
  * its last quarter, entries were still being committed that were there before
@@ -19,9 +19,9 @@
  * (majority.h). It then also ends without a result if a follower is still
  * catching up.
  *
- * A wait in which a host was late is never missed, but begins anew. Hosts do
- * not become late after the duration, and the last wait outlasts what is left.
- */
+ * If a node's host delayed its timers or I/O, a wait begins anew instead of
+ * failing. No delay begins after the duration; the last wait outlasts them
+ * all. */
 #ifndef SIM_PROGRESS_H
 #define SIM_PROGRESS_H
 
@@ -42,7 +42,7 @@ struct sim_progress {
     bool waits;              /* A wait is under way. */
     uint64_t number;         /* Number of the latest wait, from 1. */
     bool committed;          /* The probe's command is committed. */
-    uint64_t needs_index;    /* What every member then has to apply. */
+    uint64_t needs_index;    /* The index that every member has to apply. */
     uint64_t seen_elections; /* Number of elections at that commit. */
     uint32_t repeats;  /* Probe's retries. Invariant: repeats <= MAX_REPEATS. */
     uint64_t since_us; /* Start of the wait. Invariant: since_us <= now. */
@@ -50,6 +50,7 @@ struct sim_progress {
     /* When to look for a livelock or the last quarter. */
     uint64_t next_look_us;
     struct sim_livelock livelock;
+    /* The follower that is furthest behind, and the livelock found, if any. */
     struct sim_laggard laggard;
     enum sim_livelock_kind livelocked;
     uint64_t repeated_last; /* End of the straggler's log at the last retry. */
@@ -69,17 +70,16 @@ struct sim_progress {
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };
 
-/* Heals the faults at the end of the scenario's duration, unless they have to
- * be tolerated. The next look begins the last wait, if none goes on. */
+/* Heals the faults at the end of the scenario's duration, unless they must be
+ * tolerated. sim_progress_look() then begins the last wait, if none runs. */
 void sim_progress_end(struct sim_progress *progress);
 
-/* Begins a wait, ends one, or reports to the checker that it is reached. Call
- * it after each event, unless something was broken before it and still is.
- * `fault_ended` says that a fault ended in the event. */
+/* Begins or cancels a wait, or reports its success to the checker. Call it
+ * after each event, unless something was broken before it and still is. */
 void sim_progress_look(struct sim_progress *progress, bool fault_ended);
 
-/* Handles a SIM_QUEUE_DEADLINE: reports to the checker if the wait of this
- * number still goes on. */
+/* Handles the deadline of wait `number`. If that still goes on, it fails,
+ * begins anew, or ends without a result, as described above. */
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number);
 
 /* Returns how long all waits have taken so far. */
@@ -93,8 +93,8 @@ static inline bool sim_progress_is_due(const struct sim_progress *progress)
            sim_faults_is_calm(progress->faults);
 }
 
-/* Reports a miss that ends now to the checker, and frees `text`. Of `symptom`,
- * the topic and the beginning of the time have to be set. */
+/* Reports a liveness violation to the checker, and frees `text`. The caller
+ * sets `kind` and `time.from_us` of the symptom. */
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
                        struct sim_symptom symptom, struct sim_text *text);
 

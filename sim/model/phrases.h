@@ -1,4 +1,4 @@
-/* Pieces of sentences about logs. They are returned by value, so that
+/* Phrases about Raft logs for reports. They are returned by value, so that
  * `sim_phrase_entry(position).text` can be an argument. */
 #ifndef SIM_MODEL_PHRASES_H
 #define SIM_MODEL_PHRASES_H
@@ -6,13 +6,14 @@
 #include "sim/base/text.h"
 #include "sim/model/log_tree.h"
 
-/* Return "entry 8 of term 3"; for {0, 0}, "no entry" and "the start". The
- * term 0 is that of a log which is not shown, and is left out. */
+/* Both return "entry 8 of term 3", or "entry 8" if the term is 0 (unknown). For
+ * index 0, the first returns "no entry" and the second "the start". */
 struct sim_phrase sim_phrase_entry(struct sim_position position);
 struct sim_phrase sim_phrase_position(struct sim_position position);
 
-/* Returns what the log `tip` has at `index`: "entry 8 of term 3", "no entry 8
- * (its log ends at 7)", or, if it was freed, "entry 8 of an unknown term". */
+/* Describes `index` in the log whose last entry is `tip`: "entry 8 of term 3",
+ * "no entry 8 (its log ends at 7)", or, if it was freed, "entry 8 of an unknown
+ * term". */
 struct sim_phrase sim_phrase_entry_at(const struct sim_log_tree *tree,
                                       sim_tip tip, uint64_t index);
 

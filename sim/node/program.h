@@ -1,6 +1,5 @@
-/* What the simulator knows of nodes that are programs, beyond sim/node.h. Their
- * adapter is part of tools/command/program/, so this is not installed and
- * may change.
+/* Extends sim/node.h for programs: nodes that run as child processes. Their
+ * adapter is in tools/command/program/, so this header is not installed.
  *
  * Such a node may
  *   - answer a PROPOSAL or a CHANGE with ACCEPTED at index 0: it has taken the
@@ -16,8 +15,7 @@
  *   - make system calls of its machine's kernel. A step that begins while the
  *     kernel has events delivers them. If the node ends after its disk has let
  *     a call fail, or after it has read a corrupted byte, its step gives
- *     SIM_NODE_STOPPED.
- */
+ *     SIM_NODE_STOPPED. */
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
 
@@ -25,8 +23,9 @@
 #include "sim/node.h"
 #include "sim/node/exemptions.h"
 
+/* How a program's state is stored, and what a crash leaves of it. */
 enum sim_storage {
-    /* Its adapter stores what it shows, and waits for that. */
+    /* The adapter stores the state that the node shows, and waits for that. */
     SIM_STORAGE_LENT,
     /* With the others, the node stores its own data. */
     SIM_STORAGE_IMMEDIATE, /* A crash leaves everything. */
@@ -59,15 +58,15 @@ struct sim_data_changes {
     uint64_t sync; /* Number to report when all changes are durable, or 0. */
 };
 
-/* The votes that a step may have given, although the node does not show them:
- * it wrote to the candidate that its variables named, in the middle of a
- * change. One is of the state before the step, and one of that after it. */
+/* Votes that a step may have given without showing them: it sent a message to
+ * the candidate that its variables named in the middle of an update. One item
+ * is from the state before the step, and one from the state after it. */
 struct sim_unshown_votes {
     struct sim_hard_state items[2];
     size_t count;
 };
 
-/* The logs of a run. None of them is freed while programs run. */
+/* Gives access to all logs of a run. None is freed while programs run. */
 struct sim_logs {
     /* Returns entries 1 to `last.index` of the log that ends at `last`, valid
      * for the run, or NULL if no node has it. The caller frees the array. */
@@ -96,7 +95,8 @@ static inline const char *sim_outcome_name(enum sim_outcome outcome)
     return outcome == SIM_OUTCOME_UNKNOWN ? "unknown" : "refused";
 }
 
-/* The reason of a call that raftsim has kept from its node. */
+/* The reason for refusing a client call that raftsim withholds from its
+ * node. */
 #define SIM_REASON_OF_BACKLOG "by raftsim, because the node has a backlog"
 
 /* The admin requests that a node which hides its state can be given. */
@@ -108,7 +108,7 @@ enum sim_admin_request {
     SIM_ADMIN_COUNT
 };
 
-/* What a node that hides its state has said of itself in a step. */
+/* What a node that hides its Raft state has reported about itself in a step. */
 struct sim_claim {
     bool leads, follows; /* Both false if it said nothing of that. */
     uint64_t term;       /* The term that it leads, or 0 if it does not say. */
@@ -140,10 +140,10 @@ struct sim_program_start {
     uint32_t generation;  /* How often the node was added again. */
     bool is_upgraded;     /* The node has to run its new version. */
     const struct sim_configuration *first_members;
-    /* The options of /raft, without its exceptions. */
+    /* The scenario's /raft options, without overrides for single nodes. */
     const struct sim_node_options *usual;
     uint64_t snapshot_every, snapshot_keep;
-    /* End of /host/preempts, by the node's clock, or 0. */
+    /* When preemption of threads ends, by the node's clock, or 0. */
     uint64_t preempts_until_us;
     uint32_t machine_version; /* The scenario's, or 0 if it has none. */
     const struct sim_image *image;
@@ -151,7 +151,7 @@ struct sim_program_start {
     const struct sim_data *data; /* The node's own data, sorted by key. */
     size_t n_data;
     struct sim_logs logs;
-    /* The run's commands that a node has got in a shorter form. */
+    /* The full text of commands that nodes were given in a shortened form. */
     struct sim_intern *long_commands;
     struct sim_apply_counts *applies; /* Counts of the run, to add to. */
     /* Counts of the run. The node adds to `uninterpreted_reads`. */
@@ -163,16 +163,17 @@ struct sim_program_start {
     uint32_t *threads; /* Where the node reports its number of threads. */
 };
 
+/* The room for the cause of a crash, in bytes. */
 #define SIM_CAUSE_SIZE 48u
 
-/* Why a step was SIM_NODE_REFUSED, as far as that tells failures apart. */
+/* Why a step returned SIM_NODE_REFUSED. It identifies the kind of failure. */
 struct sim_program_end {
-    /* Empty, or such as "KeyError at raft.py:120". */
+    /* The cause of a crash, such as "KeyError at raft.py:120", or empty. */
     char crash[SIM_CAUSE_SIZE];
     bool has_ended;  /* The program has crashed, or its process has ended. */
     bool is_silent;  /* The program did not answer in time. */
-    bool is_invalid; /* Its Raft has a state that no answer can show. */
-    /* The end of a snapshot that fits no log, or zero, and the node's term. */
+    bool is_invalid; /* The protocol cannot express its Raft's state. */
+    /* The position of a snapshot that fits no log, or zero; the node's term. */
     struct sim_position snapshot;
     uint64_t term;
     /* It has exited on purpose, with this code. It still takes steps, in which
@@ -181,6 +182,7 @@ struct sim_program_end {
     uint8_t exit_code;
 };
 
+/* The properties and extra operations of a type whose nodes are programs. */
 struct sim_program {
     enum sim_storage storage;
     /* See the traits of the same names in sim/node/traits.h. */
@@ -190,7 +192,7 @@ struct sim_program {
     bool serves_writes, serves_reads, has_stale_reads;
     bool serves_appends, serves_deletes;
     uint64_t timeouts_us;
-    bool takes_initial; /* It can be started from /initial. */
+    bool takes_initial; /* It accepts the scenario's /initial state. */
 
     /* Starts an incarnation, directly after create(). Returns true if the node
      * has recovered its own data, which is then in `*found`, from index 1 on.
@@ -202,14 +204,13 @@ struct sim_program {
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_claim (*claim)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
-    /* Is called before a stall is reported, so that the node can suspect the
-     * user's file. Returns the patterns that the last failed read or write did
-     * not fit, or "". */
+    /* Lets the node warn, before a stall is reported, that the user's patterns
+     * for replies may be wrong. Returns those that the last failed read
+     * (`of_reads`) or write did not match, or "". */
     const char *(*review_replies)(struct sim_node *node, bool of_reads);
 };
 
-/* Returns NULL if the type's nodes are not programs. Other modules ask
- * sim/node/traits.h. */
+/* Returns the type's extension, or NULL if its nodes are not programs. */
 static inline const struct sim_program *
 sim_program_of(const struct sim_node_type *type)
 {

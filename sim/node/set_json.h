@@ -1,4 +1,4 @@
-/* Writes sets of nodes as JSON. */
+/* Writes a set of nodes as the JSON member `name`, a list of their numbers. */
 #ifndef SIM_NODE_SET_JSON_H
 #define SIM_NODE_SET_JSON_H
 

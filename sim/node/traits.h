@@ -1,19 +1,17 @@
 /* Traits say what a type of node hides from the simulator, and how the
  * simulator has to treat it.
  *
- * The world, the checks and the rules ask this record, and never whether a node
- * is a program. All fields are false for the strictest case: a pure state
- * machine that shows everything, such as raft/. A check is relaxed only by a
- * field of `exempt`.
- */
+ * The simulator reads these traits, and never asks whether a node is a child
+ * process. All fields are false for the strictest case: a pure state machine
+ * that shows everything, such as raft/. A check is relaxed only by a field of
+ * `exempt`. */
 #ifndef SIM_TRAITS_H
 #define SIM_TRAITS_H
 
 #include "sim/node.h"
 #include "sim/node/exemptions.h"
 
-/* Text and JSON use these terms for a node that hides its state. Code asks for
- * the trait that it needs instead. */
+/* The term in text, and the JSON key, for a node that hides its Raft state. */
 #define SIM_OPAQUE_NOUN "black box"
 #define SIM_OPAQUE_KEY "black_box"
 
@@ -25,10 +23,10 @@ struct sim_traits {
     bool hides_log;      /* The applied entries then stand in for the log. */
     bool hides_messages; /* The simulator cannot read any message. */
     bool hides_images;   /* The simulator cannot read its snapshots. */
-    /* Neither commits nor applied entries, and so no vote, log or messages. A
-     * write that its service answers with OK stands in for a commit. */
+    /* It shows no commits or applied entries, and so no vote, log or messages.
+     * A write that its service answers with OK stands in for a commit. */
     bool hides_commits;
-    /* Nor its role and term. Faults then aim at a leader that is guessed. */
+    /* It hides its role and term too. Faults aim at a guessed leader. */
     bool hides_role;
     /* Despite `hides_role`, it says when it leads (perhaps late), and in which
      * term. Faults aim at that node, and the terms must have one leader. */

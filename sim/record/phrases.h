@@ -1,4 +1,4 @@
-/* Pieces of sentences about the records. Each is appended to `text`. */
+/* Phrases about a recorded run (recorder.h), for explanations of failures. */
 #ifndef SIM_RECORD_PHRASES_H
 #define SIM_RECORD_PHRASES_H
 
@@ -9,7 +9,8 @@
 /* Appends "1, 2, 4" or "no node". */
 void sim_rec_add_set(struct sim_text *text, const struct sim_set *set);
 
-/* Appends "2 of 5 voters", or "2 of 3 new voters, 1 of 3 old voters". */
+/* Appends how many voters are in `set`: "2 of 5 voters", or "2 of 3 new voters,
+ * 1 of 3 old voters". Appends nothing if `members` is NULL. */
 void sim_rec_add_share(struct sim_text *text, const struct sim_set *set,
                        const struct sim_configuration *members);
 
@@ -20,8 +21,8 @@ const char *sim_rec_input_name(const struct sim_recorder *rec, uint32_t record);
 /* Appends "entry 7" or "entries 5..7". */
 void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last);
 
-/* Appends ", sent at 1.2 s" if the record's input message left long before it.
- * `verb` stand for "sent". */
+/* Appends ", sent at 1.2 s", with `verb` in place of "sent", if the record's
+ * input message left at least 50 ms before the step. */
 void sim_rec_add_send_time(struct sim_text *text,
                            const struct sim_recorder *rec, uint32_t record,
                            const char *verb);
@@ -30,7 +31,7 @@ void sim_rec_add_send_time(struct sim_text *text,
 void sim_rec_add_members(struct sim_text *text,
                          const struct sim_configuration *members);
 
-/* Appends the same without learners: "1, 2, 3". */
+/* Appends the members without learners: "1, 2, 3". */
 void sim_rec_add_voters(struct sim_text *text,
                         const struct sim_configuration *members);
 

@@ -1,6 +1,6 @@
-/* Answers questions about the records, such as which nodes voted or stored an
- * entry. Records and messages are named by their numbers. A "tip" is the last
- * entry of a log, and stands for that log (sim/model/log_tree.h). */
+/* Answers questions about a recorded run, such as which nodes voted or stored
+ * an entry. Records and messages are named by their numbers. A "tip" is the
+ * last entry of a log, and stands for that log (sim/model/log_tree.h). */
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 
@@ -33,27 +33,26 @@ sim_rec_get(const struct sim_recorder *rec, uint32_t record)
     return &rec->records[record];
 }
 
-/* This is the head of a loop over `record` and the earlier starts, crashes and
- * steps of its node, the latest first. `record` may be REC_NONE. */
+/* Loops over `record` and the earlier starts, crashes and steps of its node,
+ * the latest first. `record` may be REC_NONE. */
 #define SIM_REC_FOR_EACH_BACK(at, rec, record)                                 \
     for (uint32_t at = (record); (at) != REC_NONE;                             \
          (at) = sim_rec_get(rec, at)->before)
 
-/* This is the head of a loop over the numbers of the messages that the record
- * made. */
+/* Loops over the numbers of the messages that the record sent. */
 #define SIM_REC_FOR_EACH_SENT(i, rec, record)                                  \
     for (uint32_t i = sim_rec_sent_from(rec, record);                          \
          (i) < (rec)->n_messages && (rec)->messages[i].made == (record);       \
          (i)++)
 
-/* Returns whether it is a leader's message: entries, heartbeat or snapshot. */
+/* Returns whether the message carries entries, a heartbeat or a snapshot. */
 static inline bool sim_rec_is_replication(const struct sim_message *message)
 {
     return message->kind == SIM_MESSAGE_APPEND_REQUEST ||
            message->kind == SIM_MESSAGE_INSTALL_REQUEST;
 }
 
-/* Returns whether it is a follower's response to such a message. */
+/* Returns whether the message answers an append or a snapshot. */
 static inline bool
 sim_rec_is_follower_response(const struct sim_message *message)
 {
@@ -88,13 +87,14 @@ struct sim_view sim_rec_view_before(const struct sim_recorder *rec,
                                     uint32_t record);
 sim_tip sim_rec_tip_before(const struct sim_recorder *rec, uint32_t record);
 
-/* Returns what the node's disk holds when `record` is the next, or NULL. */
+/* Returns the node's last START or DURABLE record before `record`, which
+ * describes its disk; or NULL. */
 const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
                                       uint32_t node, uint32_t record);
 
-/* Returns the term after a step: the one that the node shows, or an older one
- * that it has saved in that step, if that has ended the run. A message that
- * another of its threads sends in that step makes it show the newer one. */
+/* Returns the node's term after the step. If the run failed because this step
+ * saved an older term, returns that one, although another thread's message may
+ * make the node show the newer one. */
 uint64_t sim_rec_lowest_term(const struct sim_recorder *rec, uint32_t record);
 
 /* Returns whether the node leads its term after the step or before it. A leader
@@ -113,8 +113,7 @@ sim_rec_members_of(const struct sim_recorder *rec, uint32_t record);
 const struct sim_configuration *
 sim_rec_members_before(const struct sim_recorder *rec, uint32_t record);
 
-/* Returns the log by whose members the leader counts its commit in the
- * record. */
+/* Returns the log whose configuration decides the record's commit quorum. */
 sim_tip sim_rec_quorum_tip(const struct sim_recorder *rec, uint32_t record);
 
 /* Return the record, not after `record`, in which the node became leader or
@@ -179,12 +178,12 @@ uint64_t sim_rec_arrival_us(const struct sim_recorder *rec, uint32_t record);
 bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
                      uint32_t assumptions);
 
-/* Returns whether it is a heartbeat that names no position in the log. */
+/* Returns whether the message is a heartbeat without a log position. */
 bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
                                const struct rec_message *sent);
 
-/* Returns the first message that the record or a later one made, or else the
- * number of messages. They are in the order in which they were made. */
+/* Returns the number of the first message that this record or a later one sent,
+ * or `n_messages` if there is none. */
 uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record);
 
 /* Returns the first message of this kind that the record made, or NULL. */
@@ -212,9 +211,9 @@ uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,
 struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
                                     uint32_t record, uint64_t index);
 
-/* Returns the step after which the leader of `record` has heard no majority of
- * its present members, or else its election. `heard` gets the nodes that it has
- * heard since, itself included. */
+/* Returns the last step since which the leader of `record` has heard from a
+ * majority, or else its election. `heard` gets the nodes that it has heard from
+ * after that step, itself included. */
 uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
                                struct sim_set *heard);
 
@@ -235,15 +234,14 @@ sim_rec_change_in(const struct sim_recorder *rec, sim_tip tip)
 const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
                                                 sim_tip tip);
 
-/* Returns the record in which the node was asked for the `nth` read that
- * `record` may answer; or REC_NONE. */
+/* Returns the record that requested the `nth` of the reads that became ready in
+ * `record`; or REC_NONE. */
 uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
                            size_t nth);
 
-/* Returns the node itself, and the nodes that answered, between the two
- * records, a message that it made in `from` or later. `unmatched` gets the
- * senders of responses that cannot be matched, because a later step made them.
- */
+/* Returns the node of record `to`, and the nodes whose responses it got after
+ * record `from` to messages that it sent in `from` or later. `unmatched` gets
+ * the other nodes whose responses cannot be matched with a request. */
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
                                   uint32_t to, struct sim_set *unmatched);
 

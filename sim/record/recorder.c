@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 
-/* Most runs of a swarm fit, so their records are never moved. */
+/* Most short runs fit, so their records are never moved. */
 #define FIRST_ROOM 16384u
 
 /* --- records -------------------------------------------------------------- */

@@ -1,11 +1,11 @@
 /* The recorder keeps the whole past of a run as plain records.
  *
  * It gets the same calls as the checker, and also follows each message: when it
- * was made, left, was lost or arrived. It concludes nothing; rules,
- * explanations and the viewer read the records afterwards.
+ * was made, left, was lost or arrived. Diagnoses, explanations and the viewer
+ * read the records afterwards. A "tip" is a log's last entry, and stands for
+ * that log (sim/model/log_tree.h).
  *
- * It only observes: it holds no node, draws no random number, and the run's
- * hash is the same with it. Memory follows the length of the run, some 500
+ * It only observes, so the run's hash is the same with it. It takes some 500
  * bytes a step, so a run has a recorder only if something will read it.
  *
  * Calls come in the order of sim/check/checker.h: boot, step, durable, crash.
@@ -49,6 +49,7 @@ struct rec_rare {
     char *preempted_at;   /* Where a thread was preempted, owned. */
 };
 
+/* One start, crash, step or durable write of a node, or one event. */
 struct rec_record {
     enum rec_kind kind : 4;
     enum sim_input_kind input : 4; /* Only a STEP has an input. */
@@ -72,7 +73,7 @@ struct rec_record {
     uint64_t step;
     uint64_t time_us;
     const struct sim_node_options *options; /* The incarnation's, or NULL. */
-    struct rec_rare *rare; /* Its own, or the recorder's all-zero one. */
+    struct rec_rare *rare; /* Its own, or the all-zero `nothing_rare`. */
     struct sim_view view;
     /* The fields from here to `deadline_us` are for a STEP. */
     uint32_t received;  /* The input message's number, or REC_NONE. */
@@ -110,6 +111,7 @@ struct rec_machine {
     struct sim_node_exemptions exempt;
 };
 
+/* What has become of a message. */
 enum rec_outcome {
     REC_ARRIVED,        /* It was the input of a step. */
     REC_IN_FLIGHT,      /* It is in flight. */
@@ -132,7 +134,7 @@ struct rec_message {
     struct sim_message message;
 };
 
-/* The recorder keeps operations, because the clients' history may not. */
+/* A client's operation, kept here because the history may forget it. */
 struct rec_operation {
     uint32_t client;
     uint32_t node; /* The node that responded, or SIM_NONE. */
@@ -145,8 +147,8 @@ struct sim_recorder {
     struct sim_memberships *memberships;
     uint32_t n;  /* The number of nodes. */
     bool leases; /* Nodes may answer reads by lease. */
-    /* People will see the records. Only then do operations get a text, because
-     * that costs more than all rules. */
+    /* Whether the records will be printed. Only then do operations get a text,
+     * which is expensive. */
     bool is_shown;
     uint64_t step, time_us;
     /* For each node, the `before` and `stored` of its next record. */
@@ -183,7 +185,7 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
                                       uint32_t n_nodes, bool leases);
 void sim_recorder_free(struct sim_recorder *rec);
 
-/* Sets the node's type and its settings from now on. Both must outlive it. */
+/* Sets the node's type and options. Both must outlive the recorder. */
 void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
                            const struct sim_node_type *type,
                            const struct sim_node_options *options);
@@ -192,7 +194,7 @@ void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
                            uint64_t time_us);
 
-/* Records a start, as sim_checker_boot(). The disk begins at `first_index`. */
+/* Records a node's start. Its log on disk begins at `first_index`. */
 void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
                        const struct sim_view *view, uint64_t first_index);
@@ -213,18 +215,19 @@ void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
 
 /* Records a message of the last step of `node`, which may have to wait for a
- * write. Returns its number, for when it leaves or a copy of it is lost. */
+ * write. Returns its number for the two functions below. */
 uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
+/* Record that the message leaves its machine, and that a copy is lost. */
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
                        enum rec_outcome outcome);
 
-/* Keeps a copy. The actions that it points to outlive the recorder. */
+/* Records a copy of the event. Its actions must outlive the recorder. */
 void sim_recorder_event(struct sim_recorder *rec,
                         const struct sim_world_event *event);
 
-/* Records the start or end of a client's operation, if the action has one. */
+/* Records the operation that a client's action begins or ends, if any. */
 void sim_recorder_ask(struct sim_recorder *rec,
                       const struct sim_client_action *action);
 

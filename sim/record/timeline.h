@@ -1,9 +1,9 @@
-/* The timeline: what the world around the nodes was like, and which node led,
- * from one change to the next. Every run keeps one (see sim/stall/observer.h).
+/* The timeline of a run is a series of epochs: spans of time with the same
+ * faults, leader and members. sim/stall/observer.h fills it in every run.
  *
- * A recorded run keeps all of it. Any other keeps at least the last
- * SIM_TIMELINE_RECENT epochs; the oldest then stands for all time before it.
- */
+ * A run with a recorder keeps all of it. A bounded timeline keeps at least the
+ * last SIM_TIMELINE_RECENT epochs; the oldest then stands for all time before
+ * it. */
 #ifndef SIM_TIMELINE_H
 #define SIM_TIMELINE_H
 
@@ -36,22 +36,23 @@ enum sim_state {
     SIM_STATE_DOWN = 1 << 0,
     SIM_STATE_REFUSING = 1 << 1, /* down, because its disk is corrupted */
     SIM_STATE_PAUSED = 1 << 2,
-    SIM_STATE_DISK_FAULTY = 1 << 3, /* a fault hangs, slows or fails it */
-    SIM_STATE_DISK_HUNG = 1 << 4,   /* it finishes no write */
+    SIM_STATE_DISK_FAULTY = 1 << 3, /* its disk hangs, is slow or fails */
+    SIM_STATE_DISK_HUNG = 1 << 4,   /* its disk finishes no write */
     SIM_STATE_CLOCK_FAULTY = 1 << 5,
-    SIM_STATE_NO_CLIENTS = 1 << 6, /* they do not reach it, or do not hear it */
-    SIM_STATE_CUT_OFF = 1 << 7,    /* from a majority, or from the leader */
-    SIM_STATE_LINKS_FAULTY = 1
-                             << 8, /* those links are open, but slow or lossy */
-    SIM_STATE_LEADING = 1 << 9,    /* in its own view */
-    SIM_STATE_LEADER = 1 << 10,    /* the epoch's leader; for SIM_NONE: none */
-    SIM_STATE_NO_MEMBERS = 1 << 11, /* it is up, and its log names none */
+    SIM_STATE_NO_CLIENTS = 1 << 6,   /* requests or responses are cut */
+    SIM_STATE_CUT_OFF = 1 << 7,      /* from a majority, or from the leader */
+    SIM_STATE_LINKS_FAULTY = 1 << 8, /* its links to them are slow or lossy */
+    SIM_STATE_LEADING = 1 << 9,      /* in its own view */
+    /* the epoch's leader; for SIM_NONE: no leader */
+    SIM_STATE_LEADER = 1 << 10,
+    SIM_STATE_NO_MEMBERS = 1 << 11, /* up, but its log has no members */
 
     /* These are for SIM_NONE, which stands for the cluster: */
     SIM_STATE_NO_MAJORITY = 1 << 12,    /* no node can lead */
     SIM_STATE_ONLY_WITNESSES = 1 << 13, /* and only witnesses have a majority */
-    SIM_STATE_OUT_OF_REACH = 1 << 14,   /* one can, but clients reach no node
-                                           that is connected to a majority */
+    /* a node can lead, but clients reach no node that is connected to a
+     * majority */
+    SIM_STATE_OUT_OF_REACH = 1 << 14,
 
     /* This is for a node again: */
     SIM_STATE_BUSY = 1 << 15, /* paused by its busy state machine */
@@ -64,15 +65,15 @@ enum sim_state {
 struct sim_epoch_node {
     uint32_t states;
     int32_t rate_ppm;        /* its clock's drift */
-    struct sim_set blocked;  /* the number of nodes */
-    struct sim_set degraded; /* others, to which a fault delays or drops them */
+    struct sim_set blocked;  /* nodes to which its link is cut or held */
+    struct sim_set degraded; /* nodes to which its link has other faults */
 };
 
-/* A time in which no state, link, leader or membership changed. */
+/* A span of time in which no state, link, leader or membership changed. */
 struct sim_epoch {
     uint64_t from_us;
     uint32_t n;                       /* nodes */
-    uint32_t leader;                  /* the live one of the highest term */
+    uint32_t leader;                  /* the live leader of highest term */
     struct sim_configuration members; /* in a working node's newest log */
     struct sim_epoch_node of[];       /* [0] to [n] */
 };
@@ -94,10 +95,10 @@ struct sim_epoch *sim_timeline_draft(struct sim_timeline *timeline,
                                      uint64_t now_us);
 void sim_timeline_commit(struct sim_timeline *timeline);
 
-/* Return the epoch of a number below `count`, the number of the epoch at a
- * time, and that epoch. */
+/* Returns the epoch with this number, which must be below `count`. */
 const struct sim_epoch *sim_timeline_get(const struct sim_timeline *timeline,
                                          size_t number);
+/* Return the number of the epoch that contains the time, and that epoch. */
 size_t sim_timeline_find(const struct sim_timeline *timeline, uint64_t time_us);
 const struct sim_epoch *sim_timeline_at(const struct sim_timeline *timeline,
                                         uint64_t time_us);
@@ -105,7 +106,7 @@ const struct sim_epoch *sim_timeline_at(const struct sim_timeline *timeline,
 /* When something was true within an interval. All zero: never. */
 struct sim_extent {
     uint64_t us;                 /* the total time */
-    struct sim_interval longest; /* without a break */
+    struct sim_interval longest; /* the longest unbroken span */
     uint64_t last_us;            /* when it last ended */
 };
 
