@@ -94,7 +94,7 @@ static void add_operands(struct sim_text *out, enum sim_operands operands,
 }
 
 /* Returns the words for a disk's trouble other than slowness, or NULL. */
-static const char *disk_trouble(const cJSON *disk)
+static const char *disk_fault_text(const cJSON *disk)
 {
     if (cJSON_IsTrue(get(disk, "full"))) {
         return " is full";
@@ -106,7 +106,7 @@ static const char *disk_trouble(const cJSON *disk)
 }
 
 /* Returns the words for a change to the time of day alone, or NULL. */
-static const char *day_trouble(const cJSON *clock)
+static const char *time_jump_text(const cJSON *clock)
 {
     const char *jump = cJSON_GetStringValue(get(clock, "jump"));
     if (jump == NULL || get(clock, "rate") != NULL) {
@@ -125,8 +125,8 @@ static void add_step(struct sim_text *out, const cJSON *step)
     const struct sim_action_type *type = script_action(step);
     const cJSON *value = get(step, type->key.name);
     const char *trouble = type->effect == SIM_EFFECT_CLOCK
-                              ? day_trouble(value)
-                              : disk_trouble(get(step, "disk"));
+                              ? time_jump_text(value)
+                              : disk_fault_text(get(step, "disk"));
     if (type->effect == SIM_EFFECT_CLIENT) {
         add_request(out, value, type->phrase.before);
     } else {
@@ -137,7 +137,8 @@ static void add_step(struct sim_text *out, const cJSON *step)
 }
 
 /* Appends "from node 1", or nothing if the rule is for any node. */
-static void add_end(struct sim_text *out, const char *word, const cJSON *nodes)
+static void add_endpoint(struct sim_text *out, const char *word,
+                         const cJSON *nodes)
 {
     if (nodes != NULL && !cJSON_IsString(nodes)) {
         sim_text_put(out, word);
@@ -157,8 +158,8 @@ static void add_rule(struct sim_text *out, const cJSON *rule)
     } else if (number != NULL) {
         sim_text_add(out, " number %.0f", number->valuedouble);
     }
-    add_end(out, " from ", get(rule, "from"));
-    add_end(out, " to ", get(rule, "to"));
+    add_endpoint(out, " from ", get(rule, "from"));
+    add_endpoint(out, " to ", get(rule, "to"));
     const char *arrival =
         get(rule, "again") != NULL ? " arrives twice" : " arrives late";
     sim_text_put(out, cJSON_IsTrue(get(rule, "lost")) ? " is lost" : arrival);

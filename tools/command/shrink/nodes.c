@@ -71,22 +71,23 @@ static bool are_enough(const struct shrink *shrink, unsigned nodes)
            nodes >= program_limits(shrink->oracle.node_type).min_nodes;
 }
 
-void nodes_keep(const struct shrink *shrink, cJSON *scenario, unsigned left)
+void nodes_keep(const struct shrink *shrink, cJSON *scenario, unsigned count)
 {
-    if (are_enough(shrink, left)) {
-        put(scenario, "nodes", cJSON_CreateNumber(left));
-        shrink_remove_nodes(scenario, left + 1, SIM_MAX_NODES);
+    if (are_enough(shrink, count)) {
+        put(scenario, "nodes", cJSON_CreateNumber(count));
+        shrink_remove_nodes(scenario, count + 1, SIM_MAX_NODES);
     }
 }
 
 static bool try_without(struct shrink *shrink, unsigned first, unsigned last)
 {
-    unsigned left = shrink_nodes_of(shrink->best.scenario) - (last - first + 1);
-    if (!are_enough(shrink, left) || shrink_is_over(shrink)) {
+    unsigned count =
+        shrink_nodes_of(shrink->best.scenario) - (last - first + 1);
+    if (!are_enough(shrink, count) || shrink_is_over(shrink)) {
         return false;
     }
     cJSON *changed = shrink_copy(shrink);
-    put(changed, "nodes", cJSON_CreateNumber(left));
+    put(changed, "nodes", cJSON_CreateNumber(count));
     shrink_remove_nodes(changed, first, last);
     return shrink_try(shrink, changed, SHRINK_SIMPLER);
 }
@@ -96,8 +97,8 @@ bool nodes_cut(struct shrink *shrink)
     unsigned n = shrink_nodes_of(shrink->best.scenario);
     bool any = false;
     /* Few nodes cost little, so they come first. Then the strides grow. */
-    for (unsigned left = 1; left < n && !any; left += 1 + left / 6) {
-        any = try_without(shrink, left + 1, n);
+    for (unsigned count = 1; count < n && !any; count += 1 + count / 6) {
+        any = try_without(shrink, count + 1, n);
     }
     for (unsigned node = shrink_nodes_of(shrink->best.scenario) - 1; node > 0;
          node--) {

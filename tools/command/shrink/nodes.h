@@ -13,9 +13,9 @@ unsigned shrink_nodes_of(const struct cJSON *scenario);
  * stays as it is. */
 void shrink_remove_nodes(struct cJSON *scenario, unsigned first, unsigned last);
 
-/* Leaves only the first `left` nodes, if the nodes can be so few. */
+/* Leaves only the first `count` nodes, if the nodes can be so few. */
 void nodes_keep(const struct shrink *shrink, struct cJSON *scenario,
-                unsigned left);
+                unsigned count);
 
 /* Keeps only the first nodes, as few as possible, or else all but any one. */
 bool nodes_cut(struct shrink *shrink);

@@ -43,7 +43,7 @@ static bool drop_placeholders(struct shrink *shrink)
 }
 
 /* The largest cuts come first, because all later runs are then cheaper. */
-static const struct pass reducing[] = {
+static const struct pass reduce_passes[] = {
     {.run = times_cut},
     {.rule = values_drop, .parameter = 1},
     {.run = nodes_cut},
@@ -73,7 +73,7 @@ static const struct pass reducing[] = {
     {.run = nodes_stop, .from = SHRINK_ANY_SEED},
 };
 
-static const struct pass polishing[] = {
+static const struct pass polish_passes[] = {
     {.run_with = times_round_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
     {.run_with = times_round_gaps, .parameter = 1000, .from = SHRINK_SCRIPT},
     {.run_with = times_round_gaps, .parameter = 100, .from = SHRINK_SCRIPT},
@@ -104,18 +104,18 @@ static bool run_pass(struct shrink *shrink, const struct pass *pass)
 
 void shrink_reduce(struct shrink *shrink)
 {
-    size_t n = sizeof reducing / sizeof *reducing;
+    size_t n = sizeof reduce_passes / sizeof *reduce_passes;
     do {
         size_t n_idle = 0;
         for (size_t i = 0; n_idle < n && !shrink_is_over(shrink); i++) {
-            n_idle = run_pass(shrink, &reducing[i % n]) ? 0 : n_idle + 1;
+            n_idle = run_pass(shrink, &reduce_passes[i % n]) ? 0 : n_idle + 1;
         }
     } while (!shrink_verify(shrink, true));
 }
 
 void shrink_polish(struct shrink *shrink)
 {
-    for (size_t i = 0; i < sizeof polishing / sizeof *polishing; i++) {
-        run_pass(shrink, &polishing[i]);
+    for (size_t i = 0; i < sizeof polish_passes / sizeof *polish_passes; i++) {
+        run_pass(shrink, &polish_passes[i]);
     }
 }

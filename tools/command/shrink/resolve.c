@@ -4,7 +4,7 @@
 #include "tools/command/shrink/tree.h"
 
 /* Returns the alternative that was drawn, or NULL if there was no choice. */
-static cJSON *drawn(const cJSON *value)
+static cJSON *drawn_alternative(const cJSON *value)
 {
     const cJSON *list = get(value, "one_of");
     const cJSON *index = get(value, "drawn");
@@ -20,7 +20,7 @@ static void resolve_below(cJSON *value)
     drop(value, "comment");
     for (cJSON *each = value->child; each != NULL;) {
         cJSON *next = each->next;
-        cJSON *one = drawn(each);
+        cJSON *one = drawn_alternative(each);
         if (one != NULL) {
             if (each->string != NULL) {
                 one->string = each->string;

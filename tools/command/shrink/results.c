@@ -10,12 +10,12 @@
 #include "tools/command/shrink/tree.h"
 
 /* The first wait for progress, in election timeouts. */
-#define SHORT_WAIT 10u
+#define SHORT_WAIT_TIMEOUTS 10u
 
 #define SECOND_US UINT64_C(1000000)
 
 /* Seeds with which the control has to pass a shorter wait. */
-#define SEEDS_OF_THE_CONTROL 12u
+#define CONTROL_SEEDS 12u
 
 /* Both waits for progress are 0 unless a stall has a long wait. */
 struct waits {
@@ -30,7 +30,8 @@ static struct waits waits_of(const struct repro *repro)
     char *text = json_print(repro->scenario);
     struct sim_scenario *scenario =
         sim_scenario_parse(text, strlen(text), &repro->run.seed, NULL);
-    struct waits waits = {SHORT_WAIT * scenario->raft.election_timeout_max_us,
+    struct waits waits = {SHORT_WAIT_TIMEOUTS *
+                              scenario->raft.election_timeout_max_us,
                           scenario->expect.progress_within_us};
     sim_scenario_free(scenario);
     free(text);
@@ -62,8 +63,7 @@ static void shorten_wait(struct shrink *shrink, struct repro *stall,
 {
     const struct sim_key *key = sim_key_find("expect.progress_within");
     uint64_t seed = stall->run.seed;
-    uint64_t n_seeds =
-        stall->form == SHRINK_ANY_SEED ? SEEDS_OF_THE_CONTROL : 1;
+    uint64_t n_seeds = stall->form == SHRINK_ANY_SEED ? CONTROL_SEEDS : 1;
     struct repro shorter = {0};
     repro_assign(&shorter, stall);
     put_time(section_of(shorter.scenario, "expect"), key->name, wait_us);
@@ -167,7 +167,7 @@ static void wait_longer(struct shrink *shrink)
     shrink->wait_us = shrink->wait_us < whole_us / 8 ? shrink->wait_us * 4 : 0;
 }
 
-static void go_back(struct shrink *shrink)
+static void revert_to_verified(struct shrink *shrink)
 {
     repro_assign(&shrink->best, &shrink->verified);
     shrink->is_verified = true;
@@ -182,7 +182,7 @@ void shrink_resume(struct shrink *shrink, const struct repro *from)
 {
     shrink->wait_us = waits_of(from).short_us;
     repro_assign(&shrink->verified, from);
-    go_back(shrink);
+    revert_to_verified(shrink);
 }
 
 bool shrink_verify(struct shrink *shrink, bool needed)
@@ -195,7 +195,7 @@ bool shrink_verify(struct shrink *shrink, bool needed)
     }
     if (shrink->wait_us > 0 && !run_again(shrink, &whole, 0)) {
         wait_longer(shrink);
-        go_back(shrink);
+        revert_to_verified(shrink);
         return false;
     }
     repro_assign(&shrink->verified, &whole);

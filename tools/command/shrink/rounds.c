@@ -13,24 +13,24 @@
 /* A result of this weight, without chance, is not worth another round. A small
  * one is worth only cheap ones, and once it is without chance only while they
  * gain. */
-#define TINY 100u
-#define SEEDS_IF_SMALL 128u
+#define TINY_WEIGHT 100u
+#define MAX_SEEDS_IF_SMALL 128u
 
 /* A node that misuses memory need not die in this process as it did in its own.
  * Then this many seeds are tried for the same death. */
-#define SEEDS_OF_A_DEATH 16u
+#define CRASH_RETRY_SEEDS 16u
 
 /* The first round tries to write down this many runs, and later ones more, with
  * the `seeds_per_change`. */
-#define RUNS_TO_WRITE 4u
+#define RUNS_TO_SCRIPT 4u
 
 /* --- a round -------------------------------------------------------------- */
 
 /* Tries several runs, because a script does not repeat every detail of a run.
  * Returns whether one could be written down. */
-static bool write_some_run(struct shrink *shrink, enum shrink_form form)
+static bool script_some_run(struct shrink *shrink, enum shrink_form form)
 {
-    unsigned n = RUNS_TO_WRITE + shrink->seeds_per_change / 16;
+    unsigned n = RUNS_TO_SCRIPT + shrink->seeds_per_change / 16;
     for (unsigned i = 0; i < n && !shrink_is_over(shrink); i++) {
         if (i > 0 && !shrink_try_seeds(shrink, SHRINK_SIMPLER)) {
             break;
@@ -47,7 +47,7 @@ static void finish_round(struct shrink *shrink)
 {
     shrink_begin_stage(shrink, "leaving out steps");
     if (shrink->best.form == SHRINK_RANDOM &&
-        write_some_run(shrink, SHRINK_SCRIPT)) {
+        script_some_run(shrink, SHRINK_SCRIPT)) {
         shrink_reduce(shrink);
         shrink_offer(shrink, false);
     }
@@ -55,7 +55,7 @@ static void finish_round(struct shrink *shrink)
     repro_assign(&seeded, &shrink->verified);
     shrink_begin_stage(shrink, "making it deterministic");
     if (shrink->best.form == SHRINK_ANY_SEED ||
-        write_some_run(shrink, SHRINK_ANY_SEED)) {
+        script_some_run(shrink, SHRINK_ANY_SEED)) {
         shrink_begin_stage(shrink, "leaving out steps and rules");
         shrink_reduce(shrink);
     } else {
@@ -67,15 +67,15 @@ static void finish_round(struct shrink *shrink)
     shrink_offer(shrink, shrink_confirm_any_seed(shrink));
 }
 
-static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
+static bool should_stop(const struct shrink *shrink, unsigned idle_rounds)
 {
     uint64_t weight = repro_weight(&shrink->result);
     bool any_seed = shrink->result.form == SHRINK_ANY_SEED;
     if (!repro_is_small(&shrink->result)) {
         return idle_rounds >= 3;
     }
-    return shrink->seeds_per_change >= SEEDS_IF_SMALL ||
-           (any_seed && (weight <= TINY || idle_rounds > 0));
+    return shrink->seeds_per_change >= MAX_SEEDS_IF_SMALL ||
+           (any_seed && (weight <= TINY_WEIGHT || idle_rounds > 0));
 }
 
 /* Reduces a script that needs no seed as it is, before any round loosens it. It
@@ -89,7 +89,7 @@ static bool reduce_script(struct shrink *shrink, const struct repro *script)
     }
     shrink->max_actions = shrink->original.actions;
     finish_round(shrink);
-    return is_enough(shrink, 0);
+    return should_stop(shrink, 0);
 }
 
 static void make_rounds(struct shrink *shrink)
@@ -112,7 +112,7 @@ static void make_rounds(struct shrink *shrink)
         idle_rounds = gained ? 0 : idle_rounds + 1;
         rank = repro_rank(&shrink->result);
         done =
-            oracle_is_done(&shrink->oracle) || is_enough(shrink, idle_rounds);
+            oracle_is_done(&shrink->oracle) || should_stop(shrink, idle_rounds);
     }
     cJSON_Delete(random.scenario);
 }
@@ -137,7 +137,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
     do {
         found = oracle_test(&shrink->oracle, &candidate, 1, &best->run) != NULL;
     } while (!found && dies &&
-             ++candidate.seed - best->run.seed < SEEDS_OF_A_DEATH);
+             ++candidate.seed - best->run.seed < CRASH_RETRY_SEEDS);
     if (found) {
         shrink->oracle.knows_stall = true;
         shrink->oracle.stall = best->run.stall;

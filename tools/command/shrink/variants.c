@@ -11,18 +11,18 @@
 #include "tools/command/shrink/values.h"
 
 /* The search is given up after the effort of this many changes. */
-#define CHANGES_IN_VAIN 40u
+#define BUDGET_IN_CHANGES 40u
 
-#define PERCENT 10000u /* The unit is ppm. */
+#define PPM_PER_PERCENT 10000u /* The unit is ppm. */
 
 /* The boldest variants have this share of a rule's changes. */
-struct ingredient {
+struct variant_rule {
     edit_rule *rule;
     uint64_t parameter;
     uint32_t percent;
 };
 
-static const struct ingredient ingredients[] = {
+static const struct variant_rule variant_rules[] = {
     {values_drop_nemesis, 0, 40}, {values_drop_action, 0, 30},
     {values_drop, 1, 10},         {values_drop, 2, 20},
     {values_reduce, 0, 60},       {values_make_constant, 0, 20},
@@ -33,11 +33,11 @@ static const struct ingredient ingredients[] = {
 static cJSON *draw_variant(struct shrink *shrink)
 {
     struct sim_prng *prng = &shrink->prng;
-    uint32_t scale = PERCENT >> sim_prng_below(prng, 3);
+    uint32_t scale = PPM_PER_PERCENT >> sim_prng_below(prng, 3);
     unsigned nodes = shrink_nodes_of(shrink->best.scenario);
     cJSON *variant = shrink_copy(shrink);
-    for (size_t i = 0; i < sizeof ingredients / sizeof *ingredients; i++) {
-        const struct ingredient *each = &ingredients[i];
+    for (size_t i = 0; i < sizeof variant_rules / sizeof *variant_rules; i++) {
+        const struct variant_rule *each = &variant_rules[i];
         variant = edits_draw(shrink, variant, each->rule, each->parameter,
                              each->percent * scale);
     }
@@ -59,7 +59,7 @@ static cJSON *draw_variant(struct shrink *shrink)
 bool variants_try(struct shrink *shrink)
 {
     uint64_t until =
-        shrink->oracle.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
+        shrink->oracle.spent + BUDGET_IN_CHANGES * shrink_effort(shrink);
     bool found = false;
     while (!found && shrink->best.form != SHRINK_ANY_SEED &&
            !repro_is_small(&shrink->best) && shrink->oracle.spent < until &&

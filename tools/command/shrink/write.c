@@ -9,15 +9,15 @@
 #include "tools/command/shrink/tree.h"
 
 /* This many "random_seed"s are tried in a script that nearly always fails. */
-#define SEEDS_OF_NODES 6u
+#define NODE_SEED_ATTEMPTS 6u
 
 /* Those that are easiest to read come first. */
-static const struct script_manner with_seed[] = {
+static const struct script_manner seeded_manners[] = {
     {.elections = SCRIPT_DRAWN},
     {.elections = SCRIPT_DRAWN, .keeps_clients = true},
 };
 
-static const struct script_manner without_seed[] = {
+static const struct script_manner any_seed_manners[] = {
     {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true},
     {.elections = SCRIPT_EXPIRES},
     {.elections = SCRIPT_SEEDED},
@@ -37,7 +37,8 @@ static bool may_expire(const struct shrink *shrink)
                   sim_property_name(SIM_PROGRESS)) != 0;
 }
 
-static cJSON *record(struct shrink *shrink, struct sim_recording *recording)
+static cJSON *record_best(struct shrink *shrink,
+                          struct sim_recording *recording)
 {
     const struct candidate candidate = {.scenario = shrink->best.scenario,
                                         .seed = shrink->best.run.seed,
@@ -47,8 +48,8 @@ static cJSON *record(struct shrink *shrink, struct sim_recording *recording)
                                                   recording, &shrink->best.run);
 }
 
-static cJSON *script_in(const struct shrink *shrink, const cJSON *log,
-                        const struct script_manner *manner)
+static cJSON *script_of_best(const struct shrink *shrink, const cJSON *log,
+                             const struct script_manner *manner)
 {
     const struct repro *best = &shrink->best;
     return script_of(best->scenario, log, best->run.seed, best->run.end_us,
@@ -71,7 +72,7 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
         manner.early = i >= n_disks;
         manner.even_disks = i % n_disks > 0;
         manner.slow_disk = manner.even_disks ? i % n_disks - 1 : 0;
-        if (shrink_try_form(shrink, script_in(shrink, log, &manner), form,
+        if (shrink_try_form(shrink, script_of_best(shrink, log, &manner), form,
                             SHRINK_SIMPLER)) {
             return true;
         }
@@ -83,10 +84,11 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
                          struct sim_recording *recording)
 {
     bool any_seed = form == SHRINK_ANY_SEED;
-    const struct script_manner *manners = any_seed ? without_seed : with_seed;
-    size_t n = any_seed ? sizeof without_seed / sizeof *without_seed
-                        : sizeof with_seed / sizeof *with_seed;
-    cJSON *log = record(shrink, recording);
+    const struct script_manner *manners =
+        any_seed ? any_seed_manners : seeded_manners;
+    size_t n = any_seed ? sizeof any_seed_manners / sizeof *any_seed_manners
+                        : sizeof seeded_manners / sizeof *seeded_manners;
+    cJSON *log = record_best(shrink, recording);
     bool done = false;
     for (size_t i = 0; log != NULL && i < n && !done; i++) {
         done = (manners[i].elections != SCRIPT_EXPIRES || may_expire(shrink)) &&
@@ -98,23 +100,24 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
 
 bool shrink_rewrite_script(struct shrink *shrink)
 {
-    cJSON *log = record(shrink, NULL);
-    bool done = log != NULL &&
-                shrink_try_form(shrink, script_in(shrink, log, with_seed),
-                                SHRINK_ANY_SEED, SHRINK_SIMPLER);
+    cJSON *log = record_best(shrink, NULL);
+    bool done =
+        log != NULL &&
+        shrink_try_form(shrink, script_of_best(shrink, log, seeded_manners),
+                        SHRINK_ANY_SEED, SHRINK_SIMPLER);
     cJSON_Delete(log);
     return done && shrink_verify(shrink, true);
 }
 
 bool shrink_write_elections(struct shrink *shrink)
 {
-    cJSON *log = may_expire(shrink) ? record(shrink, NULL) : NULL;
+    cJSON *log = may_expire(shrink) ? record_best(shrink, NULL) : NULL;
     bool done = false;
-    for (const struct script_manner *manner = without_seed;
+    for (const struct script_manner *manner = any_seed_manners;
          log != NULL && manner->elections == SCRIPT_EXPIRES && !done;
          manner++) {
-        done =
-            shrink_try(shrink, script_in(shrink, log, manner), SHRINK_LIGHTER);
+        done = shrink_try(shrink, script_of_best(shrink, log, manner),
+                          SHRINK_LIGHTER);
     }
     cJSON_Delete(log);
     return done;
@@ -146,8 +149,8 @@ bool shrink_confirm_any_seed(struct shrink *shrink)
         return false;
     }
     bool fails = shrink_try_any_seed(shrink, shrink->best.scenario);
-    for (unsigned i = 0; i < 3 * (was_written ? SEEDS_OF_NODES : 1) && !fails &&
-                         !oracle_is_done(&shrink->oracle);
+    for (unsigned i = 0; i < 3 * (was_written ? NODE_SEED_ATTEMPTS : 1) &&
+                         !fails && !oracle_is_done(&shrink->oracle);
          i++) {
         fails = always_fails_with(shrink, own_seed + i / 3, unfinished[i % 3]);
     }

@@ -11,7 +11,7 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/strvec.h"
 
-struct command {
+struct option_values {
     const char *output;
     struct strvec fields;
 };
@@ -21,7 +21,7 @@ static const struct option_row options[] = {
      .letter = 'o',
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, output),
+     .offset = offsetof(struct option_values, output),
      .preset = "raftsim-node",
      .hint = HINT_FILE,
      .help = "Write the program to FILE. A regular file is replaced only if it "
@@ -29,7 +29,7 @@ static const struct option_row options[] = {
     {.name = "field",
      .value = "MEANING=NAME",
      .type = &option_list,
-     .offset = offsetof(struct command, fields),
+     .offset = offsetof(struct option_values, fields),
      .help = "Name a field of a Raft for the MIT 6.5840 labs that raftsim does "
              "not find by itself. May be repeated."},
     {0},
@@ -38,7 +38,7 @@ static const struct option_row options[] = {
 /* Lets the kit do the work, as for --node FOLDER. */
 static enum exit_code cmd_build_go(const struct command_line *line)
 {
-    const struct command *command = line->values;
+    const struct option_values *values = line->values;
     char *kit = adapters_file("go", ".kit");
     if (kit == NULL) {
         fputs("raftsim: this raftsim was installed without its kit for Go\n",
@@ -47,9 +47,9 @@ static enum exit_code cmd_build_go(const struct command_line *line)
     }
     struct strvec words = {0};
     strvec_add(&words, "%s", kit);
-    strvec_add(&words, "--output=%s", command->output);
-    for (size_t i = 0; i < command->fields.count; i++) {
-        strvec_add(&words, "--field=%s", command->fields.items[i]);
+    strvec_add(&words, "--output=%s", values->output);
+    for (size_t i = 0; i < values->fields.count; i++) {
+        strvec_add(&words, "--field=%s", values->fields.items[i]);
     }
     strvec_add(&words, "--");
     strvec_add(&words, "%s", line->operands[0]);
@@ -87,7 +87,7 @@ static const struct help_line description[] = {
     {0},
 };
 
-static const struct help_line fields[] = {
+static const struct help_line field_meanings[] = {
     {"log", "The slice of entries. With 'none', only terms, leaders and "
             "applyCh are checked."},
     {"log-end", "The last index or the one after it, if the log is shortened "
@@ -130,16 +130,16 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"output", "write the program to FILE"},
     {"field", "name a field of a Raft for the MIT labs"},
     {NULL, NULL},
 };
 
-static const struct help_section page[] = {
+static const struct help_section sections[] = {
     {"DESCRIPTION", description},
-    {help_usual_options, usual},
-    {"MEANINGS OF --field", fields},
+    {help_usual_options, common_options},
+    {"MEANINGS OF --field", field_meanings},
     {"EXIT STATUS", exit_status},
     {"FILES", files},
     {"WITH YOUR CODE", examples},
@@ -153,9 +153,9 @@ const struct help_page help_build_go = {
     .run = cmd_build_go,
     .usage = "FOLDER",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_FOLDER,
     .needs = "the folder of one package in Go",
     .needs_one = true,
-    .sections = page,
+    .sections = sections,
 };

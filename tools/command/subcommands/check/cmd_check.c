@@ -1,4 +1,4 @@
-/* The command `check` validates scenarios without running them. */
+/* The command `check_file` validates scenarios without running them. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,27 +16,28 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
 
-struct command {
+struct option_values {
     struct run_request request;
     bool json;
 };
 
 static const struct option_row options[] = {
-    {.group = run_request_rows, .offset = offsetof(struct command, request)},
+    {.group = run_request_rows,
+     .offset = offsetof(struct option_values, request)},
     {.name = "json",
      .letter = 'j',
      .type = &option_flag,
-     .offset = offsetof(struct command, json),
+     .offset = offsetof(struct option_values, json),
      .help = "Print a line of JSON for each FILE, and nothing else, on "
              "standard output."},
     {0},
 };
 
 /* This many seeds have to agree, because each may draw other values. */
-#define SEEDS UINT64_C(16)
+#define REMARK_SEEDS UINT64_C(16)
 
-static void remark_with(const char *text, size_t size, uint64_t seed,
-                        struct sim_remarks *remarks)
+static void add_seed_remarks(const char *text, size_t size, uint64_t seed,
+                             struct sim_remarks *remarks)
 {
     struct sim_scenario *scenario = sim_scenario_parse(text, size, &seed, NULL);
     if (scenario != NULL) {
@@ -48,7 +49,8 @@ static void remark_with(const char *text, size_t size, uint64_t seed,
     sim_scenario_free(scenario);
 }
 
-static void locate(const struct sim_remarks *remarks, struct sim_json *json)
+static void locate_remarks(const struct sim_remarks *remarks,
+                           struct sim_json *json)
 {
     for (size_t i = 0; i < json->n_values; i++) {
         char *pointer = sim_json_pointer(json, &json->values[i]);
@@ -67,11 +69,12 @@ static void find_remarks(const char *text, size_t size,
                          struct sim_scenario_problems *locations)
 {
     struct sim_json json;
-    remark_with(text, size, 1, remarks);
-    for (uint64_t seed = 2; seed <= SEEDS && remarks->count > 0; seed++) {
+    add_seed_remarks(text, size, 1, remarks);
+    for (uint64_t seed = 2; seed <= REMARK_SEEDS && remarks->count > 0;
+         seed++) {
         struct sim_remarks other = {0};
         struct sim_remarks both = {0};
-        remark_with(text, size, seed, &other);
+        add_seed_remarks(text, size, seed, &other);
         for (size_t i = 0; i < remarks->count; i++) {
             const struct sim_remark *one = &remarks->items[i];
             if (sim_remarks_find(&other, one->pointer) != NULL) {
@@ -84,7 +87,7 @@ static void find_remarks(const char *text, size_t size,
         *remarks = both;
     }
     if (sim_json_open(&json, text, size)) {
-        locate(remarks, &json);
+        locate_remarks(remarks, &json);
     }
     sim_json_close(&json, locations);
 }
@@ -141,7 +144,8 @@ static bool is_server_file(const char *text, size_t size)
            (kind == FILE_OTHER && sim_is_server_file(text, size));
 }
 
-static enum exit_code check(const struct command *command, const char *path)
+static enum exit_code check_file(const struct option_values *values,
+                                 const char *path)
 {
     struct sim_scenario_problems problems = {0};
     struct sim_scenario_problems locations = {0};
@@ -155,7 +159,7 @@ static enum exit_code check(const struct command *command, const char *path)
         is_valid = sim_server_file_read(text, size, NULL, &problems);
     } else if (text != NULL) {
         errno = 0;
-        text = run_request_edit(&command->request, path, text, &size);
+        text = run_request_edit(&values->request, path, text, &size);
         error = text != NULL ? 0 : errno == EFBIG ? EFBIG : EINVAL;
         scenario = text != NULL
                        ? input_parse_quietly(text, size, NULL, &problems)
@@ -165,7 +169,7 @@ static enum exit_code check(const struct command *command, const char *path)
     if (scenario != NULL) {
         find_remarks(text, size, &remarks, &locations);
     }
-    if (command->json) {
+    if (values->json) {
         print_json(path, error, &problems, &remarks, &locations);
     } else if (is_valid) {
         printf("%s: ok%s\n", input_name(path),
@@ -185,14 +189,14 @@ static enum exit_code check(const struct command *command, const char *path)
 
 static enum exit_code cmd_check(const struct command_line *line)
 {
-    const struct command *command = line->values;
+    const struct option_values *values = line->values;
     struct strvec files = {0};
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
             ? EXIT_AS_EXPECTED
             : EXIT_BAD_INPUT;
     for (size_t i = 0; i < files.count; i++) {
-        enum exit_code one = check(command, files.items[i]);
+        enum exit_code one = check_file(values, files.items[i]);
         code = one > code ? one : code;
     }
     strvec_free(&files);
@@ -208,7 +212,7 @@ const struct help_page help_check = {
     .run = cmd_check,
     .usage = "FILE...",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_SCENARIOS,
     .needs = "a scenario file, or a folder of them",
     .sections = check_page,

@@ -16,7 +16,7 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-static const struct help_line json[] = {
+static const struct help_line json_output[] = {
     {NULL, "With --json, each FILE gives one object:"},
     {"{\"scenario\": \"a.json\", \"valid\": false, \"problems\": [", NULL},
     {"  {\"line\": 3, \"column\": 12, \"pointer\": \"/nodes\",", NULL},
@@ -48,14 +48,14 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"set", "change a key of the scenario, such as nodes=3"},
     {"json", "print a line of JSON for each file"},
     {NULL, NULL},
 };
 
 const struct help_section check_page[] = {
-    {"DESCRIPTION", description}, {help_usual_options, usual},
-    {"JSON OUTPUT", json},        {"EXIT STATUS", exit_status},
+    {"DESCRIPTION", description}, {help_usual_options, common_options},
+    {"JSON OUTPUT", json_output}, {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},       {NULL, NULL},
 };

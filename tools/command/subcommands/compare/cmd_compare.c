@@ -15,7 +15,7 @@
 #include "tools/command/process/pool.h"
 #include "tools/command/subcommands/compare/compare.h"
 
-struct command {
+struct option_values {
     struct compare_options compare;
     struct strvec nodes;
     struct option_seeds seeds;
@@ -23,11 +23,11 @@ struct command {
     const char *output;
 };
 
-static const struct option_row rows[] = {
+static const struct option_row option_rows[] = {
     {.name = "node",
      .value = "RAFT",
      .type = &option_list,
-     .offset = offsetof(struct command, nodes),
+     .offset = offsetof(struct option_values, nodes),
      .hint = HINT_NODE,
      .help = "An implementation to compare, as for 'raftsim run'. Give this "
              "option once for each implementation. See 'raftsim help nodes'."},
@@ -35,39 +35,40 @@ static const struct option_row rows[] = {
      .abbreviations = {"s", "se"},
      .value = "A..B",
      .type = &option_seeds,
-     .offset = offsetof(struct command, seeds),
+     .offset = offsetof(struct option_values, seeds),
      .preset = "1..10",
      .help = "Run each scenario with these seeds on each implementation."},
     {.group = run_request_rows,
-     .offset = offsetof(struct command, compare.request)},
-    {.group = jobs_option, .offset = offsetof(struct command, compare.workers)},
+     .offset = offsetof(struct option_values, compare.request)},
+    {.group = jobs_option,
+     .offset = offsetof(struct option_values, compare.workers)},
     {.name = "output",
      .letter = 'o',
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, output),
+     .offset = offsetof(struct option_values, output),
      .hint = HINT_FILE,
      .help = "Also write the tables to FILE, as Markdown."},
     {0},
 };
 
-static bool take_nodes_and_seeds(struct command *command)
+static bool take_nodes_and_seeds(struct option_values *values)
 {
-    struct compare_options *compare = &command->compare;
-    compare->seeds = command->seeds.range;
+    struct compare_options *compare = &values->compare;
+    compare->seeds = values->seeds.range;
     if (compare->seeds.last - compare->seeds.first >= COMPARE_MAX_SEEDS) {
         fprintf(stderr, "raftsim: --seeds: compare runs %u seeds at most\n",
                 COMPARE_MAX_SEEDS);
         return false;
     }
-    if (command->nodes.count > COMPARE_MAX_NODES) {
+    if (values->nodes.count > COMPARE_MAX_NODES) {
         fprintf(stderr, "raftsim: --node can be given %u times at most\n",
                 COMPARE_MAX_NODES);
         return false;
     }
-    for (; compare->n_nodes < command->nodes.count; compare->n_nodes++) {
+    for (; compare->n_nodes < values->nodes.count; compare->n_nodes++) {
         compare->nodes[compare->n_nodes].word =
-            command->nodes.items[compare->n_nodes];
+            values->nodes.items[compare->n_nodes];
     }
     return compare->n_nodes > 0 ||
            options_usage_error(
@@ -75,10 +76,10 @@ static bool take_nodes_and_seeds(struct command *command)
 }
 
 /* Refuses streams, because workers read the scenarios again and again. */
-static bool check_scenarios(const struct command *command)
+static bool check_scenarios(const struct option_values *values)
 {
-    for (uint32_t i = 0; i < command->compare.n_scenarios; i++) {
-        const char *path = command->compare.scenarios[i];
+    for (uint32_t i = 0; i < values->compare.n_scenarios; i++) {
+        const char *path = values->compare.scenarios[i];
         if (scenario_files_is_stream(path)) {
             return options_usage_error(
                 "compare", "compare reads each scenario many times, which a "
@@ -86,7 +87,7 @@ static bool check_scenarios(const struct command *command)
                            "save it to a file first");
         }
         if (!run_request_is_fixed("compare", path) ||
-            !run_request_check(&command->compare.request, path)) {
+            !run_request_check(&values->compare.request, path)) {
             return false;
         }
     }
@@ -94,22 +95,23 @@ static bool check_scenarios(const struct command *command)
 }
 
 /* Returns false, after printing why, if the command line is not valid. */
-static bool prepare(struct command *command, const struct command_line *line)
+static bool prepare(struct option_values *values,
+                    const struct command_line *line)
 {
-    if (!take_nodes_and_seeds(command) ||
-        !scenario_files_add(&command->scenarios, line->operands,
+    if (!take_nodes_and_seeds(values) ||
+        !scenario_files_add(&values->scenarios, line->operands,
                             line->n_operands)) {
         return false;
     }
-    command->compare.scenarios = command->scenarios.items;
-    command->compare.n_scenarios = (uint32_t)command->scenarios.count;
-    return check_scenarios(command) &&
-           driver_can_afford(command->compare.workers) &&
-           output_check("--output", command->output, FILE_COMPARISON);
+    values->compare.scenarios = values->scenarios.items;
+    values->compare.n_scenarios = (uint32_t)values->scenarios.count;
+    return check_scenarios(values) &&
+           driver_can_afford(values->compare.workers) &&
+           output_check("--output", values->output, FILE_COMPARISON);
 }
 
 /* Loads all nodes here, so that an error is not printed by each worker. */
-static enum exit_code find_nodes(struct compare_options *compare)
+static enum exit_code load_nodes(struct compare_options *compare)
 {
     for (uint32_t i = 0; i < compare->n_nodes; i++) {
         enum exit_code code =
@@ -135,8 +137,8 @@ static enum exit_code find_nodes(struct compare_options *compare)
 }
 
 /* Writes the table without a date, so that a new one can be compared. */
-static bool write_file(const struct command *command,
-                       const struct compare *compare)
+static bool write_markdown(const struct option_values *values,
+                           const struct compare *compare)
 {
     const struct compare_options *options = &compare->options;
     struct output_capture page;
@@ -160,23 +162,23 @@ static bool write_file(const struct command *command,
                                                : "");
     compare_print(compare, true, file);
     char *text = output_capture_end(&page);
-    bool good = atomic_file_write(command->output, text, page.size);
+    bool good = atomic_file_write(values->output, text, page.size);
     free(text);
     return good;
 }
 
-static enum exit_code go(const struct command *command)
+static enum exit_code run_and_print(const struct option_values *values)
 {
     struct compare compare;
     enum exit_code code = EXIT_AS_EXPECTED;
-    compare_run(&compare, &command->compare);
+    compare_run(&compare, &values->compare);
     if (compare.end != DRIVER_DONE) {
         printf("%s: these are the runs so far\n\n",
                compare.end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
         code = EXIT_BAD_INPUT;
     }
     compare_print(&compare, false, stdout);
-    if (command->output != NULL && !write_file(command, &compare)) {
+    if (values->output != NULL && !write_markdown(values, &compare)) {
         code = EXIT_BAD_INPUT;
     }
     code = compare.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
@@ -186,16 +188,16 @@ static enum exit_code go(const struct command *command)
 
 static enum exit_code cmd_compare(const struct command_line *line)
 {
-    struct command *command = line->values;
+    struct option_values *values = line->values;
     enum exit_code code =
-        prepare(command, line) ? find_nodes(&command->compare) : EXIT_BAD_INPUT;
+        prepare(values, line) ? load_nodes(&values->compare) : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         char *path = self_path(line->program);
-        command->compare.executable = path;
-        code = go(command);
+        values->compare.executable = path;
+        code = run_and_print(values);
         free(path);
     }
-    strvec_free(&command->scenarios);
+    strvec_free(&values->scenarios);
     return code;
 }
 
@@ -207,8 +209,8 @@ const struct help_page help_compare = {
     .purpose = "run the same scenarios on several Raft implementations",
     .run = cmd_compare,
     .usage = "FILE... --node RAFT...",
-    .options = rows,
-    .size = sizeof(struct command),
+    .options = option_rows,
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_SCENARIOS,
     .needs = "a scenario file, or a folder of them",
     .sections = compare_page,

@@ -66,7 +66,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "a Raft to compare; give it once for each"},
     {"seeds", "run each of these seeds (default: 1..10)"},
     {"set", "change a key of the scenario, such as nodes=3"},
@@ -76,7 +76,7 @@ static const struct help_line usual[] = {
 
 const struct help_section compare_page[] = {
     {"DESCRIPTION", description},
-    {help_usual_options, usual},
+    {help_usual_options, common_options},
     {"OUTPUT", output},
     {"EXIT STATUS", exit_status},
     {"ENVIRONMENT", help_environment},

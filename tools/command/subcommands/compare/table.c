@@ -14,7 +14,7 @@
 #include "tools/command/subcommands/compare/compare.h"
 
 /* Returns a / b in the form "0.12", "4.56" or "1234". */
-static struct sim_phrase ratio(uint64_t a, uint64_t b)
+static struct sim_phrase format_ratio(uint64_t a, uint64_t b)
 {
     if (b == 0) {
         return sim_phrase("-");
@@ -23,7 +23,7 @@ static struct sim_phrase ratio(uint64_t a, uint64_t b)
     return sim_phrase("%.*f", value < 10 ? 2 : 0, value);
 }
 
-static struct sim_phrase seconds(bool known, uint64_t time_us)
+static struct sim_phrase format_seconds(bool known, uint64_t time_us)
 {
     return sim_phrase("%s", known ? sim_seconds_cut(time_us, 3).text : "-");
 }
@@ -66,7 +66,8 @@ static void add_features(struct sim_text *text, uint32_t features)
     }
 }
 
-static void add_worst(struct sim_text *text, const struct compare_cell *cell)
+static void add_worst_result(struct sim_text *text,
+                             const struct compare_cell *cell)
 {
     const struct failure *id = &cell->failure.id;
     switch (cell->worst) {
@@ -109,7 +110,7 @@ static void add_worst(struct sim_text *text, const struct compare_cell *cell)
 static void add_cell(struct grid *grid, const struct compare_cell *cell)
 {
     struct sim_text text = {0};
-    add_worst(&text, cell);
+    add_worst_result(&text, cell);
     if (cell->n_worst < cell->n_run) {
         sim_text_add(&text, " (%" PRIu64 " of %" PRIu64 ")", cell->n_worst,
                      cell->n_run);
@@ -134,8 +135,8 @@ static void print_scenarios(const struct compare *compare, bool markdown,
 
 /* --- by node -------------------------------------------------------------- */
 
-static uint64_t count_ends(const struct compare *compare, uint32_t node,
-                           enum compare_end end)
+static uint64_t count_results(const struct compare *compare, uint32_t node,
+                              enum compare_end end)
 {
     uint64_t n_seeds =
         compare->options.seeds.last - compare->options.seeds.first + 1;
@@ -159,7 +160,8 @@ static void add_violations(struct grid *grid, const struct compare *compare)
     }
 }
 
-static void print_ends(const struct compare *compare, bool markdown, FILE *out)
+static void print_result_counts(const struct compare *compare, bool markdown,
+                                FILE *out)
 {
     static const char *const names[COMPARE_END_COUNT] = {
         "not run",
@@ -178,7 +180,7 @@ static void print_ends(const struct compare *compare, bool markdown, FILE *out)
         }
         grid_add(grid, "%s", names[end]);
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-            grid_add(grid, "%" PRIu64, count_ends(compare, n, end));
+            grid_add(grid, "%" PRIu64, count_results(compare, n, end));
         }
         if (end == COMPARE_VIOLATED) {
             add_violations(grid, compare);
@@ -190,8 +192,8 @@ static void print_ends(const struct compare *compare, bool markdown, FILE *out)
 
 /* --- metrics -------------------------------------------------------------- */
 
-static bool all_came_to_the_end(const struct compare *compare,
-                                uint32_t scenario, uint64_t i)
+static bool all_completed(const struct compare *compare, uint32_t scenario,
+                          uint64_t i)
 {
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         if (!compare_cell(compare, scenario, n)->runs[i].whole) {
@@ -202,8 +204,8 @@ static bool all_came_to_the_end(const struct compare *compare,
 }
 
 /* Adds up the runs that every node finished, and returns their number. */
-static uint64_t sum(const struct compare *compare, uint32_t node,
-                    struct outcome_metrics *all)
+static uint64_t sum_metrics(const struct compare *compare, uint32_t node,
+                            struct outcome_metrics *all)
 {
     uint64_t n_seeds =
         compare->options.seeds.last - compare->options.seeds.first + 1;
@@ -211,7 +213,7 @@ static uint64_t sum(const struct compare *compare, uint32_t node,
     *all = (struct outcome_metrics){0};
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
         for (uint64_t i = 0; i < n_seeds; i++) {
-            if (!all_came_to_the_end(compare, s, i)) {
+            if (!all_completed(compare, s, i)) {
                 continue;
             }
             const struct outcome_metrics *one =
@@ -239,7 +241,7 @@ static struct sim_phrase longest_recovery(const struct outcome_metrics *all)
         return sim_phrase("not recovered after %s",
                           sim_seconds_cut(all->unrecovered_us, 3).text);
     }
-    return seconds(all->recoveries > 0, all->longest_recovery_us);
+    return format_seconds(all->recoveries > 0, all->longest_recovery_us);
 }
 
 static struct metrics metrics_of(const struct outcome_metrics *all,
@@ -247,16 +249,16 @@ static struct metrics metrics_of(const struct outcome_metrics *all,
 {
     uint64_t count = all->recoveries;
     return (struct metrics){{
-        {"leaders elected per run", ratio(all->elections, runs)},
-        {"commits per run", ratio(all->commits, runs)},
-        {"messages per commit", ratio(all->messages, all->commits)},
-        {"bytes per commit", ratio(all->bytes, all->commits)},
+        {"leaders elected per run", format_ratio(all->elections, runs)},
+        {"commits per run", format_ratio(all->commits, runs)},
+        {"messages per commit", format_ratio(all->messages, all->commits)},
+        {"bytes per commit", format_ratio(all->bytes, all->commits)},
         {"percent of the time without a leader",
-         ratio(all->leaderless_us * 100, all->observed_us)},
+         format_ratio(all->leaderless_us * 100, all->observed_us)},
         {"recoveries from faults", sim_phrase("%" PRIu64, count)},
         {"faults without a recovery", sim_phrase("%" PRIu64, all->unrecovered)},
         {"mean time to recover, if it did",
-         seconds(count > 0, count > 0 ? all->recovery_us / count : 0)},
+         format_seconds(count > 0, count > 0 ? all->recovery_us / count : 0)},
         {"longest time to recover", longest_recovery(all)},
     }};
 }
@@ -269,7 +271,7 @@ static void print_metrics(const struct compare *compare, bool markdown,
     uint64_t runs = 0;
     for (uint32_t n = 0; n < n_nodes; n++) {
         struct outcome_metrics all;
-        runs = sum(compare, n, &all);
+        runs = sum_metrics(compare, n, &all);
         columns[n] = metrics_of(&all, runs);
     }
     struct grid *grid = grid_of_nodes(compare, "figure", true);
@@ -293,8 +295,8 @@ static void print_metrics(const struct compare *compare, bool markdown,
 
 /* --- reasons -------------------------------------------------------------- */
 
-static void print_reasons(const struct compare *compare, uint32_t node,
-                          bool markdown, FILE *out)
+static void print_failures(const struct compare *compare, uint32_t node,
+                           bool markdown, FILE *out)
 {
     const char *heads[] = {"scenario", ">seed", "why"};
     const char *name = compare->options.nodes[node].type->name;
@@ -368,10 +370,10 @@ void compare_print(const struct compare *compare, bool markdown, FILE *out)
 {
     print_implementations(compare, markdown, out);
     print_scenarios(compare, markdown, out);
-    print_ends(compare, markdown, out);
+    print_result_counts(compare, markdown, out);
     print_metrics(compare, markdown, out);
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-        print_reasons(compare, n, markdown, out);
+        print_failures(compare, n, markdown, out);
     }
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         print_differences(&compare->options.nodes[n], markdown, out);

@@ -27,13 +27,13 @@
 #include "tools/command/subcommands/explain/explain_mermaid.h"
 
 /* This many lines can be read in a minute. */
-#define USUAL_LINES 24u
+#define DEFAULT_MAX_LINES 24u
 
 /* A line's text begins in this column. */
 #define TEXT_COLUMN 27u
 
 /* These steps take about ten seconds. */
-#define STEPS_TO_DECIDE UINT64_C(20000000)
+#define WHEN_STEP_BUDGET UINT64_C(20000000)
 
 enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 
@@ -54,8 +54,8 @@ struct explanation {
 static const char *const formats[] = {
     [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid", NULL};
 
-static bool read_json(const struct option_row *row, const char *text,
-                      void *field)
+static bool select_json(const struct option_row *row, const char *text,
+                        void *field)
 {
     (void)row;
     (void)text;
@@ -63,7 +63,7 @@ static bool read_json(const struct option_row *row, const char *text,
     return true;
 }
 
-static const struct option_type json_format = {.read = read_json};
+static const struct option_type json_flag = {.read = select_json};
 
 static const struct option_row options[] = {
     {.group = run_request_rows,
@@ -84,7 +84,7 @@ static const struct option_row options[] = {
              "with its next one. It takes some seconds."},
     {.name = "json",
      .letter = 'j',
-     .type = &json_format,
+     .type = &json_flag,
      .offset = offsetof(struct explanation, format),
      .help = "Print one line of JSON, and nothing else, on standard output."},
     {.name = "format",
@@ -113,7 +113,7 @@ static void print_line(const struct sim_why_line *line, FILE *out)
                   TEXT_COLUMN, terminal_width(out));
 }
 
-static void print_path(const struct sim_why_story *narrative, FILE *out)
+static void print_causal_steps(const struct sim_why_story *narrative, FILE *out)
 {
     fprintf(out, "\n%13s %8s  node\n", "time, s", "step");
     for (size_t i = 0; i < narrative->n_lines; i++) {
@@ -253,7 +253,7 @@ static void print_narrative(const struct explanation *explanation,
         print_headline(explanation, out);
     }
     if (narrative->told) {
-        print_path(narrative, out);
+        print_causal_steps(narrative, out);
     } else if (result->violated || is_contract) {
         print_last_steps(explanation, out);
     }
@@ -317,7 +317,7 @@ static void print_inevitability(const struct inevitability *inevitability,
 }
 
 /* Prints the features that the node lacks, which often explain the failure. */
-static void print_lacks(const struct subject *subject, FILE *out)
+static void print_missing_features(const struct subject *subject, FILE *out)
 {
     struct sim_text names = {0};
     features_add(&names, sim_scenario_asks(subject->scenario) &
@@ -339,13 +339,13 @@ static void print_title(const struct explanation *explanation, FILE *out)
         terminal_wrap(out, subject->scenario->description, 2,
                       terminal_width(out));
     }
-    print_lacks(subject, out);
+    print_missing_features(subject, out);
     implementation_print_guesses(
         program_guesses(subject->runner.simulation.node_type), out);
 }
 
 /* Prints the result of a run that has nothing to explain. */
-static void print_nothing(const struct explanation *explanation, FILE *out)
+static void print_no_failure(const struct explanation *explanation, FILE *out)
 {
     switch (explanation->outcome.result.verdict) {
     case SIM_VERDICT_RUNNING:
@@ -394,7 +394,7 @@ static void explain_as_text(const struct explanation *explanation,
 {
     print_title(explanation, out);
     if (narrative == NULL) {
-        print_nothing(explanation, out);
+        print_no_failure(explanation, out);
         report_print_remarks(&explanation->remarks, out);
         return;
     }
@@ -438,16 +438,17 @@ static enum exit_code explain(struct isolated_work *self)
     progress_bar_start(&bar);
     subject->runner.remarks =
         subject->artifact.scenario == NULL ? &explanation->remarks : NULL;
-    bool is_explained = runner_explain(subject->scenario, &subject->runner,
-                                       &bar, explanation->all ? 0 : USUAL_LINES,
-                                       &explanation->outcome, &narrative);
+    bool is_explained =
+        runner_explain(subject->scenario, &subject->runner, &bar,
+                       explanation->all ? 0 : DEFAULT_MAX_LINES,
+                       &explanation->outcome, &narrative);
     if (explanation->format != AS_MERMAID) {
         explanation->diagnosis = diagnosis_make(
             subject->scenario, &subject->runner, &explanation->outcome);
     }
     if (explanation->when) {
         inevitability_find(subject->scenario, &subject->runner.simulation,
-                           &explanation->outcome.result, STEPS_TO_DECIDE,
+                           &explanation->outcome.result, WHEN_STEP_BUDGET,
                            &explanation->inevitability);
     }
     const struct sim_why_story *shown = is_explained ? &narrative : NULL;

@@ -72,7 +72,7 @@ static const struct help_line output[] = {
     {NULL, NULL},
 };
 
-static const struct help_line json[] = {
+static const struct help_line json_output[] = {
     {NULL, "With --json, the output is one object:"},
     {"file, seed", "the file as given; the seed as a string"},
     {"verdict",
@@ -145,7 +145,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "the Raft to run; a saved failure names its own"},
     {"seed", "use this seed instead of the scenario's own"},
     {"all", "print every step that led to the failure"},
@@ -155,8 +155,8 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section explain_page[] = {
-    {"DESCRIPTION", description}, {help_usual_options, usual},
-    {"OUTPUT", output},           {"JSON OUTPUT", json},
+    {"DESCRIPTION", description}, {help_usual_options, common_options},
+    {"OUTPUT", output},           {"JSON OUTPUT", json_output},
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -75,7 +75,8 @@ static const struct help_section overview_sections[] = {
 };
 
 /* Fills `pages`, which NULL ends, with those that are listed by their names. */
-static void list_pages(const struct help_page *pages[HELP_MAX_PAGES])
+static void
+list_pages_without_aliases(const struct help_page *pages[HELP_MAX_PAGES])
 {
     for (size_t i = 0; help_pages[i] != NULL; i++) {
         if (!manual_is_alias(help_pages[i]->name)) {
@@ -85,15 +86,15 @@ static void list_pages(const struct help_page *pages[HELP_MAX_PAGES])
     *pages = NULL;
 }
 
-static void print_pages(const struct help_format *format, bool commands,
-                        FILE *out)
+static void print_page_list(const struct help_format *format, bool of_commands,
+                            FILE *out)
 {
     struct help_line lines[HELP_MAX_PAGES + 1] = {{NULL, NULL}};
     const struct help_page *pages[HELP_MAX_PAGES];
     size_t count = 0;
-    list_pages(pages);
+    list_pages_without_aliases(pages);
     for (size_t i = 0; pages[i] != NULL; i++) {
-        if ((pages[i]->run != NULL) == commands) {
+        if ((pages[i]->run != NULL) == of_commands) {
             lines[count].term = pages[i]->name;
             lines[count++].text = pages[i]->purpose;
         }
@@ -101,7 +102,7 @@ static void print_pages(const struct help_format *format, bool commands,
     format->lines(lines, out);
 }
 
-static void print_manual(const struct help_format *format, FILE *out)
+static void print_manual_section(const struct help_format *format, FILE *out)
 {
     struct strvec names = manual_names();
     struct sim_text text = {0};
@@ -124,7 +125,8 @@ static void print_manual(const struct help_format *format, FILE *out)
     strvec_free(&names);
 }
 
-static void print_overview_more(const struct help_format *format, FILE *out)
+static void print_generated_sections(const struct help_format *format,
+                                     FILE *out)
 {
     static const struct help_line installed[] = {
         {RAFTSIM_SCENARIOS, "The shipped scenarios."},
@@ -136,10 +138,10 @@ static void print_overview_more(const struct help_format *format, FILE *out)
          "The playground: the simulator in a page for the browser."},
     };
     format->heading("COMMANDS", out);
-    print_pages(format, true, out);
+    print_page_list(format, true, out);
     format->heading("OTHER PAGES", out);
-    print_pages(format, false, out);
-    print_manual(format, out);
+    print_page_list(format, false, out);
+    print_manual_section(format, out);
     format->heading("FILES", out);
     for (size_t i = 0; i < sizeof installed / sizeof *installed; i++) {
         char *path = self_installed(installed[i].term);
@@ -157,7 +159,7 @@ static void print_option_table(FILE *out)
 }
 
 /* The first command of each group in `help_pages`, and the group's title. */
-static const struct help_line groups[] = {
+static const struct help_line command_groups[] = {
     {"test", "Find failures"},
     {"explain", "Understand a failure"},
     {"check", "Other tools"},
@@ -167,7 +169,7 @@ static const struct help_line groups[] = {
 
 static void print_commands(FILE *out)
 {
-    const struct help_line *group = groups;
+    const struct help_line *group = command_groups;
     fputs("raftsim is a deterministic simulator for Raft.\n\n", out);
     for (size_t i = 0; help_pages[i]->run != NULL; i++) {
         const struct help_page *command = help_pages[i];
@@ -190,32 +192,32 @@ const struct help_page help_overview = {
     .options = overview_options,
     .size = sizeof(bool),
     .sections = overview_sections,
-    .more = print_overview_more,
+    .more = print_generated_sections,
     .markdown = print_option_table,
     .brief = print_commands,
 };
 
 /* --- raftsim help --------------------------------------------------------- */
 
-struct command {
+struct option_values {
     bool man, markdown, complete;
 };
 
 static const struct option_row options[] = {
     {.name = "man",
      .type = &option_flag,
-     .offset = offsetof(struct command, man),
+     .offset = offsetof(struct option_values, man),
      .help = "Print the page as the source of a man page: raftsim help --man "
              "run | man -l -"},
     {.name = "table",
      .type = &option_flag,
-     .offset = offsetof(struct command, markdown),
+     .offset = offsetof(struct option_values, markdown),
      .help = "Print the table that the manual has for PAGE, as Markdown. "
              "Without PAGE, it is that of all options. The page 'scenario' "
              "has several: write the name of one after it."},
     {.name = "complete",
      .type = &option_flag,
-     .offset = offsetof(struct command, complete),
+     .offset = offsetof(struct option_values, complete),
      .help = "Print what can complete the last WORD of the command line "
              "'raftsim WORD...', one a line. The completions for bash, zsh and "
              "fish use this. Write '--' before the first WORD."},
@@ -236,7 +238,7 @@ static const struct help_line help_description[] = {
     {NULL, NULL},
 };
 
-static const struct help_line help_exit[] = {
+static const struct help_line help_exit_status[] = {
     {"0", "The page was printed."},
     {"2", "Wrong usage, or there is no such page."},
     {NULL, NULL},
@@ -250,7 +252,7 @@ static const struct help_line help_examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"man", "print the source of the man page"},
     {"table", "print the page's table as Markdown"},
     {NULL, NULL},
@@ -258,17 +260,17 @@ static const struct help_line usual[] = {
 
 static const struct help_section help_sections[] = {
     {"DESCRIPTION", help_description},
-    {help_usual_options, usual},
-    {"EXIT STATUS", help_exit},
+    {help_usual_options, common_options},
+    {"EXIT STATUS", help_exit_status},
     {"EXAMPLES", help_examples},
     {NULL, NULL},
 };
 
-static void complete_manual(const char *begins)
+static void complete_manual_page(const char *prefix)
 {
     struct strvec names = manual_names();
     for (size_t i = 0; i < names.count; i++) {
-        if (strncmp(names.items[i], begins, strlen(begins)) == 0) {
+        if (strncmp(names.items[i], prefix, strlen(prefix)) == 0) {
             printf("%s\tpage of the manual\n", names.items[i]);
         }
     }
@@ -276,7 +278,7 @@ static void complete_manual(const char *begins)
 }
 
 /* Prints all that there is on a topic. Returns false if there is nothing. */
-static bool print_text(const char *topic, FILE *out)
+static bool print_topic_text(const char *topic, FILE *out)
 {
     const struct help_page *page = help_find(help_pages, topic);
     if (page == NULL || page->run == NULL) {
@@ -299,7 +301,7 @@ static bool print_text(const char *topic, FILE *out)
 }
 
 /* Prints a topic as text, or refuses another format of it. */
-static enum exit_code print_topic(const struct command *command,
+static enum exit_code print_topic(const struct option_values *values,
                                   const char *name)
 {
     /* A link of the manual has an ending, and may lead to a heading. */
@@ -308,14 +310,14 @@ static enum exit_code print_topic(const struct command *command,
     char *topic = sim_format("%.*s", (int)size, name);
     struct output_capture capture;
     output_capture_begin(&capture);
-    bool is_known = print_text(topic, capture.file);
+    bool is_known = print_topic_text(topic, capture.file);
     char *text = output_capture_end(&capture);
-    bool is_plain = !command->man && !command->markdown;
+    bool is_plain = !values->man && !values->markdown;
     if (!is_known) {
         help_refuse(name, false);
     } else if (!is_plain) {
         fprintf(stderr, "raftsim: '%s' has only one format; leave %s out\n",
-                name, command->man ? "--man" : "--table");
+                name, values->man ? "--man" : "--table");
     } else {
         fputs(text, stdout);
     }
@@ -326,32 +328,32 @@ static enum exit_code print_topic(const struct command *command,
 
 static enum exit_code cmd_help(const struct command_line *line)
 {
-    const struct command *command = line->values;
-    if (command->complete) {
+    const struct option_values *values = line->values;
+    if (values->complete) {
         const struct help_page *pages[HELP_MAX_PAGES];
-        list_pages(pages);
+        list_pages_without_aliases(pages);
         help_complete(&help_overview, pages, line->n_operands, line->operands,
                       stdout);
         if (line->n_operands == 2 && strcmp(line->operands[0], "help") == 0) {
-            complete_manual(line->operands[1]);
+            complete_manual_page(line->operands[1]);
         }
         return EXIT_AS_EXPECTED;
     }
     const struct help_page *page =
         line->n_operands > 0 ? help_find(help_pages, line->operands[0])
                              : &help_overview;
-    bool names_table = command->markdown && page != NULL && page->table != NULL;
-    bool is_plain = !command->man && !command->markdown;
+    bool names_table = values->markdown && page != NULL && page->table != NULL;
+    bool is_plain = !values->man && !values->markdown;
     if (line->n_operands > (names_table ? 2 : 1)) {
         options_usage_error(NULL, "help shows one page at a time");
         return EXIT_BAD_INPUT;
     }
     if (page == NULL || (is_plain && page != &help_overview)) {
-        return print_topic(command, line->operands[0]);
+        return print_topic(values, line->operands[0]);
     }
     if (is_plain) {
         help_print_brief(page, stdout);
-    } else if (!command->markdown) {
+    } else if (!values->markdown) {
         help_print(page, &help_as_man, stdout);
     } else if (names_table) {
         const char *name = line->n_operands > 1 ? line->operands[1] : "";
@@ -374,7 +376,7 @@ const struct help_page help_help = {
     .run = cmd_help,
     .usage = "[PAGE]",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_PAGES,
     .sections = help_sections,
 };

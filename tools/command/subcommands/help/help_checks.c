@@ -16,8 +16,8 @@ static void print_row(const char *term, const char *text, FILE *out)
     fprintf(out, "| `%s` | %s |\n", term, text);
 }
 
-static const struct help_format as_tables = {.heading = begin_table,
-                                             .item = print_row};
+static const struct help_format markdown_format = {.heading = begin_table,
+                                                   .item = print_row};
 
 static const struct help_line about_properties[] = {
     {NULL, "raftsim checks these properties in every run, and the first "
@@ -47,7 +47,7 @@ static void print_properties(const struct help_format *format, FILE *out)
 
 static void print_table_of_properties(FILE *out)
 {
-    print_properties(&as_tables, out);
+    print_properties(&markdown_format, out);
 }
 
 const struct help_page help_properties = {
@@ -130,7 +130,7 @@ static void print_rules(const struct help_format *format, FILE *out)
 
 static void print_table_of_rules(FILE *out)
 {
-    print_rules(&as_tables, out);
+    print_rules(&markdown_format, out);
 }
 
 const struct help_page help_rules = {

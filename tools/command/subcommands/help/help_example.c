@@ -6,12 +6,12 @@
 extern const char help_example_text[], help_example_node_text[],
     help_template_text[];
 
-static void print_raft(FILE *out)
+static void print_example_raft(FILE *out)
 {
     fputs(help_example_text, out);
 }
 
-static void print_node(FILE *out)
+static void print_example_node(FILE *out)
 {
     fputs(help_example_node_text, out);
 }
@@ -19,13 +19,13 @@ static void print_node(FILE *out)
 const struct help_page help_example = {
     .name = "example",
     .purpose = "a Raft with threads and sockets, to save as my_raft.py",
-    .verbatim = print_raft,
+    .verbatim = print_example_raft,
 };
 
 const struct help_page help_example_node = {
     .name = "example-node",
     .purpose = "the file with which --node runs that Raft",
-    .verbatim = print_node,
+    .verbatim = print_example_node,
 };
 
 static void print_template(FILE *out)

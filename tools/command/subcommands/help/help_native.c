@@ -14,8 +14,8 @@ static const struct help_line description[] = {
 };
 
 /* make_rows() fills these from the rows of sim/scenario/server_file.c. */
-static struct help_line keys[SIM_MAX_KEYS], request[SIM_MAX_KEYS],
-    turn[SIM_MAX_KEYS];
+static struct help_line file_keys[SIM_MAX_KEYS], request_keys[SIM_MAX_KEYS],
+    turn_keys[SIM_MAX_KEYS];
 
 static const struct help_line placeholders[] = {
     {"{node}",
@@ -52,7 +52,7 @@ static const struct help_line placeholders[] = {
     {NULL, NULL},
 };
 
-static const struct help_line glue[] = {
+static const struct help_line glue_commands[] = {
     {"state FROM",
      "Write the line `ROLE TERM VOTE COMMIT`, such as `leader 3 1 17`. If "
      "there is a snapshot, write `snapshot INDEX TERM`. Then write `INDEX "
@@ -77,7 +77,7 @@ static const struct help_line glue[] = {
     {NULL, NULL},
 };
 
-static const struct help_line service[] = {
+static const struct help_line glue_requests[] = {
     {"write KEY WORD",
      "Do what a client's write to this node would do, and wait for the "
      "result. Answer with the line `ok`, `refused` if the write certainly has "
@@ -94,15 +94,15 @@ static const struct help_line service[] = {
 };
 
 static const struct key_rows tables[] = {
-    {"keys", "KEYS", "key | value", keys},
-    {"request", "KEYS OF A REQUEST", "key of a request | value", request},
-    {"turn", "KEYS OF A TURN", "key of a turn | value", turn},
+    {"keys", "KEYS", "key | value", file_keys},
+    {"request", "KEYS OF A REQUEST", "key of a request | value", request_keys},
+    {"turn", "KEYS OF A TURN", "key of a turn | value", turn_keys},
     {"placeholders", "PLACEHOLDERS", "placeholder | what it becomes",
      placeholders},
     {"glue", "LINES THAT THE GLUE READS FROM 127.0.0.1:1", "line | what to do",
-     glue},
+     glue_commands},
     {"service", "LINES THAT THE PROTOCOL glue SENDS TO 127.0.0.1:2",
-     "line | what to do", service},
+     "line | what to do", glue_requests},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -134,16 +134,16 @@ static const struct sim_key *row_at(const char *outer, const char *inner)
 static void make_rows(void)
 {
     const struct sim_key *find = sim_key_below(row_at("admin", "add"), "find");
-    if (keys->term == NULL) {
-        *add_rows(keys, "", &sim_key_server_file) =
+    if (file_keys->term == NULL) {
+        *add_rows(file_keys, "", &sim_key_server_file) =
             (struct help_line){"comment", "Any text."};
-        *add_rows(request, "", row_at("client", "write")) =
+        *add_rows(request_keys, "", row_at("client", "write")) =
             (struct help_line){find->name, find->text};
-        add_rows(turn, "", row_at("form", "first"));
+        add_rows(turn_keys, "", row_at("form", "first"));
     }
 }
 
-static void print_rest(const struct help_format *format, FILE *out)
+static void print_all_tables(const struct help_format *format, FILE *out)
 {
     make_rows();
     key_rows_print_all(tables, format, out);
@@ -161,6 +161,6 @@ const struct help_page help_native = {
     .purpose = "the file that runs a server in C, C++ or Rust as it is",
     .sections = (const struct help_section[]){{"DESCRIPTION", description},
                                               {NULL, NULL}},
-    .more = print_rest,
+    .more = print_all_tables,
     .table = print_table,
 };

@@ -4,15 +4,15 @@
 #include "tools/command/cli/help.h"
 
 #ifdef LIBRAFT_MISSING
-#define NOT_HERE ". This raftsim was built without it: " LIBRAFT_MISSING
+#define NO_LIBRAFT_NOTE ". This raftsim was built without it: " LIBRAFT_MISSING
 #else
-#define NOT_HERE ""
+#define NO_LIBRAFT_NOTE ""
 #endif
 
 #ifdef ETCD_MISSING
-#define NO_ETCD ". This raftsim was built without it: " ETCD_MISSING
+#define NO_ETCD_NOTE ". This raftsim was built without it: " ETCD_MISSING
 #else
-#define NO_ETCD ""
+#define NO_ETCD_NOTE ""
 #endif
 
 static const struct help_line synopsis[] = {
@@ -29,9 +29,10 @@ static const struct help_line description[] = {
     {"NAME", "NAME.so or the script NAME.kit, searched for in the folders of "
              "RAFTSIM_NODES, in the folder nodes/ beside this program, and "
              "among the adapters installed with raftsim"},
-    {"libraft", "such an adapter, for libraft " LIBRAFT_VERSIONS NOT_HERE},
+    {"libraft",
+     "such an adapter, for libraft " LIBRAFT_VERSIONS NO_LIBRAFT_NOTE},
     {"etcd",
-     "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD},
+     "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD_NOTE},
     {"hashicorp", "hashicorp/raft, if Go and that library are installed"},
     {"pysyncobj", "PySyncObj, if that library is installed"},
     {"etcd-server, consul, nomad, nats-server, ovsdb-server, dqlite-demo",
@@ -66,7 +67,7 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-static const struct help_line writing[] = {
+static const struct help_line writing_an_adapter[] = {
     {NULL,
      "An adapter is a shared object with one symbol, raftsim_node_type: a "
      "table of functions, with the version of the interface and the size of "
@@ -85,7 +86,7 @@ static const struct help_line writing[] = {
     {NULL, NULL},
 };
 
-static const struct help_line declares[] = {
+static const struct help_line adapter_declarations[] = {
     {NULL, "An adapter declares:"},
     {"features",
      "What the library can do beyond elections and replication. The summary "
@@ -151,8 +152,8 @@ static const struct help_line examples[] = {
 static const struct help_section sections[] = {
     {"SYNOPSIS", synopsis},
     {"DESCRIPTION", description},
-    {"WRITING AN ADAPTER", writing},
-    {"DECLARATIONS OF AN ADAPTER", declares},
+    {"WRITING AN ADAPTER", writing_an_adapter},
+    {"DECLARATIONS OF AN ADAPTER", adapter_declarations},
     {"ERRORS", errors},
     {"ENVIRONMENT", environment},
     {"EXAMPLES", examples},

@@ -54,7 +54,7 @@ static const struct help_line inputs[] = {
     {NULL, NULL},
 };
 
-static const struct help_line start[] = {
+static const struct help_line start_keys[] = {
     {"node", "Number: this node, from 1 to `nodes`."},
     {"nodes", "Number: how many nodes exist."},
     {"seed", "Number below 2^53, for random choices."},
@@ -96,7 +96,7 @@ static const struct help_line start[] = {
     {NULL, NULL},
 };
 
-static const struct help_line messages[] = {
+static const struct help_line message_kinds[] = {
     {"vote_request", "`term`, `last_term`, `last_index`. Add `\"transfer\": "
                      "true` if a leader told the node to campaign."},
     {"vote_response", "`term`, `granted`."},
@@ -116,7 +116,7 @@ static const struct help_line messages[] = {
     {NULL, NULL},
 };
 
-static const struct help_line calls[] = {
+static const struct help_line system_calls[] = {
 #define CALL(name, arguments, types, function, help) {name arguments, help},
 #include "sim/kernel/calls.def"
 #undef CALL
@@ -125,17 +125,17 @@ static const struct help_line calls[] = {
 
 static const struct key_rows tables[] = {
     {"inputs", "INPUTS", "`input` | meaning and keys", inputs},
-    {"start", "KEYS OF START", "key of `start` | value", start},
+    {"start", "KEYS OF START", "key of `start` | value", start_keys},
     {"answer", "KEYS OF AN ANSWER", "key of an answer | value",
      program_output_keys},
-    {"messages", "KINDS OF MESSAGES", "`kind` | required keys", messages},
+    {"messages", "KINDS OF MESSAGES", "`kind` | required keys", message_kinds},
     {"declaration", "KEYS OF A DECLARATION", "key of `declare` | value",
      program_declaration_keys},
-    {"calls", "SYSTEM CALLS", "call | result; values", calls},
+    {"calls", "SYSTEM CALLS", "call | result; values", system_calls},
     {NULL, NULL, NULL, NULL},
 };
 
-static void print_rest(const struct help_format *format, FILE *out)
+static void print_all_tables(const struct help_format *format, FILE *out)
 {
     key_rows_print_all(tables, format, out);
 }
@@ -151,6 +151,6 @@ const struct help_page help_protocol = {
     .purpose = "what a node that is a program reads and prints",
     .sections = (const struct help_section[]){{"DESCRIPTION", description},
                                               {NULL, NULL}},
-    .more = print_rest,
+    .more = print_all_tables,
     .table = print_table,
 };

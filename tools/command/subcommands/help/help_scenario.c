@@ -28,7 +28,7 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-static const struct help_line editors[] = {
+static const struct help_line editor_completion[] = {
     {NULL,
      "\"$schema\" is for editors: with it they complete keys, show their "
      "meaning and mark mistakes. raftsim itself ignores it. It is the path of "
@@ -41,7 +41,7 @@ static const struct help_line editors[] = {
     {NULL, NULL},
 };
 
-static const struct help_line values[] = {
+static const struct help_line value_syntax[] = {
     {"duration", "`\"150ms\"` or `\"1.5s\"`, in us, ms, s, m or h; exact to "
                  "the microsecond. A space may stand before any unit."},
     {"[min, max]", "A range: `[\"1ms\", \"5ms\"]` or `\"1ms..5ms\"`."},
@@ -68,7 +68,7 @@ static const struct help_section sections[] = {
 
 static const struct help_section prose[] = {
     {"DESCRIPTION", description},
-    {"COMPLETION IN EDITORS", editors},
+    {"COMPLETION IN EDITORS", editor_completion},
 };
 
 static const struct table {
@@ -127,14 +127,14 @@ static const struct table {
 
 #define N_TABLES (sizeof tables / sizeof *tables)
 
-static void print_rest(const struct help_format *format, FILE *out)
+static void print_prose_and_tables(const struct help_format *format, FILE *out)
 {
     for (size_t i = 0; i < sizeof prose / sizeof *prose; i++) {
         format->heading(prose[i].heading, out);
         format->lines(prose[i].lines, out);
     }
     format->heading("VALUES", out);
-    key_rows_print(values, NULL, format, out);
+    key_rows_print(value_syntax, NULL, format, out);
     for (size_t i = 0; i < N_TABLES; i++) {
         const struct table *table = &tables[i];
         format->heading(table->heading, out);
@@ -146,7 +146,7 @@ static void print_rest(const struct help_format *format, FILE *out)
 static bool print_table(const char *name, FILE *out)
 {
     if (strcmp(name, "values") == 0) {
-        key_rows_print(values, "value | written as", NULL, out);
+        key_rows_print(value_syntax, "value | written as", NULL, out);
         return true;
     }
     for (size_t i = 0; i < N_TABLES; i++) {
@@ -168,7 +168,7 @@ const struct help_page help_scenario = {
     .man_section = '5',
     .purpose = "the format of scenario files",
     .sections = sections,
-    .more = print_rest,
+    .more = print_prose_and_tables,
     .table = print_table,
 };
 

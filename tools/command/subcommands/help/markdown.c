@@ -15,17 +15,17 @@
 #define WIDTH 80u
 #define INDENT 4u
 
-static bool begins(const char *text, const char *start)
+static bool starts_with(const char *text, const char *start)
 {
     return strncmp(text, start, strlen(start)) == 0;
 }
 
 /* --- within a line -------------------------------------------------------- */
 
-static void add_target(struct sim_text *text, const char *target)
+static void add_link_target(struct sim_text *text, const char *target)
 {
     int size = (int)strcspn(target, "#)");
-    bool is_page = size > 3 && begins(target + size - 3, ".md") &&
+    bool is_page = size > 3 && starts_with(target + size - 3, ".md") &&
                    memchr(target, '/', (size_t)size) == NULL;
     if (size > 0) {
         sim_text_add(text, " [%.*s]", is_page ? size - 3 : size, target);
@@ -34,7 +34,7 @@ static void add_target(struct sim_text *text, const char *target)
 
 /* Returns the words without their markup, to be freed. If `quotes` is set, code
  * that could be taken for prose gets quotation marks. */
-static char *plain(const char *at, bool quotes)
+static char *strip_markup(const char *at, bool quotes)
 {
     struct sim_text text = {0};
     sim_text_put(&text, "");
@@ -49,10 +49,10 @@ static char *plain(const char *at, bool quotes)
             sim_text_add(&text, "%s%.*s%s", mark, (int)(end - at - 1), at + 1,
                          mark);
             at = end + 1;
-        } else if (begins(at, "](") && end != NULL) {
-            add_target(&text, at + 2);
+        } else if (starts_with(at, "](") && end != NULL) {
+            add_link_target(&text, at + 2);
             at = end + 1;
-        } else if (begins(at, "**") || begins(at, "![")) {
+        } else if (starts_with(at, "**") || starts_with(at, "![")) {
             at += 2;
         } else if (at[0] == '[' && bracket != NULL && bracket[1] == '(') {
             at++;
@@ -84,7 +84,8 @@ static struct strvec cells_of(const char *row)
          row = end + 1) {
         int size = (int)(end - row) - 2;
         char *cell = sim_format("%.*s", size > 0 ? size : 0, row + 2);
-        char *plain_text = plain(cell, cells.count > 0 || cell[0] != '`');
+        char *plain_text =
+            strip_markup(cell, cells.count > 0 || cell[0] != '`');
         strvec_add(&cells, "%s", plain_text);
         free(plain_text);
         free(cell);
@@ -141,7 +142,7 @@ static int marker_width(const char *line)
 {
     const char *at = line + strspn(line, " ");
     const char *end = at + strspn(at, "0123456789");
-    return begins(end, end > at ? ". " : "- ") ? (int)(end - line) + 2 : 0;
+    return starts_with(end, end > at ? ". " : "- ") ? (int)(end - line) + 2 : 0;
 }
 
 static const char **print_paragraph(const char **line, FILE *out)
@@ -151,11 +152,11 @@ static const char **print_paragraph(const char **line, FILE *out)
     fprintf(out, "%*s%.*s", (int)INDENT, "", width, *line);
     sim_text_put(&text, *line + width);
     for (line++; *line != NULL && **line != '\0' && marker_width(*line) == 0 &&
-                 !begins(*line, "<!--") && strstr(*line, "```") == NULL;
+                 !starts_with(*line, "<!--") && strstr(*line, "```") == NULL;
          line++) {
         sim_text_add(&text, " %s", *line);
     }
-    char *plain_text = plain(text.bytes, true);
+    char *plain_text = strip_markup(text.bytes, true);
     terminal_hang(out, TERMINAL_PLAIN, plain_text, INDENT + (unsigned)width,
                   WIDTH);
     free(plain_text);
@@ -169,7 +170,7 @@ static const char **print_block(const char **line, FILE *out)
         return print_code(line, out);
     }
     if (**line == '#') {
-        char *plain_text = plain(*line + strspn(*line, "# "), false);
+        char *plain_text = strip_markup(*line + strspn(*line, "# "), false);
         fprintf(out, "%s\n", plain_text);
         free(plain_text);
         return line + 1;
@@ -184,7 +185,8 @@ static struct strvec lines_of(const char *page)
 {
     struct strvec lines = {0};
     while (*page != '\0') {
-        const char *end = begins(page, "<!--") ? strstr(page, "-->") : NULL;
+        const char *end =
+            starts_with(page, "<!--") ? strstr(page, "-->") : NULL;
         size_t size = strcspn(end != NULL ? end : page, "\n");
         strvec_add(&lines, "%.*s", end != NULL ? 0 : (int)size, page);
         page = (end != NULL ? end : page) + size;
@@ -195,7 +197,7 @@ static struct strvec lines_of(const char *page)
 
 static bool is_heading_with(const char *line, const char *word)
 {
-    for (const char *at = line; begins(line, "## ") && *at != '\0'; at++) {
+    for (const char *at = line; starts_with(line, "## ") && *at != '\0'; at++) {
         if (strncasecmp(at, word, strlen(word)) == 0) {
             return true;
         }
@@ -214,7 +216,7 @@ bool markdown_print(const char *page, const char *word, FILE *out)
     bool is_found = line != NULL && *line != NULL;
     const char *above = NULL; /* the first line of the block above */
     while (is_found && *line != NULL &&
-           (word == NULL || above == NULL || !begins(*line, "## "))) {
+           (word == NULL || above == NULL || !starts_with(*line, "## "))) {
         if (**line == '\0') {
             line++;
             continue;

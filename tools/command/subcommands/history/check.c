@@ -6,11 +6,11 @@
 
 /* The default limit of the search. A few steps for each operation are usual,
  * and a million take a second or two. */
-#define STEPS UINT64_C(1000000)
-#define STEPS_AN_OPERATION UINT64_C(10)
+#define BASE_STEPS UINT64_C(1000000)
+#define STEPS_PER_OPERATION UINT64_C(10)
 
 /* Returns whether any operation has a result. Without one, any order fits. */
-static bool has_results(struct operations *operations)
+static bool require_results(struct operations *operations)
 {
     if (operations->count == 0) {
         return operations_refuse(operations, operations->text,
@@ -43,12 +43,13 @@ void verdict_check(struct verdict *verdict, const char *text, size_t size,
     *verdict = (struct verdict){.operations = operations_new(text, size)};
     struct operations *operations = &verdict->operations;
     verdict->is_read = formats_read(operations, &options->initial);
-    if (!verdict->is_read || !has_results(operations)) {
+    if (!verdict->is_read || !require_results(operations)) {
         return;
     }
-    verdict->max_steps = options->max_steps != 0
-                             ? options->max_steps
-                             : STEPS + STEPS_AN_OPERATION * operations->count;
+    verdict->max_steps =
+        options->max_steps != 0
+            ? options->max_steps
+            : BASE_STEPS + STEPS_PER_OPERATION * operations->count;
     verdict->history = operations_history(operations, &verdict->numbers);
     sim_linearizability_check_early(verdict->history, verdict->max_steps,
                                     options->listener, &verdict->found);

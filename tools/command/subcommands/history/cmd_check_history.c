@@ -1,4 +1,5 @@
-/* The command `check-history` judges whether histories are linearizable. */
+/* The command `check_file-history` judges whether histories are linearizable.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +14,7 @@
 #include "tools/command/subcommands/history/verdict.h"
 
 /* Prints the text at once, and frees it. */
-static void print(char *text)
+static void print_and_free(char *text)
 {
     fputs(text, stdout);
     fflush(stdout);
@@ -27,11 +28,11 @@ struct announcer {
 
 static void announce(struct sim_linearizability_listener *base)
 {
-    print(
+    print_and_free(
         sim_format("%s: not linearizable\n", ((struct announcer *)base)->name));
 }
 
-static enum exit_code code_of(const struct verdict *verdict)
+static enum exit_code exit_code_of(const struct verdict *verdict)
 {
     if (verdict->operations.problem != NULL) {
         return EXIT_BAD_INPUT;
@@ -40,14 +41,14 @@ static enum exit_code code_of(const struct verdict *verdict)
                                                       : EXIT_UNEXPECTED;
 }
 
-static enum exit_code check(const char *path, struct verdict_options options,
-                            bool as_json)
+static enum exit_code check_file(const char *path,
+                                 struct verdict_options options, bool as_json)
 {
     size_t size = 0;
     char *text = input_read_any(path, &size);
     if (text == NULL) {
         if (as_json) {
-            print(verdict_json_unopened(path, strerror(errno)));
+            print_and_free(verdict_json_unopened(path, strerror(errno)));
         }
         return EXIT_BAD_INPUT;
     }
@@ -57,13 +58,13 @@ static enum exit_code check(const char *path, struct verdict_options options,
     options.listener = as_json ? NULL : &announcer.base;
     verdict_check(&verdict, text, size, &options);
     if (as_json) {
-        print(verdict_json(&verdict, path));
+        print_and_free(verdict_json(&verdict, path));
     } else {
         struct sim_text out = {0};
         verdict_add_text(&out, &verdict, announcer.name);
-        print(out.bytes);
+        print_and_free(out.bytes);
     }
-    enum exit_code code = code_of(&verdict);
+    enum exit_code code = exit_code_of(&verdict);
     verdict_free(&verdict);
     free(announcer.name);
     free(text);
@@ -97,7 +98,7 @@ static bool read_initial(const struct option_row *row, const char *text,
 
 static const struct option_type initial_value = {.read = read_initial};
 
-struct command {
+struct option_values {
     struct verdict_options verdict;
     bool json;
 };
@@ -106,13 +107,13 @@ static const struct option_row options[] = {
     {.name = "initial-value",
      .value = "VALUE",
      .type = &initial_value,
-     .offset = offsetof(struct command, verdict.initial),
+     .offset = offsetof(struct option_values, verdict.initial),
      .help = "Let every key have VALUE at first, written as in FILE: 0, "
              "'\"text\"', '[1,2]' (default: no value)."},
     {.name = "max-steps",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, verdict.max_steps),
+     .offset = offsetof(struct option_values, verdict.max_steps),
      .max = OPTION_JSON_MAX,
      .help = "Stop the search for an order of a key's operations after N steps "
              "(default: a million, and ten for each operation). The key is "
@@ -121,7 +122,7 @@ static const struct option_row options[] = {
     {.name = "json",
      .letter = 'j',
      .type = &option_flag,
-     .offset = offsetof(struct command, json),
+     .offset = offsetof(struct option_values, json),
      .help = "Print a line of JSON for each FILE, and nothing else, on "
              "standard output."},
     {0},
@@ -129,11 +130,11 @@ static const struct option_row options[] = {
 
 static enum exit_code cmd_check_history(const struct command_line *line)
 {
-    const struct command *command = line->values;
+    const struct option_values *values = line->values;
     enum exit_code code = EXIT_AS_EXPECTED;
     for (int i = 0; i < line->n_operands; i++) {
         enum exit_code one =
-            check(line->operands[i], command->verdict, command->json);
+            check_file(line->operands[i], values->verdict, values->json);
         code = one > code ? one : code;
     }
     return code;
@@ -148,7 +149,7 @@ const struct help_page help_check_history = {
     .run = cmd_check_history,
     .usage = "FILE...",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_FILES,
     .needs = "a file with a history",
     .sections = check_history_page,

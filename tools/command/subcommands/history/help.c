@@ -74,7 +74,7 @@ static const struct help_line values[] = {
     {NULL, NULL},
 };
 
-static const struct help_line json[] = {
+static const struct help_line json_output[] = {
     {NULL, "With --json, each FILE gives one object:"},
     {"history", "the path as given"},
     {"linearizable", "true or false; null if this is not known"},
@@ -127,7 +127,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"initial-value", "the value that every key has at first"},
     {"max-steps", "limit the search for each key to N steps"},
     {"json", "print a line of JSON for each file"},
@@ -135,8 +135,8 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section check_history_page[] = {
-    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"DESCRIPTION", description}, {help_usual_options, common_options},
     {"FORMATS", formats},         {"VALUES", values},
-    {"JSON OUTPUT", json},        {"EXIT STATUS", exit_status},
+    {"JSON OUTPUT", json_output}, {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -6,22 +6,22 @@
 #include "tools/command/subcommands/history/verdict.h"
 
 /* A longer list would not explain anything. */
-#define MOST_VALUES 4u
-#define MOST_OPERATIONS 64u
+#define MAX_LISTED_VALUES 4u
+#define MAX_WINDOW_SIZE 64u
 
 /* Returns an operation of the window. */
-static const struct operation *in_window(const struct verdict *verdict,
-                                         size_t i)
+static const struct operation *window_operation(const struct verdict *verdict,
+                                                size_t i)
 {
     return verdict_get(verdict, verdict->found.window[i]);
 }
 
 /* Returns the operation that ended last. An order exists up to there. */
-static const struct operation *last_of(const struct verdict *verdict)
+static const struct operation *last_to_end(const struct verdict *verdict)
 {
-    const struct operation *last = in_window(verdict, 0);
+    const struct operation *last = window_operation(verdict, 0);
     for (size_t i = 1; i < verdict->found.n_window; i++) {
-        const struct operation *next = in_window(verdict, i);
+        const struct operation *next = window_operation(verdict, i);
         last = next->ended > last->ended ? next : last;
     }
     return last;
@@ -75,13 +75,14 @@ static bool is_appended_to(const struct operations *operations, uint64_t key)
 
 /* Describes an append that came before the last read and is missing from it.
  * Returns false if there is none. */
-static bool add_missing(struct sim_text *text, const struct verdict *verdict,
-                        const struct operation *last)
+static bool add_lost_append(struct sim_text *text,
+                            const struct verdict *verdict,
+                            const struct operation *last)
 {
     struct value_bytes seen =
         ids_bytes(&verdict->operations.ids, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
-        const struct operation *other = in_window(verdict, i);
+        const struct operation *other = window_operation(verdict, i);
         uint64_t part = other->request.value;
         if (other->request.appends && part != 0 && other->ended < last->began &&
             !contains(seen, ids_bytes(&verdict->operations.ids, part))) {
@@ -95,7 +96,7 @@ static bool add_missing(struct sim_text *text, const struct verdict *verdict,
 }
 
 /* Returns where two values first differ; in lists, where that item begins. */
-static uint32_t common_size(struct value_bytes a, struct value_bytes b)
+static uint32_t common_prefix_size(struct value_bytes a, struct value_bytes b)
 {
     uint32_t size = 0;
     while (size < a.size && size < b.size && a.at[size] == b.at[size]) {
@@ -123,19 +124,20 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
 
 /* Describes two reads that cannot both be right, because a value that only
  * grows begins with its earlier content. */
-static void add_fork(struct sim_text *text, const struct verdict *verdict,
-                     const struct operation *last)
+static void add_diverging_reads(struct sim_text *text,
+                                const struct verdict *verdict,
+                                const struct operation *last)
 {
     struct value_bytes seen =
         ids_bytes(&verdict->operations.ids, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
-        const struct operation *other = in_window(verdict, i);
+        const struct operation *other = window_operation(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ || other == last) {
             continue;
         }
         struct value_bytes before =
             ids_bytes(&verdict->operations.ids, other->result.value);
-        uint32_t common = common_size(before, seen);
+        uint32_t common = common_prefix_size(before, seen);
         if (common == before.size) {
             continue;
         }
@@ -153,18 +155,19 @@ static void add_fork(struct sim_text *text, const struct verdict *verdict,
 }
 
 /* Describes a missing append or a fork, unless a put may explain it. */
-static void add_growth(struct sim_text *text, const struct verdict *verdict,
-                       const struct operation *last)
+static void add_append_reason(struct sim_text *text,
+                              const struct verdict *verdict,
+                              const struct operation *last)
 {
     for (size_t i = 0; i < verdict->found.n_window; i++) {
-        const struct operation *other = in_window(verdict, i);
+        const struct operation *other = window_operation(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ &&
             !other->request.appends) {
             return;
         }
     }
-    if (!add_missing(text, verdict, last)) {
-        add_fork(text, verdict, last);
+    if (!add_lost_append(text, verdict, last)) {
+        add_diverging_reads(text, verdict, last);
     }
 }
 
@@ -172,7 +175,7 @@ static void add_growth(struct sim_text *text, const struct verdict *verdict,
 
 /* Returns whether the operation met a value, which is then in `*value`, that
  * was not there at first and that no client had begun to put. */
-static bool met_unwritten(const struct verdict *verdict,
+static bool saw_unwritten(const struct verdict *verdict,
                           const struct operation *operation, uint64_t *value)
 {
     const struct operations *operations = &verdict->operations;
@@ -194,13 +197,14 @@ static bool met_unwritten(const struct verdict *verdict,
     return true;
 }
 
-static void add_possible(struct sim_text *text, const struct verdict *verdict,
-                         const struct operation *last)
+static void add_possible_values(struct sim_text *text,
+                                const struct verdict *verdict,
+                                const struct operation *last)
 {
-    uint64_t values[MOST_VALUES];
-    size_t n =
-        sim_linearizability_possible(verdict->history, &verdict->found,
-                                     verdict->max_steps, values, MOST_VALUES);
+    uint64_t values[MAX_LISTED_VALUES];
+    size_t n = sim_linearizability_possible(verdict->history, &verdict->found,
+                                            verdict->max_steps, values,
+                                            MAX_LISTED_VALUES);
     if (n == 0) {
         return;
     }
@@ -215,17 +219,17 @@ static void add_possible(struct sim_text *text, const struct verdict *verdict,
 
 void verdict_add_reason(struct sim_text *text, const struct verdict *verdict)
 {
-    const struct operation *last = last_of(verdict);
+    const struct operation *last = last_to_end(verdict);
     uint64_t value = 0;
-    if (met_unwritten(verdict, last, &value)) {
+    if (saw_unwritten(verdict, last, &value)) {
         sim_text_put(text, ": no client had written ");
         value_add(text, &verdict->operations, value);
         sim_text_put(text, " by then");
     } else if (!is_appended_to(&verdict->operations, last->request.key)) {
-        add_possible(text, verdict, last);
+        add_possible_values(text, verdict, last);
     } else if (last->request.kind == SIM_HISTORY_READ &&
-               verdict->found.n_window <= MOST_OPERATIONS) {
-        add_growth(text, verdict, last);
+               verdict->found.n_window <= MAX_WINDOW_SIZE) {
+        add_append_reason(text, verdict, last);
     }
 }
 
@@ -234,14 +238,14 @@ void verdict_add_reason(struct sim_text *text, const struct verdict *verdict)
 void verdict_hint(struct verdict *verdict)
 {
     struct operations *operations = &verdict->operations;
-    const struct operation *last = last_of(verdict);
+    const struct operation *last = last_to_end(verdict);
     uint64_t value = 0;
     if (verdict->found.from_start && operations->initial == 0 &&
         operations->format != FORMAT_TRACE) {
         struct sim_text *text = notes_remark(&operations->notes);
         sim_text_put(text, "If every key has a value at first, give it with "
                            "--initial-value");
-        if (met_unwritten(verdict, last, &value)) {
+        if (saw_unwritten(verdict, last, &value)) {
             sim_text_put(text, ", such as ");
             value_add(text, operations, value);
         }

@@ -62,7 +62,7 @@ static void take_ablation(struct task *task, const struct outcome *outcome)
 
 /* --- the check ------------------------------------------------------------ */
 
-static void take_check(struct task *task, const struct outcome *outcome)
+static void take_control_run(struct task *task, const struct outcome *outcome)
 {
     struct hunter *hunter = task->hunter;
     struct hunt_start *at = start_of(task);
@@ -86,7 +86,7 @@ void hunt__examine_find(const struct task *found)
     const struct task check = {.hunter = hunter,
                                .mutant = found->mutant,
                                .start = found->start,
-                               .take = take_check};
+                               .take = take_control_run};
     driver_add(&hunter->driver,
                hunt__single_job(&check, hunter->hunt->options.control));
     at->drawn = sim_calloc(scenario->n_nemeses, sizeof *at->drawn);

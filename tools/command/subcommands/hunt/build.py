@@ -87,7 +87,7 @@ class Builder:
         return True
 
 
-def patched(patch: Path) -> dict[str, str]:
+def patched_files(patch: Path) -> dict[str, str]:
     """Returns the files that a patch changes."""
     with tempfile.TemporaryDirectory() as scratch:
         copy = shutil.copytree(TOP / "raft", Path(scratch) / "raft")
@@ -98,7 +98,7 @@ def patched(patch: Path) -> dict[str, str]:
                 if read(path) != read(TOP / "raft" / path.name)}
 
 
-def choose(changes: list[Change], options: argparse.Namespace) -> list[Change]:
+def select_changes(changes: list[Change], options: argparse.Namespace) -> list[Change]:
     if options.draw is not None:
         changes = draw(changes, options.draw, options.seed)
     if options.only is None:
@@ -123,7 +123,7 @@ def describe(c: Change, file: str, built: bool) -> dict[str, object]:
 def build_programs(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
     program = Program(options.node, options.source, options.folder.resolve())
     changes = program.changes()
-    chosen = choose(changes, options)
+    chosen = select_changes(changes, options)
     control = program.build(options.raftsim, None)
 
     def of_change(c: Change) -> object:
@@ -137,7 +137,7 @@ def build_programs(options: argparse.Namespace, pool: ThreadPoolExecutor) -> obj
 def build_library(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
     texts = {path.name: read(path) for path in sorted(TOP.glob("raft/*.[ch]"))}
     changes = [c for file, text in texts.items() for c in Source(file, text).changes()]
-    chosen = choose(changes, options)
+    chosen = select_changes(changes, options)
     builder = Builder(options.folder.resolve(), options.archive.resolve(), pool)
 
     def of_change(c: Change) -> object:
@@ -145,7 +145,7 @@ def build_library(options: argparse.Namespace, pool: ThreadPoolExecutor) -> obje
         return describe(c, file, builder.build(c.name, {file: c.apply(texts[c.file])}))
 
     def of_patch(path: Path) -> object:
-        return {"name": path.stem, "built": builder.build(path.stem, patched(path))}
+        return {"name": path.stem, "built": builder.build(path.stem, patched_files(path))}
 
     return {
         "possible": len(changes),

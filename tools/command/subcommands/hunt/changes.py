@@ -18,7 +18,7 @@ TOKEN = re.compile(
 )
 
 # A token, what it becomes, and the label for that in the name of the mutant.
-BINARY = {
+BINARY_SWAPS = {
     "<": ("<=", "le"),
     "<=": ("<", "lt"),
     ">": (">=", "ge"),
@@ -36,7 +36,7 @@ BINARY = {
     "&": ("|", "or"),
     "|": ("&", "and"),
 }
-ANYWHERE = {
+UNARY_AND_BOOLEAN = {
     "++": ("--", "minus"),
     "--": ("++", "plus"),
     "!": ("", "drop"),
@@ -96,9 +96,9 @@ class Source:
         while at < len(self.texts):
             if self.texts[at] == "(":
                 function = self.texts[at - 1]
-                at = self.partner(at)
+                at = self.closing_bracket(at)
             elif self.texts[at] == "{" and self.texts[at - 1] == ")":
-                end = self.partner(at)
+                end = self.closing_bracket(at)
                 yield from self.in_body(function, at + 1, end)
                 at = end
             at += 1
@@ -106,7 +106,7 @@ class Source:
     def in_body(self, function: str, at: int, end: int) -> Iterator[Change]:
         while at < end:
             if self.texts[at] in ASSERTIONS:
-                at = self.partner(at + 1)
+                at = self.closing_bracket(at + 1)
             for first, last, new, label in self.edits(at):
                 start, stop = self.tokens[first].start(), self.tokens[last].end()
                 yield change_at(self.file, self.text, function, start, stop, new, label,
@@ -117,13 +117,13 @@ class Source:
         """Yields the changes at a token: first and last token, new text, and label."""
         word = self.texts[at]
         token = self.tokens[at]
-        if word in ANYWHERE:
-            yield (at, at, *ANYWHERE[word])
-        elif word in BINARY:
+        if word in UNARY_AND_BOOLEAN:
+            yield (at, at, *UNARY_AND_BOOLEAN[word])
+        elif word in BINARY_SWAPS:
             if (self.text[token.start() - 1] + self.text[token.end()]).isspace():
-                yield (at, at, *BINARY[word])
+                yield (at, at, *BINARY_SWAPS[word])
         elif word == "if":
-            last = self.partner(at + 1) - 1
+            last = self.closing_bracket(at + 1) - 1
             yield at + 2, last, "1", "always"
             yield at + 2, last, "0", "never"
         semicolon = self.end_of_statement(at)
@@ -149,10 +149,10 @@ class Source:
                 return None  # it was a part of an initializer, or of the head of a loop
             acts = acts or bool(re.fullmatch(r"([-+*/%&|^]|<<|>>)?=|\+\+|--",
                                              self.texts[at]))
-            at = (self.partner(at) if self.texts[at] in CLOSING else at) + 1
+            at = (self.closing_bracket(at) if self.texts[at] in CLOSING else at) + 1
         return at if acts else None
 
-    def partner(self, at: int) -> int:
+    def closing_bracket(self, at: int) -> int:
         """Returns the bracket that closes this one."""
         opening, depth = self.texts[at], 1
         while depth > 0:

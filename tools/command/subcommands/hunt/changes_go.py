@@ -6,7 +6,7 @@ dead code, because Go refuses variables and imports that are not used."""
 import re
 from collections.abc import Iterator
 
-from changes import ANYWHERE, BINARY, CLOSING, Change, change_at
+from changes import BINARY_SWAPS, CLOSING, UNARY_AND_BOOLEAN, Change, change_at
 
 TOKEN = re.compile(
     r"""(?P<skipped> /\*.*?\*/ | //[^\n]* )
@@ -14,7 +14,7 @@ TOKEN = re.compile(
       | \w+ | <- | \+\+ | -- | && | \|\| | <<=? | >>=? | &\^=? | [-+*/%&|^<>=!:]= | \S""",
     re.VERBOSE | re.DOTALL,
 )
-ACTS = re.compile(r"([-+*/%&|^]|<<|>>|&\^)?=|\+\+|--|<-|\(")
+SIDE_EFFECT = re.compile(r"([-+*/%&|^]|<<|>>|&\^)?=|\+\+|--|<-|\(")
 JUMPS = {"return", "break", "continue"}
 KEYWORDS = JUMPS | {"if", "else", "for", "switch", "select", "case", "default", "var",
                     "const", "type", "func", "range", "goto", "fallthrough", "chan",
@@ -55,8 +55,8 @@ class GoSource:
     def edits(self, at: int) -> Iterator[tuple[int, int, str, str, str]]:
         """Yields first and last token, new text, label, and code with %s for the old."""
         word = self.texts[at]
-        if word in ANYWHERE or word in BINARY and self.is_binary(at):
-            new, name = (ANYWHERE | BINARY)[word]
+        if word in UNARY_AND_BOOLEAN or word in BINARY_SWAPS and self.is_binary(at):
+            new, name = (UNARY_AND_BOOLEAN | BINARY_SWAPS)[word]
             yield at, at, new, name, new
         elif word == "if":
             first = end = at + 1
@@ -93,7 +93,7 @@ class GoSource:
             return None
         acts = False
         while self.texts[at] not in (":=", ":", *CLOSING.values()):
-            acts = acts or bool(ACTS.fullmatch(self.texts[at]))
+            acts = acts or bool(SIDE_EFFECT.fullmatch(self.texts[at]))
             at = self.after(at)
             if self.ends_line(at - 1) and self.ends_statement(at - 1):
                 return at - 1 if acts else None

@@ -5,9 +5,9 @@ import itertools
 import re
 from collections.abc import Iterator
 
-from changes import BINARY, Change, change_at
+from changes import BINARY_SWAPS, Change, change_at
 
-OPERATORS = BINARY | {
+OPERATORS = BINARY_SWAPS | {
     "and": ("or", "or"),
     "or": ("and", "and"),
     "in": ("not in", "not"),
@@ -20,10 +20,10 @@ OPERATORS = BINARY | {
 # What stands between two operands, beside brackets and comments.
 OPERATOR = re.compile(r"(?:[\s()\\]|#.*\n)*((?:is not|not in)|\w+|[^\s\w()\\#]+)")
 
-DROPPED = (ast.Assign, ast.AugAssign, ast.Delete, ast.Break, ast.Continue)
+DROPPABLE_NODES = (ast.Assign, ast.AugAssign, ast.Delete, ast.Break, ast.Continue)
 
 # The positions within an f-string depend on the version of Python.
-SKIPPED = (ast.Assert, ast.JoinedStr)
+UNMUTATED_NODES = (ast.Assert, ast.JoinedStr)
 
 Edit = tuple[int, int, str, str, str]  # start, end, new text, label, and code
 
@@ -39,7 +39,8 @@ def operands(node: ast.AST) -> list[ast.expr]:
 
 
 def can_be_dropped(node: ast.AST) -> bool:
-    return (isinstance(node, DROPPED) or isinstance(node, ast.Return) and not node.value
+    return (isinstance(node, DROPPABLE_NODES)
+            or isinstance(node, ast.Return) and not node.value
             or isinstance(node, ast.AnnAssign) and node.value is not None
             or isinstance(node, ast.Expr) and not isinstance(node.value, ast.Constant))
 
@@ -57,7 +58,7 @@ class PythonSource:
         return iter(sorted(found, key=lambda change: change.start))
 
     def within(self, node: ast.AST, function: str) -> Iterator[Change]:
-        if isinstance(node, SKIPPED):
+        if isinstance(node, UNMUTATED_NODES):
             return
         for edit in self.edits(node) if function else ():
             yield change_at(self.file, self.text, function, *edit)

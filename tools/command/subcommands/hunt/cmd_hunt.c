@@ -14,10 +14,10 @@
 #include "tools/command/subcommands/hunt/hunt.h"
 #include "tools/command/subcommands/hunt/mechanical.h"
 
-static const char *const usual_scenarios[] = {
+static const char *const corpus_scenarios[] = {
     "scenarios/swarm.json", "scenarios/swarm-leases.json", NULL};
 
-static const char *const programs_scenarios[] = {
+static const char *const node_scenarios[] = {
     "test/elections",
     "test/replication",
     "test/partitions",
@@ -27,9 +27,10 @@ static const char *const programs_scenarios[] = {
     NULL,
 };
 
-struct command {
+struct option_values {
     struct hunt_options hunt;
-    struct mechanical_options drawn; /* --mutants uses `build` and `only`. */
+    struct mechanical_options
+        mechanical; /* --mutants uses `build` and `only`. */
     const char *mutants, *output, *json;
     uint64_t starts, share_ppm;
     struct strvec scenarios; /* Values of --scenario. */
@@ -40,38 +41,38 @@ static const struct option_row options[] = {
      .letter = 'm',
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, mutants),
+     .offset = offsetof(struct option_values, mutants),
      .hint = HINT_DIRECTORY,
      .help = "Directory of the mutants: a patch NAME.patch for each, with a "
              "header that describes the defect."},
     {.name = "draw",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, drawn.count),
+     .offset = offsetof(struct option_values, mechanical.count),
      .help = "Instead of --mutants: draw N mechanical mutants, and build them. "
              "See MECHANICAL MUTANTS."},
     {.name = "seed",
      .value = "N",
      .type = &option_number,
-     .offset = offsetof(struct command, drawn.seed),
+     .offset = offsetof(struct option_values, mechanical.seed),
      .help = "Seed of the draw (default: 1)."},
     {.name = "node",
      .value = "FILE.py|FOLDER",
      .type = &option_text,
-     .offset = offsetof(struct command, drawn.node),
+     .offset = offsetof(struct option_values, mechanical.node),
      .hint = HINT_FILE,
      .help = "Draw from this Raft in Python or Go, instead of from raft/."},
     {.name = "source",
      .value = "FILE",
      .type = &option_list,
-     .offset = offsetof(struct command, drawn.sources),
+     .offset = offsetof(struct option_values, mechanical.sources),
      .hint = HINT_FILE,
      .help = "File of that Raft to change; may be given several times. "
              "Required with --node."},
     {.name = "runs",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, drawn.runs),
+     .offset = offsetof(struct option_values, mechanical.runs),
      .preset = "600",
      .max = MECHANICAL_MAX_RUNS,
      .help = "Runs for each mechanical mutant."},
@@ -79,7 +80,7 @@ static const struct option_row options[] = {
      .letter = 'b',
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, drawn.build),
+     .offset = offsetof(struct option_values, mechanical.build),
      .hint = HINT_DIRECTORY,
      .help = "Directory in which they were built, each as the command "
              "raftsim-NAME; or in which to build mechanical ones. Required."},
@@ -87,24 +88,25 @@ static const struct option_row options[] = {
      .letter = 's',
      .value = "FILE",
      .type = &option_list,
-     .offset = offsetof(struct command, scenarios),
+     .offset = offsetof(struct option_values, scenarios),
      .hint = HINT_FILE,
      .help = "Scenario to hunt all mutants with; may be given several times "
              "(default: those that a mutant's header names, or else "
              "scenarios/swarm.json and scenarios/swarm-leases.json; for "
              "mechanical mutants, all swarms; with --node, six topics of "
              "'raftsim test')."},
-    {.group = jobs_option, .offset = offsetof(struct command, hunt.workers)},
+    {.group = jobs_option,
+     .offset = offsetof(struct option_values, hunt.workers)},
     {.name = "budget",
      .value = "TIME",
      .type = &option_duration,
-     .offset = offsetof(struct command, hunt.budget_us),
+     .offset = offsetof(struct option_values, hunt.budget_us),
      .preset = "60s",
      .help = "Processor time for each trial: 500ms, 1.5s, 5m or 1h."},
     {.name = "starts",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, starts),
+     .offset = offsetof(struct option_values, starts),
      .preset = "10",
      .max = HUNT_MAX_STARTS,
      .help = "Number of independent trials for each mutant, each with its own "
@@ -112,50 +114,51 @@ static const struct option_row options[] = {
     {.name = "share",
      .value = "PERCENT",
      .type = &option_share,
-     .offset = offsetof(struct command, share_ppm),
+     .offset = offsetof(struct option_values, share_ppm),
      .preset = "90%",
      .help = "Share of the trials, and at least one, that must find a mutant."},
     {.name = "once",
      .type = &option_flag,
-     .offset = offsetof(struct command, hunt.once),
+     .offset = offsetof(struct option_values, hunt.once),
      .help = "Find each mutant only once. Its next trial runs only if it "
              "escaped the one before."},
     {.group = run_request_rows,
-     .offset = offsetof(struct command, hunt.request)},
+     .offset = offsetof(struct option_values, hunt.request)},
     {.name = "only",
      .value = "NAME,...",
      .type = &option_text,
-     .offset = offsetof(struct command, drawn.only),
+     .offset = offsetof(struct option_values, mechanical.only),
      .help = "Hunt only these mutants. Without --mutants, they are mechanical "
              "ones."},
     {.name = "control",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, hunt.control),
+     .offset = offsetof(struct option_values, hunt.control),
      .hint = HINT_FILE,
      .help = "Command to use as the control, instead of this one."},
     {.name = "output",
      .letter = 'o',
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, output),
+     .offset = offsetof(struct option_values, output),
      .hint = HINT_FILE,
      .help = "Also write the tables to FILE, as Markdown."},
     {.name = "json",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, json),
+     .offset = offsetof(struct option_values, json),
      .hint = HINT_FILE,
      .help = "Also write the results of mechanical mutants to FILE, as JSON."},
     {0},
 };
 
 /* Returns whether the number in this field is not its option's default. */
-static bool is_changed(const struct command *command, const uint64_t *field)
+static bool is_overridden(const struct option_values *values,
+                          const uint64_t *field)
 {
     const struct option_row *row = options;
     uint64_t preset = 0;
-    while ((const char *)command + row->offset != (const char *)field) {
+    while ((const char *)values + row->offset != (const char *)field) {
         row++;
     }
     row->type->read(row, row->preset, &preset);
@@ -163,28 +166,29 @@ static bool is_changed(const struct command *command, const uint64_t *field)
 }
 
 /* Returns an error for an option of the other kind of mutants, or NULL. */
-static const char *problem_of_kind(const struct command *command)
+static const char *problem_of_kind(const struct option_values *values)
 {
-    const struct hunt_options *hunt = &command->hunt;
-    if (command->mutants != NULL &&
-        (command->drawn.count > 0 || command->json != NULL ||
-         is_changed(command, &command->drawn.runs))) {
+    const struct hunt_options *hunt = &values->hunt;
+    if (values->mutants != NULL &&
+        (values->mechanical.count > 0 || values->json != NULL ||
+         is_overridden(values, &values->mechanical.runs))) {
         return "--draw, --runs and --json are for mechanical mutants; leave "
                "out --mutants";
     }
-    if ((command->drawn.node != NULL) != (command->drawn.sources.count > 0) ||
-        (command->drawn.node != NULL && command->mutants != NULL)) {
+    if ((values->mechanical.node != NULL) !=
+            (values->mechanical.sources.count > 0) ||
+        (values->mechanical.node != NULL && values->mutants != NULL)) {
         return "--node and --source need each other, and are for mechanical "
                "mutants";
     }
-    if (command->drawn.seed.given && command->drawn.count == 0) {
+    if (values->mechanical.seed.given && values->mechanical.count == 0) {
         return "--seed is that of a draw; add --draw N";
     }
-    if (command->mutants == NULL &&
+    if (values->mutants == NULL &&
         (hunt->once || hunt->control != NULL || hunt->request.guided ||
-         is_changed(command, &hunt->budget_us) ||
-         is_changed(command, &command->starts) ||
-         is_changed(command, &command->share_ppm))) {
+         is_overridden(values, &hunt->budget_us) ||
+         is_overridden(values, &values->starts) ||
+         is_overridden(values, &values->share_ppm))) {
         return "--budget, --starts, --share, --once, --guided and --control "
                "need --mutants DIR; a mechanical mutant has one trial of "
                "--runs N";
@@ -195,9 +199,9 @@ static const char *problem_of_kind(const struct command *command)
 /* Returns why the command line is not valid, or NULL. */
 static const char *problem_of(const struct command_line *line)
 {
-    const struct command *command = line->values;
-    for (size_t i = 0; i < command->scenarios.count; i++) {
-        if (scenario_files_is_stream(command->scenarios.items[i])) {
+    const struct option_values *values = line->values;
+    for (size_t i = 0; i < values->scenarios.count; i++) {
+        if (scenario_files_is_stream(values->scenarios.items[i])) {
             return "hunt reads each scenario many times, which a stream such "
                    "as standard input does not allow; save it to a file first";
         }
@@ -206,37 +210,38 @@ static const char *problem_of(const struct command_line *line)
         return "hunt takes options only; scenarios are given with --scenario "
                "FILE";
     }
-    if (command->drawn.build == NULL ||
-        (command->mutants == NULL && command->drawn.count == 0 &&
-         command->drawn.only == NULL)) {
+    if (values->mechanical.build == NULL ||
+        (values->mutants == NULL && values->mechanical.count == 0 &&
+         values->mechanical.only == NULL)) {
         return "hunt needs --mutants DIR or --draw N, and --build DIR";
     }
-    if (command->json != NULL && command->output != NULL &&
-        (strcmp(command->json, command->output) == 0 ||
-         input_is_same_file(command->json, command->output))) {
+    if (values->json != NULL && values->output != NULL &&
+        (strcmp(values->json, values->output) == 0 ||
+         input_is_same_file(values->json, values->output))) {
         return "--json and --output both write to the same file; give each its "
                "own";
     }
-    return problem_of_kind(command);
+    return problem_of_kind(values);
 }
 
 /* Returns the paths of the general scenarios, to be freed. */
-static struct strvec find_scenarios(const struct command *command)
+static struct strvec find_scenarios(const struct option_values *values)
 {
-    const struct strvec *given = &command->scenarios;
+    const struct strvec *given = &values->scenarios;
     struct strvec swarms = {0};
     struct strvec paths = {0};
-    if (command->mutants == NULL && command->drawn.node == NULL) {
+    if (values->mutants == NULL && values->mechanical.node == NULL) {
         struct strvec names = shipped_swarms();
         for (size_t i = 0; i < names.count; i++) {
             strvec_add(&swarms, "scenarios/%s.json", names.items[i]);
         }
         strvec_free(&names);
     }
-    const char *const *name = given->count > 0              ? given->items
-                              : swarms.count > 0            ? swarms.items
-                              : command->drawn.node != NULL ? programs_scenarios
-                                                            : usual_scenarios;
+    const char *const *name = given->count > 0   ? given->items
+                              : swarms.count > 0 ? swarms.items
+                              : values->mechanical.node != NULL
+                                  ? node_scenarios
+                                  : corpus_scenarios;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
         strvec_add(&paths, "%s", path);
@@ -247,10 +252,10 @@ static struct strvec find_scenarios(const struct command *command)
 }
 
 /* Returns how many starts have to find a mutant, which is at least one. */
-static uint32_t enough_starts(const struct command *command)
+static uint32_t required_finds(const struct option_values *values)
 {
-    uint64_t enough = (command->starts * command->share_ppm + 999999) / 1000000;
-    return enough < 1 || command->hunt.once ? 1 : (uint32_t)enough;
+    uint64_t enough = (values->starts * values->share_ppm + 999999) / 1000000;
+    return enough < 1 || values->hunt.once ? 1 : (uint32_t)enough;
 }
 
 static bool is_as_expected(const struct hunt *hunt, uint32_t enough)
@@ -273,19 +278,19 @@ struct results {
     const struct mechanical *mechanical;
 };
 
-static void print_results(const struct command *command,
+static void print_results(const struct option_values *values,
                           const struct results *results, bool markdown,
                           FILE *out)
 {
     if (results->hunt != NULL) {
-        hunt_print(results->hunt, enough_starts(command), markdown, out);
+        hunt_print(results->hunt, required_finds(values), markdown, out);
     } else {
         mechanical_print(results->mechanical, markdown, out);
     }
 }
 
 /* Writes the page without a date, so that a new one can be compared. */
-static bool write_page(const struct command *command,
+static bool write_page(const struct option_values *values,
                        const struct results *results, char **argv)
 {
     struct output_capture page;
@@ -299,9 +304,9 @@ static bool write_page(const struct command *command,
             results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
                                                : "",
             results->end == DRIVER_GIVEN_UP ? ", given up: incomplete" : "");
-    print_results(command, results, true, file);
+    print_results(values, results, true, file);
     char *text = output_capture_end(&page);
-    bool good = atomic_file_write(command->output, text, page.size);
+    bool good = atomic_file_write(values->output, text, page.size);
     free(text);
     return good;
 }
@@ -311,18 +316,18 @@ static bool write_page(const struct command *command,
 static enum exit_code finish(const struct command_line *line,
                              const struct results *results, bool is_good)
 {
-    const struct command *command = line->values;
+    const struct option_values *values = line->values;
     if (results->end != DRIVER_DONE) {
         printf("%s: these are the results so far\n\n",
                results->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
     }
-    print_results(command, results, false, stdout);
+    print_results(values, results, false, stdout);
     bool has_page =
-        command->output == NULL || write_page(command, results, line->argv);
+        values->output == NULL || write_page(values, results, line->argv);
     char *json =
-        command->json != NULL ? mechanical_json(results->mechanical) : NULL;
+        values->json != NULL ? mechanical_json(results->mechanical) : NULL;
     bool has_json =
-        json == NULL || atomic_file_write(command->json, json, strlen(json));
+        json == NULL || atomic_file_write(values->json, json, strlen(json));
     free(json);
     if (results->end == DRIVER_INTERRUPTED) {
         return EXIT_INTERRUPTED;
@@ -335,17 +340,17 @@ static enum exit_code finish(const struct command_line *line,
 
 static enum exit_code hunt_corpus(const struct command_line *line)
 {
-    const struct command *command = line->values;
+    const struct option_values *values = line->values;
     struct corpus corpus = {0};
     enum exit_code code = EXIT_BAD_INPUT;
-    if (corpus_load(&corpus, command->mutants, command->drawn.build,
-                    command->drawn.only)) {
+    if (corpus_load(&corpus, values->mutants, values->mechanical.build,
+                    values->mechanical.only)) {
         struct hunt hunt;
-        if (hunt_init(&hunt, &command->hunt, &corpus) &&
-            output_check("--output", command->output, FILE_HUNT)) {
+        if (hunt_init(&hunt, &values->hunt, &corpus) &&
+            output_check("--output", values->output, FILE_HUNT)) {
             hunt_run(&hunt);
             code = finish(line, &(struct results){hunt.end, &hunt, NULL},
-                          is_as_expected(&hunt, enough_starts(command)));
+                          is_as_expected(&hunt, required_finds(values)));
         }
         hunt_free(&hunt);
     }
@@ -355,12 +360,12 @@ static enum exit_code hunt_corpus(const struct command_line *line)
 
 static enum exit_code hunt_mechanical(const struct command_line *line)
 {
-    const struct command *command = line->values;
+    const struct option_values *values = line->values;
     struct mechanical hunt = {0};
     enum exit_code code = EXIT_BAD_INPUT;
-    if (output_check("--output", command->output, FILE_HUNT) &&
-        output_check("--json", command->json, FILE_HUNT) &&
-        mechanical_init(&hunt, &command->drawn)) {
+    if (output_check("--output", values->output, FILE_HUNT) &&
+        output_check("--json", values->json, FILE_HUNT) &&
+        mechanical_init(&hunt, &values->mechanical)) {
         mechanical_run(&hunt);
         code = finish(line, &(struct results){hunt.end, NULL, &hunt},
                       hunt.control.result == MECHANICAL_NO_EFFECT);
@@ -371,24 +376,24 @@ static enum exit_code hunt_mechanical(const struct command_line *line)
 
 static enum exit_code cmd_hunt(const struct command_line *line)
 {
-    struct command *command = line->values;
-    struct hunt_options *hunt = &command->hunt;
+    struct option_values *values = line->values;
+    struct hunt_options *hunt = &values->hunt;
     if (problem_of(line) != NULL) {
         options_usage_error("hunt", problem_of(line));
         return EXIT_BAD_INPUT;
     }
-    struct strvec scenarios = find_scenarios(command);
+    struct strvec scenarios = find_scenarios(values);
     char *self = self_path(line->program);
-    command->drawn.common = hunt;
+    values->mechanical.common = hunt;
     hunt->scenarios = scenarios.items;
     hunt->n_scenarios = (uint32_t)scenarios.count;
-    hunt->only_general = command->scenarios.count > 0;
-    hunt->starts = (uint32_t)command->starts;
+    hunt->only_general = values->scenarios.count > 0;
+    hunt->starts = (uint32_t)values->starts;
     if (hunt->control == NULL) {
         hunt->control = self;
     }
     enum exit_code code =
-        command->mutants != NULL ? hunt_corpus(line) : hunt_mechanical(line);
+        values->mutants != NULL ? hunt_corpus(line) : hunt_mechanical(line);
     free(self);
     strvec_free(&scenarios);
     return code;
@@ -403,6 +408,6 @@ const struct help_page help_hunt = {
     .run = cmd_hunt,
     .usage = "--mutants DIR | --draw N --build DIR",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .sections = hunt_page,
 };

@@ -4,8 +4,8 @@
 #include <inttypes.h>
 
 /* Returns whether the control has run as much as the longest hunt. */
-static bool did_enough(const struct task *task,
-                       const struct hunt_control *control)
+static bool has_run_enough(const struct task *task,
+                           const struct hunt_control *control)
 {
     const struct hunt *hunt = task->hunter->hunt;
     uint64_t runs = 0;
@@ -36,7 +36,7 @@ static void take_run(struct task *task, const struct outcome *outcome)
     }
     control->runs++;
     control->steps += outcome->steps;
-    control->over = outcome->failure != NULL || did_enough(task, control);
+    control->over = outcome->failure != NULL || has_run_enough(task, control);
     task->is_over = control->over;
     if (outcome->failure != NULL) {
         hunt__name_outcome(outcome, control->what);

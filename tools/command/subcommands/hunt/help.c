@@ -143,7 +143,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"mutants", "the folder of the mutants' patches"},
     {"build", "the folder in which the mutants are built"},
     {"only", "hunt only these mutants"},
@@ -154,7 +154,7 @@ static const struct help_line usual[] = {
 
 const struct help_section hunt_page[] = {
     {"DESCRIPTION", description},
-    {help_usual_options, usual},
+    {help_usual_options, common_options},
     {"MUTANTS", mutants},
     {"OUTPUT", output},
     {"MECHANICAL MUTANTS", mechanical},

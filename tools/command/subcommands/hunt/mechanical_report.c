@@ -12,7 +12,7 @@
 
 static const struct {
     const char *id, *text;
-} results[MECHANICAL_RESULTS] = {
+} result_names[MECHANICAL_RESULTS] = {
     [MECHANICAL_UNDECIDED] = {"undecided", "undecided"},
     [MECHANICAL_FOUND] = {"found", "found by a check"},
     [MECHANICAL_DIED] = {"died", "crashed or hung"},
@@ -21,7 +21,7 @@ static const struct {
     [MECHANICAL_NOT_BUILT] = {"not_built", "did not build"},
 };
 
-static size_t count(const struct mechanical *hunt, size_t result)
+static size_t count_results(const struct mechanical *hunt, size_t result)
 {
     size_t n = 0;
     for (size_t i = 0; i < hunt->n_mutants; i++) {
@@ -66,7 +66,7 @@ static void add_row(struct grid *grid, const struct mechanical_mutant *mutant,
     } else if (mutant->found_by[0] != '\0') {
         grid_add(grid, "found: %s", mutant->found_by);
     } else {
-        grid_add(grid, "%s", results[mutant->result].text);
+        grid_add(grid, "%s", result_names[mutant->result].text);
     }
     if (mutant->scenario == NULL) {
         grid_add(grid, "%s", "");
@@ -83,14 +83,15 @@ static void print_totals(const struct mechanical *hunt, bool markdown,
     static const char *const heads[] = {"result", ">mutants"};
     struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
     for (size_t result = 0; result < MECHANICAL_RESULTS; result++) {
-        if (result != MECHANICAL_UNDECIDED || count(hunt, result) > 0) {
-            grid_add(grid, "%s", results[result].text);
-            grid_add(grid, "%zu", count(hunt, result));
+        if (result != MECHANICAL_UNDECIDED || count_results(hunt, result) > 0) {
+            grid_add(grid, "%s", result_names[result].text);
+            grid_add(grid, "%zu", count_results(hunt, result));
         }
     }
     grid_finish(grid, markdown, out);
-    size_t found = count(hunt, MECHANICAL_FOUND) + count(hunt, MECHANICAL_DIED);
-    size_t changing = found + count(hunt, MECHANICAL_UNNOTICED);
+    size_t found = count_results(hunt, MECHANICAL_FOUND) +
+                   count_results(hunt, MECHANICAL_DIED);
+    size_t changing = found + count_results(hunt, MECHANICAL_UNNOTICED);
     fprintf(out,
             "%zu of %" PRIu64 " possible mutants, with up to %" PRIu64
             " runs each.\n",
@@ -134,7 +135,7 @@ static cJSON *json_of(const struct mechanical_mutant *mutant)
     cJSON *object = mutant->change != NULL
                         ? cJSON_Duplicate(mutant->change, true)
                         : cJSON_CreateObject();
-    cJSON_AddStringToObject(object, "result", results[mutant->result].id);
+    cJSON_AddStringToObject(object, "result", result_names[mutant->result].id);
     cJSON_AddNumberToObject(object, "runs", (double)mutant->job.n_done);
     cJSON_AddNumberToObject(object, "changed_runs", (double)mutant->n_changed);
     if (mutant->found_by[0] != '\0') {
@@ -156,8 +157,8 @@ char *mechanical_json(const struct mechanical *hunt)
     cJSON_AddNumberToObject(root, "possible", (double)hunt->possible);
     cJSON *totals = cJSON_AddObjectToObject(root, "totals");
     for (size_t result = 0; result < MECHANICAL_RESULTS; result++) {
-        cJSON_AddNumberToObject(totals, results[result].id,
-                                (double)count(hunt, result));
+        cJSON_AddNumberToObject(totals, result_names[result].id,
+                                (double)count_results(hunt, result));
     }
     cJSON_AddItemToObject(root, "control", json_of(&hunt->control));
     cJSON *mutants = cJSON_AddArrayToObject(root, "mutants");

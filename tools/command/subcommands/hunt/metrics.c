@@ -51,7 +51,7 @@ uint32_t hunt_false_alarms(const struct hunt *hunt)
 }
 
 /* A start that did not find it needed more than any other. */
-#define NEVER UINT64_MAX
+#define NOT_FOUND UINT64_MAX
 
 uint64_t hunt__median_of(uint64_t *numbers, size_t count)
 {
@@ -64,8 +64,8 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
 {
     uint64_t *numbers = sim_calloc(hunt->options.starts, sizeof *numbers);
     size_t count = 0;
-    *median = NEVER;
-    *worst = NEVER;
+    *median = NOT_FOUND;
+    *worst = NOT_FOUND;
     for (uint32_t k = 0; k < hunt->options.starts; k++) {
         const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
         const uint64_t metrics[] = {[METRIC_RUNS] = start->runs,
@@ -73,7 +73,8 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
                                     [METRIC_TIME] = start->cpu_us};
         if ((start->state == HUNT_FOUND && start->checked) ||
             start->state == HUNT_ESCAPED) {
-            numbers[count++] = hunt__is_found(start) ? metrics[metric] : NEVER;
+            numbers[count++] =
+                hunt__is_found(start) ? metrics[metric] : NOT_FOUND;
         }
     }
     if (count > 0) {
@@ -85,7 +86,7 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
 
 struct sim_phrase hunt__format(uint64_t number, enum hunt_metric metric)
 {
-    if (number == NEVER) {
+    if (number == NOT_FOUND) {
         return sim_phrase("-");
     }
     return metric == METRIC_TIME

@@ -13,14 +13,14 @@ LANGUAGES: dict[str, type[PythonSource | GoSource]] = {".py": PythonSource,
                                                        ".go": GoSource}
 
 # This file marks a copy, which the next hunt may replace.
-MARK = ".raftsim-mutant"
+MARKER_FILE = ".raftsim-mutant"
 
 
 def is_left_out(path: Path) -> bool:
     """Copies have no hidden folders, environments, other copies or dangling links."""
     return not path.exists() or path.is_dir() and (
         path.name.startswith(".") or path.name in ("__pycache__", "node_modules")
-        or (path / "pyvenv.cfg").exists() or (path / MARK).exists())
+        or (path / "pyvenv.cfg").exists() or (path / MARKER_FILE).exists())
 
 
 class Program:
@@ -65,13 +65,13 @@ class Program:
     def build(self, raftsim: str, change: Change | None) -> str | None:
         """Returns the word for --node, or None if the change does not compile."""
         copy = self.folder / (change.name if change else "control")
-        if (copy / MARK).exists():
+        if (copy / MARKER_FILE).exists():
             shutil.rmtree(copy)
         elif copy.exists():
             sys.exit(f"raftsim: --build has a '{copy.name}' that hunt has not made; give "
                      "the mutants a folder of their own")
         copy.mkdir(parents=True)
-        (copy / MARK).touch()
+        (copy / MARKER_FILE).touch()
         shutil.copytree(self.top, copy, ignore=self.left_out, dirs_exist_ok=True)
         if change:
             old = self.texts[change.file]

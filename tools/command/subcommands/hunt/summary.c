@@ -115,7 +115,7 @@ static void print_ground(const struct hunt *hunt, uint32_t index,
 }
 
 /* Prints the median over the mutants of the median over the starts. */
-static void print_medians(const struct hunt *hunt, FILE *out)
+static void print_median_time(const struct hunt *hunt, FILE *out)
 {
     uint64_t *medians = sim_calloc(hunt->corpus->count, sizeof *medians);
     for (size_t m = 0; m < hunt->corpus->count; m++) {
@@ -139,7 +139,7 @@ void hunt_print(const struct hunt *hunt, uint32_t enough, bool markdown,
     for (uint32_t i = 0; i < hunt->n_grounds; i++) {
         print_ground(hunt, i, gap, out);
     }
-    print_medians(hunt, out);
+    print_median_time(hunt, out);
     fputs(gap, out);
     print_control(hunt, out);
 }

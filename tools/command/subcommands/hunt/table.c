@@ -9,8 +9,8 @@
 /* --- the mutants ---------------------------------------------------------- */
 
 /* Appends what ended the hunts, and whether the most frequent was expected. */
-static void add_catchers(const struct hunt *hunt, size_t mutant,
-                         struct grid *grid)
+static void add_caught_by(const struct hunt *hunt, size_t mutant,
+                          struct grid *grid)
 {
     const struct corpus_mutant *known = &hunt->corpus->mutants[mutant];
     struct tally tally = {0};
@@ -28,8 +28,8 @@ static void add_catchers(const struct hunt *hunt, size_t mutant,
 }
 
 /* Counts each action once a start, however many such nemeses it needed. */
-static void add_needs_of(const struct hunt *hunt,
-                         const struct hunt_start *start, struct tally *tally)
+static void tally_required(const struct hunt *hunt,
+                           const struct hunt_start *start, struct tally *tally)
 {
     const struct hunt_scenario *scenario = &hunt->scenarios[start->scenario];
     if (start->n_needed == 0) {
@@ -47,7 +47,8 @@ static void add_needs_of(const struct hunt *hunt,
     }
 }
 
-static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
+static void add_required_nemeses(const struct hunt *hunt, size_t mutant,
+                                 struct grid *grid)
 {
     struct tally tally = {0};
     char cell[HUNT_CELL_SIZE];
@@ -56,7 +57,7 @@ static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
         const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
         if (hunt__is_found(start) && start->n_open == 0) {
             judged++;
-            add_needs_of(hunt, start, &tally);
+            tally_required(hunt, start, &tally);
         }
     }
     tally_print(&tally, judged, cell, sizeof cell);
@@ -69,7 +70,7 @@ static void add_mutant(const struct hunt *hunt, size_t mutant,
     grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
     grid_add(grid, "%u of %u", hunt_found(hunt, mutant),
              hunt_begun(hunt, mutant));
-    add_catchers(hunt, mutant, grid);
+    add_caught_by(hunt, mutant, grid);
     for (enum hunt_metric metric = 0; metric <= METRIC_TIME; metric++) {
         uint64_t median;
         uint64_t worst;
@@ -77,7 +78,7 @@ static void add_mutant(const struct hunt *hunt, size_t mutant,
         grid_add(grid, "%s", hunt__format(median, metric).text);
         grid_add(grid, "%s", hunt__format(worst, metric).text);
     }
-    add_needs(hunt, mutant, grid);
+    add_required_nemeses(hunt, mutant, grid);
 }
 
 static void print_mutants(const struct hunt *hunt, bool markdown, FILE *out)
