@@ -1,6 +1,5 @@
-/* These functions adapt a scenario to an implementation that it was not written
- * for. All changes go by the table of keys, and move no value,
- * so a seed draws the same alternatives as before. */
+/* Adapts a scenario to a Raft that it was not written for. No value changes its
+ * position in the JSON, so a seed makes the same random choices as before. */
 #ifndef TOOLS_ADAPT_H
 #define TOOLS_ADAPT_H
 
@@ -10,22 +9,22 @@
 
 #include "tools/command/program/program.h"
 
-/* Returns the shortest election timeout of a scenario that names none. */
+/* Returns the scenario format's default for the minimum election timeout. */
 uint64_t adapt_usual_timeout_us(void);
 
-/* Multiplies all times of a valid scenario, defaults included, so that the
- * usual timeout becomes `timeout_us`. Rates and bandwidths are divided. The
- * usual timeouts replace those that the scenario names, because the nodes are
- * assumed to have no others, and the checks go by them. */
+/* Scales all times of a valid scenario, defaults included, so that the default
+ * election timeout becomes `timeout_us`. Rates and bandwidths are divided. The
+ * scaled defaults replace any timeouts that the scenario sets, because the
+ * nodes are assumed to have no others, and the checks rely on them. */
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
-/* Reduces a valid scenario to what every correct Raft meets, whatever its speed
- * and its features: properties and promises, in a network that this type can
- * work in. */
+/* Makes a valid scenario expect only the properties and promises that every
+ * correct Raft keeps, whatever its speed and features, and gives it a network
+ * in which nodes of this type can work. */
 void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);
 
-/* Keeps the scenario's cluster sizes and load within a program's limits. Doing
- * that again changes nothing. */
+/* Caps the scenario's cluster sizes and load at the limits that a program (a
+ * node that runs as a child process) declares. It is idempotent. */
 void adapt_to_limits(cJSON *scenario, struct program_limits limits);
 
 #endif

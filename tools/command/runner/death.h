@@ -1,33 +1,33 @@
-/* If a node ends the process, as by an assertion or a bad pointer, the run
- * leaves a note on standard error with the step and what survives it, and the
- * trace up to the input that the node was given. */
+/* Handles a crash of raftsim's own process inside a node, as by an assertion or
+ * a bad pointer. The handler prints the seed and the step on stderr, and
+ * completes the trace up to the input that the node was given. */
 #ifndef TOOLS_DEATH_H
 #define TOOLS_DEATH_H
 
 #include "sim/simulation.h"
 
-/* The end of a trace that is not in its file yet. */
+/* The buffered end of a trace, which is not yet written to its file. */
 struct death_trace {
     int file;  /* Descriptor, or -1 for none. */
-    bool echo; /* Whether stderr also gets the trace; it has all so far. */
+    bool echo; /* Whether the trace is also printed, unbuffered, on stderr. */
     size_t size;
     char text[16384];
 };
 
-/* Makes a fatal signal complete `trace` and, with `prints_note`, print a note
- * on the run with this seed. It takes over only signals with the default
- * action. */
+/* Makes a fatal signal flush `trace` and, with `prints_note`, print the seed
+ * and the step. Signals that already have a handler, or are ignored, stay
+ * so. */
 void death_watch(uint64_t seed, bool prints_note,
                  const struct death_trace *trace);
 
 /* Sets the run's simulation, so that the note can name the step. */
 void death_watch_steps(const struct sim_simulation *simulation);
 
-void death_unwatch(void);
+void death_unwatch(void); /* Ends the effect of the two functions above. */
 
-/* Makes a watched run write to `position` where it was when the process ended,
- * by a signal or by exit(). */
+/* Has the step, time and node of a watched run stored in `position` when the
+ * process ends, by a signal or by exit(). */
 void death_note_in(struct sim_whereabouts *position);
-bool death_is_noted(void);
+bool death_is_noted(void); /* Returns whether death_note_in() was called. */
 
 #endif

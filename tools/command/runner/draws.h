@@ -1,5 +1,5 @@
-/* Reads and prints the value of --draws: "17,17,4,...". Each of these seeds
- * makes a share of a scenario's random choices (sim/scenario/draws.h). */
+/* Reads and prints the value of --draws, a list of seeds: "17,17,4,...". Each
+ * seed decides some of the scenario's "one_of" and "chance" choices. */
 #ifndef TOOLS_DRAWS_H
 #define TOOLS_DRAWS_H
 
@@ -8,22 +8,22 @@
 #include "sim/scenario/draws.h"
 #include "tools/command/cli/input.h"
 
-/* Size of that text, with its NUL. */
+/* Buffer size for such a list as text, with its NUL. */
 #define DRAWS_SIZE 336u
 
-/* Returns false if the text is not such a list. */
+/* Parses the list into `draws`. Returns false if it is malformed. */
 bool draws_read(const char *text, struct sim_draws *draws);
 
 /* Writes the list into `text`, which has DRAWS_SIZE bytes, and returns it. */
 const char *draws_print(const struct sim_draws *draws, char *text);
 
-/* Returns the scenario's text with these draws made, so that they are the same
- * for each seed. The caller frees `bytes`. Empty `draws` give a copy. */
+/* Returns the scenario's text with its choices fixed as `draws` decides them,
+ * for every seed. The caller frees `bytes`. Empty `draws` give a copy. */
 struct input_text draws_make(const struct input_text *text, uint64_t seed,
                              const char *draws);
 
-/* Returns the scenario with these draws, or with those of its seed if `draws`
- * is empty. It prints problems as input_parse() does. */
+/* Parses the scenario, with the choices of `draws`, or of its seed if `draws`
+ * is empty. Returns NULL, after printing the problems, if it is invalid. */
 struct sim_scenario *draws_scenario(const char *path,
                                     const struct input_text *text,
                                     const uint64_t *seed, const char *draws);

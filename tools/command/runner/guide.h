@@ -1,21 +1,18 @@
-/* Guided runs of a scenario learn from each other.
+/* Coverage-guided search (--guided): later runs reuse the best configurations.
  *
- * A seed draws two things: before the run, what the scenario leaves to chance
- * (the cluster, its settings, which nemeses there are), and then what happens.
- * How soon a defect shows depends on the first far more than on the second, and
- * it helps to reach many coverage points (sim/coverage/situations.h), rare ones
- * above all, in few steps. So the first runs are as without a guide. After
- * them, most runs take what is drawn before the run from two of the best runs
- * so far, a part of it drawn anew, and what happens from their own seed.
+ * A seed decides a run's configuration (its "draws": the cluster, its settings,
+ * which random faults are on), and then its events. How soon a defect shows
+ * depends mostly on the configuration, and it helps to reach many rare coverage
+ * points in few steps. The first runs are unguided. Most later runs mix the
+ * draws of two of the best runs so far, with a few drawn anew, and take their
+ * events from their own seed.
  *
- * Seeds come in rounds of GUIDE_SEEDS. Within one, runs are compared after each
- * 25 seeds, and at its end all is forgotten: a run depends only on the
+ * Seeds come in rounds of GUIDE_SEEDS. The runs of a round are ranked after
+ * every 25 seeds, and forgotten at its end, so a run depends only on the
  * scenario, the node and the seeds of its round.
  *
- * This module alone acts on `guided` in a request; the report of a sweep
- * records it. The functions serve every request, so that their callers have one
- * path.
- */
+ * The functions also accept unguided requests, so that callers have one
+ * path. */
 #ifndef TOOLS_GUIDE_H
 #define TOOLS_GUIDE_H
 
@@ -23,16 +20,16 @@
 #include "tools/command/runner/batches.h"
 #include "tools/command/runner/request.h"
 
-/* A round is long enough to learn, and short enough for many workers. */
+/* Seeds in a round: enough to learn from, yet few enough for many workers. */
 #define GUIDE_SEEDS 250u
 
-/* Returns why the request cannot be guided as it asks, or NULL. */
+/* Returns an error message if --guided conflicts with an option, or NULL. */
 const char *guide_conflict(const struct run_request *request);
 
 /* --- where the seeds are divided ------------------------------------------ */
 
-/* Returns how many seeds a batch has. A round is not divided. Without a guide,
- * a batch is a single seed if `is_slow` says that a run takes seconds. */
+/* Returns how many seeds a worker gets at once: a whole round if guided, or
+ * else one seed if `is_slow` (a run takes seconds), or else BATCH_SEEDS. */
 uint32_t guide_batch_size(const struct run_request *request, bool is_slow);
 
 /* Returns the first seed that has to be run in order to run `seed`. */
@@ -60,7 +57,7 @@ struct sim_scenario *guide_scenario(struct guide *guide,
                                     struct sim_scenario_text *text,
                                     uint64_t seed, struct run_request *request);
 
-/* Takes the result of that run, and learns from it if it is as expected. */
+/* Records the result of guide_scenario()'s last run, if it is as expected. */
 void guide_learn(struct guide *guide, const struct sim_result *result);
 
 #endif

@@ -17,14 +17,14 @@
 
 struct key_part {
     enum {
-        PART_MEMBER,
-        PART_POSITION,
-        PART_EVERY,
-        PART_HAVING,
+        PART_MEMBER,   /* A key of an object. */
+        PART_POSITION, /* The list item at `position`. */
+        PART_EVERY,    /* Every item of a list: "*". */
+        PART_HAVING,   /* Every list item that has the key `name`. */
     } kind;
     char name[32]; /* As spelled in the path. */
     size_t position;
-    struct sim_key key; /* Row of the value that the part leads to. */
+    struct sim_key key; /* Definition of the key that the part leads to. */
 };
 
 struct key_path {

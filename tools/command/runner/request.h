@@ -14,43 +14,44 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/runner/draws.h"
 
-/* No single run can break this rule. `test` compares two runs for it. */
+/* The rule that a node must not rely on more than POSIX promises about unsynced
+ * folders. `raftsim test` checks it by comparing two runs. */
 #define RULE_FOLDER_SYNCED "folder_synced"
 
-/* A request owns no memory, and asks for nothing if it is all zero. To vary
- * one, copy it and change fields, so that all other fields carry over. */
+/* The values of the options; run_request_rows below describes each. A request
+ * owns no memory, and all zero means that no option is given. */
 struct run_request {
     struct option_number seed; /* Replaces the scenario's own, if given. */
     const char *node; /* NULL means builtin, or the node of a saved failure. */
     const struct sim_node_type *type; /* run_request_load() sets it. */
-    bool may_not_start; /* A failed start is the saved failure, not an error. */
-    struct strvec set;  /* See settings.h. */
-    bool rules;
-    bool portable;                /* See adapt.h. */
+    bool may_not_start; /* Whether a node that fails to start is accepted. */
+    struct strvec set;  /* Values of --set: KEY=VALUE. */
+    bool rules;    /* Whether breaking a rule of the paper fails the run. */
+    bool portable; /* Whether to apply adapt_make_portable(). */
     uint64_t election_timeout_us; /* Timeout to scale all times to, or 0. */
-    struct strvec allow;          /* failure_is_allowed() reads these names. */
+    struct strvec allow;          /* Checks whose failures are waived. */
     struct option_number max_steps;
     uint64_t max_time_us; /* Limit on virtual time, or 0. */
-    const char *without;  /* Nemeses to leave out, or NULL (without.h). */
+    const char *without;  /* Random faults to leave out, or NULL. */
     bool no_checks;
     uint64_t double_check;  /* Divisor of the seeds that run twice, or 0. */
-    char draws[DRAWS_SIZE]; /* If it is empty, the seed draws (draws.h). */
+    char draws[DRAWS_SIZE]; /* Value of --draws (draws.h), or "". */
     bool until_failure;
     struct option_seeds seeds;
-    bool guided;          /* See guide.h. */
-    const char *failures; /* Directory to save them in, or NULL. */
-    uint64_t max_alike;
+    bool guided;                 /* See guide.h. */
+    const char *failures;        /* Directory to save them in, or NULL. */
+    uint64_t max_alike;          /* Limit on the listed failures of one kind. */
     struct option_number search; /* Number of runs for replay_search(). */
     bool strict;
     const char *trace; /* Path of the trace, or NULL. */
     bool verbose, json, brief, samples, lines, quiet;
 };
 
-/* Only a request has these types, which are named after their fields. */
+/* Parsers and printers for the fields of the same names. */
 extern const struct option_type request_node, request_without, request_draws,
     request_seeds, request_set, request_allow, request_election_timeout;
 
-/* Help pages and command lines have the options in this order. */
+/* The options, in the order in which help pages and command lines list them. */
 static const struct option_row run_request_rows[] = {
     {.name = "seed",
      .abbreviations = {"s", "se"},
@@ -309,10 +310,10 @@ const char *run_request_node(const struct run_request *request);
 /* Returns options with the seed, the checks and the limits, and no others. */
 struct sim_options run_request_simulation(const struct run_request *request);
 
-/* Loads the node that the request names, or else `saved`, which the file at
- * `path` names (NULL: builtin), and puts its word into the request. Returns as
- * node_load() and node_load_saved() do. A portable scenario depends on the
- * type, so this comes before it is read. */
+/* Loads the Raft that --node names into `*type`. Without --node, it loads
+ * `saved`, the node of the saved failure at `path`, or for NULL the builtin
+ * one. It sets `request->node`, and returns EXIT_AS_EXPECTED on success. Call
+ * it before reading a portable scenario, which depends on the type. */
 enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const char *path,
                                 const struct command_line *line,
@@ -321,8 +322,8 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
 /* Returns whether the run of this seed is double-checked. */
 bool run_request_is_twice(const struct run_request *request, uint64_t seed);
 
-/* Returns the request for one of its runs alone. `twice` says that the failure
- * shows only in a double check. */
+/* Returns a copy of the request for the single run of `seed`. With `twice`,
+ * that run is double-checked. */
 struct run_request run_request_single(const struct run_request *request,
                                       uint64_t seed, bool twice);
 
@@ -342,16 +343,16 @@ char *run_request_edit(const struct run_request *request, const char *path,
 char *run_request_read(const struct run_request *request, const char *path,
                        size_t *size);
 
-/* Returns whether the file at `path` has a composed scenario. Its text is then
- * that of the request's seed, or of the first of its seeds. */
+/* Returns whether the file at `path` has "compose": true. Its scenario is then
+ * generated from the request's seed, or from the first of its seeds. */
 bool run_request_composes(const char *path);
 
 /* Returns false, after printing why, if the scenario at `path` is composed. It
  * is for commands that need one scenario for all seeds and nodes. */
 bool run_request_is_fixed(const char *command, const char *path);
 
-/* Returns what draws_make() does, for any seed of the scenario at `path`, whose
- * `text` was read for another one. */
+/* Returns the scenario's `text` with its random choices fixed by `seed` and
+ * `draws`; the caller frees `bytes`. A composed one is generated anew. */
 struct input_text run_request_made(const struct run_request *request,
                                    const char *path,
                                    const struct input_text *text, uint64_t seed,

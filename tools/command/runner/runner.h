@@ -1,6 +1,5 @@
-/* The runner takes one simulation to its end for a person who waits. It shows
- * progress, handles Ctrl-C, writes the trace, and makes smoke runs (smoke.h).
- */
+/* Runs one simulation to its end for the command line: shows progress, handles
+ * Ctrl-C, writes the trace, and starts smoke runs (smoke.h). */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
@@ -13,7 +12,7 @@
 
 #include <stdio.h>
 
-/* A run is recorded unasked only up to this many steps (about 100 MB). */
+/* Step limit for a recording that the user did not ask for (about 100 MB). */
 #define RUNNER_MAX_RECORDED_STEPS 200000u
 
 /* Inspects a finished run, and its explanation if it has one, before the run is
@@ -29,13 +28,13 @@ struct runner_options {
     const char *node;              /* The value of --node. */
     FILE *trace;                   /* File for the trace, or NULL. */
     bool verbose;       /* Whether the trace goes to stderr as well. */
-    bool reports_death; /* Whether to note where a node ends the process. */
+    bool reports_death; /* Whether a crash prints its seed and step. */
     bool situations;    /* Whether the summary lists each coverage point. */
-    bool is_brief;      /* See sim_simulation_skip_statistics(). */
-    bool is_quiet;      /* What nodes print is not passed on. */
+    bool is_brief;      /* Whether to skip statistics, for speed. */
+    bool is_quiet;      /* Whether to discard what the nodes print. */
     const char *rule;   /* Rule to check in each step, or NULL. */
-    /* Each may be NULL. A finished run fills `remarks` and, unless it runs
-     * twice, `samples`. Only runner_explain() calls `inspector`. */
+    /* Optional outputs: notes on scenario parts that tested nothing, measured
+     * waits (not if it runs twice), and a callback for runner_explain(). */
     struct sim_remarks *remarks;
     struct sim_samples *samples;
     struct runner_inspector *inspector;
@@ -47,19 +46,19 @@ struct runner_outcome {
     struct runner_checkpoint {
         uint64_t slices; /* Batches of steps before it; 0 if there is none. */
         uint64_t hash;
-    } checkpoint;     /* An early point of a run of programs. */
+    } checkpoint; /* An early trace hash, if the nodes are child processes. */
     bool interrupted; /* Whether Ctrl-C has cut the run short. */
     int trace_error;  /* The errno of a write that stopped the run, or 0. */
-    /* What prevented each unmet expectation, and at [SIM_OBSTACLE_TO_PROGRESS]
-     * progress. A text is empty if it was not asked for, or is not known. */
+    /* Why each unmet expectation was missed, and at [SIM_OBSTACLE_TO_PROGRESS]
+     * why progress stalled. A text is empty if not requested or not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
     uint64_t violation_step; /* First step that broke `rule`, or 0. */
-    struct sim_blame blame;  /* Only runner_explain() sets it. */
+    struct sim_blame blame;  /* The faulty step, from runner_explain(). */
 };
 
-/* From now on Ctrl-C ends the current run in good order; a second one ends the
- * process. So does the first, if a node keeps the process from calling
- * runner_is_interrupted() for two seconds. */
+/* Installs a handler with which Ctrl-C ends the current run cleanly, and a
+ * second Ctrl-C ends the process. The first one ends it too, if a node blocks
+ * calls of runner_is_interrupted() for two seconds. */
 void runner_catch_interrupt(void);
 
 bool runner_is_interrupted(void);
@@ -91,8 +90,8 @@ bool runner_explain(const struct sim_scenario *scenario,
                     struct runner_outcome *outcome,
                     struct sim_why_story *story);
 
-/* Finds the outcome's obstacles: a run that missed expectations is run again
- * for that, unless it is too long to be recorded. */
+/* Fills `outcome->obstacles` by repeating a run that missed expectations,
+ * unless that run is too long to be recorded. */
 void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome);

@@ -1,5 +1,5 @@
-/* A setting, KEY=VALUE (key_path.h, values.h), changes a scenario's text as if
- * its file said so. The value null removes a key or an item. */
+/* Applies the settings of --set. A setting, KEY=VALUE, edits a scenario's JSON
+ * as if its file said so. The value null removes a key or an item. */
 #ifndef TOOLS_SETTINGS_H
 #define TOOLS_SETTINGS_H
 
@@ -21,9 +21,9 @@ char *settings_write(const char *path, const cJSON *value);
 cJSON *settings_value(const char *setting, const char *path);
 
 /* Takes over the text of the scenario at `file`, and returns it with the
- * settings made in their order; settings_read() takes each of them. Returns
- * NULL, after printing why, if they make the scenario invalid. A scenario that
- * is invalid with and without them stays as it is. */
+ * settings, which must be well-formed, applied in order. Returns NULL, after
+ * printing why, if they make it invalid. A scenario that is invalid with and
+ * without them is returned unchanged. */
 char *settings_apply(const struct strvec *settings, const char *file,
                      char *bytes, size_t *size);
 
@@ -32,9 +32,8 @@ char *settings_apply(const struct strvec *settings, const char *file,
 char *settings_try(const struct strvec *settings, const char *bytes,
                    size_t size);
 
-/* Resets each key of `adapted` that the settings name to its value in `set`,
- * the scenario that they made. `adapted` is a changed copy of `set`, in which
- * no value has moved. */
+/* Undoes adapt.h's changes to the keys that the settings name. `set` is the
+ * scenario with the settings applied, and `adapted` is its adapted copy. */
 void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted);
 

@@ -1,9 +1,7 @@
-/* A command line writes the values of a scenario as JSON in which
- * quotation marks may be left out, and in which A..B is a range or a uniform
- * distribution, whichever the key takes:
+/* Reads and writes scenario values in the syntax of --set: JSON in which
+ * quotation marks are optional, and A..B is a range or a uniform distribution:
  *
- *   150ms    150ms..300ms    [1,2]    {exponential:2ms}    "a, b"
- */
+ *   150ms    150ms..300ms    [1,2]    {exponential:2ms}    "a, b" */
 #ifndef TOOLS_VALUES_H
 #define TOOLS_VALUES_H
 
@@ -19,7 +17,7 @@
 cJSON *values_read(const struct sim_key *key, const char *text,
                    struct sim_text *problem);
 
-/* Does the reverse, and returns the text, to be freed. */
+/* Returns the value as text that values_read() accepts, to be freed. */
 char *values_write(const struct sim_key *key, const cJSON *value);
 
 /* Returns a range of durations, to be deleted. */

@@ -1,14 +1,14 @@
-/* A list such as "/nemeses/3,/nemeses/7" leaves these nemeses out of a run.
+/* Implements --without, whose list, such as "/nemeses/3,/nemeses/7", disables
+ * nemeses (random, recurring faults) of a scenario.
  *
- * They never act. Each nemesis draws from a stream of its own, and a scenario
- * draws by position in the file, so everything else is drawn as before. So two
- * runs of one seed, with and without a nemesis, first differ by what it did. */
+ * Each nemesis has its own random stream, so all other choices stay the same,
+ * and runs with and without a nemesis first differ where it acts. */
 #ifndef TOOLS_WITHOUT_H
 #define TOOLS_WITHOUT_H
 
 #include "sim/scenario/scenario.h"
 
-bool without_is_list(const char *text);
+bool without_is_list(const char *text); /* Checks the syntax of a list. */
 
 /* Leaves the nemeses of a list, which may be NULL, out of the scenario at
  * `path`. Returns false, after printing why, if the scenario lacks one. */

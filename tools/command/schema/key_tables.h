@@ -1,6 +1,5 @@
-/* The reference tables of the scenario format, made from the rows of
- * sim/scenario/keys.h: for the man page and tools/manual/format.md.
- */
+/* Prints the reference tables of the scenario format, for the man page and the
+ * manual, from the key definitions in sim/scenario/keys.h. */
 #ifndef TOOLS_KEY_TABLES_H
 #define TOOLS_KEY_TABLES_H
 
@@ -8,18 +7,18 @@
 #include "tools/command/cli/help.h"
 
 enum key_listing {
-    KEYS_OUTLINE, /* the keys of an object, without those below them */
-    KEYS_ALL,     /* with them */
-    KEYS_WORDS,   /* the words that a key can have */
-    KEYS_EVENTS,
-    KEYS_MACHINE_ACTIONS,
+    KEYS_OUTLINE,         /* The keys of an object, without nested keys. */
+    KEYS_ALL,             /* The keys of an object, with nested keys. */
+    KEYS_WORDS,           /* The keywords that a key accepts. */
+    KEYS_EVENTS,          /* The events that can trigger a fault. */
+    KEYS_MACHINE_ACTIONS, /* Fault actions on nodes, disks and clocks. */
     KEYS_NETWORK_ACTIONS,
     KEYS_MEMBER_ACTIONS,
     KEYS_CLIENT_ACTIONS,
 };
 
-/* Prints what is at `path` (see sim_key_find()), after a paragraph unless that
- * is NULL. If `format` is NULL, prints the table alone, as Markdown. */
+/* Prints the table for the key at `path`, such as "raft", after the optional
+ * `introduction`. If `format` is NULL, prints the table alone, as Markdown. */
 void key_table_print(const char *path, enum key_listing listing,
                      const char *introduction, const struct help_format *format,
                      FILE *out);
@@ -29,7 +28,7 @@ void key_table_print(const char *path, enum key_listing listing,
 void key_rows_print(const struct help_line *rows, const char *columns,
                     const struct help_format *format, FILE *out);
 
-/* Such rows as a table of a page. A list of these ends with a NULL name. */
+/* A named table of a help page. A NULL name ends a list of them. */
 struct key_rows {
     const char *name, *heading, *columns;
     const struct help_line *rows;

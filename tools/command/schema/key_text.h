@@ -8,7 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 
-/* Returns what the manual calls a value of this form. */
+/* Returns the manual's name for a kind of value, such as "duration". */
 const char *key_form_name(enum sim_form form);
 
 /* Returns the default as a scenario would write it, to be deleted, or NULL if

@@ -1,4 +1,4 @@
-/* Writes the description that says what happens in a shrunk scenario. */
+/* Finishes a shrunk scenario: adds its description and seed, and sorts keys. */
 #include "tools/command/shrink/shrink.h"
 
 #include <cjson/cJSON.h>

@@ -1,8 +1,7 @@
-/* Changes single values, wherever they stand in a scenario.
+/* The shrinker's engine for changing single values anywhere in a scenario.
  *
- * A rule looks at one value with its row in the table of keys, and says what
- * may stand in its place. So a new key of the format is shrunk like the others
- * of its form, without a word about it here. */
+ * A rule (edit_rule) gets one value and the definition of its key, and proposes
+ * a replacement. So a new key of the format needs no code here. */
 #ifndef TOOLS_SHRINK_EDITS_H
 #define TOOLS_SHRINK_EDITS_H
 
@@ -14,7 +13,7 @@ struct edit_site {
     const struct shrink *shrink;
     uint64_t parameter; /* Argument of the rule. */
     const cJSON *item;
-    struct sim_key key;  /* Its row in the table of keys. */
+    struct sim_key key;  /* Definition of the value's key. */
     const char *section; /* Top-level key at or above the value. */
     unsigned depth;      /* Nesting depth; 1 for a top-level key. */
     bool is_in_raft;     /* Whether it is within any key "raft". */
@@ -24,18 +23,18 @@ struct edit_site {
  * nothing to try. The values within one that is changed are not visited. */
 typedef cJSON *edit_rule(const struct edit_site *site);
 
-/* Makes as many of the rule's changes as possible. Lists and sections that
- * become empty go as well. Returns true if any. */
+/* Applies as many of the rule's changes to `shrink->best` as keep it failing,
+ * and removes emptied lists and sections. Returns whether it applied any. */
 bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
                enum shrink_gain gain);
 
-/* Returns the scenario, which is taken over, with some of the rule's changes:
- * each has this chance. */
+/* Takes over the scenario, and returns it with each of the rule's changes
+ * applied with a chance of `ppm` in a million. */
 cJSON *edits_draw(struct shrink *shrink, cJSON *scenario, edit_rule *rule,
                   uint64_t parameter, uint32_t ppm);
 
-/* Returns the row of a member or an item of a valid value, whose row is `key`.
- * It has no `type` if the table does not go that deep. */
+/* Returns the key definition of `child`, a member or an item of a valid value
+ * of `key`. Its `type` is NULL if the format does not define that level. */
 struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child);
 
 #endif

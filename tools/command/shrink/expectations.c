@@ -1,4 +1,5 @@
-/* Removes the expectations of a scenario that its failure is not about. */
+/* Removes the keys of a scenario's "expect" that the failure being shrunk does
+ * not miss. A window is an item of "during": expectations for a time span. */
 #include <cjson/cJSON.h>
 #include <string.h>
 
@@ -30,7 +31,7 @@ static bool is_among(const char *key, const char *const *keys)
     return *keys != NULL;
 }
 
-/* Keeps the members that are missed, and those of `always`, which NULL ends. */
+/* Removes all members but the missed ones and the NULL-terminated `always`. */
 static void keep_missed(cJSON *object, uint32_t window,
                         const struct failure *failure,
                         const char *const *always)

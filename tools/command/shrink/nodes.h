@@ -5,22 +5,22 @@
 
 #include "tools/command/shrink/shrink.h"
 
-/* Returns the number of nodes of a scenario that does not draw it. */
+/* Returns the cluster size of a scenario in which that size is not random. */
 unsigned shrink_nodes_of(const struct cJSON *scenario);
 
-/* Leaves out whatever names only nodes from `first` to `last`: steps, nemeses,
- * members, links, clocks. Those above them get their numbers. The key "nodes"
- * stays as it is. */
+/* Removes the steps, random faults, members, links and clocks that name only
+ * nodes from `first` to `last`, and renumbers the higher nodes to close the
+ * gap. It does not change the key "nodes". */
 void shrink_remove_nodes(struct cJSON *scenario, unsigned first, unsigned last);
 
-/* Leaves only the first `count` nodes, if the nodes can be so few. */
+/* Keeps only the first `count` nodes, unless the Raft needs more. */
 void nodes_keep(const struct shrink *shrink, struct cJSON *scenario,
                 unsigned count);
 
-/* Keeps only the first nodes, as few as possible, or else all but any one. */
+/* Tries to keep only the first few nodes, or else to remove any single node. */
 bool nodes_cut(struct shrink *shrink);
 
-/* Stops, from the start, the nodes of a script that only have to be members. */
+/* Tries crashing each node at time 0, which makes the run shorter to read. */
 bool nodes_stop(struct shrink *shrink);
 
 #endif

@@ -48,19 +48,19 @@ struct failing_run {
     enum sim_stall_kind stall;
 };
 
-/* Returns how much of a run there is to read. An action counts as steps. */
+/* Returns a run's size for a reader: its steps, plus ten for each action. */
 uint64_t run_weight(uint64_t steps, uint64_t actions);
 
 struct oracle {
-    /* The caller sets these four options. */
+    /* The oracle's options and state. The caller sets the first four fields. */
     const struct sim_node_type *node_type;
     uint32_t workers;     /* Parallel processes; 0 runs in this process. */
     uint64_t deadline_us; /* Wall-clock time after which nothing is found. */
     uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
 
-    struct failure wanted;
-    /* One check covers stalls of several kinds. Any will do until the first
-     * run has shown its kind. */
+    struct failure wanted; /* The failure that a candidate has to reproduce. */
+    /* Whether `stall`, the kind of stall to reproduce, is set. Until the first
+     * run sets it, any kind counts. */
     bool knows_stall;
     enum sim_stall_kind stall;
     uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */
@@ -69,9 +69,9 @@ struct oracle {
     struct task_pool *pool; /* The workers; NULL before the first candidate. */
 };
 
-/* Runs the scenario, which was parsed with this seed, to see what is to be
- * shrunk: how it fails (nothing if it does not). Returns false if time is up,
- * an interrupt came, or no process could be started. */
+/* Runs the original scenario, which was parsed with this seed, and stores how
+ * it fails, if it does, in `failure`. Returns false if time is up, an interrupt
+ * came, or no process could be started. */
 bool oracle_find_failure(struct oracle *oracle,
                          const struct sim_scenario *scenario, uint64_t seed,
                          struct failure *failure);
@@ -83,15 +83,15 @@ const struct candidate *oracle_test(struct oracle *oracle,
                                     const struct candidate *candidates,
                                     uint32_t n, struct failing_run *result);
 
-/* Makes the run of the candidate's first seed again, which ended as `run`, and
- * returns its script_log(), to be freed; NULL if there is none. `recording`, or
- * NULL, is followed in place of the seed; `run` then gets its `end_us`. */
+/* Repeats `run`, the run of the candidate's first seed, and returns its
+ * script_log(), to be freed, or NULL. If `recording` is not NULL, it is
+ * replayed in place of the seed, and `run->end_us` is set. */
 struct cJSON *oracle_record(struct oracle *oracle,
                             const struct candidate *candidate,
                             struct sim_recording *recording,
                             struct failing_run *run);
 
-/* Runs a child to its end, which is CHILD_STOPPED once time is up. */
+/* Runs a child process until it ends, or stops it when time is up. */
 void oracle_run_child(const struct oracle *oracle, struct child *child,
                       const struct child_options *options);
 

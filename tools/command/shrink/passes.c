@@ -1,4 +1,4 @@
-/* Lists the kinds of changes, in the order in which they are tried. */
+/* Lists and runs the shrinker's passes. Each tries one kind of change. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"
@@ -21,7 +21,7 @@ static bool try_seeds(struct shrink *shrink)
            shrink_try_seeds(shrink, SHRINK_LIGHTER);
 }
 
-/* Leaves out the nemeses that never strike, which changes the others' draws. */
+/* Tries removing the placeholders that stand for removed random faults. */
 static bool drop_placeholders(struct shrink *shrink)
 {
     cJSON *changed = shrink_copy(shrink);

@@ -1,4 +1,4 @@
-/* Replaces the random choices in a scenario with those that its seed drew. */
+/* Prepares a scenario for shrinking: fixes its random choices as drawn. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
@@ -34,7 +34,7 @@ static void resolve_below(cJSON *value)
     }
 }
 
-/* Applies the "chance" of each nemesis, which is 0 or 1 by now. */
+/* Applies the "chance", by now 0 or 1, of each nemesis (random fault). */
 static void resolve_nemeses(cJSON *scenario)
 {
     cJSON *nemeses = get(scenario, "nemeses");

@@ -1,5 +1,5 @@
-/* Decides when the best reproducer becomes the shrinker's result: a stall has
- * to last, and no result is larger than the original failure. */
+/* Decides when the shrinker's best reproducer becomes its result: a stall (no
+ * progress) has to last, and no result may be larger than the original. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,7 +17,8 @@
 /* Seeds with which the control has to pass a shorter wait. */
 #define CONTROL_SEEDS 12u
 
-/* Both waits for progress are 0 unless a stall has a long wait. */
+/* The waits for progress: a short one for trying changes, and the scenario's
+ * "progress_within". Both are 0 unless the run stalls with a long wait. */
 struct waits {
     uint64_t short_us, whole_us;
 };
@@ -40,7 +41,7 @@ static struct waits waits_of(const struct repro *repro)
                : (struct waits){0, 0};
 }
 
-/* Makes its run again with this wait. Returns whether it still fails. */
+/* Repeats the run with this wait (0: all). Returns whether it still fails. */
 static bool run_again(struct shrink *shrink, struct repro *repro,
                       uint64_t wait_us)
 {

@@ -1,5 +1,5 @@
-/* Orders the work in rounds of growing effort, each through the three forms
- * of shrink.h. */
+/* The shrinker's main loop. Each round has more seeds than the last, and takes
+ * the scenario from random faults to a script that fails with any seed. */
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/shrink/shrink.h"
@@ -10,24 +10,22 @@
 #define FIRST_ROUND_SEEDS 8u
 #define LAST_ROUND_SEEDS 2048u
 
-/* A result of this weight, without chance, is not worth another round. A small
- * one is worth only cheap ones, and once it is without chance only while they
- * gain. */
+/* Shrinking stops at this weight if the result fails with any seed, and at this
+ * many seeds per change if the result is small. */
 #define TINY_WEIGHT 100u
 #define MAX_SEEDS_IF_SMALL 128u
 
-/* A node that misuses memory need not die in this process as it did in its own.
- * Then this many seeds are tried for the same death. */
+/* Seeds tried to reproduce a crash, because memory errors vary by process. */
 #define CRASH_RETRY_SEEDS 16u
 
-/* The first round tries to write down this many runs, and later ones more, with
- * the `seeds_per_change`. */
+/* Runs that the first round tries to turn into a script; later ones try
+ * more. */
 #define RUNS_TO_SCRIPT 4u
 
 /* --- a round -------------------------------------------------------------- */
 
-/* Tries several runs, because a script does not repeat every detail of a run.
- * Returns whether one could be written down. */
+/* Tries to turn several runs into a script, because a script does not repeat
+ * every detail of a run. Returns whether one of the scripts still fails. */
 static bool script_some_run(struct shrink *shrink, enum shrink_form form)
 {
     unsigned n = RUNS_TO_SCRIPT + shrink->seeds_per_change / 16;
@@ -42,7 +40,7 @@ static bool script_some_run(struct shrink *shrink, enum shrink_form form)
     return false;
 }
 
-/* Turns the best, as it came, into a script. */
+/* Turns the best into a script, makes that deterministic, and reduces it. */
 static void finish_round(struct shrink *shrink)
 {
     shrink_begin_stage(shrink, "leaving out steps");
@@ -78,8 +76,8 @@ static bool should_stop(const struct shrink *shrink, unsigned idle_rounds)
            (any_seed && (weight <= TINY_WEIGHT || idle_rounds > 0));
 }
 
-/* Reduces a script that needs no seed as it is, before any round loosens it. It
- * may not get more actions. Returns whether that is enough. */
+/* Reduces an input that is already a script and needs no seed, without adding
+ * actions. Returns whether the result makes further rounds unnecessary. */
 static bool reduce_script(struct shrink *shrink, const struct repro *script)
 {
     shrink_resume(shrink, script);
@@ -119,8 +117,8 @@ static void make_rounds(struct shrink *shrink)
 
 /* --- the beginning -------------------------------------------------------- */
 
-/* Makes the failure's run, or else a script of its recording. Returns whether
- * the failure shows. */
+/* Reruns the input's seed, or else a script of its recording. Returns whether
+ * the failure occurs. */
 static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                       uint64_t steps)
 {

@@ -14,8 +14,8 @@
  *
  * That is one round (rounds.c). The first has few seeds for each change, so
  * that there is a result early; later ones have more, while the result is large
- * and they gain. Effort is counted in steps and not by the clock, so the result
- * is the same on every machine that has the time.
+ * and still improves. Effort is counted in steps, so the result does not depend
+ * on speed.
  *
  * A control is an implementation without the defect. With one, a change stays
  * only if the control passes it, so that the result is a regression test.
@@ -28,7 +28,8 @@
 #include "sim/random/prng.h"
 #include "tools/command/shrink/oracle.h"
 
-/* A failure of at most this size is small enough to read. */
+/* A run with at most this many steps and actions (faults and requests) is
+ * small. */
 #define SHRINK_FEW_STEPS 300u
 #define SHRINK_FEW_ACTIONS 12u
 
@@ -52,8 +53,8 @@ enum control_result {
     CONTROL_STOPPED,  /* Time ran out, or an interrupt came. */
 };
 
-/* The caller sets the options of `oracle` and the three fields after it, and
- * derives from the struct to give the callbacks more context. */
+/* The shrinker's state. The caller sets the options of `oracle` and the three
+ * fields after it, and may embed the struct to give the callbacks context. */
 struct shrink {
     struct oracle oracle;
     /* Runs the control with a range of seeds; NULL if there is no control. */
@@ -61,7 +62,7 @@ struct shrink {
                                        const struct cJSON *scenario,
                                        uint64_t first, uint64_t last);
     void (*on_progress)(struct shrink *self); /* Optional; after each change. */
-    bool needs_control; /* Whether any run that does less would fail too. */
+    bool needs_control; /* Whether shrinking this failure requires a control. */
 
     enum control_result control_result; /* Result for the original scenario. */
     struct failing_run original; /* The input's run; no result is larger. */
@@ -72,10 +73,10 @@ struct shrink {
     struct repro result;         /* The smallest reproducer of all rounds. */
     bool is_smaller;             /* Whether `result` improves on the input. */
 
-    /* Waiting for progress is most of what a stall costs. So changes are tried
-     * with a short wait, and from time to time the best is verified: it has to
-     * stall for all of "progress_within". If it does not, the changes since the
-     * last verification are undone, and the wait becomes longer. */
+    /* A stall (a failure to make progress) is costly to wait for. So changes
+     * are tried with a short wait, and `best` is verified now and then: it has
+     * to stall for all of "progress_within". If it does not, the changes since
+     * the last verification are undone, and the wait becomes longer. */
     uint64_t wait_us;        /* The short wait; 0 for that of the scenario. */
     struct repro verified;   /* The best at the last verification. */
     uint64_t verified_spent; /* Value of `oracle.spent` at that time. */
@@ -114,15 +115,14 @@ enum shrink_gain {
     SHRINK_ROUNDER, /* Rounder numbers, for up to a few more steps. */
 };
 
-/* Returns whether its faults and requests are all steps: it has no nemeses and
- * no workload. */
+/* Returns whether the scenario has neither random faults nor a workload. */
 bool repro_is_script(const struct repro *repro);
 
 /* Returns the steps and rules of a script, or else the actions that took effect
  * in the run. */
 uint64_t repro_actions(const struct repro *repro);
 
-/* Returns its size, from its steps and actions: see run_weight(). */
+/* Returns run_weight() of the reproducer's steps and actions. */
 uint64_t repro_weight(const struct repro *repro);
 
 bool repro_is_small(const struct repro *repro);
@@ -143,15 +143,15 @@ void shrink_begin_stage(struct shrink *shrink, const char *stage);
 /* Returns whether that budget is spent, time is up, or an interrupt came. */
 bool shrink_is_over(const struct shrink *shrink);
 
-/* Returns a copy of the best, to be changed. */
+/* Returns a copy of the scenario of `best`, for the caller to change. */
 struct cJSON *shrink_copy(const struct shrink *shrink);
 
-/* Takes over a changed scenario, and makes it the best if it fails in the same
- * way, which it returns. It tries the seed of the best first, then others. */
+/* Takes over a changed scenario. If that fails in the same way, with any of the
+ * seeds tried, and achieves `gain`, makes it `best` and returns true. */
 bool shrink_try(struct shrink *shrink, struct cJSON *changed,
                 enum shrink_gain gain);
 
-/* Does the same for the best in a later form, which may have more actions. */
+/* Like shrink_try(), for a scenario in a later form, which may be larger. */
 bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form, enum shrink_gain gain);
 
@@ -162,8 +162,9 @@ bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
 bool shrink_try_variants(struct shrink *shrink,
                          struct cJSON *variants[SHRINK_VARIANTS]);
 
-/* Looks among fresh seeds for a lighter run of the best, or with SHRINK_SIMPLER
- * for any other. Returns true if that gained much. */
+/* Looks among fresh seeds for a lighter run of `best`, and returns whether the
+ * weight fell by over an eighth. With SHRINK_SIMPLER, any failing run
+ * counts. */
 bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
 
 /* Returns whether this scenario, like the best, fails with each of many seeds.
@@ -190,30 +191,29 @@ struct cJSON *shrink_draw(struct shrink *shrink,
 /* Returns whether each change has to pass the control. */
 bool shrink_is_controlled(const struct shrink *shrink);
 
-/* Returns whether the scenario passes it with these seeds, or need not. */
+/* Returns whether the control passes with these seeds, or is not in use. */
 bool shrink_control_passes(const struct shrink *shrink,
                            const struct cJSON *scenario, uint64_t seed,
                            uint64_t n_seeds);
 
 /* --- results.c ------------------------------------------------------------ */
 
-/* Resumes from a verified scenario. A stall gets the short wait again. */
+/* Makes the verified reproducer `from` the best, with the short wait again. */
 void shrink_resume(struct shrink *shrink, const struct repro *from);
 
-/* Brings `verified` up to date. Returns false if the best was undone instead.
- * Unless it is `needed`, a stall is verified only once the runs since the last
- * time have cost as much as that does. */
+/* Verifies `best` and copies it to `verified`, or else reverts it and returns
+ * false. Unless `needed` is set, a stall is verified only once the runs since
+ * the last verification have cost as much as a verification does. */
 bool shrink_verify(struct shrink *shrink, bool needed);
 
-/* Makes the best, which is the original failure, the result, and sets the
- * limits for later ones. */
+/* Makes the original failure the first result, and derives the size limits. */
 void shrink_begin_results(struct shrink *shrink);
 
-/* Makes the best the result if it is as good, and within those limits.
- * `is_confirmed` says that every seed fails. */
+/* Makes `best` the result if it ranks no worse and is within the size limits.
+ * `is_confirmed` says that it fails with every seed. */
 void shrink_offer(struct shrink *shrink, bool is_confirmed);
 
-/* Gives a stall that was seen to last the default wait, which shows it too.
+/* Shortens the "progress_within" of a stall to the default, if it still fails.
  * Sets `is_smaller` if the result has fewer steps or actions than the input, or
  * is small and has fewer values in its scenario. */
 void shrink_finish_results(struct shrink *shrink);
@@ -223,7 +223,7 @@ void shrink_finish_results(struct shrink *shrink);
 /* Runs all passes, until none changes the best. */
 void shrink_reduce(struct shrink *shrink);
 
-/* Rounds its times, and leaves out the settings that make no difference. */
+/* Rounds the times of `best`, and removes settings that make no difference. */
 void shrink_polish(struct shrink *shrink);
 
 /* Unless the best is small or fails with any seed, tries random variants of it
@@ -245,10 +245,10 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
                          struct sim_recording *recording);
 
-/* Does the same for a script as it is. Returns false if it needs its seed. */
+/* Rewrites a `best` that is a script in the form SHRINK_ANY_SEED, if it can. */
 bool shrink_rewrite_script(struct shrink *shrink);
 
-/* Writes elections as steps of the script, if that is less to read. */
+/* Writes elections as steps if that is lighter, and returns whether it was. */
 bool shrink_write_elections(struct shrink *shrink);
 
 /* Returns whether the best is a script that fails with each of many seeds, if

@@ -5,7 +5,7 @@
 
 #include "tools/command/shrink/shrink.h"
 
-/* A time that is long enough for what one step sets off on a quick network. */
+/* The time that the effects of one step are given on a fast network. */
 #define BEAT_US UINT64_C(10000)
 
 /* Sets the duration, and leaves out what would come after it. */
@@ -18,16 +18,16 @@ bool times_cut(struct shrink *shrink);
  * half. The instants are where a step begins or ends, and the script's end. */
 bool times_close_gaps(struct shrink *shrink, uint64_t max_us);
 
-/* Returns the script, which is taken over, with some gaps half as long: each
- * has this chance. */
+/* Takes over the script, and returns it with each gap halved with a chance of
+ * `ppm` in a million. */
 struct cJSON *times_draw_gaps(struct shrink *shrink, struct cJSON *script,
                               uint32_t ppm);
 
 /* Rounds each gap to the nearest multiple of `grid_us` above 0. */
 bool times_round_gaps(struct shrink *shrink, uint64_t grid_us);
 
-/* Tries each step of a short script directly after each later one, because a
- * client that asks before there is a leader asks again and again. */
+/* Tries moving each step of a short script behind each later one. This saves
+ * the retries of a client that asks before there is a leader. */
 bool times_move_steps(struct shrink *shrink);
 
 #endif

@@ -1,5 +1,5 @@
-/* Edits of a scenario as a tree of cJSON. An object may be NULL where nothing
- * is put into it. */
+/* The shrinker's helpers for reading and editing a scenario as a cJSON tree.
+ * Those that only read or remove accept a NULL object. */
 #ifndef TOOLS_SHRINK_TREE_H
 #define TOOLS_SHRINK_TREE_H
 
@@ -63,16 +63,16 @@ static inline uint64_t duration_of(const cJSON *scenario)
                : sim_key_find("duration")->default_value;
 }
 
-/* Returns whether it has a workload, beside the clients of its script. */
+/* Returns whether the scenario has a workload of random clients. */
 static inline bool has_clients(const cJSON *scenario)
 {
     const cJSON *clients = get(get(scenario, "workload"), "clients");
     return clients == NULL || clients->valueint > 0;
 }
 
-/* Returns a nemesis that never strikes. A nemesis draws by its position in the
- * list, so this takes the place of a removed one, and the others keep their
- * draws. None is left in the result (describe.c). */
+/* Returns a nemesis (a random, recurring fault) that never strikes. It replaces
+ * a removed one, so that the others keep their list positions, and with them
+ * their random streams. describe.c removes placeholders from the result. */
 static inline cJSON *new_placeholder(void)
 {
     return cJSON_Parse(

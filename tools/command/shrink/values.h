@@ -11,8 +11,7 @@ edit_rule values_drop_nemesis;
 /* Leaves out a step of the script, or a rule for a message. */
 edit_rule values_drop_action;
 
-/* Leaves out what stands at the depth `parameter`: a section, a key, or an item
- * of a list. */
+/* Removes a section, key or list item at the nesting depth `parameter`. */
 edit_rule values_drop;
 
 /* Leaves out a setting that an earlier pass added to remove randomness. */
@@ -21,7 +20,7 @@ edit_rule values_tidy;
 /* Sets a count or a size to `parameter`, or with 0 to half of what it is. */
 edit_rule values_reduce;
 
-/* Replaces a distribution with its duration at the position `parameter`. */
+/* Replaces a distribution with the `parameter`-th duration in it, from 0. */
 edit_rule values_make_constant;
 
 /* Sets a chance within an action to 100%. */

@@ -1,10 +1,9 @@
-/* Tries random variants of the best, for a failure that few runs show.
+/* The shrinker's random search, for a failure that few seeds show.
  *
- * One change at a time gets nowhere then: each that disturbs the run loses the
- * failure, and seeds do not bring it back. A variant has many changes at once,
- * among them faults that come more often, and ends earlier. Those that fail are
- * mostly those in which the failure is likelier, so each that is taken makes
- * the next one easier to find. */
+ * Single changes do not help then, because each disturbs the run and loses the
+ * failure. A variant of the best reproducer has many changes at once, such as
+ * more frequent faults, and ends earlier. Variants that fail tend to make the
+ * failure likelier, so each accepted one makes the next easier to find. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"
@@ -13,9 +12,10 @@
 /* The search is given up after the effort of this many changes. */
 #define BUDGET_IN_CHANGES 40u
 
-#define PPM_PER_PERCENT 10000u /* The unit is ppm. */
+#define PPM_PER_PERCENT 10000u
 
-/* The boldest variants have this share of a rule's changes. */
+/* A rule, and the highest chance with which a variant gets each of its
+ * changes. */
 struct variant_rule {
     edit_rule *rule;
     uint64_t parameter;

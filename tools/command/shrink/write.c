@@ -11,7 +11,8 @@
 /* This many "random_seed"s are tried in a script that nearly always fails. */
 #define NODE_SEED_ATTEMPTS 6u
 
-/* Those that are easiest to read come first. */
+/* Ways to write a script that needs its seed, and one that does not. In each
+ * list, the most readable come first. */
 static const struct script_manner seeded_manners[] = {
     {.elections = SCRIPT_DRAWN},
     {.elections = SCRIPT_DRAWN, .keeps_clients = true},
@@ -56,8 +57,8 @@ static cJSON *script_of_best(const struct shrink *shrink, const cJSON *log,
                      manner);
 }
 
-/* Tries this manner with each way to say what the disks did and when nemeses
- * followed their events. Returns whether one shows the failure. */
+/* Tries this manner with each choice of disk speeds and of the timing of
+ * triggered faults. Returns whether one of the scripts shows the failure. */
 static bool try_manner(struct shrink *shrink, const cJSON *log,
                        struct script_manner manner, enum shrink_form form)
 {

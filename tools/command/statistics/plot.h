@@ -14,7 +14,7 @@
 
 struct plot_tick {
     uint64_t value;
-    unsigned box_class; /* Least width class that shows its label; 0: none. */
+    unsigned box_class; /* Narrowest plot size that labels it; 0: none. */
 };
 
 enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };

@@ -1,5 +1,5 @@
-/* Computes estimates from samples that may be censored, and that depend on each
- * other within a run.
+/* Computes estimates from samples that may be censored (cut off, so only a
+ * lower bound) and are correlated within a run.
  *
  * Shares are the estimates of Kaplan and Meier: a censored sample counts as
  * longer than it was seen to be, and its weight goes to all that are. Without
@@ -60,12 +60,15 @@ struct summary {
 struct sample_point;
 struct sample_entry;
 
-/* Gathers samples. It is empty if all fields but the first are zero. */
+/* A collection of samples. A point counts equal samples, and an entry those of
+ * one point in one group. The set is empty if all fields but the first are
+ * 0. */
 struct sample_set {
     bool lower_is_worse; /* If true, no sample may be censored. */
     struct sample_point *points;
     size_t n_points, points_capacity;
-    struct sim_intern *keys; /* Number of each point, from 1. */
+    /* Each value's point number, from 1. */
+    struct sim_intern *keys;
     struct sample_entry *entries;
     size_t n_entries, entries_capacity;
     uint32_t n_groups;
@@ -78,6 +81,7 @@ struct sample_origin {
     uint64_t seed;
 };
 
+/* Adds `count` samples with this value. */
 void sample_set_add(struct sample_set *samples, struct sample_origin origin,
                     uint64_t value, uint64_t count, bool is_censored);
 

@@ -1,3 +1,4 @@
+/* The command `build-go` compiles a Raft in Go into a program for --node. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -35,7 +36,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Lets the kit do the work, as for --node FOLDER. */
+/* Executes the build script of raftsim's adapter for Go, as --node does. */
 static enum exit_code cmd_build_go(const struct command_line *line)
 {
     const struct option_values *values = line->values;

@@ -1,4 +1,4 @@
-/* The command `check_file` validates scenarios without running them. */
+/* The command `check` validates scenarios without running them. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,7 +33,8 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* This many seeds have to agree, because each may draw other values. */
+/* A remark, a warning that a part of a valid scenario tests nothing, is printed
+ * only if it holds for this many seeds, because each may draw other values. */
 #define REMARK_SEEDS UINT64_C(16)
 
 static void add_seed_remarks(const char *text, size_t size, uint64_t seed,
@@ -136,7 +137,7 @@ static void print_json(const char *path, int error,
     json_print_line(&json, stdout);
 }
 
-/* Only the file's kind recognizes one whose JSON is broken. */
+/* Returns whether the text, even as broken JSON, configures a native server. */
 static bool is_server_file(const char *text, size_t size)
 {
     enum file_kind kind = file_kind_of(text, size);

@@ -136,7 +136,7 @@ static enum exit_code load_nodes(struct compare_options *compare)
     return EXIT_AS_EXPECTED;
 }
 
-/* Writes the table without a date, so that a new one can be compared. */
+/* Writes the tables to --output, without a date, so they can be diffed. */
 static bool write_markdown(const struct option_values *values,
                            const struct compare *compare)
 {

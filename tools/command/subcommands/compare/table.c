@@ -1,4 +1,4 @@
-/* Prints the results of a comparison as tables. */
+/* Prints the tables of `raftsim compare`. A "node" is a Raft implementation. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -336,7 +336,7 @@ static void print_differences(const struct compare_node *node, bool markdown,
     fputc('\n', out);
 }
 
-/* Adds a cell that a user has written, so that none of it is markup. */
+/* Adds a cell with text from the user, and escapes Markdown's markup in it. */
 static void add_as_text(struct grid *grid, const char *text, bool markdown)
 {
     struct sim_text cell = {0};

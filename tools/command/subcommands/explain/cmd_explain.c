@@ -26,26 +26,27 @@
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
 
-/* This many lines can be read in a minute. */
+/* Limit on the lines of an explanation without --all. */
 #define DEFAULT_MAX_LINES 24u
 
 /* A line's text begins in this column. */
 #define TEXT_COLUMN 27u
 
-/* These steps take about ten seconds. */
+/* Steps that --when may spend on repeating the run: about ten seconds. */
 #define WHEN_STEP_BUDGET UINT64_C(20000000)
 
 enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 
+/* The options of the command, and the results of its run. */
 struct explanation {
     struct isolated_work base;
     struct subject subject;
     bool all, when;
-    struct inevitability inevitability; /* Set only with `when`. */
+    struct inevitability inevitability; /* Result of --when. */
     enum format format;
     struct runner_outcome outcome;
     struct diagnosis diagnosis;
-    /* A scenario has remarks, and a saved failure has none. */
+    /* Notes on scenario parts that tested nothing; none for a saved failure. */
     struct sim_remarks remarks;
 };
 
@@ -192,8 +193,8 @@ static void print_rule(const struct sim_why_story *narrative, bool is_violated,
     free(text.bytes);
 }
 
-/* Prints what the Raft did wrong, or else the harm. A harm to the whole cluster
- * is a fact of its own, so it stands in any case. */
+/* Prints the diagnosed cause, or else the violation's headline. A violation
+ * that names no node is printed in both cases. */
 static void print_headline(const struct explanation *explanation, FILE *out)
 {
     const struct sim_result *result = &explanation->outcome.result;
@@ -210,7 +211,7 @@ static void print_headline(const struct explanation *explanation, FILE *out)
     diagnosis_print_cause(diagnosis, 2, out);
 }
 
-/* Prints the property too, unless a rule says what should have happened. */
+/* Prints the violation, and the property's text unless a rule explains it. */
 static void print_violation(const struct runner_outcome *outcome,
                             const struct sim_why_story *narrative, FILE *out)
 {
@@ -474,8 +475,9 @@ static enum exit_code explain(struct isolated_work *self)
 
 /* --- a node that ended its process ---------------------------------------- */
 
-/* Prints the last steps, which are known only if they were saved with the same
- * kind of failure. */
+/* Explains a run in a child process, because its node may crash the process.
+ * The last steps before a crash are known only from a saved failure of a
+ * crash. */
 static enum exit_code explain_death(struct explanation *explanation)
 {
     const struct subject *subject = &explanation->subject;

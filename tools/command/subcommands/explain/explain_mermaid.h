@@ -1,5 +1,4 @@
-/* An explanation as a sequence diagram for Mermaid, which GitHub and GitLab
- * draw in issues, pull requests and summaries. */
+/* Prints the steps that led to a failure as a Mermaid sequence diagram. */
 #ifndef TOOLS_EXPLAIN_MERMAID_H
 #define TOOLS_EXPLAIN_MERMAID_H
 
@@ -7,9 +6,9 @@
 
 #include "sim/explain/why.h"
 
-/* Prints the nodes side by side with the steps from top to bottom.
- * `implementation` stands above them, and `message`, what went wrong or "",
- * below. `narrative` may be NULL. */
+/* Prints the steps of `narrative`, which may be NULL, with a column for each
+ * node. The name `implementation` is a note above them, and `message`, which
+ * says what went wrong or is "", is a note below. */
 void explain_print_mermaid(const char *message, const char *implementation,
                            const struct sim_why_story *narrative, FILE *out);
 

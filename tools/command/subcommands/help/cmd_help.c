@@ -1,4 +1,5 @@
-/* raftsim without a command, and `raftsim help`. */
+/* Implements `raftsim help`, and the overview that raftsim prints without a
+ * command. Help pages are compiled in; the manual's are Markdown files. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +20,7 @@ static const struct option_row overview_options[] = {
     {0},
 };
 
-/* Prints the version. Only --version gets as far as this. */
+/* Handles `raftsim --version`, the only option that needs no command. */
 static enum exit_code print_version(const struct command_line *line)
 {
     (void)line;
@@ -74,7 +75,8 @@ static const struct help_section overview_sections[] = {
     {NULL, NULL},
 };
 
-/* Fills `pages`, which NULL ends, with those that are listed by their names. */
+/* Fills `pages` with all help pages whose name is not an alias of a page of the
+ * manual, and ends the list with NULL. */
 static void
 list_pages_without_aliases(const struct help_page *pages[HELP_MAX_PAGES])
 {
@@ -102,6 +104,7 @@ static void print_page_list(const struct help_format *format, bool of_commands,
     format->lines(lines, out);
 }
 
+/* Prints the section of the overview that lists the pages of the manual. */
 static void print_manual_section(const struct help_format *format, FILE *out)
 {
     struct strvec names = manual_names();
@@ -199,6 +202,8 @@ const struct help_page help_overview = {
 
 /* --- raftsim help --------------------------------------------------------- */
 
+/* The flags of `raftsim help`. `markdown` is --table: it prints a page's table,
+ * or without a page the table of all options of all commands. */
 struct option_values {
     bool man, markdown, complete;
 };
@@ -252,6 +257,7 @@ static const struct help_line help_examples[] = {
     {NULL, NULL},
 };
 
+/* The options that `raftsim help -h` lists. */
 static const struct help_line common_options[] = {
     {"man", "print the source of the man page"},
     {"table", "print the page's table as Markdown"},
@@ -277,12 +283,14 @@ static void complete_manual_page(const char *prefix)
     strvec_free(&names);
 }
 
-/* Prints all that there is on a topic. Returns false if there is nothing. */
+/* Prints the help page, manual page or description of a check named `topic`;
+ * for a command, both of its pages. Returns false if the topic is unknown. */
 static bool print_topic_text(const char *topic, FILE *out)
 {
     const struct help_page *page = help_find(help_pages, topic);
     if (page == NULL || page->run == NULL) {
-        /* The manual has the tables of such a page, and explains them. */
+        /* If the topic is not a command, the manual's page is preferred: it has
+         * the same tables as the help page, and explains them. */
         if (manual_print(topic, out)) {
             return true;
         }
@@ -300,11 +308,11 @@ static bool print_topic_text(const char *topic, FILE *out)
     return true;
 }
 
-/* Prints a topic as text, or refuses another format of it. */
+/* Prints a topic as text. It is an error if --man or --table is given. */
 static enum exit_code print_topic(const struct option_values *values,
                                   const char *name)
 {
-    /* A link of the manual has an ending, and may lead to a heading. */
+    /* Accept a link such as "python.md#threads": strip "#..." and ".md". */
     size_t size = strcspn(name, "#");
     size -= size > 3 && strncasecmp(name + size - 3, ".md", 3) == 0 ? 3 : 0;
     char *topic = sim_format("%.*s", (int)size, name);

@@ -1,4 +1,5 @@
-/* The pages about properties, rules and checks, made from their tables. */
+/* The help pages about properties (what every run must keep), rules (what a
+ * node must do in one step) and checks (single ways to violate a property). */
 #include <stdlib.h>
 #include <string.h>
 

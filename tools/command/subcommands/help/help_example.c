@@ -1,5 +1,5 @@
-/* The pages that are programs to save: the Raft of the tutorial, its file for
- * the Python kit, and the template. */
+/* Help pages that print Python source for the user to save: the tutorial's
+ * Raft, the file that runs it under raftsim, and a template for a node. */
 #include "tools/command/cli/help.h"
 
 /* cli/embed.py makes these from the files that command/meson.build names. */

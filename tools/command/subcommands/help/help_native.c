@@ -1,5 +1,6 @@
-/* The page about the file of the native kit. Its tables are also those of
- * tools/manual/native.md. */
+/* The help page, and the manual's tables, about the JSON file that runs a
+ * native server under raftsim. "Glue" is code that the user adds to the
+ * server. */
 #include <assert.h>
 
 #include "sim/scenario/server_file.h"
@@ -13,7 +14,8 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-/* make_rows() fills these from the rows of sim/scenario/server_file.c. */
+/* Keys of the file, of a request, and of a node's turn to join the cluster.
+ * make_rows() fills them from the definitions in sim/scenario/server_file.c. */
 static struct help_line file_keys[SIM_MAX_KEYS], request_keys[SIM_MAX_KEYS],
     turn_keys[SIM_MAX_KEYS];
 
@@ -106,8 +108,8 @@ static const struct key_rows tables[] = {
     {NULL, NULL, NULL, NULL},
 };
 
-/* Adds the keys of an object, and returns the next line. An object without a
- * text stands for its own keys, as in "client.port". */
+/* Writes a line for each key of `object`, and returns the next free line. A key
+ * without a description is replaced by its nested keys, as in "client.port". */
 /* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
 static struct help_line *add_rows(struct help_line *line, const char *prefix,
                                   const struct sim_key *object)

@@ -1,5 +1,5 @@
-/* The page about the lines that programs read and print. Its tables are also
- * those of tools/manual/protocol.md. */
+/* The help page, and the manual's tables, about the JSON Lines protocol between
+ * raftsim and a node that runs as a child process (a "program"). */
 #include "tools/command/program/program.h"
 #include "tools/command/schema/key_tables.h"
 

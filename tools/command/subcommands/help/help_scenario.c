@@ -1,4 +1,4 @@
-/* The page about the scenario format: its prose, and which tables it has. */
+/* The help pages about the scenario format and its JSON Schema. */
 #include <string.h>
 
 #include "tools/command/schema/key_tables.h"
@@ -72,7 +72,7 @@ static const struct help_section prose[] = {
 };
 
 static const struct table {
-    const char *name; /* the name under which the manual asks for it */
+    const char *name; /* Name for `raftsim help --table scenario NAME`. */
     const char *path;
     enum key_listing listing;
     const char *heading;

@@ -1,4 +1,4 @@
-/* The page about coverage points, made from their own table. */
+/* The help page that lists the coverage points, or "situations", of a run. */
 #include "sim/coverage/situations.h"
 #include "tools/command/cli/help.h"
 

@@ -1,6 +1,5 @@
-/* Finds and prints the pages of the manual, which are files of Markdown: in the
- * source tree for a command that was only built, and else in the installation.
- */
+/* Finds and prints the pages of the manual, which are Markdown files in the
+ * installation, or in the source tree if raftsim is not installed. */
 #ifndef TOOLS_HELP_MANUAL_H
 #define TOOLS_HELP_MANUAL_H
 
@@ -13,15 +12,15 @@
  * command or a help page has its name, because that name prints it. */
 struct strvec manual_names(void);
 
-/* Returns whether the name only leads to a page that has another name. */
+/* Returns whether the name is an alias of a page or section, as "seeds" is. */
 bool manual_is_alias(const char *name);
 
-/* Prints the page, whose name has no ending. Returns false if there is none. */
+/* Prints the page `name` (without ".md"). Returns false if there is none. */
 bool manual_print(const char *name, FILE *out);
 
-/* Prints Markdown, or only its first section with `word` in the heading, unless
- * that is NULL. A link becomes "text [target]", in which another page of the
- * same folder has no ending. Returns false if there is no such section. */
+/* Prints the Markdown text `page` for a terminal. If `word` is not NULL, prints
+ * only the first section with it in the heading, and returns false if there is
+ * none. A link becomes "text [target]". */
 bool markdown_print(const char *page, const char *word, FILE *out);
 
 #endif

@@ -65,8 +65,8 @@ static char *strip_markup(const char *at, bool quotes)
 
 /* --- blocks --------------------------------------------------------------- */
 
-/* Each of these prints the block that begins at `line`, and returns the line
- * after it. NULL follows the last line. */
+/* Each function that takes `line`, in a NULL-terminated array, prints the block
+ * that begins there, and returns the line after it. */
 
 static const char **print_code(const char **line, FILE *out)
 {
@@ -93,9 +93,8 @@ static struct strvec cells_of(const char *row)
     return cells;
 }
 
-/* Most tables are too wide for columns, so a row becomes a term and its text.
- * If there are several more cells, the short ones come last, with their heads.
- */
+/* Prints a table row as a term and its text, because most tables are too wide
+ * for columns. Cells that are not sentences come last, with their headings. */
 static void print_row(const struct strvec *heads, const struct strvec *cells,
                       FILE *out)
 {

@@ -6,14 +6,14 @@
 
 #define HELP_MAX_PAGES 32u
 
-/* raftsim as a whole, with the options that stand in place of a command. */
+/* The page of `raftsim --help`, which also defines --version. */
 extern const struct help_page help_overview;
 
 /* All other pages, in the order of the overview. NULL ends them. */
 extern const struct help_page *const help_pages[];
 
-/* Prints to stderr that there is no such command, or no such page, and which is
- * the nearest. */
+/* Prints to stderr that no command (or, unless `commands_only`, no page) has
+ * this name, and suggests the most similar name. */
 void help_refuse(const char *name, bool commands_only);
 
 /* Describes the check, property or rule of this name. The name of a check may

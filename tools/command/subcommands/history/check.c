@@ -1,15 +1,15 @@
-/* Checks the text of a history, and gives its verdict. */
+/* Parses a history of client operations, and checks it for linearizability. */
 #include <stdlib.h>
 
 #include "sim/history_formats/formats.h"
 #include "tools/command/subcommands/history/verdict.h"
 
-/* The default limit of the search. A few steps for each operation are usual,
- * and a million take a second or two. */
+/* The search's default step limit is a base plus an amount per operation. A
+ * million steps take a second or two. */
 #define BASE_STEPS UINT64_C(1000000)
 #define STEPS_PER_OPERATION UINT64_C(10)
 
-/* Returns whether any operation has a result. Without one, any order fits. */
+/* Returns false, and records the problem, if no operation has a result. */
 static bool require_results(struct operations *operations)
 {
     if (operations->count == 0) {

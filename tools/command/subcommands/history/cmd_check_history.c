@@ -1,5 +1,4 @@
-/* The command `check_file-history` judges whether histories are linearizable.
- */
+/* The command `check-history` checks whether histories are linearizable. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,9 +20,10 @@ static void print_and_free(char *text)
     free(text);
 }
 
+/* Prints "not linearizable" at once, before the slow search for the reason. */
 struct announcer {
     struct sim_linearizability_listener base;
-    char *name; /* The file's name is safe to print. */
+    char *name; /* The file's name, cleaned for printing. */
 };
 
 static void announce(struct sim_linearizability_listener *base)
@@ -71,8 +71,8 @@ static enum exit_code check_file(const char *path,
     return code;
 }
 
-/* Reads one value in JSON or EDN. The shell takes quotes away, so any other
- * word is a string. */
+/* Parses --initial-value as JSON or EDN. A bare word other than a number or a
+ * boolean is a string, because the shell removes quotes. */
 static bool read_initial(const struct option_row *row, const char *text,
                          void *field)
 {

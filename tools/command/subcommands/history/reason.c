@@ -1,22 +1,22 @@
-/* Explains why no order fits: what the last operation could have returned. */
+/* Explains in words why a history is not linearizable. The "window" is the
+ * small set of operations on one key that the checker found contradictory. */
 #include <assert.h>
 #include <string.h>
 
 #include "sim/history_formats/value.h"
 #include "tools/command/subcommands/history/verdict.h"
 
-/* A longer list would not explain anything. */
+/* Limits on the values that a reason lists, and on a window of appends. */
 #define MAX_LISTED_VALUES 4u
 #define MAX_WINDOW_SIZE 64u
 
-/* Returns an operation of the window. */
 static const struct operation *window_operation(const struct verdict *verdict,
                                                 size_t i)
 {
     return verdict_get(verdict, verdict->found.window[i]);
 }
 
-/* Returns the operation that ended last. An order exists up to there. */
+/* Returns the window's operation that ended last. */
 static const struct operation *last_to_end(const struct verdict *verdict)
 {
     const struct operation *last = window_operation(verdict, 0);
@@ -27,7 +27,7 @@ static const struct operation *last_to_end(const struct verdict *verdict)
     return last;
 }
 
-/* Returns whether the operation shows which value it met, and sets `*value`. */
+/* Returns whether the result reveals the key's value, and sets `*value`. */
 static bool shows_value(const struct operation *operation, uint64_t *value)
 {
     switch (operation->request.kind) {
@@ -154,7 +154,7 @@ static void add_diverging_reads(struct sim_text *text,
     }
 }
 
-/* Describes a missing append or a fork, unless a put may explain it. */
+/* Describes a lost append or diverging reads, unless a write may explain it. */
 static void add_append_reason(struct sim_text *text,
                               const struct verdict *verdict,
                               const struct operation *last)
@@ -173,8 +173,8 @@ static void add_append_reason(struct sim_text *text,
 
 /* --- values that are put -------------------------------------------------- */
 
-/* Returns whether the operation met a value, which is then in `*value`, that
- * was not there at first and that no client had begun to put. */
+/* Returns whether the operation saw a value, stored in `*value`, that was not
+ * the initial one and that no client had begun to write. */
 static bool saw_unwritten(const struct verdict *verdict,
                           const struct operation *operation, uint64_t *value)
 {

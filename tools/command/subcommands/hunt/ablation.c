@@ -1,4 +1,5 @@
-/* Repeats the run that found a mutant: without nemeses, and on the control. */
+/* Repeats the run that detected a mutant: without each nemesis (random fault),
+ * to learn which are required, and on the control, the unmutated build. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <string.h>

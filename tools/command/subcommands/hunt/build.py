@@ -32,8 +32,8 @@ def read(path: Path) -> str:
 
 
 class Builder:
-    """Objects are kept by the hash of their preprocessed text, so a mutant compiles
-    only what its change reaches, and nothing when it is built again."""
+    """Builds mutants of raft/. Object files are cached by the hash of their
+    preprocessed text, so a mutant compiles only the files that its change affects."""
 
     def __init__(self, folder: Path, archive: Path, pool: ThreadPoolExecutor) -> None:
         self.folder = folder
@@ -88,7 +88,7 @@ class Builder:
 
 
 def patched_files(patch: Path) -> dict[str, str]:
-    """Returns the files that a patch changes."""
+    """Returns the new text of each file that a patch changes, by its path."""
     with tempfile.TemporaryDirectory() as scratch:
         copy = shutil.copytree(TOP / "raft", Path(scratch) / "raft")
         subprocess.run(["patch", "--batch", "--fuzz=0", "--strip=1", "-d", scratch],

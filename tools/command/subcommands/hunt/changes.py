@@ -1,4 +1,4 @@
-"""The mechanical changes of a C file: one operator, condition or statement each.
+"""Generates the mutations of a C file: one operator, condition or statement each.
 
 Only the bodies of functions change, and no assertion. The file is read as tokens,
 not parsed. That is enough for the layout of this project, in which a binary operator
@@ -51,6 +51,7 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}
 
 @dataclass(frozen=True)
 class Change:
+    """One mutation: the text `old` at the offset `start` is replaced by `code`."""
     file: str  # "election.c"
     function: str
     line: int
@@ -58,7 +59,7 @@ class Change:
     start: int  # the first character that is replaced
     old: str
     new: str  # as reports show it: "true"
-    label: str
+    label: str  # the end of the mutant's name: "always"
     code: str  # as it is written into the file: "true || (a < b)"
 
     @property
@@ -84,6 +85,7 @@ def patch_of(file: str, old: str, new: str) -> str:
 
 
 class Source:
+    """A C file as tokens, whose changes() yields all its mutations."""
     def __init__(self, file: str, text: str) -> None:
         self.file = file
         self.text = text

@@ -1,4 +1,4 @@
-"""The mechanical changes of a Go file, which are those of changes.py.
+"""Generates the mutations of a Go file: one operator, condition or statement each.
 
 The file is read as tokens, in the layout of gofmt. What is dropped stays in the text as
 dead code, because Go refuses variables and imports that are not used."""
@@ -20,10 +20,10 @@ KEYWORDS = JUMPS | {"if", "else", "for", "switch", "select", "case", "default", 
                     "const", "type", "func", "range", "goto", "fallthrough", "chan",
                     "panic"}  # a function with a result may end in that call
 
-# A bracket after one of these holds no statements.
+# Keywords after which a bracket holds no statements.
 DECLARATIONS = {"var", "const", "struct", "interface"}
 
-# These also stand before a type or a single operand, which gofmt joins them to.
+# Binary operators that can also be prefixes, which gofmt writes without a space.
 PREFIXES = {"*", "&"}
 
 
@@ -69,7 +69,7 @@ class GoSource:
             yield at, last, "", "drop", "if false { %s }"
 
     def is_block(self, at: int) -> bool:
-        """Tells the block of an `if` from a literal in its header."""
+        """Returns whether this token opens the block of an `if`, not a literal."""
         if self.texts[at] != "{":
             return False
         following = self.after(at)

@@ -1,4 +1,4 @@
-"""The mechanical changes of a Python file, which are those of changes.py."""
+"""Lists the mutations of a Python file: one operator, condition or statement each."""
 
 import ast
 import itertools

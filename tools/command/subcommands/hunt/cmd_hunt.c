@@ -1,4 +1,5 @@
-/* The command `hunt` measures how well scenarios find mutants of a Raft. */
+/* The command `hunt` measures how well scenarios find mutants of a Raft: either
+ * a corpus of hand-written patches, or generated ("mechanical") changes. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,7 +31,7 @@ static const char *const node_scenarios[] = {
 struct option_values {
     struct hunt_options hunt;
     struct mechanical_options
-        mechanical; /* --mutants uses `build` and `only`. */
+        mechanical; /* A corpus uses `build` and `only` too. */
     const char *mutants, *output, *json;
     uint64_t starts, share_ppm;
     struct strvec scenarios; /* Values of --scenario. */
@@ -251,7 +252,7 @@ static struct strvec find_scenarios(const struct option_values *values)
     return paths;
 }
 
-/* Returns how many starts have to find a mutant, which is at least one. */
+/* Returns how many of a mutant's searches have to find it: at least one. */
 static uint32_t required_finds(const struct option_values *values)
 {
     uint64_t enough = (values->starts * values->share_ppm + 999999) / 1000000;
@@ -271,7 +272,7 @@ static bool is_as_expected(const struct hunt *hunt, uint32_t enough)
     return good;
 }
 
-/* Results come from one of the two kinds of hunts. */
+/* The results of a hunt. Exactly one of the two pointers is set. */
 struct results {
     enum driver_end end;
     const struct hunt *hunt;
@@ -289,7 +290,7 @@ static void print_results(const struct option_values *values,
     }
 }
 
-/* Writes the page without a date, so that a new one can be compared. */
+/* Writes the results to --output, without a date, so they can be diffed. */
 static bool write_page(const struct option_values *values,
                        const struct results *results, char **argv)
 {

@@ -1,9 +1,10 @@
-/* The control of a hunt runs the same seeds through the unmutated library. */
+/* Runs the control of a mutation test: the unmutated build, on the scenarios
+ * and seeds that the mutants had. Any failure of it is a false alarm. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
 
-/* Returns whether the control has run as much as the longest hunt. */
+/* Returns whether the control has run as much as the longest mutant search. */
 static bool has_run_enough(const struct task *task,
                            const struct hunt_control *control)
 {

@@ -1,4 +1,4 @@
-/* Decides which mutant is hunted in which scenarios. */
+/* Gives each mutant of a mutation test its "ground", a set of scenarios. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <stdio.h>

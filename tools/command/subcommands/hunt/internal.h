@@ -1,6 +1,6 @@
-/* What the files of a hunt (hunt.h) share. A hunt is a mutation test. A "start"
- * is one independent search for one mutant, a "ground" is the set of scenarios
- * that it runs, and the "control" is the library without a mutation. */
+/* Internal interface of a hunt, a mutation test. A "start" is one search for
+ * one mutant, a "ground" is the scenarios that it runs, the "control" is the
+ * unmutated build, and an "ablation" omits a nemesis (a random fault). */
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 
@@ -14,13 +14,13 @@
 struct hunter {
     struct driver driver;
     struct hunt *hunt;
-    size_t n_first;              /* Starts that wait for no other. */
+    size_t n_first;              /* Starts that need no earlier result. */
     size_t next;                 /* Index of the next of them to begin. */
     uint32_t n_found, n_escaped; /* Counts of starts, by their result. */
     uint32_t n_tasks, n_done;
 };
 
-/* A task is a job of a hunt. */
+/* One worker's job: a start, a run of the control, or an ablation. */
 struct task {
     struct job job;
     struct hunter *hunter;
@@ -37,8 +37,8 @@ struct task {
 struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
                                       uint32_t start);
 
-/* Prints a line for a mutant once its starts are over and its finds checked,
- * unless there is a terminal. */
+/* Prints a progress line for a mutant once its starts are over and its finds
+ * are checked. On a terminal, the progress bar is shown instead. */
 void hunt__print_mutant(struct hunter *hunter, uint32_t mutant);
 
 /* --- repeating a run (ablation.c) ----------------------------------------- */
@@ -49,7 +49,7 @@ void hunt__examine_find(const struct task *found);
 
 /* --- the control (control.c) ---------------------------------------------- */
 
-/* Begins one if all hunts of this start on this ground are over. */
+/* Starts the control once this start is over for all mutants of the ground. */
 void hunt__begin_control(struct hunter *hunter, uint32_t ground,
                          uint32_t start);
 
@@ -61,7 +61,7 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground,
 struct job *hunt__seeds_job(const struct task *task, const char *program,
                             uint64_t cpu_us);
 
-/* Does the same for the one run that found the mutant. */
+/* Like hunt__seeds_job(), for only the run that found the mutant. */
 struct job *hunt__single_job(const struct task *task, const char *program);
 
 /* Writes a word for how a run ended (hunt.h), or "" if it was as expected. */
@@ -83,7 +83,8 @@ void hunt__free_grounds(struct hunt *hunt);
 bool hunt__read_scenario(struct hunt_scenario *scenario,
                          const struct run_request *request, const char *path);
 
-/* Finds which of its nemeses were drawn in the run that found a mutant. */
+/* Sets `drawn[i]` to whether nemesis i was on in the run that found a
+ * mutant. */
 void hunt__draw(const struct hunt_scenario *scenario,
                 const struct hunt_start *at, bool *drawn);
 void hunt__free_scenario(struct hunt_scenario *scenario);
@@ -95,14 +96,14 @@ void hunt__free_scenario(struct hunt_scenario *scenario);
 
 enum hunt_metric { METRIC_RUNS, METRIC_STEPS, METRIC_TIME };
 
-/* Returns whether the start found its mutant, and the control passes there. */
+/* Returns whether the start found its mutant, as confirmed by the control. */
 bool hunt__is_found(const struct hunt_start *start);
 
 /* Returns how many finds are void, because the control fails likewise. */
 uint32_t hunt__count_shared(const struct hunt *hunt);
 
-/* Computes a metric over the finished starts of a mutant, whose finds were
- * checked. An escape counts as more than any number. */
+/* Computes the median and the maximum of a metric over a mutant's finished
+ * starts. An escape counts as UINT64_MAX. */
 void hunt__measure(const struct hunt *hunt, size_t mutant,
                    enum hunt_metric metric, uint64_t *median, uint64_t *worst);
 

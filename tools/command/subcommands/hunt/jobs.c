@@ -1,4 +1,4 @@
-/* Makes the worker jobs of a hunt, and names how their runs ended. */
+/* Makes the worker jobs of a hunt (a mutation test), and names failures. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <stdlib.h>
@@ -7,7 +7,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/runner/guide.h"
 
-/* Ten times what a single run may take. */
+/* Processor time for repeating one run: ten times what a run may take. */
 #define SINGLE_CPU_US UINT64_C(5000000)
 
 static bool take_outcome(struct job *self, struct outcome *outcome)

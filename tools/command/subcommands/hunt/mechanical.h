@@ -1,6 +1,5 @@
-/* Hunts mechanical mutants: raft/ with one operator, condition or statement
- * changed (changes.py), each built as a shared object (build.py); or a Raft in
- * Python or Go with such a change (programs.py).
+/* Mutation testing with generated ("mechanical") mutants. Each is raft/, or a
+ * Raft in Python or Go, with one operator, condition or statement changed.
  *
  * The control, which has no change, makes all runs first. Each mutant then
  * makes the same runs until one fails. If none does, their hashes say whether
@@ -18,8 +17,8 @@ struct mechanical_options {
     const char *build;                 /* Directory for the shared objects. */
     const char *node;          /* A Raft in Python or Go; NULL for raft/. */
     struct strvec sources;     /* Its files to mutate. */
-    uint64_t count;            /* Mutants to draw; with 0, `only` decides. */
-    struct option_number seed; /* Seed of the draw. */
+    uint64_t count;            /* Mutants to sample; with 0, `only` decides. */
+    struct option_number seed; /* Seed that selects that sample. */
     const char *only; /* Names with commas between them; NULL for all. */
     uint64_t runs;    /* Limit on the runs of each mutant. */
 };
@@ -54,8 +53,9 @@ struct mechanical {
     uint64_t possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[RUN_HASH_SIZE];    /* Hashes of the control's runs. */
-    uint64_t last_run_us, longest_us; /* Wall-clock times of those runs. */
+    char (*hashes)[RUN_HASH_SIZE]; /* Hashes of the control's runs. */
+    /* When the control's last run ended, and how long its longest run took. */
+    uint64_t last_run_us, longest_us;
     enum driver_end end;
 };
 

@@ -1,4 +1,5 @@
-/* Counts how often a hunt found each mutant, and computes what that cost. */
+/* Counts how many starts (independent searches) of a mutation test found each
+ * mutant, and computes their cost in runs, steps and time. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -50,7 +51,7 @@ uint32_t hunt_false_alarms(const struct hunt *hunt)
     return alarms;
 }
 
-/* A start that did not find it needed more than any other. */
+/* The cost of a start that missed its mutant; it sorts last. */
 #define NOT_FOUND UINT64_MAX
 
 uint64_t hunt__median_of(uint64_t *numbers, size_t count)

@@ -1,4 +1,4 @@
-"""Mutants of a Raft in Python or Go. Each is a copy of its folder, with one change."""
+"""Builds mutants of a Raft in Python or Go: copies of its folder with one change."""
 
 import shutil
 import subprocess
@@ -17,14 +17,14 @@ MARKER_FILE = ".raftsim-mutant"
 
 
 def is_left_out(path: Path) -> bool:
-    """Copies have no hidden folders, environments, other copies or dangling links."""
+    """Returns whether to skip a path: a broken link, or a hidden or generated folder."""
     return not path.exists() or path.is_dir() and (
         path.name.startswith(".") or path.name in ("__pycache__", "node_modules")
         or (path / "pyvenv.cfg").exists() or (path / MARKER_FILE).exists())
 
 
 class Program:
-    """`node` is a .py file or the folder of a Go package, as for --node."""
+    """The Raft to mutate. `node` is a .py file or the folder of a Go package."""
 
     def __init__(self, node: Path, sources: list[Path], folder: Path) -> None:
         self.folder = folder
@@ -63,7 +63,7 @@ class Program:
         return [path.name for path in paths if path == self.folder or is_left_out(path)]
 
     def build(self, raftsim: str, change: Change | None) -> str | None:
-        """Returns the word for --node, or None if the change does not compile."""
+        """Builds a mutant, and returns its --node value, or None if it cannot compile."""
         copy = self.folder / (change.name if change else "control")
         if (copy / MARKER_FILE).exists():
             shutil.rmtree(copy)

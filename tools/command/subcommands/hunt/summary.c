@@ -1,4 +1,5 @@
-/* Prints the summary of a hunt. */
+/* Prints the summary of a hunt (a mutation test): mutants found and missed,
+ * time to detection, and false alarms of the control, the unmutated build. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -75,7 +76,7 @@ static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
     fputs(".\n", out);
 }
 
-/* Prints the result for the mutants that it is expected to miss. */
+/* Prints the result for the mutants that the hunt is expected to miss. */
 static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
 {
     for (size_t m = 0; m < hunt->corpus->count; m++) {
@@ -90,7 +91,7 @@ static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
     }
 }
 
-/* Prints the scenarios that a mutant's header names, and all such mutants. */
+/* Prints a ground (a set of scenarios) and the mutants that name it. */
 static void print_ground(const struct hunt *hunt, uint32_t index,
                          const char *gap, FILE *out)
 {

@@ -1,4 +1,5 @@
-/* Prints the tables of a hunt, mutant by mutant and nemesis by nemesis. */
+/* Prints the tables of a hunt (a mutation test): a row for each mutant, and one
+ * for each nemesis (random fault) with how often a find required it. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <string.h>
@@ -8,7 +9,7 @@
 
 /* --- the mutants ---------------------------------------------------------- */
 
-/* Appends what ended the hunts, and whether the most frequent was expected. */
+/* Adds the mutant's cells for the columns "caught by" and "expected". */
 static void add_caught_by(const struct hunt *hunt, size_t mutant,
                           struct grid *grid)
 {
@@ -27,7 +28,7 @@ static void add_caught_by(const struct hunt *hunt, size_t mutant,
     grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
 }
 
-/* Counts each action once a start, however many such nemeses it needed. */
+/* Counts each action that the start's required nemeses have, once. */
 static void tally_required(const struct hunt *hunt,
                            const struct hunt_start *start, struct tally *tally)
 {
