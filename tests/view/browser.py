@@ -9,7 +9,7 @@ import tempfile
 import time
 
 # What the browser does by itself, and a test has no use for.
-QUIET = (
+CHROMIUM_FLAGS = (
     "--headless=new --no-sandbox --disable-gpu --no-first-run --disable-extensions "
     "--disable-background-networking --disable-component-update --disable-sync "
     "--disable-dev-shm-usage --remote-debugging-pipe"
@@ -32,9 +32,9 @@ class Browser:
         read_end, self.send_to = os.pipe()
         self.receive_from, write_end = os.pipe()
         self.process = subprocess.Popen(
-            ["sh", "-c", f'exec "$@" 3<&{read_end} 4>&{write_end}', "sh", program, *QUIET,
-             f"--user-data-dir={self.profile}", f"--window-size={width},{height}",
-             "about:blank"],
+            ["sh", "-c", f'exec "$@" 3<&{read_end} 4>&{write_end}', "sh", program,
+             *CHROMIUM_FLAGS, f"--user-data-dir={self.profile}",
+             f"--window-size={width},{height}", "about:blank"],
             pass_fds=(read_end, write_end),
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,

@@ -33,7 +33,7 @@ RECORD_TEXTS = """{
   });
 }"""
 
-FIND = """(async () => {
+FIND_OVERLAPS = """(async () => {
   await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   const boxes = [];
   const add = (text, element, { left, right, top, bottom }, source = {}) => {
@@ -104,5 +104,5 @@ def resize(page, width, height):
 
 def faults(page):
     """Returns what is wrong with the labels that are shown now."""
-    found = page.evaluate(FIND)
+    found = page.evaluate(FIND_OVERLAPS)
     return found["faults"] if found["count"] >= 10 else ["there are hardly any labels"]

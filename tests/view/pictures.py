@@ -21,12 +21,12 @@ import labels  # noqa: E402
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
-SECOND_VOTE = """
+DOUBLE_VOTE_SCRIPT = """
   raftsim help example | sed '/and self.voted_for in/d' >my_raft.py
   raftsim help example-node >my_node.py
   raftsim test --node my_node.py --runs 3 --no-shrink --html pages"""
 
-CANDIDATE_ASKS = """
+IS_ELECTION_VISIBLE = """
   [...document.querySelectorAll('.state')].some((one) => one.textContent === 'candidate')
   && document.querySelectorAll('#cluster .message').length > 2"""
 
@@ -58,7 +58,7 @@ def show_failure(page, build, folder):
 
 def show_guilty_line(page, build, folder):
     """Saves a picture of the example Raft, without its check of the vote."""
-    subprocess.run(SECOND_VOTE, shell=True, cwd=folder, check=False,
+    subprocess.run(DOUBLE_VOTE_SCRIPT, shell=True, cwd=folder, check=False,
                    env={**os.environ, "PATH": f"{build / 'tools'}:{os.environ['PATH']}"})
     [path] = pathlib.Path(folder).glob("pages/churn-*.html")
     page.call("Emulation.setScrollbarsHidden", hidden=True)
@@ -74,7 +74,7 @@ def show_playground(page, build):
     page.open((build / "tools/command/view/playground/playground.html").as_uri())
     page.wait_for("parseFloat(document.getElementById('now')?.value) > 0.6", 120)
     page.evaluate("document.querySelector('.leads').dispatchEvent(new Event('click'))")
-    page.wait_for(CANDIDATE_ASKS, 120)
+    page.wait_for(IS_ELECTION_VISIBLE, 120)
     page.evaluate("new Promise((done) => setTimeout(done, 120))")
     page.evaluate("document.getElementById('play').click()")
     page.evaluate("document.querySelector('main').hidden = true;"

@@ -28,29 +28,29 @@ MUTANTS = os.path.abspath(sys.argv[2]) if len(sys.argv) > 2 else None
 del sys.argv[1:]
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
-EVIL = "<img/src=x>"
-QUIET = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
-FIRST = {"at": "0s", "expire_timer": 1}
-EXACT = {"network": {"delay": "1ms"}, "disk": {"fsync": "1ms"}, **QUIET}
+MARKUP = "<img/src=x>"
+IDLE = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
+ELECT_NODE_1 = {"at": "0s", "expire_timer": 1}
+FIXED_DELAYS = {"network": {"delay": "1ms"}, "disk": {"fsync": "1ms"}, **IDLE}
 
 
 def write(at, node, value):
     """Returns a step of a scenario."""
-    return {"at": at, "propose": {"to": node, "key": EVIL, "value": value}}
+    return {"at": at, "propose": {"to": node, "key": MARKUP, "value": value}}
 
 
 # The library fails these scenarios even without a defect.
 FAILURES = {
     "stale-lease": {
-        **QUIET, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
+        **IDLE, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
         "clocks": [{"nodes": 1, "rate": "-90%"}],
-        "faults": [FIRST, write("30ms", 1, "a"), {"at": "60ms", "isolate": 1},
-                   write("500ms", "leader", EVIL),
-                   {"at": "550ms", "read": {"to": 1, "key": EVIL, "by": "lease"}}],
+        "faults": [ELECT_NODE_1, write("30ms", 1, "a"), {"at": "60ms", "isolate": 1},
+                   write("500ms", "leader", MARKUP),
+                   {"at": "550ms", "read": {"to": 1, "key": MARKUP, "by": "lease"}}],
     },
     "lost-entry": {
-        **QUIET, "nodes": 9, "duration": "600ms",
-        "faults": [FIRST, {"at": "50ms", "isolate": [6, 7, 8, 9], "for": "50ms"},
+        **IDLE, "nodes": 9, "duration": "600ms",
+        "faults": [ELECT_NODE_1, {"at": "50ms", "isolate": [6, 7, 8, 9], "for": "50ms"},
                    write("55ms", 1, "a"),
                    {"at": "90ms", "crash": [2, 3, 4, 5], "lost_writes": "45ms",
                     "for": "10ms"},
@@ -58,24 +58,25 @@ FAILURES = {
     },
     "many-nodes": {
         "nodes": 40, "duration": "200ms", "workload": {"clients": 0},
-        "faults": [FIRST], "expect": {"elections_at_most": 0, "progress_within": "never"},
+        "faults": [ELECT_NODE_1],
+        "expect": {"elections_at_most": 0, "progress_within": "never"},
     },
     "stall": {
         "duration": "200ms", "workload": {"clients": 0},
-        "faults": [FIRST, write("30ms", 1, "a"),
+        "faults": [ELECT_NODE_1, write("30ms", 1, "a"),
                    {"at": "90ms", "crash": 2, "lost_writes": "all", "for": "10ms"}],
         "expect": {"progress_within": "1s"},
     },
     "stall-in-term-7": {
         "duration": "200ms", "workload": {"clients": 0}, "network": {"duplicate": "30%"},
         "initial": [{"node": node, "term": 6, "log": [1]} for node in (1, 2, 3)],
-        "faults": [FIRST, write("30ms", 1, "a"),
+        "faults": [ELECT_NODE_1, write("30ms", 1, "a"),
                    {"at": "90ms", "crash": 2, "lost_writes": "all", "for": "10ms"}],
         "expect": {"progress_within": "1s"},
     },
     "long-stall": {
         "duration": "200ms", "workload": {"clients": 0}, "network": {"duplicate": "30%"},
-        "faults": [FIRST, write("30ms", 1, "a"),
+        "faults": [ELECT_NODE_1, write("30ms", 1, "a"),
                    {"at": "90ms", "crash": 2, "lost_writes": "all", "for": "10ms"}],
         "expect": {"progress_within": "30s"},
     },
@@ -89,19 +90,19 @@ FAILURES = {
 DEFECTS = {
     "commit-old-term": json.loads((TOP / "scenarios/figure-8.json").read_bytes()),
     "joint-single-quorum": {
-        **EXACT, "nodes": 4, "duration": "200ms",
-        "faults": [FIRST, {"at": "50ms", "isolate": 4},
+        **FIXED_DELAYS, "nodes": 4, "duration": "200ms",
+        "faults": [ELECT_NODE_1, {"at": "50ms", "isolate": 4},
                    {"at": "50ms", "link": {"from": 1, "to": 3, "delay": "20ms"}},
                    write("52ms", 1, "a"), {"at": "60ms", "remove": 4, "joint": True}],
     },
     "follower-reads-locally": {
-        **EXACT, "duration": "200ms",
-        "faults": [FIRST, write("30ms", 1, "a"), {"at": "60ms", "isolate": 3},
+        **FIXED_DELAYS, "duration": "200ms",
+        "faults": [ELECT_NODE_1, write("30ms", 1, "a"), {"at": "60ms", "isolate": 3},
                    write("70ms", 1, "b"),
-                   {"at": "90ms", "read": {"to": 3, "key": EVIL}}],
+                   {"at": "90ms", "read": {"to": 3, "key": MARKUP}}],
     },
     "stale-vote-counted": {
-        **EXACT, "nodes": 2, "duration": "200ms", "raft": {"pre_vote": False},
+        **FIXED_DELAYS, "nodes": 2, "duration": "200ms", "raft": {"pre_vote": False},
         "faults": [{"at": "10ms", "expire_timer": 1}, {"at": "11ms", "expire_timer": 1}],
     },
 }
@@ -131,7 +132,7 @@ SEQUENCE = """(() => {
 })()"""
 
 
-def cut_by(caption):
+def parse_cut_links(caption):
     """Returns the links that a caption shows as cut, and until when."""
     words, _, end = caption.partition(", until ")
     links = set()
@@ -314,7 +315,7 @@ class Causes(unittest.TestCase):
                 self.open(name)
                 rows, arrows = self.page.evaluate(SEQUENCE)
                 for _, caption, top in rows:
-                    links, until = cut_by(caption)
+                    links, until = parse_cut_links(caption)
                     cuts += len(links) > 0
                     # The times of rows are rounded, and an arrow ends short of its row.
                     bottom = max((y for time, _, y in rows if time < until), default=0)

@@ -23,11 +23,11 @@ import browser  # noqa: E402
 
 RAFTSIM = os.path.abspath(sys.argv.pop(1))
 
-EVIL = "</style></title><img src=x id=evil>&amp;\"'"
+MARKUP = "</style></title><img src=x id=evil>&amp;\"'"
 
 # Three of five nodes crash in some rows, and never come back.
 SCENARIO = {
-    "description": EVIL,
+    "description": MARKUP,
     "nodes": 5,
     "duration": "4s",
     "workload": {"rate": "10/s"},
@@ -43,7 +43,7 @@ PAGES = {
               "--seeds", "1..10"],
     "crowded": ["s.json", "--vary", "faults.0.crash=leader,majority with leader",
                 "--vary", "network.delay=1us,{percentiles:{0:1ms,50:2ms,100:200ms}}",
-                "--vary", f"faults.0.comment={json.dumps(EVIL)},{'long' * 30},a,b",
+                "--vary", f"faults.0.comment={json.dumps(MARKUP)},{'long' * 30},a,b",
                 "--seeds", "1..7"],
     "tiny": ["s.json", "--set", "nodes=1", "--set", "faults=null", "--set",
              "expect=null", "--seeds", "1..1"],
@@ -204,8 +204,8 @@ class Pages(unittest.TestCase):
     def test_what_users_write_stays_text_and_nothing_is_loaded(self):
         self.browser.events.clear()
         self.open("crowded")
-        self.assertEqual(self.texts("header > p")[0], EVIL)
-        self.assertIn(json.dumps(EVIL), self.texts(".label")[0])
+        self.assertEqual(self.texts("header > p")[0], MARKUP)
+        self.assertIn(json.dumps(MARKUP), self.texts(".label")[0])
         self.assertEqual(self.texts("#evil, img, script"), [])
         self.assertEqual(len(self.texts("#failures code")), 8)
         self.assertEqual(self.browser.requests(),

@@ -30,7 +30,7 @@ SHIPPED = [
 ]
 
 # It would end a script and begin another, if it were taken for markup.
-EVIL = "</script><script>document.title = 'taken over'</script><img src=x>"
+MARKUP = "</script><script>document.title = 'taken over'</script><img src=x>"
 
 # The hash of a whole run, by the simulator in the page.
 HASH = """(async () => {
@@ -49,7 +49,7 @@ TIMER = """document.querySelector('.server:not(.leads) .timer')
   .getAttribute('stroke-dasharray')"""
 MESSAGE = "document.querySelector('#cluster .message')?.getAttribute('cy')"
 RING = "document.getElementById('cluster').getBoundingClientRect().toJSON()"
-TEXT = "document.getElementById('text')"
+EDITOR = "document.getElementById('text')"
 
 
 def native_hash(text):
@@ -88,7 +88,8 @@ class Playground(unittest.TestCase):
     def write(self, text):
         """Writes a scenario into the editor."""
         self.page.evaluate(
-            f"{TEXT}.value = {json.dumps(text)}; {TEXT}.dispatchEvent(new Event('input'))"
+            f"{EDITOR}.value = {json.dumps(text)}; "
+            f"{EDITOR}.dispatchEvent(new Event('input'))"
         )
 
     def test_runs_have_the_hashes_of_the_command(self):
@@ -160,9 +161,9 @@ class Playground(unittest.TestCase):
         self.assertEqual(shown, "")
 
     def test_what_users_write_stays_text_and_nothing_is_fetched(self):
-        self.write(json.dumps({"description": EVIL, "nodes": 3}))
+        self.write(json.dumps({"description": MARKUP, "nodes": 3}))
         about = "document.getElementById('about').textContent"
-        self.page.wait_for(f"{about}.includes({json.dumps(EVIL)})")
+        self.page.wait_for(f"{about}.includes({json.dumps(MARKUP)})")
         self.assertEqual(self.page.evaluate("document.title"), "raftsim playground")
         self.assertEqual(self.page.evaluate("document.querySelectorAll('img').length"), 0)
         own = ("data:", "about:")

@@ -20,17 +20,17 @@ import browser  # noqa: E402
 import labels  # noqa: E402
 
 RAFTSIM = Path(sys.argv.pop(1)).resolve()
-PYTHON = Path(__file__).resolve().parents[1] / "python"
+PYTHON_TESTS = Path(__file__).resolve().parents[1] / "python"
 
-EVIL = "</script><img src=x><!--"
+MARKUP = "</script><img src=x><!--"
 SCENARIO = {"description": "x", "duration": "1s", "workload": {"clients": 0},
             "expect": {"progress_within": "2s"}}
 
 # A text of the Raft with threads, and what replaces it.
 DEFECTS = {
-    "unsafe": ("self.is_majority(1 + sum(", f"'{EVIL}' and self.is_majority(2 + sum("),
-    "deadlock": ('self.vote = request["from"]', f"threading.Event().wait()  # {EVIL}"),
-    "exception": ("json.loads(self.file.readline())", f"int('{EVIL}')"),
+    "unsafe": ("self.is_majority(1 + sum(", f"'{MARKUP}' and self.is_majority(2 + sum("),
+    "deadlock": ('self.vote = request["from"]', f"threading.Event().wait()  # {MARKUP}"),
+    "exception": ("json.loads(self.file.readline())", f"int('{MARKUP}')"),
 }
 
 
@@ -46,8 +46,8 @@ class Source(unittest.TestCase):
         """Opens the page of a defect, and checks what holds for each."""
         folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, folder)
-        shutil.copy(PYTHON / "threaded.py", folder)
-        source = (PYTHON / "threaded_raft.py").read_text().replace(*DEFECTS[defect])
+        shutil.copy(PYTHON_TESTS / "threaded.py", folder)
+        source = (PYTHON_TESTS / "threaded_raft.py").read_text().replace(*DEFECTS[defect])
         (folder / "threaded_raft.py").write_text(source)
         (folder / "s.json").write_text(json.dumps(SCENARIO))
         subprocess.run([RAFTSIM, "view", "s.json", "-o", "s.html", "--node",
@@ -61,7 +61,7 @@ class Source(unittest.TestCase):
             self.assertFalse(self.page.evaluate(
                 "[...document.querySelectorAll('.lines')]"
                 ".some((one) => one.scrollWidth > one.clientWidth)"))
-        self.assertIn(EVIL, "".join(self.texts(".lines code")))
+        self.assertIn(MARKUP, "".join(self.texts(".lines code")))
         self.assertEqual(self.page.evaluate("document.images.length"), 0)
         self.assertEqual(self.page.faults(), [])
         return source.splitlines()
@@ -95,10 +95,10 @@ class Source(unittest.TestCase):
         self.open("exception")
         [words] = self.texts(".location p")
         self.assertIn("keeps catching ValueError", words)
-        self.assertIn(EVIL, words)
+        self.assertIn(MARKUP, words)
         self.page.evaluate("document.querySelector('.card summary').click()")
         self.assertIn("waits in accept()", "".join(self.texts(".location p")))
-        self.assertEqual(self.texts(".guilty code"), [f"return int('{EVIL}')"])
+        self.assertEqual(self.texts(".guilty code"), [f"return int('{MARKUP}')"])
 
 
 if __name__ == "__main__":

@@ -20,14 +20,14 @@ import browser  # noqa: E402
 import labels  # noqa: E402
 
 RAFTSIM = Path(sys.argv.pop(1)).resolve()
-PYTHON = Path(__file__).resolve().parents[1] / "python"
+PYTHON_TESTS = Path(__file__).resolve().parents[1] / "python"
 
-EVIL = "<img src=x>&amp;"
+MARKUP = "<img src=x>&amp;"
 
 # The Raft with threads then commits without a majority.
 COMMIT = "self.commit = index"
 DEFECT = {"self.is_majority(1 + sum(": "self.is_majority(2 + sum(",
-          COMMIT: f"{COMMIT}  # </code>{EVIL}"}
+          COMMIT: f"{COMMIT}  # </code>{MARKUP}"}
 
 
 @unittest.skipIf(browser.find() is None, "there is no Chromium")
@@ -64,7 +64,7 @@ class Verdict(unittest.TestCase):
             f"[...document.querySelectorAll({selector!r})].map((e) => e.textContent)")
 
     def test_a_pass_has_a_page_with_its_topics(self):
-        report = self.open("--runs", "118", "--set", f"description={json.dumps(EVIL)}")
+        report = self.open("--runs", "118", "--set", f"description={json.dumps(MARKUP)}")
         self.assertEqual(self.texts("h1"), ["PASSED: 118 runs"])
         self.assertIn("built-in library", self.texts("header p")[0])
         self.assertEqual(self.texts("article"), [])
@@ -72,7 +72,7 @@ class Verdict(unittest.TestCase):
         for topic in report["topics"]:
             self.assertEqual(rows.get(topic["name"]) == "passed",
                              topic["result"] == "passed", topic["name"])
-        self.assertIn(EVIL, "".join(self.texts(".caveat")))
+        self.assertIn(MARKUP, "".join(self.texts(".caveat")))
 
     def test_an_undecided_shard_says_why(self):
         report = self.open("--runs", "2", "--shard", "1/2")
@@ -81,16 +81,16 @@ class Verdict(unittest.TestCase):
         self.assertIn("shard 1 of 2", self.texts("header")[0])
 
     def test_a_cause_has_its_sentence_its_source_and_a_link_to_its_page(self):
-        source = (PYTHON / "threaded_raft.py").read_text()
+        source = (PYTHON_TESTS / "threaded_raft.py").read_text()
         for old, new in DEFECT.items():
             source = source.replace(old, new)
         (self.folder / "threaded_raft.py").write_text(source)
-        shutil.copy(PYTHON / "threaded.py", self.folder / f"{EVIL}.py")
+        shutil.copy(PYTHON_TESTS / "threaded.py", self.folder / f"{MARKUP}.py")
         # With --time, shrinking is limited, and the checks hold whether it ends or not.
         report = self.open("--runs", "1", "--time", "10m",
-                           "--node", f"{sys.executable} '{EVIL}.py'")
+                           "--node", f"{sys.executable} '{MARKUP}.py'")
         self.assertEqual(self.texts("h1"), ["FAILED: 1 cause in 1 run"])
-        self.assertIn(EVIL, self.texts("header p")[0])
+        self.assertIn(MARKUP, self.texts("header p")[0])
         self.assertIn(report["findings"][0]["text"], self.texts("article p"))
         self.assertEqual(self.texts(".guilty code"), [DEFECT[COMMIT]])
         [number] = self.texts(".guilty i")

@@ -23,12 +23,12 @@ import browser  # noqa: E402
 RAFTSIM = os.path.abspath(sys.argv.pop(1))
 
 # It would end a script and begin another, if it were taken for markup.
-EVIL = "</script><script>document.title = 'taken over'</script><img src=x>"
+MARKUP = "</script><script>document.title = 'taken over'</script><img src=x>"
 
 # Two of three nodes are down, so nothing is committed.
 SCENARIO = {
-    "description": EVIL,
-    "shrunk_with": EVIL,
+    "description": MARKUP,
+    "shrunk_with": MARKUP,
     "nodes": 3,
     "duration": "1s",
     "faults": [{"at": "10ms", "crash": 1}, {"at": "10ms", "crash": 2}],
@@ -134,7 +134,7 @@ class Pages(unittest.TestCase):
 
     def test_what_users_write_stays_text(self):
         self.open()
-        self.assertIn(EVIL, self.text("#about"))
+        self.assertIn(MARKUP, self.text("#about"))
         self.assertNotEqual(self.page.evaluate("document.title"), "taken over")
         self.assertEqual(self.page.evaluate("document.images.length"), 0)
 
@@ -142,7 +142,8 @@ class Pages(unittest.TestCase):
         self.open()
         self.assertIn("seed 1 (raftsim's built-in library).", self.text("#about"))
         command = self.text("#note").splitlines()[-1].split(": ", 1)[1]
-        self.assertEqual(shlex.split(command)[1:], ["view", "mine.json", "--node", EVIL])
+        self.assertEqual(shlex.split(command)[1:],
+                         ["view", "mine.json", "--node", MARKUP])
 
     def test_a_change_of_the_members_says_who_they_are(self):
         path = os.path.join(self.scratch.name, "members.json")

@@ -21,11 +21,11 @@ def module_url(path: pathlib.Path) -> str:
     return f"data:text/javascript;charset=utf-8;base64,{text}"
 
 
-def assemble(more: dict[str, pathlib.Path]) -> str:
-    """Returns the page in ASCII, with the modules of `more` folders by these names."""
+def assemble(extra_folders: dict[str, pathlib.Path]) -> str:
+    """Returns the page in ASCII, with the modules of `extra_folders` by their keys."""
     modules = {
         f"{name}/{path.stem}": module_url(path)
-        for name, folder in {"view": FOLDER, **more}.items()
+        for name, folder in {"view": FOLDER, **extra_folders}.items()
         for path in sorted(folder.glob("*.js"))
     }
     text = (FOLDER / "page.html").read_text(encoding="ascii")

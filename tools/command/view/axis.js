@@ -10,7 +10,7 @@
 import { lastUpTo } from "view/recording";
 
 /** The room that a folded axis adds for each tenfold of the time between two instants. */
-const ROOM_OF_TENFOLD = 0.45;
+const ROOM_PER_TENFOLD = 0.45;
 
 export class Axis {
   /**
@@ -45,7 +45,7 @@ export class Axis {
     let position = 0;
     const positions = times.map((time, i) => {
       if (i > 0) {
-        position += 1 + ROOM_OF_TENFOLD * Math.log10(1 + (time - times[i - 1]) / 1000);
+        position += 1 + ROOM_PER_TENFOLD * Math.log10(1 + (time - times[i - 1]) / 1000);
       }
       return position;
     });
@@ -54,12 +54,12 @@ export class Axis {
 
   /** @param {number} time_us */
   positionOf(time_us) {
-    return between(this.times, this.positions, time_us);
+    return interpolate(this.times, this.positions, time_us);
   }
 
   /** @param {number} position */
   timeOf(position) {
-    return between(this.positions, this.times, position);
+    return interpolate(this.positions, this.times, position);
   }
 }
 
@@ -68,7 +68,7 @@ export class Axis {
  * @param {number[]} to
  * @param {number} value
  */
-function between(from, to, value) {
+function interpolate(from, to, value) {
   const last = from.length - 2;
   const i = last === 0 ? 0 : Math.min(Math.max(lastUpTo(from, value), 0), last);
   const share = (value - from[i]) / (from[i + 1] - from[i]);

@@ -8,7 +8,7 @@ import { durationOf } from "view/axis";
 /** @typedef {{left: number, right: number, messages: number[]}} Burst */
 
 /** A stripe stands for the messages that leave in a column of this width, in pixels. */
-const COLUMN = 8;
+const COLUMN_WIDTH = 8;
 
 /** A burst has at least this many columns, with this many messages in each. */
 const MIN_COLUMNS = 4;
@@ -23,9 +23,9 @@ const MIN_IN_COLUMN = 16;
  */
 export function burstsOf({ window, recording }, messages) {
   /** @type {number[][]} */
-  const columns = Array.from({ length: Math.ceil(window.width / COLUMN) + 2 }, () => []);
+  const columns = Array.from({ length: Math.ceil(window.width / COLUMN_WIDTH) + 2 }, () => []);
   for (const message of messages) {
-    columns[Math.floor(window.x(recording.run.messages.left_us[message]) / COLUMN)]?.push(message);
+    columns[Math.floor(window.x(recording.run.messages.left_us[message]) / COLUMN_WIDTH)]?.push(message);
   }
   /** @type {Burst[]} */
   const bursts = [];
@@ -33,7 +33,7 @@ export function burstsOf({ window, recording }, messages) {
   columns.forEach((column, end) => {
     if (column.length < MIN_IN_COLUMN) {
       if (end - first >= MIN_COLUMNS) {
-        bursts.push({ left: first * COLUMN, right: end * COLUMN, messages: columns.slice(first, end).flat() });
+        bursts.push({ left: first * COLUMN_WIDTH, right: end * COLUMN_WIDTH, messages: columns.slice(first, end).flat() });
       }
       first = end + 1;
     }
@@ -53,7 +53,7 @@ export function paintBurst(ctx, { window, recording, theme, laneOf }, burst) {
   /** @type {Map<number, number[]>} */
   const reach = new Map();
   for (const message of burst.messages) {
-    const column = Math.floor(window.x(left_us[message]) / COLUMN);
+    const column = Math.floor(window.x(left_us[message]) / COLUMN_WIDTH);
     const bars = [from[message], to[message]].flatMap((node) => laneOf[node]?.bar ?? []);
     const ys = [...bars, ...(reach.get(column) ?? [])];
     reach.set(column, [Math.min(...ys), Math.max(...ys)]);
@@ -61,7 +61,7 @@ export function paintBurst(ctx, { window, recording, theme, laneOf }, burst) {
   ctx.fillStyle = theme.ink;
   ctx.globalAlpha = 0.14;
   for (const [column, [top, bottom]] of reach) {
-    ctx.fillRect((column + 0.5) * COLUMN - 1, top, 2, bottom - top);
+    ctx.fillRect((column + 0.5) * COLUMN_WIDTH - 1, top, 2, bottom - top);
   }
   ctx.globalAlpha = 1;
 }

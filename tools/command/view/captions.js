@@ -6,7 +6,7 @@ import { range, termChip } from "view/chips";
  * A message has the first name if it says no, and the last if it says yes.
  * @type {Record<string, string[]>}
  */
-const MESSAGES = {
+const MESSAGE_NAMES = {
   pre_vote_request: ["pre-vote request"],
   pre_vote_response: ["refusal of a pre-vote", "pre-vote"],
   vote_request: ["vote request"],
@@ -20,7 +20,7 @@ const MESSAGES = {
 };
 
 /** @type {Record<string, string>} */
-const INPUTS = {
+const INPUT_PHRASES = {
   timer: "its timer fires",
   written: "finishes a write",
   proposal: "gets a command",
@@ -35,7 +35,7 @@ export function nameOf({ kind, granted, entries }) {
   if (kind === "append_request") {
     return entries > 0 ? "entries" : "heartbeat";
   }
-  const names = MESSAGES[kind] ?? ["message"];
+  const names = MESSAGE_NAMES[kind] ?? ["message"];
   return names[granted ? names.length - 1 : 0];
 }
 
@@ -54,7 +54,7 @@ export function contentOf(message) {
 }
 
 /** @param {string | null | undefined} value */
-const valueOf = (value) => value ?? "no value";
+const describeValue = (value) => value ?? "no value";
 
 /**
  * Returns "read v2", "wrote v3"
@@ -62,7 +62,7 @@ const valueOf = (value) => value ?? "no value";
  * @param {Operation} operation
  */
 export function describeOperation({ kind, value, expected, seen, succeeded, answered_us }) {
-  const change = `${valueOf(expected)} \u2192 ${valueOf(value)}`;
+  const change = `${describeValue(expected)} \u2192 ${describeValue(value)}`;
   if (kind === "write" && (value ?? null) === null) {
     return answered_us === undefined ? "tries to delete" : "deleted";
   }
@@ -71,9 +71,9 @@ export function describeOperation({ kind, value, expected, seen, succeeded, answ
   }
   if (kind !== "compare_and_set") {
     const verb = { read: "read", write: "wrote", append: "appended" }[kind];
-    return `${verb} ${valueOf(kind === "read" ? seen : value)}`;
+    return `${verb} ${describeValue(kind === "read" ? seen : value)}`;
   }
-  const saw = seen === undefined ? "" : `, saw ${valueOf(seen)}`;
+  const saw = seen === undefined ? "" : `, saw ${describeValue(seen)}`;
   return succeeded ? `changed ${change}` : `failed ${change}${saw}`;
 }
 
@@ -82,7 +82,7 @@ export function describeOperation({ kind, value, expected, seen, succeeded, answ
  * @param {State} after
  * @returns {Part[]}
  */
-function ofRole(before, after) {
+function describeRoleChange(before, after) {
   const text = {
     leader: "becomes leader of ",
     candidate: "campaigns in ",
@@ -97,7 +97,7 @@ function ofRole(before, after) {
  * @param {Recording} recording
  * @param {number} entry An entry with a configuration.
  */
-function ofChange(recording, entry) {
+function describeConfiguration(recording, entry) {
   const { voters, old_voters: old, learners } = recording.membersOf(entry);
   const former = recording.membersOf(recording.run.entries.parent[entry]);
   const text = old.length > 0 ? `joint: ${old.join(" ")} \u2192 ${voters.join(" ")}`
@@ -114,19 +114,19 @@ function ofChange(recording, entry) {
  * @param {State} after
  * @returns {Part[]}
  */
-function ofLog(recording, step, before, after) {
+function describeLogChange(recording, step, before, after) {
   const { index, term, kind } = recording.run.entries;
   const shared = recording.commonLength(before.log, after.log);
   const [had, has] = [index[before.log], index[after.log]];
   if (has === shared) {
-    return had > shared ? [`deletes ${range(shared + 1, had)}`] : ofInput(step);
+    return had > shared ? [`deletes ${range(shared + 1, had)}`] : describeInput(step);
   }
   const entry = step.entry || after.log;
   const leads = after.role === "leader" || before.role === "leader" && before.term === after.term;
   const adds = leads ? "appends" : "stores";
   const verb = had > shared ? `replaces ${range(shared + 1, had)}, ${adds}` : adds;
   const first = step.entry && !step.violates ? index[entry] : shared + 1;
-  const change = kind[entry] === recording.CONFIGURATION && leads ? ofChange(recording, entry) : "";
+  const change = kind[entry] === recording.CONFIGURATION && leads ? describeConfiguration(recording, entry) : "";
   return [`${verb} ${range(first, index[entry])} of `, termChip(term[entry]), change];
 }
 
@@ -136,7 +136,7 @@ function ofLog(recording, step, before, after) {
  * @param {State} after
  * @returns {Part[]}
  */
-function ofCommit(recording, before, after) {
+function describeCommit(recording, before, after) {
   if (after.commit < before.commit) {
     return [`lowers its commit index to ${after.commit}`];
   }
@@ -150,14 +150,14 @@ function ofCommit(recording, before, after) {
  * @param {Step} step
  * @returns {Part[]}
  */
-function ofInput({ received, input = "" }) {
+function describeInput({ received, input = "" }) {
   return received === undefined
-    ? [INPUTS[input] ?? `gets a request: ${input}`]
+    ? [INPUT_PHRASES[input] ?? `gets a request: ${input}`]
     : [`gets ${contentOf(received)} of `, termChip(received.term)];
 }
 
 /** @param {Step} step */
-function ofSnapshot({ writes_snapshot: writes, restores, received }) {
+function describeSnapshot({ writes_snapshot: writes, restores, received }) {
   const verb = received === undefined ? "takes" : "writes";
   return writes ? `${verb} a snapshot up to ${writes}` : `restores the state after ${restores}`;
 }
@@ -177,19 +177,19 @@ function phrasesOf(recording, step, after) {
     start: () => [step.before ? "restarts in " : "starts in ", termChip(after.term),
       ` with its log up to ${last}`],
     crash: () => ["crashes"],
-    role: () => ofRole(before, after),
+    role: () => describeRoleChange(before, after),
     vote: () => after.vote > 0
       ? [`votes for ${after.vote} in `, termChip(after.term)]
       : ["has no vote in ", termChip(after.term)],
-    log: () => ofLog(recording, step, before, after),
-    commit: () => ofCommit(recording, before, after),
+    log: () => describeLogChange(recording, step, before, after),
+    commit: () => describeCommit(recording, before, after),
     apply: () => applies > 0
       ? [`applies ${range(from, from + applies - 1)}`]
       : [`restores the state after ${step.restores}`],
-    snapshot: () => [ofSnapshot(step)],
+    snapshot: () => [describeSnapshot(step)],
     question: () => [`gets a ${read} of client ${client}`],
     answer: () => [`answers client ${client}'s ${read} as ${after.role}`],
-    violation: () => ofInput(step),
+    violation: () => describeInput(step),
     message: () => (sent ? [`sends ${sent.to}: ${contentOf(sent)}, `, termChip(sent.term)] : []),
     state: () => [`${after.role} in `, termChip(after.term),
       `, log ${last}, committed ${after.commit}`],
@@ -202,7 +202,7 @@ function phrasesOf(recording, step, after) {
  * @param {Recording} recording
  * @param {Step} step
  */
-function ofCuts(recording, { cuts = [], until_us }) {
+function describeCuts(recording, { cuts = [], until_us }) {
   const end = until_us === undefined ? "" : `, until ${(until_us / 1e6).toFixed(3)} s`;
   const cut = new Set(cuts.map((link) => `${link}`));
   const nodes = recording.nodeIds;
@@ -227,12 +227,12 @@ export function captionOf(recording, step) {
     return [`client ${operation.client} ${describeOperation(operation)}`];
   }
   if (!after || recording.run.hidesRoles) {
-    return [ofCuts(recording, step) ?? step.caption ?? step.text];
+    return [describeCuts(recording, step) ?? step.caption ?? step.text];
   }
   if (about.length === 0) {
     /* For a stall, only the elections that failed are shown. */
     const lost = after.role.endsWith("candidate") ? ", and loses" : "";
-    return [...ofRole(step.before ?? after, after), lost];
+    return [...describeRoleChange(step.before ?? after, after), lost];
   }
   const phrases = phrasesOf(recording, step, after);
   const sides = about.filter((side) =>

@@ -189,7 +189,7 @@ function logsOf(scene, finding, marked, step, width) {
  * @param {Scene} scene
  * @param {Step} step
  */
-function ownIndexes({ recording }, step) {
+function indexesOfStep({ recording }, step) {
   const { about, after, applies = 0, applies_from = 0, restores, writes_snapshot } = step;
   return [
     about.includes("apply") && applies > 0 ? applies_from + applies - 1 : 0,
@@ -212,7 +212,7 @@ function bodyOf(scene, finding, step, width, hasLogs) {
     return [barsOf(operations, facts[0].label, width)];
   }
   const named = indexesOf(facts);
-  const marked = named.length > 0 || facts.length > 0 ? named : ownIndexes(scene, step);
+  const marked = named.length > 0 || facts.length > 0 ? named : indexesOfStep(scene, step);
   const logs = hasLogs && marked.length > 0 ? logsOf(scene, finding, marked, step, width) : "";
   return [factList(facts), logs];
 }
@@ -223,7 +223,7 @@ function bodyOf(scene, finding, step, width, hasLogs) {
  * @param {string} headline
  * @param {...(string | Node)} body
  */
-function card(name, where, headline, ...body) {
+function makeCard(name, where, headline, ...body) {
   const title = headline === "" ? "" : make("h2", headline);
   return make(`section.card.${name}`, make("div.where", tag(name), where), title, ...body);
 }
@@ -242,7 +242,7 @@ function causeCard(scene, cause, width) {
     message.kind === "append_request"
       ? `, after entry ${message.log_index}, commit index ${message.commit}` : "",
   );
-  return card("cause", secondsOf(step.time_us), headline, way, statementOf(scene.diagnosis),
+  return makeCard("cause", secondsOf(step.time_us), headline, way, statementOf(scene.diagnosis),
     ...bodyOf(scene, cause, step, width, true));
 }
 
@@ -267,7 +267,7 @@ function failureCard(scene, evidence, { step }, width) {
     const way = violation ? in_the_way ?? details : unmetOf(explanation)[0]?.in_the_way;
     const span = `for ${durationOf(until_us - from_us)}, from ${secondsOf(from_us)}`;
     const hasLogs = cause === null || indexesOf(cause.facts).length === 0;
-    return card(
+    return makeCard(
       name, violation ? `${what}; ${span}` : span, headline,
       way && (cause === null || way.length < 160) ? make("p.way", way) : "",
       factList(failure.facts), trafficOf(scene.recording, failure.facts, from_us, until_us),
@@ -284,7 +284,7 @@ function failureCard(scene, evidence, { step }, width) {
   const logs = ({ nodes }) => `${nodes.map((state) => state?.log)}`;
   const hasLogs = cause === null || indexesOf(shown).length === 0 || logs(cause) !== logs(failure);
   const body = isShown && cause !== null ? [] : bodyOf(scene, failure, step, width, hasLogs);
-  return card(name, what, body.length > 0 || contract ? headline : "",
+  return makeCard(name, what, body.length > 0 || contract ? headline : "",
     contract ? make("p.way", contract) : "", ...body);
 }
 

@@ -7,24 +7,24 @@ import { FONT } from "view/lanes";
 import { lastUpTo } from "view/recording";
 import { stripes } from "view/theme";
 
-const ROWS = 6;
+const BAR_ROWS = 6;
 
 /** A silence is shown if it lasts this many times longer than usual. */
-const UNUSUAL = 8;
+const SILENCE_FACTOR = 8;
 
 export class Requests {
   /** @param {Run} run */
   constructor(run) {
     const { operations, end_us } = run;
     this.operations = operations;
-    /** The row of each operation; ROWS: there was no row left. */
+    /** The row of each operation; BAR_ROWS: there was no row left. */
     this.row = new Uint8Array(operations.count);
     this.longest_us = 0;
-    const free = new Float64Array(ROWS).fill(-1);
+    const free = new Float64Array(BAR_ROWS).fill(-1);
     for (let i = 0; i < operations.count; i++) {
       const end = operations.answered_us[i] || end_us;
       const row = free.findIndex((until) => until < operations.called_us[i]);
-      this.row[i] = row < 0 ? ROWS : row;
+      this.row[i] = row < 0 ? BAR_ROWS : row;
       if (row >= 0) {
         free[row] = end;
       }
@@ -57,7 +57,7 @@ function findSilences({ count, called_us, answered_us }) {
   }
   const usual = lengths.sort((a, b) => a - b)[lengths.length >> 1] ?? 0;
   return silences.filter(
-    ({ from_us, to_us }) => to_us - from_us > Math.max(usual * UNUSUAL, 1000),
+    ({ from_us, to_us }) => to_us - from_us > Math.max(usual * SILENCE_FACTOR, 1000),
   );
 }
 
@@ -73,8 +73,8 @@ export function paintClients(ctx, scene, requests, top, height) {
   const { called_us, answered_us } = requests.operations;
   const first = lastUpTo(called_us, window.from_us - requests.longest_us) + 1;
   const last = lastUpTo(called_us, window.to_us);
-  const row = (height - 4) / ROWS;
-  const drawn = new Float64Array(ROWS + 1).fill(-Infinity);
+  const row = (height - 4) / BAR_ROWS;
+  const drawn = new Float64Array(BAR_ROWS + 1).fill(-Infinity);
   for (const { from_us, to_us } of requests.silences) {
     const from = Math.max(window.x(from_us), 0);
     const to = Math.min(window.x(to_us), window.width);
@@ -89,7 +89,7 @@ export function paintClients(ctx, scene, requests, top, height) {
     const from = Math.max(start, drawn[at]);
     const answered = answered_us[i] > 0;
     const to = answered ? Math.max(window.x(answered_us[i]), start + 1) : window.width;
-    if (at === ROWS || to - from < 0.5 || to < 0) {
+    if (at === BAR_ROWS || to - from < 0.5 || to < 0) {
       continue;
     }
     ctx.fillStyle = answered ? theme.accent : theme.wrong;

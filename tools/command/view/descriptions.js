@@ -11,7 +11,7 @@ const ROUTINE = 1;
  * @param {number} first
  * @param {number} last
  */
-function indexes(first, last) {
+function describeRange(first, last) {
   return first === last ? `${first}` : `${first} to ${last}`;
 }
 
@@ -57,7 +57,7 @@ function changesOfRole(recording, record, previous) {
   if (role[record] !== role[previous] || term[record] !== term[previous]) {
     if (name === "leader") {
       const lacks = recording.missingRange(record);
-      const missing = lacks === null ? "" : ` without committed ${indexes(...lacks)}`;
+      const missing = lacks === null ? "" : ` without committed ${describeRange(...lacks)}`;
       const votes = describeVotes(recording, record);
       changes.push({ text: `leads term ${term[record]}${votes}${missing}`, weight: MAJOR });
     } else if (name === "candidate") {
@@ -95,17 +95,17 @@ function changesOfLog(recording, record, previous) {
       const isChange = members !== recording.membersOf(log[previous]) && log[previous] > 0;
       const change = isChange ? `: ${describeMembers(members)}` : "";
       const weight = isChange && role[record] === recording.LEADER ? MAJOR : USEFUL;
-      changes.push({ text: `${verb} ${indexes(lastBefore + 1, last)}${change}`, weight });
+      changes.push({ text: `${verb} ${describeRange(lastBefore + 1, last)}${change}`, weight });
     } else {
       const first = recording.commonLength(log[record], log[previous]) + 1;
-      changes.push({ text: `replaces ${indexes(first, lastBefore)}`, weight: MAJOR });
+      changes.push({ text: `replaces ${describeRange(first, lastBefore)}`, weight: MAJOR });
     }
   }
   if (snapshot[record] > snapshot[previous]) {
     changes.push({ text: `has a snapshot up to ${snapshot[record]}`, weight: USEFUL });
   }
   if (commit[record] > commit[previous]) {
-    const range = indexes(commit[previous] + 1, commit[record]);
+    const range = describeRange(commit[previous] + 1, commit[record]);
     const entry = recording.entryAt(log[record], commit[record]);
     const isOld = recording.run.entries.term[entry] < recording.run.records.term[record];
     if (role[record] !== recording.LEADER) {
@@ -162,7 +162,7 @@ function describeMessage(recording, message) {
   const after = messages.log_index[message];
   if (kind === "append_request") {
     const count = messages.entries[message];
-    parts.push(count === 0 ? "without entries" : `with ${indexes(after + 1, after + count)}`);
+    parts.push(count === 0 ? "without entries" : `with ${describeRange(after + 1, after + count)}`);
     parts.push(`committed ${messages.commit[message]}`);
   } else if (kind.endsWith("vote_request")) {
     parts.push(`the log ends with ${after} of term ${messages.log_term[message]}`);
@@ -176,7 +176,7 @@ function describeMessage(recording, message) {
 }
 
 /** @type {Record<string, string>} */
-const OUTCOMES = {
+const OUTCOME_TEXTS = {
   lost: "lost",
   cut: "lost: the link is cut",
   found_down: "lost: the receiver is down",
@@ -198,7 +198,7 @@ export function describeDelivery(recording, message) {
   const waits = outcome === "never_left" && !recording.nodes[messages.from[message]].changes.some(
     (record) => record > made && records.kind[record] === recording.CRASH,
   );
-  const text = waits ? "waited for the disk when the run ended" : OUTCOMES[outcome];
+  const text = waits ? "waited for the disk when the run ended" : OUTCOME_TEXTS[outcome];
   return describeMessage(recording, message) + (text ? ` (${text})` : "");
 }
 

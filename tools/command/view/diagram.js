@@ -15,9 +15,9 @@ import { readTheme } from "view/theme";
 
 /** Pixels: the width of the names at the left, then the heights of the parts. */
 export const GUTTER = 62;
-const AXIS = 46;
-const CLIENTS = 54;
-const OVERVIEW = 46;
+const AXIS_HEIGHT = 46;
+const CLIENTS_HEIGHT = 54;
+const OVERVIEW_HEIGHT = 46;
 const SPACE = 10;
 
 export class Diagram {
@@ -67,14 +67,14 @@ export class Diagram {
     const scale = globalThis.devicePixelRatio || 1;
     const { window } = this.scene;
     const hasClients = this.requests.operations.count > 0;
-    const below = OVERVIEW + SPACE * 2 + (hasClients ? CLIENTS + SPACE : 0);
-    this.scene.layOut(AXIS, clientHeight - AXIS - below);
+    const below = OVERVIEW_HEIGHT + SPACE * 2 + (hasClients ? CLIENTS_HEIGHT + SPACE : 0);
+    this.scene.layOut(AXIS_HEIGHT, clientHeight - AXIS_HEIGHT - below);
     const last = this.scene.lanes[this.scene.lanes.length - 1];
-    this.lanesEnd = last === undefined ? AXIS : last.top + last.height;
+    this.lanesEnd = last === undefined ? AXIS_HEIGHT : last.top + last.height;
     this.clientsTop = this.lanesEnd + SPACE;
-    this.overviewTop = this.clientsTop + (hasClients ? CLIENTS + SPACE : 0);
-    const height = Math.max(this.overviewTop + OVERVIEW + SPACE, clientHeight);
-    const spare = Math.max(height - this.overviewTop - OVERVIEW - SPACE, 0);
+    this.overviewTop = this.clientsTop + (hasClients ? CLIENTS_HEIGHT + SPACE : 0);
+    const height = Math.max(this.overviewTop + OVERVIEW_HEIGHT + SPACE, clientHeight);
+    const spare = Math.max(height - this.overviewTop - OVERVIEW_HEIGHT - SPACE, 0);
     this.overviewTop += spare;
     this.clientsTop += spare;
     window.width = Math.max(clientWidth - GUTTER, 50);
@@ -158,12 +158,12 @@ export class Diagram {
     this.#paintEvents(ctx);
     bursts.forEach((burst) => nameBurst(ctx, scene, burst));
     if (this.requests.operations.count > 0) {
-      paintClients(ctx, scene, this.requests, this.clientsTop, CLIENTS);
+      paintClients(ctx, scene, this.requests, this.clientsTop, CLIENTS_HEIGHT);
     }
     ctx.restore();
     ctx.save();
     ctx.translate(GUTTER, this.overviewTop);
-    paintOverview(ctx, scene, this.requests, OVERVIEW);
+    paintOverview(ctx, scene, this.requests, OVERVIEW_HEIGHT);
     ctx.restore();
   }
 
@@ -221,9 +221,9 @@ export class Diagram {
       const x = scene.window.x(violation.time_us);
       ctx.fillStyle = scene.theme.wrong;
       ctx.globalAlpha = 0.12;
-      ctx.fillRect(x - 6, AXIS - 8, 12, this.lanesEnd - AXIS + 8);
+      ctx.fillRect(x - 6, AXIS_HEIGHT - 8, 12, this.lanesEnd - AXIS_HEIGHT + 8);
       ctx.globalAlpha = 1;
-      ctx.fillRect(x - 1, AXIS - 8, 2, this.lanesEnd - AXIS + 8);
+      ctx.fillRect(x - 1, AXIS_HEIGHT - 8, 2, this.lanesEnd - AXIS_HEIGHT + 8);
     }
   }
 
@@ -235,7 +235,7 @@ export class Diagram {
     const lane = scene.laneOf[records.node[scene.record]];
     paintChosen(ctx, scene, messagesOf(scene, scene.record), 3);
     ctx.fillStyle = scene.theme.ink;
-    ctx.fillRect(x - 0.5, AXIS - 8, 1.5, this.lanesEnd - AXIS + 8);
+    ctx.fillRect(x - 0.5, AXIS_HEIGHT - 8, 1.5, this.lanesEnd - AXIS_HEIGHT + 8);
     if (lane !== undefined) {
       ctx.strokeStyle = scene.theme.ink;
       ctx.lineWidth = 2;
@@ -250,7 +250,7 @@ export class Diagram {
     const { marks, laneOf, window, labels } = this.scene;
     const sorted = [...marks].reverse().sort((a, b) => Number(b.violates) - Number(a.violates));
     this.badges = sorted.flatMap((mark) => {
-      const middle = mark.node === 0 ? AXIS - 16 : laneOf[mark.node]?.bar;
+      const middle = mark.node === 0 ? AXIS_HEIGHT - 16 : laneOf[mark.node]?.bar;
       const x = window.x(mark.time_us);
       const box = middle === undefined ? undefined : labels.take(...[0, -1, 1].map((aside) => ({
         x: x - BAR / 2 + aside * (BAR + 3), y: middle - BAR / 2, width: BAR, height: BAR,

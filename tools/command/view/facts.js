@@ -6,7 +6,7 @@ import { nodeChip, termChip, tint } from "view/chips";
 import { make } from "view/dom";
 
 /** @type {Record<string, string>} */
-const WAYS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
+const READ_PATH_TEXTS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
 
 /**
  * Returns a row of nodes, each in the same column in every row, for comparing.
@@ -175,7 +175,7 @@ export function barsOf(operations, verdict, width) {
     bar.style.marginLeft = `${100 * from}%`;
     bar.style.width = `${100 * (to - from)}%`;
     bar.title = `${called_us / 1e6} s to ${answered_us === undefined ? "the end" : `${answered_us / 1e6} s`}`;
-    const where = node ? ` at node ${node}${kind === "read" ? WAYS[way] ?? "" : ""}` : ", never answered";
+    const where = node ? ` at node ${node}${kind === "read" ? READ_PATH_TEXTS[way] ?? "" : ""}` : ", never answered";
     const isWrong = operation === operations[0];
     const caption = make(
       "div.who", isWrong ? make("b.wrong", `\u2715 ${verdict}: `) : "",

@@ -16,7 +16,7 @@ import { make } from "view/dom";
  */
 
 /** The room of a row's name, and of what follows its entries, in pixels. */
-const [NAME, END] = [128, 60];
+const [NAME_WIDTH, END_WIDTH] = [128, 60];
 
 /**
  * Returns "old voter", "learner"; "" for a voter among voters.
@@ -88,7 +88,7 @@ function legendOf(used) {
  * @param {LogRow} row
  * @param {Members} members
  */
-function nameOf({ state, name, blamed }, members) {
+function rowHeading({ state, name, blamed }, members) {
   if (name !== undefined) {
     return make("div.name.extra", name);
   }
@@ -118,7 +118,7 @@ export function logGrid(recording, rows, members, marked, width) {
   const committed = Math.max(0, ...rows.map(({ state }) => state.commit)) || last;
   const wanted = [...new Set(named.length > 0
     ? [...named, ...own] : [last, Math.min(committed, last)])];
-  const room = width - NAME - END - 6 * `${last}`.length - 14 * (wanted.length - 1);
+  const room = width - NAME_WIDTH - END_WIDTH - 6 * `${last}`.length - 14 * (wanted.length - 1);
   const columns = columnsOf(wanted, last, Math.min(Math.max(Math.floor(room / cell), 3), 13));
   /** 0 stands for indexes that are left out. */
   const slots = columns.flatMap((at, i) => (i > 0 && at > columns[i - 1] + 1 ? [0, at] : [at]));
@@ -141,11 +141,11 @@ export function logGrid(recording, rows, members, marked, width) {
       return cellOf(at, entry > 0 ? boxOf(recording, row, entry, used) : "");
     });
     const text = end === 0 ? "empty" : isSeen && end >= (marked[0] ?? 0) ? "" : `ends at ${end}`;
-    grid.append(nameOf(row, members), ...cells, make("div.end", text));
+    grid.append(rowHeading(row, members), ...cells, make("div.end", text));
     grid.append(row.note === undefined ? "" : make("div.below", row.note));
   }
   const sizes = slots.map((at) => `${at === 0 ? 14 : cell}px`);
-  grid.style.gridTemplateColumns = `${NAME}px ${sizes.join(" ")} 1fr`;
+  grid.style.gridTemplateColumns = `${NAME_WIDTH}px ${sizes.join(" ")} 1fr`;
   grid.style.setProperty("--entry", `${Math.min(cell, 31) - 5}px`);
   return make("div.logs", grid, used.size > 0 ? legendOf(used) : "");
 }

@@ -33,17 +33,17 @@ export const COMMANDS = [
   { name: "help", keys: ["?"], help: "this list" },
 ];
 
-const SIGNS = { ArrowLeft: "\u2190", ArrowRight: "\u2192", ArrowUp: "\u2191", ArrowDown: "\u2193" };
+const ARROW_SYMBOLS = { ArrowLeft: "\u2190", ArrowRight: "\u2192", ArrowUp: "\u2191", ArrowDown: "\u2193" };
 
 /** @param {string} key */
-function nameOf(key) {
-  return Object.entries(SIGNS).reduce((text, [name, sign]) => text.replace(name, sign), key);
+function keyLabel(key) {
+  return Object.entries(ARROW_SYMBOLS).reduce((text, [name, sign]) => text.replace(name, sign), key);
 }
 
 /** Fills the panel with the keys. */
 export function buildHelp() {
   const lines = COMMANDS.flatMap(({ keys, help }) => [
-    make("dt", keys.map(nameOf).join(" or ")),
+    make("dt", keys.map(keyLabel).join(" or ")),
     make("dd", help),
   ]);
   const legend = [

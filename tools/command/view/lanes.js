@@ -11,10 +11,10 @@ export const FONT = "11px system-ui, sans-serif";
  * How much of a bar a role fills.
  * @type {Record<string, number>}
  */
-const THICK = { follower: 0.42, "pre-candidate": 0.75, candidate: 1, leader: 1 };
+const ROLE_THICKNESS = { follower: 0.42, "pre-candidate": 0.75, candidate: 1, leader: 1 };
 
 /** With more steps of a node in sight, only those of this weight are labelled. */
-const MANY = [
+const LABEL_LIMITS = [
   { weight: MAJOR, steps: 20000 },
   { weight: USEFUL, steps: 150 },
 ];
@@ -66,7 +66,7 @@ export function paintRoles(ctx, scene, lane) {
       continue; /* one pixel shows one of them */
     }
     drawn = Math.round(from);
-    const height = (lane.wide ? BAR : Math.min(BAR, lane.height * 0.6)) * THICK[span.role];
+    const height = (lane.wide ? BAR : Math.min(BAR, lane.height * 0.6)) * ROLE_THICKNESS[span.role];
     const [fill, ink] = colourOf(span.term);
     const top = lane.bar - height / 2;
     const width = Math.max(to - from, 1);
@@ -117,7 +117,7 @@ export function paintWrites(ctx, scene, lane) {
  * @param {Scene} scene
  * @param {number} node
  */
-function inSight(scene, node) {
+function visibleRange(scene, node) {
   const { recording, window } = scene;
   const list = recording.nodes[node].records;
   const { time_us } = recording.run.records;
@@ -141,7 +141,7 @@ export function paintChanges(ctx, scene, lane) {
   }
   const { time_us } = recording.run.records;
   const { records } = recording.nodes[lane.node];
-  const [first, last] = inSight(scene, lane.node);
+  const [first, last] = visibleRange(scene, lane.node);
   const ys = (lane.height < HIGH_LANE ? [0] : [0, 14]).map((up) => lane.bar - BAR / 2 - 6 - up);
   ctx.font = FONT;
   /** @param {number} record @param {string} text @param {string} colour */
@@ -158,7 +158,7 @@ export function paintChanges(ctx, scene, lane) {
     const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.violates);
     label(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
   }
-  for (const { weight, steps } of MANY) {
+  for (const { weight, steps } of LABEL_LIMITS) {
     for (let i = last; i >= first && last - first <= steps; i--) {
       if (!scene.explained.has(records[i])) {
         const texts = changesOf(recording, records[i])

@@ -8,23 +8,23 @@ import { lastUpTo } from "view/recording";
 import { BAR } from "view/scene";
 import { colourOf } from "view/theme";
 
-const BOX = 16;
-const SHOWN = 6;
+const BOX_SIZE = 16;
+const MAX_ENTRIES = 6;
 const GAP = 5;
 
 /** The gap between logs that the explanation does not mention. */
 const WIDE_GAP = 16;
 
 /** Right of the step, so that a line through it does not cross the boxes. */
-const SHIFT = 3;
+const X_OFFSET = 3;
 
 /**
  * @param {Scene} scene
  * @param {number} record
  */
-function entriesAt(scene, record) {
+function lastEntriesAt(scene, record) {
   const { recording } = scene;
-  return recording.tail(recording.run.records.log[record], SHOWN);
+  return recording.tail(recording.run.records.log[record], MAX_ENTRIES);
 }
 
 /**
@@ -38,32 +38,32 @@ function paintLog(ctx, scene, record, x, y) {
   const { recording, theme } = scene;
   const { log, disk, commit, role } = recording.run.records;
   const { index, term } = recording.run.entries;
-  const entries = entriesAt(scene, record);
+  const entries = lastEntriesAt(scene, record);
   const lacks = role[record] === recording.LEADER ? recording.missingRange(record) : null;
   ctx.textAlign = "center";
   entries.forEach((entry, i) => {
-    const left = x + i * BOX;
+    const left = x + i * BOX_SIZE;
     const [fill, ink] = colourOf(term[entry]);
     const isCommitted = index[entry] <= commit[record];
     const isDurable = recording.contains(disk[record], entry);
     ctx.fillStyle = theme.paper;
-    ctx.fillRect(left, y, BOX, BOX);
+    ctx.fillRect(left, y, BOX_SIZE, BOX_SIZE);
     ctx.globalAlpha = isCommitted ? 1 : 0.22;
     ctx.fillStyle = fill;
-    ctx.fillRect(left + 1, y + 1, BOX - 2, BOX - 2);
+    ctx.fillRect(left + 1, y + 1, BOX_SIZE - 2, BOX_SIZE - 2);
     ctx.globalAlpha = 1;
     ctx.setLineDash(isDurable ? [] : [3, 2]);
     ctx.strokeStyle = fill;
     ctx.lineWidth = 1.5;
-    ctx.strokeRect(left + 1.25, y + 1.25, BOX - 2.5, BOX - 2.5);
+    ctx.strokeRect(left + 1.25, y + 1.25, BOX_SIZE - 2.5, BOX_SIZE - 2.5);
     ctx.setLineDash([]);
     ctx.font = "600 10px system-ui, sans-serif";
     ctx.fillStyle = isCommitted ? ink : theme.ink;
-    ctx.fillText(`${term[entry]}`, left + BOX / 2, y + BOX - 4.5, BOX - 3);
+    ctx.fillText(`${term[entry]}`, left + BOX_SIZE / 2, y + BOX_SIZE - 4.5, BOX_SIZE - 3);
     ctx.font = "8px system-ui, sans-serif";
     ctx.fillStyle = theme.muted;
     if (index[entry] < 100 || i === 0 || i === entries.length - 1) {
-      ctx.fillText(`${index[entry]}`, left + BOX / 2, y - 2, BOX - 1);
+      ctx.fillText(`${index[entry]}`, left + BOX_SIZE / 2, y - 2, BOX_SIZE - 1);
     }
   });
   if (lacks !== null) {
@@ -71,7 +71,7 @@ function paintLog(ctx, scene, record, x, y) {
     const column = Math.max(entries.length - (last - lacks[0] + 1), 0);
     ctx.strokeStyle = theme.wrong;
     ctx.lineWidth = 2.5;
-    ctx.strokeRect(x + column * BOX, y - 0.5, BOX, BOX + 1);
+    ctx.strokeRect(x + column * BOX_SIZE, y - 0.5, BOX_SIZE, BOX_SIZE + 1);
   }
   ctx.textAlign = "left";
 }
@@ -88,8 +88,8 @@ export function paintLogs(ctx, scene, lane) {
   const y = lane.bar + BAR / 2 + 15;
   /** @param {number} x @param {number} record @param {number} gap */
   const paintIfFree = (x, record, gap) => {
-    const width = Math.max(entriesAt(scene, record).length, 1) * BOX;
-    if (scene.labels.take({ x: x - gap, y: y - 11, width: width + 2 * gap, height: BOX + 11 })) {
+    const width = Math.max(lastEntriesAt(scene, record).length, 1) * BOX_SIZE;
+    if (scene.labels.take({ x: x - gap, y: y - 11, width: width + 2 * gap, height: BOX_SIZE + 11 })) {
       paintLog(ctx, scene, record, x, y);
     }
   };
@@ -97,18 +97,18 @@ export function paintLogs(ctx, scene, lane) {
     return;
   }
   if (failed >= 0 && recording.stateAt(lane.node, failed) >= 0) {
-    paintIfFree(window.x(time_us[failed]) + SHIFT, recording.stateAt(lane.node, failed), 1);
+    paintIfFree(window.x(time_us[failed]) + X_OFFSET, recording.stateAt(lane.node, failed), 1);
   }
   for (const mark of [...marks].reverse()) {
     if (mark.node === lane.node && recording.up[mark.record] === 1) {
-      paintIfFree(window.x(time_us[mark.record]) + SHIFT, mark.record, 1);
+      paintIfFree(window.x(time_us[mark.record]) + X_OFFSET, mark.record, 1);
     }
   }
-  const step = SHOWN * BOX + WIDE_GAP;
+  const step = MAX_ENTRIES * BOX_SIZE + WIDE_GAP;
   for (let right = window.width; right > 0; right -= step) {
     const last = lastUpTo(changes, recording.recordAt(window.time(right - step)));
     if (last >= 0 && recording.up[changes[last]] === 1) {
-      paintIfFree(Math.max(window.x(time_us[changes[last]]), 0) + SHIFT, changes[last], GAP);
+      paintIfFree(Math.max(window.x(time_us[changes[last]]), 0) + X_OFFSET, changes[last], GAP);
     }
   }
 }

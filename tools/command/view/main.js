@@ -14,10 +14,10 @@ import { Scene } from "view/scene";
 import { axisOf, marksOf, omissionOf, recordOf, headlineOf, showHeadline, frameNarrative } from "view/summary";
 import { chooseColours } from "view/theme";
 
-const ROUTINE = ["append_response", "pre_vote_response", "read_response", "install_response"];
+const ROUTINE_MESSAGES = ["append_response", "pre_vote_response", "read_response", "install_response"];
 
 /** What can be done without the timeline. */
-const ANYWHERE = ["view", "cause", "side", "help"];
+const CAUSE_VIEW_COMMANDS = ["view", "cause", "side", "help"];
 
 export class Page {
   /** @param {RunData} data */
@@ -235,7 +235,7 @@ export class Page {
 
   /** @param {string} name */
   act(name) {
-    if (this.showsCause && !ANYWHERE.includes(name)) {
+    if (this.showsCause && !CAUSE_VIEW_COMMANDS.includes(name)) {
       this.showView("timeline");
     }
     const { window, scene } = this;
@@ -266,7 +266,7 @@ export class Page {
         this.choose(this.firstRecord());
       },
       fold: () => this.fold(),
-      routine: () => this.toggleKinds(ROUTINE),
+      routine: () => this.toggleKinds(ROUTINE_MESSAGES),
       find: () => get("find").focus(),
       help: () => /** @type {HTMLDialogElement} */ (get("help")).showModal(),
     };
@@ -316,9 +316,9 @@ export class Page {
 }
 
 /* The playground has no run in its page. */
-const packed = document.getElementById("run");
-if (packed !== null) {
-  readRunData(packed.textContent ?? "").then(
+const runElement = document.getElementById("run");
+if (runElement !== null) {
+  readRunData(runElement.textContent ?? "").then(
     (data) => new Page(data).start(),
     (error) => {
       get("sentence").textContent =

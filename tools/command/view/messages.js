@@ -9,10 +9,10 @@ import { lastUpTo } from "view/recording";
 import { colourOf } from "view/theme";
 
 /** Blocks of messages, so that those out of sight cost nothing. */
-const BLOCK = 256;
+const BLOCK_SIZE = 256;
 
 /** With more than this many in sight, routine ones make way, and others merge. */
-const MANY = 2500;
+const MAX_LINES = 2500;
 
 /**
  * @typedef {Object} Style
@@ -35,7 +35,7 @@ export class MessageIndex {
   constructor(recording) {
     const { messages, names, end_us } = recording.run;
     this.messages = messages;
-    const blocks = Math.ceil(messages.count / BLOCK);
+    const blocks = Math.ceil(messages.count / BLOCK_SIZE);
     this.from = new Float64Array(blocks).fill(Infinity);
     this.to = new Float64Array(blocks).fill(-Infinity);
     this.style = new Uint8Array(messages.count);
@@ -43,7 +43,7 @@ export class MessageIndex {
     /** The latest arrival so far, by link, of a message that left later. */
     const seen = new Float64Array((recording.run.nodes + 1) ** 2).fill(Infinity);
     for (let i = messages.count - 1; i >= 0; i--) {
-      const block = Math.floor(i / BLOCK);
+      const block = Math.floor(i / BLOCK_SIZE);
       const end = messages.end_us[i] || end_us;
       this.from[block] = Math.min(this.from[block], messages.left_us[i]);
       this.to[block] = Math.max(this.to[block], end);
@@ -76,8 +76,8 @@ export class MessageIndex {
       if (this.from[block] > to_us || this.to[block] < from_us) {
         continue;
       }
-      const end = Math.min((block + 1) * BLOCK, count);
-      for (let i = block * BLOCK; i < end; i++) {
+      const end = Math.min((block + 1) * BLOCK_SIZE, count);
+      for (let i = block * BLOCK_SIZE; i < end; i++) {
         if (left_us[i] <= to_us && (end_us[i] === 0 || end_us[i] >= from_us)) {
           visit(i);
         }
@@ -165,9 +165,9 @@ export function paintMessages(ctx, scene, index) {
   const routine = seen.filter((message) => STYLES[index.style[message]].routine).length;
   /** @type {Set<number>} */
   const drawn = new Set();
-  const leavesOut = seen.length > MANY && routine < seen.length;
+  const leavesOut = seen.length > MAX_LINES && routine < seen.length;
   const links = Math.max(nodes * (nodes - 1), 1);
-  const gap = seen.length > MANY ? Math.max((window.width * links) / MANY, 3) : 0.5;
+  const gap = seen.length > MAX_LINES ? Math.max((window.width * links) / MAX_LINES, 3) : 0.5;
   const weight = Math.min(Math.max(300 / seen.length, 0.1), 1);
   const last = new Float64Array((nodes + 1) * (nodes + 1) * STYLES.length).fill(-Infinity);
   const paths = STYLES.map(() => ({ plain: new Path2D(), dashed: new Path2D() }));
@@ -188,7 +188,7 @@ export function paintMessages(ctx, scene, index) {
     drawn.add(message);
     const path = line.lost
       ? lostOnes
-      : index.late[message] && seen.length <= MANY
+      : index.late[message] && seen.length <= MAX_LINES
         ? paths[style].dashed
         : paths[style].plain;
     addLine(path, line, seen.length < 400 ? 6 : 0);
@@ -207,7 +207,7 @@ export function paintMessages(ctx, scene, index) {
   ctx.strokeStyle = theme.wrong;
   ctx.stroke(lostOnes);
   ctx.globalAlpha = weight;
-  paintRepeats(ctx, scene, drawn);
+  paintDuplicates(ctx, scene, drawn);
   ctx.globalAlpha = 1;
   return bursts;
 }
@@ -217,7 +217,7 @@ export function paintMessages(ctx, scene, index) {
  * @param {Scene} scene
  * @param {Set<number>} drawn Only these messages get their twins, besides earlier ones.
  */
-function paintRepeats(ctx, scene, drawn) {
+function paintDuplicates(ctx, scene, drawn) {
   const { window, recording, theme } = scene;
   const { repeats, messages, records } = recording.run;
   ctx.strokeStyle = theme.ink;

@@ -10,7 +10,7 @@ import { colourOf } from "view/theme";
  * @param {(time_us: number) => number} xOf
  * @param {number} height
  */
-function paintDecided(ctx, { theme, explanation }, xOf, height) {
+function paintFailureRate(ctx, { theme, explanation }, xOf, height) {
   const { decided } = explanation;
   if (decided === undefined) {
     return;
@@ -59,7 +59,7 @@ export function paintOverview(ctx, scene, requests, height) {
   for (const { from_us, to_us } of requests.silences) {
     ctx.fillRect(xOf(from_us), height - 3, Math.max(xOf(to_us) - xOf(from_us), 1), 3);
   }
-  paintDecided(ctx, scene, xOf, height);
+  paintFailureRate(ctx, scene, xOf, height);
   if (explanation.violation) {
     ctx.fillStyle = theme.wrong;
     ctx.fillRect(xOf(explanation.violation.time_us) - 1, 0, 3, height);

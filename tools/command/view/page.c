@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 
 /* Where the data goes in the empty page. */
-static const char mark[] = "@RUN@";
+static const char placeholder[] = "@RUN@";
 
 static size_t base64_size(size_t size)
 {
@@ -52,10 +52,10 @@ size_t page_size(const char *json, size_t size)
 
 char *page_make(const char *json, size_t size, size_t *made_size)
 {
-    const char *found = strstr(page_text, mark);
+    const char *found = strstr(page_text, placeholder);
     assert(found != NULL);
     size_t before = (size_t)(found - page_text);
-    const char *rest = found + strlen(mark);
+    const char *rest = found + strlen(placeholder);
 
     uLongf packed_size;
     unsigned char *packed = pack(json, size, &packed_size);

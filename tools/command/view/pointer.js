@@ -8,7 +8,7 @@ import { lastUpTo } from "view/recording";
 /** @typedef {import("view/diagram").Diagram} Diagram */
 
 /** How near the pointer has to be, in pixels. */
-const NEAR = 14;
+const HIT_DISTANCE = 14;
 
 /**
  * Returns the record next to a point in a lane; without a lane, next to that time.
@@ -81,10 +81,10 @@ function messageNear({ scene, index }, x, y) {
 function hintAt(diagram, x, y, node) {
   const { recording, laneOf, window } = diagram.scene;
   const lane = laneOf[node];
-  if (lane !== undefined && Math.abs(y - lane.bar) < NEAR) {
+  if (lane !== undefined && Math.abs(y - lane.bar) < HIT_DISTANCE) {
     const record = recordNear(diagram, x, node);
     const { records } = recording.run;
-    if (record >= 0 && Math.abs(window.x(records.time_us[record]) - x) < NEAR) {
+    if (record >= 0 && Math.abs(window.x(records.time_us[record]) - x) < HIT_DISTANCE) {
       const changes = changesOf(recording, record).map(({ text }) => text);
       return [`Step ${records.step[record]}: ${describeInput(recording, record)}`, ...changes].join("; ");
     }
@@ -157,7 +157,7 @@ export function follow(diagram, choose, signal) {
       const record = recordNear(diagram, x, lane);
       const message = messageNear(diagram, x, event.offsetY);
       const arrived = scene.recording.run.messages.arrived[message] ?? 0;
-      const isOnBar = lane > 0 && Math.abs(event.offsetY - (scene.laneOf[lane]?.bar ?? 0)) < NEAR;
+      const isOnBar = lane > 0 && Math.abs(event.offsetY - (scene.laneOf[lane]?.bar ?? 0)) < HIT_DISTANCE;
       choose(!isOnBar && arrived > 0 ? scene.recording.stepRecords[arrived] : record);
     }
     drag = null;

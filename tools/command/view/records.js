@@ -152,7 +152,7 @@
  */
 
 /** The columns that may need more than 32 bits. */
-const LARGE = new Set([
+const WIDE_COLUMNS = new Set([
   "step", "time_us", "term", "commit", "applied", "snapshot", "disk_term", "made",
   "left_us", "arrived", "end_us", "match", "entries", "log_term", "log_index",
   "index", "called_us", "answered_us", "deadline_us",
@@ -168,7 +168,7 @@ export function decodeDeltas(columns) {
   /** @type {Record<string, any>} */
   const table = { count: 0 };
   for (const [name, differences] of Object.entries(columns)) {
-    const Values = LARGE.has(name) ? Float64Array : Int32Array;
+    const Values = WIDE_COLUMNS.has(name) ? Float64Array : Int32Array;
     const values = new Values(differences.length);
     let value = 0;
     for (let i = 0; i < differences.length; i++) {

@@ -19,7 +19,7 @@ import { colourOf } from "view/theme";
  */
 
 /** From a node's line to a caption beside it, in pixels. */
-const BESIDE = 15;
+const CAPTION_OFFSET = 15;
 
 /** The padding of a caption, on both sides together. */
 const PADDING = 19;
@@ -27,7 +27,7 @@ const PADDING = 19;
 const [NARROWEST_LANE, WIDEST_LANE] = [32, 130];
 
 /** With more nodes than this, only those that take part have a line. */
-const ALL_NODES = 7;
+const MAX_NODES_TO_SHOW_ALL = 7;
 
 /** @param {Step} step */
 const nodeOf = (step) => step.operation?.node ?? step.node;
@@ -71,7 +71,7 @@ class Sequence {
     const wanted = new Set([
       ...steps.map(nodeOf),
       ...steps.flatMap(messagesOf).flatMap(({ from, to }) => [from, to]),
-      ...(nodeIds.length <= ALL_NODES ? nodeIds : []),
+      ...(nodeIds.length <= MAX_NODES_TO_SHOW_ALL ? nodeIds : []),
     ]);
     wanted.delete(0);
     const room = Math.floor((this.width - this.gutter) / NARROWEST_LANE) - 1;
@@ -145,14 +145,14 @@ class Sequence {
    */
   #putBeside(caption, step, width) {
     const x = this.x(nodeOf(step));
-    const [left, right] = [x - BESIDE - this.gutter, this.width - x - BESIDE];
+    const [left, right] = [x - CAPTION_OFFSET - this.gutter, this.width - x - CAPTION_OFFSET];
     const others = messagesOf(step).map(({ from, to }) => (from === step.node ? to : from));
     const prefersLeft = others.length > 0 ? others[0] > nodeOf(step) : left > right;
     /* On that side it may take two lines. */
     const fits = (prefersLeft ? left : right) >= Math.min(width, Math.max(width * 0.62, 90));
     const isLeft = fits ? prefersLeft : left > right;
     caption.style.maxWidth = `${(isLeft ? left : right) - PADDING}px`;
-    caption.style.margin = isLeft ? `0 ${this.width - x + BESIDE}px 0 auto` : `0 0 0 ${x + BESIDE}px`;
+    caption.style.margin = isLeft ? `0 ${this.width - x + CAPTION_OFFSET}px 0 auto` : `0 0 0 ${x + CAPTION_OFFSET}px`;
     caption.style.textAlign = isLeft ? "right" : "left";
   }
 

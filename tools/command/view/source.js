@@ -25,7 +25,7 @@ import { make } from "view/dom";
  */
 
 /** @param {Frame} frame */
-function nameOf(frame) {
+function describeFrame(frame) {
   return `${frame.file}:${frame.line}${frame.function ? `, in ${frame.function}` : ""}`;
 }
 
@@ -63,9 +63,9 @@ function locationOf(intro, location, look) {
     return make("div.location", make("p", `${intro}.`));
   }
   return make(
-    "div.location", make("p", `${intro}:`), make("b", nameOf(location)), sourceOf(location, look),
+    "div.location", make("p", `${intro}:`), make("b", describeFrame(location)), sourceOf(location, look),
     ...(look === "usual" ? [] : callers).flatMap(
-      (caller) => [make("small", `called from ${nameOf(caller)}`), sourceOf(caller, "usual")]),
+      (caller) => [make("small", `called from ${describeFrame(caller)}`), sourceOf(caller, "usual")]),
   );
 }
 

@@ -5,10 +5,10 @@ import { get } from "view/dom";
 
 /** @typedef {import("view/records").Explanation} Explanation */
 
-const CONTRACT = "A node broke its contract with the simulator";
+const CONTRACT_HEADLINE = "A node broke its contract with the simulator";
 
 /** The room that an explained step gets at first, in pixels. */
-const ROOM_OF_STEP = 66;
+const PIXELS_PER_STEP = 66;
 
 /**
  * Returns the record that a line of the explanation is about.
@@ -70,7 +70,7 @@ export function headlineOf(explanation, evidence) {
     return { good: false, text: violation.headline };
   }
   if (contract) {
-    return { good: false, text: evidence?.cause?.headline ?? explanation.headline ?? CONTRACT };
+    return { good: false, text: evidence?.cause?.headline ?? explanation.headline ?? CONTRACT_HEADLINE };
   }
   if (first !== undefined) {
     const cause = evidence?.failure.until_us === undefined ? evidence?.cause : null;
@@ -133,7 +133,7 @@ export function frameNarrative(window, marks) {
     window.show(first - room, last + room * 2);
     return;
   }
-  const units = window.width / ROOM_OF_STEP;
+  const units = window.width / PIXELS_PER_STEP;
   const end = last + 2;
   window.show(Math.max(end - units, first - 0.7), end);
 }

@@ -1,11 +1,11 @@
 /**
- * Colours and patterns. Those of terms can be told apart without telling red from
+ * Colours and patternCache. Those of terms can be told apart without telling red from
  * green (Okabe and Ito), and terms that are seen side by side do not share one; each is
  * written beside its term as well.
  */
 
 /** Fill, and the colour of text on it. */
-const TERMS = [
+const PALETTE = [
   ["#0072b2", "#ffffff"],
   ["#e69f00", "#000000"],
   ["#009e73", "#000000"],
@@ -15,14 +15,14 @@ const TERMS = [
 ];
 
 /**
- * The positions in TERMS that were chosen for the terms of the run on the page.
+ * The positions in PALETTE that were chosen for the terms of the run on the page.
  *
  * @type {Map<number, number>}
  */
-const chosen = new Map();
+const paletteIndexes = new Map();
 
 /** @param {number} term */
-const positionOf = (term) => chosen.get(term) ?? (term - 1) % TERMS.length;
+const paletteIndexOf = (term) => paletteIndexes.get(term) ?? (term - 1) % PALETTE.length;
 
 /**
  * Chooses the colours of a run's terms. Logs skip the terms without a leader, so the
@@ -40,40 +40,40 @@ export function chooseColours({ records, entries }) {
   const terms = [...new Set([...records.term, ...before.keys()])].sort((a, b) => a - b);
   /** @type {number[]} the latest first */
   let logged = [];
-  chosen.clear();
+  paletteIndexes.clear();
   for (const term of terms.filter((one) => one > 0)) {
     const near = [...(before.get(term) ?? []), term - 1, ...logged]
       .filter((other) => other > 0 && other < term);
-    const taken = [...new Set(near.map(positionOf))].slice(0, TERMS.length - 1);
-    let position = positionOf(term);
+    const taken = [...new Set(near.map(paletteIndexOf))].slice(0, PALETTE.length - 1);
+    let position = paletteIndexOf(term);
     while (taken.includes(position)) {
-      position = (position + 1) % TERMS.length;
+      position = (position + 1) % PALETTE.length;
     }
-    chosen.set(term, position);
-    logged = before.has(term) ? [term, ...logged].slice(0, TERMS.length) : logged;
+    paletteIndexes.set(term, position);
+    logged = before.has(term) ? [term, ...logged].slice(0, PALETTE.length) : logged;
   }
 }
 
 /** @param {number} term */
 export function colourOf(term) {
-  return term === 0 ? ["#8a8f98", "#000000"] : TERMS[positionOf(term)];
+  return term === 0 ? ["#8a8f98", "#000000"] : PALETTE[paletteIndexOf(term)];
 }
 
 /** The variables of the style sheet that the canvas uses. */
-const VARIABLES = /** @type {const} */ (
+const CSS_COLOURS = /** @type {const} */ (
   ["paper", "panel", "ink", "muted", "line", "wrong", "accent", "shade"]);
 
-/** @typedef {Record<(typeof VARIABLES)[number], string>} Theme */
+/** @typedef {Record<(typeof CSS_COLOURS)[number], string>} Theme */
 
 /** Returns the colours of the style sheet, for the canvas. */
 export function readTheme() {
   const style = getComputedStyle(document.documentElement);
   return /** @type {Theme} */ (Object.fromEntries(
-    VARIABLES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])));
+    CSS_COLOURS.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])));
 }
 
 /** @type {Map<string, CanvasPattern | null>} */
-const patterns = new Map();
+const patternCache = new Map();
 
 /**
  * Returns stripes, which are the second sign beside a colour.
@@ -86,7 +86,7 @@ const patterns = new Map();
  */
 export function stripes(context, colour, gap, width) {
   const key = `${colour} ${gap} ${width}`;
-  let pattern = patterns.get(key);
+  let pattern = patternCache.get(key);
   if (pattern === undefined) {
     const tile = document.createElement("canvas");
     tile.width = gap;
@@ -101,7 +101,7 @@ export function stripes(context, colour, gap, width) {
     }
     ctx.stroke();
     pattern = context.createPattern(tile, "repeat");
-    patterns.set(key, pattern);
+    patternCache.set(key, pattern);
   }
   return pattern ?? colour;
 }

@@ -37,7 +37,7 @@ const char *const cmd_view_lacks = NULL;
 
 /* Returns a path such as "swarm-11.html", to be freed. The name of a saved
  * failure has the seed already. */
-static char *usual_output(const struct subject *subject)
+static char *default_output(const struct subject *subject)
 {
     struct sim_text path = {0};
     size_t size;
@@ -71,8 +71,8 @@ static uint64_t focus_of(const struct sim_why_story *narrative, uint64_t end_us)
 
 /* A page of more steps is slow in a browser, and takes more memory to make than
  * the run itself. A large --max-size allows for more. */
-#define USUAL_STEPS UINT64_C(250000)
-#define BYTES_OF_STEP 80u
+#define DEFAULT_MAX_STEPS UINT64_C(250000)
+#define BYTES_PER_STEP 80u
 
 /* Keeps `share` thousandths of the time before the focus and after it. */
 static void narrow(struct excerpt *excerpt, uint64_t focus_us, uint64_t share)
@@ -95,8 +95,8 @@ static void write_excerpt(struct runner_inspector *base,
                                     NULL);
     }
     uint64_t steps = sim_simulation_whereabouts(simulation).step;
-    uint64_t most = excerpt->limit / BYTES_OF_STEP;
-    most = most > USUAL_STEPS ? most : USUAL_STEPS;
+    uint64_t most = excerpt->limit / BYTES_PER_STEP;
+    most = most > DEFAULT_MAX_STEPS ? most : DEFAULT_MAX_STEPS;
     if (steps > most) {
         narrow(excerpt, focus_us, most * 1000 / steps + 1);
     }
@@ -253,7 +253,7 @@ struct page_work {
     const struct death *death;
 };
 
-static enum exit_code go_isolated(struct isolated_work *self)
+static enum exit_code write_page_in_child(struct isolated_work *self)
 {
     struct page_work *work = (struct page_work *)self;
     return write_page(work->view, work->path, work->death);
@@ -264,7 +264,7 @@ static enum exit_code go_isolated(struct isolated_work *self)
 static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;
-    struct page_work work = {{go_isolated}, view, path, NULL};
+    struct page_work work = {{write_page_in_child}, view, path, NULL};
     struct death death;
     struct death again;
     char text[DEATH_TEXT_SIZE];
@@ -297,7 +297,7 @@ enum exit_code view_make(struct view *view, const struct command_line *line)
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
-    char *usual = usual_output(&view->subject);
+    char *usual = default_output(&view->subject);
     const char *path = usual;
     if (view->output != NULL) {
         path = strcmp(view->output, "-") == 0 ? "/dev/stdout" : view->output;

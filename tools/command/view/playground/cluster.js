@@ -8,10 +8,10 @@ import { membershipOf } from "view/grid";
 import { colourOf } from "view/theme";
 
 /** The radius of a server: the largest, and the smallest that has room for text. */
-const [LARGEST, WITH_TEXT] = [54, 35];
+const [MAX_RADIUS, MIN_TEXT_RADIUS] = [54, 35];
 
 /** From a server to its timer, in pixels. */
-const TIMER = 7;
+const TIMER_GAP = 7;
 
 const MAX_MESSAGES = 200;
 
@@ -70,7 +70,7 @@ export class Cluster {
     this.clickServer = clickServer;
     this.clickLink = clickLink;
     this.nodes = 0;
-    this.radius = LARGEST;
+    this.radius = MAX_RADIUS;
     this.size = { width: 0, height: 0 };
     this.picture = draw("svg", { role: "group", "aria-label": "The cluster" });
     this.messages = draw("g", { "pointer-events": "none" });
@@ -84,7 +84,7 @@ export class Cluster {
   /** @param {number} node */
   #positionOf(node) {
     const { nodes, size: { width, height } } = this;
-    const margin = this.radius + TIMER + 5;
+    const margin = this.radius + TIMER_GAP + 5;
     const angle = (2 * Math.PI * (node - 1)) / nodes;
     /* An odd ring has no server at the bottom. */
     const below = nodes % 2 === 0 ? 1 : Math.cos(Math.PI / nodes);
@@ -100,13 +100,13 @@ export class Cluster {
   #makeServer(node) {
     const { radius } = this;
     const { x, y } = this.#positionOf(node);
-    const hasText = radius >= WITH_TEXT;
+    const hasText = radius >= MIN_TEXT_RADIUS;
     const server = draw("g", { class: "server", "data-server": node,
       transform: `translate(${x} ${y})` });
     const small = { class: "state", "font-size": radius * 0.26, display: hasText ? "" : "none" };
     server.append(
-      draw("circle", { class: "track", r: radius + TIMER }),
-      draw("circle", { class: "timer", r: radius + TIMER, pathLength: 1, transform: "rotate(-90)" }),
+      draw("circle", { class: "track", r: radius + TIMER_GAP }),
+      draw("circle", { class: "timer", r: radius + TIMER_GAP, pathLength: 1, transform: "rotate(-90)" }),
       draw("circle", { class: "body", r: radius }),
       draw("text", { class: "number", y: radius * (hasText ? -0.2 : 0.3),
         "font-size": radius * (hasText ? 0.5 : 0.85) }, `${node}`),
@@ -122,7 +122,7 @@ export class Cluster {
     const side = Math.min(size.width, size.height);
     const apart = Math.sin(Math.PI / Math.max(nodes, 3));
     const touching = ((side / 2) * apart) / (1 + apart);
-    this.radius = Math.max(Math.min(LARGEST, side / 8.5, touching - TIMER - 8), 4);
+    this.radius = Math.max(Math.min(MAX_RADIUS, side / 8.5, touching - TIMER_GAP - 8), 4);
     this.links = [];
     for (let a = 1; a <= nodes; a++) {
       for (let b = a + 1; b <= nodes; b++) {

@@ -22,13 +22,13 @@ import { showHeadline } from "view/summary";
 const AHEAD_US = 3e6;
 
 /** This much time is seen while it runs. */
-const SEEN_US = 1e6;
+const VISIBLE_US = 1e6;
 
 /** A message is in sight for at least this much wall-clock time. */
-const FLIGHT_US = 3e5;
+const MIN_FLIGHT_US = 3e5;
 
 /** The timeline is drawn again at this interval, and the ring for each frame. */
-const TIMELINE_MS = 200;
+const REDRAW_INTERVAL_MS = 200;
 
 const HINT = { text: "Click a server to crash it, or a link to cut it", look: "" };
 
@@ -163,8 +163,8 @@ class Playground {
   /** Shows the time around now. */
   follow() {
     const { window } = /** @type {Page} */ (this.page);
-    const from = Math.max(this.now_us - SEEN_US, 0);
-    window.show(from, from + SEEN_US * 1.25);
+    const from = Math.max(this.now_us - VISIBLE_US, 0);
+    window.show(from, from + VISIBLE_US * 1.25);
     this.show();
   }
 
@@ -195,7 +195,7 @@ class Playground {
   showRing() {
     const { recording, diagram } = /** @type {Page} */ (this.page);
     const { now_us } = this;
-    const flight_us = FLIGHT_US * Math.min(this.speed, 0.05);
+    const flight_us = MIN_FLIGHT_US * Math.min(this.speed, 0.05);
     const record = Math.max(recording.recordAt(now_us), 0);
     this.cluster.show({ recording, index: diagram.index, record, now_us, flight_us, ...this.timers });
     get("now").textContent = `${(now_us / 1e6).toFixed(3)} s`;
@@ -237,7 +237,7 @@ class Playground {
       }
       this.simulate();
     }
-    if (time - this.lastTimeline >= TIMELINE_MS) {
+    if (time - this.lastTimeline >= REDRAW_INTERVAL_MS) {
       this.lastTimeline = time;
       this.follow();
     } else {
@@ -268,12 +268,12 @@ class Playground {
   }
 }
 
-async function open() {
+async function loadPlayground() {
   const simulator = await Simulator.load(await unpack(get("module").textContent ?? ""));
   const shipped = new TextDecoder().decode(await unpack(get("shipped").textContent ?? ""));
   new Playground(simulator, JSON.parse(shipped)).start();
 }
 
-open().catch((error) => {
+loadPlayground().catch((error) => {
   get("sentence").textContent = `This browser cannot run the simulator: ${error}`;
 });

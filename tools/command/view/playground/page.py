@@ -20,7 +20,7 @@ sys.dont_write_bytecode = True
 import assemble  # noqa: E402  # pylint: disable=wrong-import-position
 
 
-def packed(name: str, content: bytes) -> str:
+def packed_element(name: str, content: bytes) -> str:
     """Returns an element that a browser does not execute."""
     text = base64.b64encode(zlib.compress(content, 9)).decode()
     return f'<script type="text/plain" id="{name}">{text}</script>'
@@ -38,7 +38,7 @@ def main() -> None:
     files = [pathlib.Path(path) for path in sys.argv[2:]]
     shipped = {path.stem: path.read_text(encoding="utf-8") for path in files}
     scenarios = json.dumps(shipped).encode()
-    data = packed("module", module) + "\n" + packed("shipped", scenarios)
+    data = packed_element("module", module) + "\n" + packed_element("shipped", scenarios)
     picture = '<div id="picture">'
     page = assemble.assemble({"play": HERE})
     for anchor, text in (

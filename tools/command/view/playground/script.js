@@ -18,19 +18,19 @@ const BY_HAND = "by hand";
 /** @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario */
 
 /** @param {number} time_us a whole number */
-const durationOf = (time_us) => `${time_us / 1000}ms`;
+const formatDuration = (time_us) => `${time_us / 1000}ms`;
 
-/** @param {string} duration as durationOf() writes it */
-const timeOf = (duration) => Math.round(Number.parseFloat(duration) * 1000);
+/** @param {string} duration as formatDuration() writes it */
+const parseDuration = (duration) => Math.round(Number.parseFloat(duration) * 1000);
 
 /** @param {Step} step */
 function startOf(step) {
-  return step.comment === BY_HAND ? timeOf(step.at ?? "0ms") : -1;
+  return step.comment === BY_HAND ? parseDuration(step.at ?? "0ms") : -1;
 }
 
 /** @param {Step} step */
 function endOf(step) {
-  return step.for === undefined ? Infinity : startOf(step) + timeOf(step.for);
+  return step.for === undefined ? Infinity : startOf(step) + parseDuration(step.for);
 }
 
 /**
@@ -40,7 +40,7 @@ function endOf(step) {
  * @param {number} now_us
  * @returns {Scenario}
  */
-function cutOff(scenario, now_us) {
+function withoutLaterClicks(scenario, now_us) {
   const faults = (scenario.faults ?? [])
     .filter((step) => startOf(step) <= now_us)
     .map((step) => {
@@ -59,7 +59,7 @@ function cutOff(scenario, now_us) {
  * @returns {Scenario}
  */
 export function toggle(scenario, now_us, action) {
-  const { faults = [], ...rest } = cutOff(scenario, now_us);
+  const { faults = [], ...rest } = withoutLaterClicks(scenario, now_us);
   const same = JSON.stringify(action);
   const open = faults.findIndex((step) => {
     const { at: _at, comment, ...what } = step;
@@ -71,7 +71,7 @@ export function toggle(scenario, now_us, action) {
   const ended = faults.map((step, i) => {
     const { comment, ...begun } = step;
     const lasts_us = Math.max(now_us - startOf(step), 1);
-    return i === open ? { ...begun, for: durationOf(lasts_us), comment } : step;
+    return i === open ? { ...begun, for: formatDuration(lasts_us), comment } : step;
   });
   return { ...rest, faults: ended };
 }
@@ -85,7 +85,7 @@ export function toggle(scenario, now_us, action) {
  * @returns {Scenario}
  */
 export function add(scenario, now_us, action) {
-  const { faults = [], ...rest } = cutOff(scenario, now_us);
-  const step = { at: durationOf(now_us), ...action, comment: BY_HAND };
+  const { faults = [], ...rest } = withoutLaterClicks(scenario, now_us);
+  const step = { at: formatDuration(now_us), ...action, comment: BY_HAND };
   return { ...rest, faults: [...faults, step] };
 }

@@ -24,7 +24,7 @@
 #endif
 
 /* Events between two looks at the time. */
-#define SLICE 64u
+#define EVENTS_PER_SLICE 64u
 
 /* Lines of an explanation, as in 'raftsim view'. */
 #define NARRATIVE_LINES 24u
@@ -103,7 +103,7 @@ void EXPORT(play_run)(double until_us)
 {
     while ((double)sim_simulation_whereabouts(play.simulation).time_us <
                until_us &&
-           sim_simulation_advance(play.simulation, SLICE) ==
+           sim_simulation_advance(play.simulation, EVENTS_PER_SLICE) ==
                SIM_VERDICT_RUNNING) {
     }
 }
