@@ -1,4 +1,4 @@
-"""A Chromium without a window, for tests: opened by its pipe, not by a port."""
+"""Drives a headless Chromium for tests, by the DevTools protocol over pipes."""
 
 import itertools
 import json
@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 import time
 
-# What the browser does by itself, and a test has no use for.
+# These flags make Chromium headless, controlled by pipes, and free of background work.
 CHROMIUM_FLAGS = (
     "--headless=new --no-sandbox --disable-gpu --no-first-run --disable-extensions "
     "--disable-background-networking --disable-component-update --disable-sync "
@@ -60,7 +60,7 @@ class Browser:
         shutil.rmtree(self.profile, ignore_errors=True)
 
     def read(self):
-        """Returns the next message."""
+        """Returns the next DevTools message from the browser."""
         while b"\0" not in self.rest:
             more = os.read(self.receive_from, 1 << 20)
             if not more:
@@ -85,7 +85,7 @@ class Browser:
             self.events.append(response)
 
     def open(self, url):
-        """Goes there from an empty page, so that the page is always read anew."""
+        """Loads the URL by way of an empty page, so that it is always reloaded."""
         self.call("Page.navigate", url="about:blank")
         self.call("Page.navigate", url=url)
 
@@ -112,17 +112,17 @@ class Browser:
             self.call("Input.dispatchKeyEvent", type=kind, key=key, text=text)
 
     def click(self, x, y):
-        """Clicks there."""
+        """Clicks the left button at these coordinates of the window."""
         for kind in ("mousePressed", "mouseReleased"):
             self.call("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left",
                       clickCount=1)
 
     def requests(self):
-        """Returns all addresses that were asked for."""
+        """Returns the URLs that the pages have requested."""
         return [event["params"]["request"]["url"] for event in self.events
                 if event.get("method") == "Network.requestWillBeSent"]
 
     def faults(self):
-        """Returns what went wrong in scripts."""
+        """Returns the uncaught exceptions and log entries that the browser reported."""
         return [event["params"] for event in self.events
                 if event.get("method") in ("Runtime.exceptionThrown", "Log.entryAdded")]

@@ -4,10 +4,11 @@ It knows nothing of how a page places them: it measures each line of text in the
 document, and each call that writes on a canvas.
 """
 
-# A desktop, a small laptop and a phone.
+# Window sizes in pixels: a desktop, a small laptop and a phone.
 SIZES = ((1440, 900), (1024, 700), (390, 844))
 
-# Runs before the page. A canvas that is copied into another brings its words along.
+# JavaScript that runs before the page, and records each text drawn on a canvas with its
+# box in `canvas.words`. Copying a canvas into another copies that list too.
 RECORD_TEXTS = """{
   const pen = CanvasRenderingContext2D.prototype;
   const { fillText, drawImage } = pen;
@@ -33,6 +34,8 @@ RECORD_TEXTS = """{
   });
 }"""
 
+# JavaScript that returns the layout's `faults`, such as overlapping or cut-off text, and
+# the `count` of labels that it measured.
 FIND_OVERLAPS = """(async () => {
   await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   const boxes = [];
@@ -103,6 +106,6 @@ def resize(page, width, height):
 
 
 def faults(page):
-    """Returns what is wrong with the labels that are shown now."""
+    """Returns a message for each overlap or overflow in the browser's current page."""
     found = page.evaluate(FIND_OVERLAPS)
     return found["faults"] if found["count"] >= 10 else ["there are hardly any labels"]

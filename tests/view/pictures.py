@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Makes the pictures of the manual anew.
+"""Regenerates the manual's screenshots of 'raftsim view' and of the playground.
 
     pictures.py BUILD
 
-BUILD has the mutants and the playground.
+BUILD is a build directory with the mutants (builds of raftsim with a deliberate bug
+in their Raft) and the playground (the interactive simulator page).
 """
 
 import base64
@@ -21,18 +22,20 @@ import labels  # noqa: E402
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
+# Shell commands that test the example Raft with a bug that lets it vote twice in a term.
 DOUBLE_VOTE_SCRIPT = """
   raftsim help example | sed '/and self.voted_for in/d' >my_raft.py
   raftsim help example-node >my_node.py
   raftsim test --node my_node.py --runs 3 --no-shrink --html pages"""
 
+# JavaScript that is true while the playground shows a candidate and messages in flight.
 IS_ELECTION_VISIBLE = """
   [...document.querySelectorAll('.state')].some((one) => one.textContent === 'candidate')
   && document.querySelectorAll('#cluster .message').length > 2"""
 
 
 def save(page, name, part="body"):
-    """Writes what the window shows of an element."""
+    """Saves a screenshot, as high as the element `part`, in tools/command/view."""
     page.evaluate("new Promise((done) => setTimeout(done, 300))")
     width, height = page.evaluate(
         f"[innerWidth, Math.min(document.querySelector('{part}').offsetHeight, 800)]"
@@ -70,7 +73,7 @@ def show_guilty_line(page, build, folder):
 
 
 def show_playground(page, build):
-    """Shows an election after a crash of the leader."""
+    """Saves a picture of the playground in an election, after the leader crashed."""
     page.open((build / "tools/command/view/playground/playground.html").as_uri())
     page.wait_for("parseFloat(document.getElementById('now')?.value) > 0.6", 120)
     page.evaluate("document.querySelector('.leads').dispatchEvent(new Event('click'))")
@@ -84,7 +87,7 @@ def show_playground(page, build):
 
 
 def main():
-    """Runs the program."""
+    """Saves all pictures."""
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     build = pathlib.Path(sys.argv[1]).resolve()

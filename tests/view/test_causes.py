@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""How the page of a failure opens, in a browser.
+"""Tests how the HTML page of 'raftsim view' shows a failure and its cause, in Chromium.
 
     test_causes.py RAFTSIM [MUTANTS]
 
-MUTANTS is the folder of the mutants' commands. The runs are short, because 'raftsim
-view' repeats a failure many times. Without Chromium there is nothing to test.
+MUTANTS is the folder of the mutants, which are builds of raftsim with a deliberate bug
+in their Raft. The runs are short, because 'raftsim view' repeats a failure many times.
+Without Chromium there is nothing to test.
 """
 
 import json
@@ -28,18 +29,21 @@ MUTANTS = os.path.abspath(sys.argv[2]) if len(sys.argv) > 2 else None
 del sys.argv[1:]
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
+# HTML that the page must show as text.
 MARKUP = "<img/src=x>"
+# Scenario keys for a run without clients, which need not make progress.
 IDLE = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
+# A scenario step that makes node 1 campaign first.
 ELECT_NODE_1 = {"at": "0s", "expire_timer": 1}
 FIXED_DELAYS = {"network": {"delay": "1ms"}, "disk": {"fsync": "1ms"}, **IDLE}
 
 
 def write(at, node, value):
-    """Returns a step of a scenario."""
+    """Returns a scenario step that proposes a write to `node` at the time `at`."""
     return {"at": at, "propose": {"to": node, "key": MARKUP, "value": value}}
 
 
-# The library fails these scenarios even without a defect.
+# Scenarios that fail even with the correct built-in Raft, by name.
 FAILURES = {
     "stale-lease": {
         **IDLE, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
@@ -86,7 +90,7 @@ FAILURES = {
     },
 }
 
-# Each mutant has a scenario that it fails.
+# For each mutant's name, a scenario that exposes its bug.
 DEFECTS = {
     "commit-old-term": json.loads((TOP / "scenarios/figure-8.json").read_bytes()),
     "joint-single-quorum": {
@@ -107,7 +111,7 @@ DEFECTS = {
     },
 }
 
-# This share of the timeline's pixels is nearly black.
+# JavaScript that returns the share of the timeline's pixels that are nearly black.
 DARK_SHARE = """(() => {
   const { width, height } = diagram;
   const { data } = diagram.getContext("2d").getImageData(0, 0, width, height);
@@ -115,7 +119,8 @@ DARK_SHARE = """(() => {
   return data.filter(isDark).length / (width * height);
 })()"""
 
-# Each row's time, caption and height, and each arrow that arrives, with its tip's height.
+# JavaScript that returns the sequence diagram's rows as [time, caption, y], and the
+# arrows of delivered messages as [sender, receiver, y of the tip].
 SEQUENCE = """(() => {
   const heads = [...document.querySelectorAll("#sequence .heads > *")];
   const away = (head, x) => Math.abs(parseFloat(head.style.left) - x);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The page of 'raftsim measure', in a browser.
+"""Tests the HTML report of 'raftsim measure', with its plots, in Chromium.
 
     test_measure_page.py RAFTSIM
 
@@ -23,9 +23,10 @@ import browser  # noqa: E402
 
 RAFTSIM = os.path.abspath(sys.argv.pop(1))
 
+# HTML that the page must show as text.
 MARKUP = "</style></title><img src=x id=evil>&amp;\"'"
 
-# Three of five nodes crash in some rows, and never come back.
+# The scenario of s.json. The page "crowded" varies it so that a majority crashes.
 SCENARIO = {
     "description": MARKUP,
     "nodes": 5,
@@ -35,7 +36,7 @@ SCENARIO = {
     "expect": {"progress_within": "never", "elections_at_least": 2},
 }
 
-# What makes each page, but for its outputs.
+# The arguments of 'raftsim measure' for each page, without the output options.
 PAGES = {
     "plain": ["s.json", "--vary", "raft.election_timeout=60ms,150ms,400ms",
               "--seeds", "1..30"],
@@ -49,8 +50,8 @@ PAGES = {
              "expect=null", "--seeds", "1..1"],
 }
 
-# The box of each line of text that can be seen, and those that share some room. In the
-# overview, text may lie outside of the page: it scrolls.
+# JavaScript that returns the `count` of visible text boxes and plots, and in `wrong`
+# those that overlap or leave the page. Text may leave it in the overview, which scrolls.
 OVERLAPS = """(() => {
   const boxes = [];
   const wrong = [];
@@ -82,8 +83,8 @@ OVERLAPS = """(() => {
   return {count: boxes.length, wrong};
 })()"""
 
-# For each row of a quantity: the value at which its marks stand, by the labels of the
-# axis; and the same for where its curve passes a half.
+# JavaScript that returns x coordinates from the plots of the time to elect a leader: the
+# axis labels, each row's median and 99th percentile, and where each curve crosses 50%.
 READINGS = """(() => {
   const section = document.getElementById("to_leader_ms");
   const middle = (element) => {
@@ -109,7 +110,10 @@ READINGS = """(() => {
 
 
 def read_axis(labels, x):
-    """Returns ms. Three labels tell whether the axis is linear or logarithmic."""
+    """Returns the milliseconds at `x` on a linear or logarithmic axis.
+
+    `labels` holds the (x, text) of at least three of its labels.
+    """
     (x0, v0), (x1, v1), *_, (x2, v2) = sorted(
         (at, float(text.split()[0]) * (1000 if text.endswith(" s") else 1))
         for at, text in labels)

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""The playground, in a browser.
+"""Tests the playground, a page that runs the simulator as WebAssembly, in Chromium.
 
     test_playground.py RAFTSIM PAGE SCENARIOS
 
+PAGE is playground.html, and SCENARIOS is the folder of the built-in scenarios.
 Without Chromium there is nothing to test.
 """
 
@@ -24,15 +25,16 @@ import labels  # noqa: E402
 
 SCENARIOS, PAGE, RAFTSIM = (os.path.abspath(sys.argv.pop()) for _ in range(3))
 
+# The built-in scenarios whose runs must have the same hash in the page and natively.
 SHIPPED = [
     "first-election", "leader-crash", "figure-7", "figure-8", "isolated-node",
     "joint-leader-crash", "lease-reads", "snapshot-install", "swarm", "swarm-leases",
 ]
 
-# It would end a script and begin another, if it were taken for markup.
+# HTML that the page must show as text. If it were parsed, it would run a script.
 MARKUP = "</script><script>document.title = 'taken over'</script><img src=x>"
 
-# The hash of a whole run, by the simulator in the page.
+# JavaScript that runs the scenario %s in the page, and returns the run's hash.
 HASH = """(async () => {
   const { Simulator } = await import("play/simulator");
   const { unpack } = await import("view/records");
@@ -43,6 +45,8 @@ HASH = """(async () => {
   return problems.length > 0 ? problems[0].message : simulator.runData().hash;
 })()"""
 
+# JavaScript expressions: the leader's id or "", a click on the selector %s, the state of
+# a follower's timer, a message's y, the cluster's box, and the scenario's editor.
 LEADER = "(document.querySelector('.server.leads')?.dataset.server ?? '')"
 CLICK = "document.querySelector('%s').dispatchEvent(new MouseEvent('click'))"
 TIMER = """document.querySelector('.server:not(.leads) .timer')
@@ -53,7 +57,7 @@ EDITOR = "document.getElementById('text')"
 
 
 def native_hash(text):
-    """Returns the hash of the same run by the command."""
+    """Returns the hash that 'raftsim run' reports for the scenario in `text`."""
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "mine.json")
         pathlib.Path(path).write_text(text, encoding="utf-8")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The user's source on the page of a failure, in a browser.
+"""Tests how the page of 'raftsim view' shows the source lines of a faulty Raft.
 
     test_source.py RAFTSIM
 
@@ -22,11 +22,12 @@ import labels  # noqa: E402
 RAFTSIM = Path(sys.argv.pop(1)).resolve()
 PYTHON_TESTS = Path(__file__).resolve().parents[1] / "python"
 
+# HTML that the page must show as text.
 MARKUP = "</script><img src=x><!--"
 SCENARIO = {"description": "x", "duration": "1s", "workload": {"clients": 0},
             "expect": {"progress_within": "2s"}}
 
-# A text of the Raft with threads, and what replaces it.
+# Bugs to put into tests/python/threaded_raft.py, as (original text, replacement).
 DEFECTS = {
     "unsafe": ("self.is_majority(1 + sum(", f"'{MARKUP}' and self.is_majority(2 + sum("),
     "deadlock": ('self.vote = request["from"]', f"threading.Event().wait()  # {MARKUP}"),
@@ -43,7 +44,7 @@ class Source(unittest.TestCase):
         labels.record_texts(cls.page)
 
     def open(self, defect):
-        """Opens the page of a defect, and checks what holds for each."""
+        """Opens a defect's page, checks its layout, and returns the Raft's lines."""
         folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, folder)
         shutil.copy(PYTHON_TESTS / "threaded.py", folder)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The page that 'raftsim test --html' writes for the whole test, in a browser.
+"""Tests the summary page that 'raftsim test --html' writes, in Chromium.
 
     test_verdict_page.py RAFTSIM
 
@@ -22,9 +22,11 @@ import labels  # noqa: E402
 RAFTSIM = Path(sys.argv.pop(1)).resolve()
 PYTHON_TESTS = Path(__file__).resolve().parents[1] / "python"
 
+# HTML that the page must show as text.
 MARKUP = "<img src=x>&amp;"
 
-# The Raft with threads then commits without a majority.
+# DEFECT holds replacements that make tests/python/threaded_raft.py commit without a
+# majority. COMMIT is the statement that the page must blame.
 COMMIT = "self.commit = index"
 DEFECT = {"self.is_majority(1 + sum(": "self.is_majority(2 + sum(",
           COMMIT: f"{COMMIT}  # </code>{MARKUP}"}

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The pages of 'raftsim view', as files and in a browser.
+"""Tests the HTML pages that 'raftsim view' writes, as files and in Chromium.
 
     test_view.py RAFTSIM
 
@@ -22,7 +22,7 @@ import browser  # noqa: E402
 
 RAFTSIM = os.path.abspath(sys.argv.pop(1))
 
-# It would end a script and begin another, if it were taken for markup.
+# HTML that the page must show as text. If it were parsed, it would run a script.
 MARKUP = "</script><script>document.title = 'taken over'</script><img src=x>"
 
 # Two of three nodes are down, so nothing is committed.
@@ -37,7 +37,7 @@ SCENARIO = {
 
 
 def view(*words, folder):
-    """Runs the command in a folder."""
+    """Runs 'raftsim view' with these arguments in `folder`, and returns the process."""
     return subprocess.run(
         [RAFTSIM, "view", *words], cwd=folder, capture_output=True, text=True, check=False
     )
@@ -110,7 +110,7 @@ class Pages(unittest.TestCase):
         cls.addClassCleanup(cls.page.close)
 
     def open(self, address=""):
-        """Opens the page, at an address in it."""
+        """Opens the page. `address` is a URL fragment, such as "#step=5"."""
         self.page.open(f"file://{self.scratch.name}/page.html{address}")
         self.page.wait_for("document.body?.dataset.view")
 

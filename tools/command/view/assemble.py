@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the page of 'raftsim view', with everything in it but a run.
+"""Prints the HTML template of 'raftsim view', which lacks only a run's data.
 
 The style sheets go in place of @STYLE@, and the modules in place of @MODULES@, as
 an import map from "view/NAME" to the text of NAME.js: a page that was opened from a
@@ -16,7 +16,7 @@ STYLES = ["page.css", "cause.css"]
 
 
 def module_url(path: pathlib.Path) -> str:
-    """Returns the whole module as a URL."""
+    """Returns a data: URL that holds the JavaScript file."""
     text = base64.b64encode(path.read_bytes()).decode()
     return f"data:text/javascript;charset=utf-8;base64,{text}"
 

@@ -1,15 +1,14 @@
 /**
- * The time axis of the diagram, and the window through which it is seen.
+ * The time axis of the timeline, which maps virtual time to a position, and its visible part.
  *
- * The position of an instant grows with time, but not always evenly: an axis that is
- * folded gives each of its instants some room, however close they are, and long
- * stretches between them little more. So a chain of microseconds and seconds is
- * seen at once. Between two instants, time runs evenly.
+ * An even axis is linear. A folded axis gives room to each of some chosen instants, however
+ * close they are, and compresses long gaps, so that microseconds and seconds fit into one
+ * picture. It is linear between two such instants.
  */
 
 import { lastUpTo } from "view/recording";
 
-/** The room that a folded axis adds for each tenfold of the time between two instants. */
+/** The extra length of a gap on a folded axis, for each factor of ten in its duration. */
 const ROOM_PER_TENFOLD = 0.45;
 
 export class Axis {
@@ -64,6 +63,7 @@ export class Axis {
 }
 
 /**
+ * Maps `value` from one ascending list to the other, by linear interpolation.
  * @param {number[]} from
  * @param {number[]} to
  * @param {number} value
@@ -75,7 +75,7 @@ function interpolate(from, to, value) {
   return to[i] + share * (to[i + 1] - to[i]);
 }
 
-/** What is seen of an axis. */
+/** The visible part of an axis, between the positions `from` and `to`. */
 export class Window {
   /**
    * @param {Axis} axis
@@ -123,8 +123,7 @@ export class Window {
 
   /**
    * Zooms so that the instant at `x` stays where it is.
-   *
-   * @param {number} factor below 1: nearer
+   * @param {number} factor below 1 zooms in
    * @param {number} x
    */
   zoom(factor, x) {
@@ -146,8 +145,7 @@ export class Window {
 }
 
 /**
- * Returns instants to label, with the time since the one before where the axis is folded.
- *
+ * Returns the instants to label on the visible axis, with their x coordinates.
  * @param {Window} window
  * @param {number} room between two labels, in pixels
  * @returns {{x: number, time_us: number}[]}
@@ -182,7 +180,6 @@ export function ticksOf(window, room) {
 
 /**
  * Returns "1.25 s", with all digits that matter.
- *
  * @param {number} time_us
  */
 export function secondsOf(time_us) {
@@ -192,7 +189,6 @@ export function secondsOf(time_us) {
 
 /**
  * Returns how long something took: "12 ms".
- *
  * @param {number} time_us
  */
 export function durationOf(time_us) {

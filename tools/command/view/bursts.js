@@ -1,6 +1,6 @@
 /**
- * A burst is a time in which messages are too dense to be told apart, as in a stall. It
- * is drawn as pale stripes, with a label that counts its messages.
+ * Draws bursts in the timeline. A burst is a time span with too many messages to draw each one.
+ * It is drawn as pale stripes, with a label that counts its messages.
  */
 
 import { durationOf } from "view/axis";
@@ -16,7 +16,6 @@ const MIN_IN_COLUMN = 16;
 
 /**
  * Returns the bursts among these messages.
- *
  * @param {Scene} scene
  * @param {number[]} messages
  * @returns {Burst[]}
@@ -43,7 +42,6 @@ export function burstsOf({ window, recording }, messages) {
 
 /**
  * Draws a stripe in each column, as far as its messages reach.
- *
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Burst} burst
@@ -67,8 +65,7 @@ export function paintBurst(ctx, { window, recording, theme, laneOf }, burst) {
 }
 
 /**
- * Writes the label between two lanes, if it has room.
- *
+ * Writes the burst's message count and duration between two lanes, if there is room.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Burst} burst

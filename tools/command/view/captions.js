@@ -3,7 +3,7 @@
 import { range, termChip } from "view/chips";
 
 /**
- * A message has the first name if it says no, and the last if it says yes.
+ * The name of each kind of message. A pair is for a refused and a granted response.
  * @type {Record<string, string[]>}
  */
 const MESSAGE_NAMES = {
@@ -19,7 +19,7 @@ const MESSAGE_NAMES = {
   read_response: ["refusal of a read", "confirmation of a read"],
 };
 
-/** @type {Record<string, string>} */
+/** @type {Record<string, string>} The caption for each input that is not a message. */
 const INPUT_PHRASES = {
   timer: "its timer fires",
   written: "finishes a write",
@@ -30,7 +30,10 @@ const INPUT_PHRASES = {
   start: "starts",
 };
 
-/** @param {Pick<Message, "kind" | "granted" | "entries">} message */
+/**
+ * Returns a message's name for captions, such as "heartbeat".
+ * @param {Pick<Message, "kind" | "granted" | "entries">} message
+ */
 export function nameOf({ kind, granted, entries }) {
   if (kind === "append_request") {
     return entries > 0 ? "entries" : "heartbeat";
@@ -40,8 +43,7 @@ export function nameOf({ kind, granted, entries }) {
 }
 
 /**
- * Returns "entries 4\u20135", "acknowledgement up to 5"
- *
+ * Returns a message's name with its log indexes, such as "acknowledgement up to 5".
  * @param {Message} message
  */
 export function contentOf(message) {
@@ -57,8 +59,7 @@ export function contentOf(message) {
 const describeValue = (value) => value ?? "no value";
 
 /**
- * Returns "read v2", "wrote v3"
- *
+ * Describes a client's operation and its result, such as "read v2".
  * @param {Operation} operation
  */
 export function describeOperation({ kind, value, expected, seen, succeeded, answered_us }) {
@@ -78,6 +79,7 @@ export function describeOperation({ kind, value, expected, seen, succeeded, answ
 }
 
 /**
+ * Describes a change of role or term, such as "campaigns in term 3".
  * @param {State} before
  * @param {State} after
  * @returns {Part[]}
@@ -92,8 +94,7 @@ function describeRoleChange(before, after) {
 }
 
 /**
- * Returns " (voters 1 2 3 \u2192 1 2)"
- *
+ * Describes a configuration entry, such as " (voters 1 2)".
  * @param {Recording} recording
  * @param {number} entry An entry with a configuration.
  */
@@ -108,6 +109,7 @@ function describeConfiguration(recording, entry) {
 }
 
 /**
+ * Describes how a step changed the node's log, or its input if the log is unchanged.
  * @param {Recording} recording
  * @param {Step} step
  * @param {State} before
@@ -131,6 +133,7 @@ function describeLogChange(recording, step, before, after) {
 }
 
 /**
+ * Describes a change of the commit index.
  * @param {Recording} recording
  * @param {State} before
  * @param {State} after
@@ -163,10 +166,11 @@ function describeSnapshot({ writes_snapshot: writes, restores, received }) {
 }
 
 /**
+ * Returns a function for each kind of fact in `step.about`, which words that fact.
  * @param {Recording} recording
  * @param {Step} step
  * @param {State} after
- * @returns {Record<string, () => Part[]>} The keys are the sides of the step.
+ * @returns {Record<string, () => Part[]>}
  */
 function phrasesOf(recording, step, after) {
   const before = step.before ?? after;
@@ -198,7 +202,6 @@ function phrasesOf(recording, step, after) {
 
 /**
  * Returns "network split: 1 3 | 2 4, until 0.121 s", if the step cuts links between nodes.
- *
  * @param {Recording} recording
  * @param {Step} step
  */
@@ -217,6 +220,7 @@ function describeCuts(recording, { cuts = [], until_us }) {
 }
 
 /**
+ * Returns the caption of a step, as texts and elements.
  * @param {Recording} recording
  * @param {Step} step
  * @returns {Part[]}

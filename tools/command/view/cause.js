@@ -1,6 +1,7 @@
 /**
- * Shows a failure: the steps that led to it, beside the evidence of the rule that was
- * broken and of the harm that followed.
+ * Draws the page's view of a failure: a sequence diagram of the steps that led to it, beside
+ * cards (boxes) with evidence. The cause is the step that first broke a rule of Raft; the
+ * failure is the violation, stall or missed expectation that followed.
  */
 
 import { durationOf, secondsOf } from "view/axis";
@@ -21,7 +22,7 @@ import { trafficOf } from "view/traffic";
 /** @typedef {import("view/grid").LogRow} LogRow */
 /** @typedef {import("view/sequence").Row} Row */
 
-/** The most that a reader can take in at a glance. */
+/** The most steps and faults in the diagram, and the most logs in a card. */
 const [MAX_STEPS, MAX_FAULTS, MAX_LOGS] = [17, 4, 7];
 
 /** A card has this many pixels of padding, on both sides together. */
@@ -30,8 +31,7 @@ const PADDING = 30;
 /* --- the steps ------------------------------------------------------------ */
 
 /**
- * Returns the row at which the run failed, which it adds if there is none.
- *
+ * Returns the row at which the run failed. If `rows` has none, it appends one.
  * @param {Scene} scene
  * @param {Evidence} evidence
  * @param {Row[]} rows
@@ -65,8 +65,7 @@ function failedRow({ explanation, recording }, evidence, rows) {
 }
 
 /**
- * Returns the time from which steps matter. For a stall, it is when the last leader began.
- *
+ * Returns the time from which steps are shown: the last election before a stall, or 0.
  * @param {Scene} scene
  * @param {Evidence} evidence
  */
@@ -80,6 +79,7 @@ function beginningOf({ roleSpans }, { failure, cause }) {
 }
 
 /**
+ * Returns the rows of the sequence diagram: the most important steps, by time.
  * @param {Scene} scene
  * @param {Evidence} evidence
  * @returns {Row[]}
@@ -119,8 +119,7 @@ function rowsOf(scene, evidence) {
 /* --- the cards ------------------------------------------------------------ */
 
 /**
- * Returns the logs that only this step has: before it, on its disk, and in its request.
- *
+ * Returns extra log rows for the step's node: its earlier log, the request's, and its disk's.
  * @param {Scene} scene
  * @param {Step} step
  * @param {State} state The state of the step's node.
@@ -146,6 +145,7 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
 }
 
 /**
+ * Returns a grid of the nodes' logs, or "" if the nodes hide their logs.
  * @param {Scene} scene
  * @param {Finding} finding
  * @param {number[]} marked The log indexes to highlight.
@@ -184,8 +184,7 @@ function logsOf(scene, finding, marked, step, width) {
 }
 
 /**
- * Returns the indexes that a step is about, where no fact names any.
- *
+ * Returns the log index that a step applied, snapshotted or appended, as a list of 0 or 1.
  * @param {Scene} scene
  * @param {Step} step
  */
@@ -199,6 +198,7 @@ function indexesOfStep({ recording }, step) {
 }
 
 /**
+ * Returns the content of a card: client operations as bars, or else facts and logs.
  * @param {Scene} scene
  * @param {Finding} finding
  * @param {Step} step
@@ -218,6 +218,7 @@ function bodyOf(scene, finding, step, width, hasLogs) {
 }
 
 /**
+ * Returns a card. `name` is its kind, and `where` is the text above its headline.
  * @param {Parameters<typeof tag>[0]} name
  * @param {string} where
  * @param {string} headline
@@ -229,6 +230,7 @@ function makeCard(name, where, headline, ...body) {
 }
 
 /**
+ * Returns the card of the step that broke a rule.
  * @param {Scene} scene
  * @param {NonNullable<Evidence["cause"]>} cause
  * @param {number} width
@@ -247,6 +249,7 @@ function causeCard(scene, cause, width) {
 }
 
 /**
+ * Returns the card of the violation, stall or other failure.
  * @param {Scene} scene
  * @param {Evidence} evidence
  * @param {Row} row The row at which the run failed.
@@ -289,8 +292,7 @@ function failureCard(scene, evidence, { step }, width) {
 }
 
 /**
- * Draws the failure for the present width of the page.
- *
+ * Draws the failure for the page's current width. A click on a step calls `choose`.
  * @param {Scene} scene
  * @param {Evidence} found
  * @param {(step: Step) => void} choose

@@ -1,11 +1,12 @@
-/** Makes the small coloured labels for terms, nodes and guilty steps. */
+/** Makes chips: the page's small coloured labels for terms, nodes and notable steps. */
 
 import { make } from "view/dom";
 import { colourOf } from "view/theme";
 
-/** @typedef {string | Node} Part */
+/** @typedef {string | Node} Part A piece of a caption. */
 
 /**
+ * Gives an element the colours of a term, and returns the element.
  * @param {HTMLElement} element
  * @param {number} term
  */
@@ -24,20 +25,22 @@ export function termChip(term) {
 
 /**
  * @param {number} node
- * @param {string} [look] a class
+ * @param {string} [look] A CSS class.
  */
 export function nodeChip(node, look = "plain") {
   return make(`span.node.${look}`, `${node}`);
 }
 
-/** @param {"cause" | "violation" | "failure"} name */
+/**
+ * Returns the chip that marks a step as the cause or as the point of failure.
+ * @param {"cause" | "violation" | "failure"} name
+ */
 export function tag(name) {
   return make(`span.tag.${name}`, name === "cause" ? "guilty step" : name);
 }
 
 /**
- * Returns "3", "3\u20135"
- *
+ * Formats a range of log indexes: "3", or "3\u20135".
  * @param {number} first
  * @param {number} last
  */

@@ -1,4 +1,7 @@
-/** The clients' operations: a bar each, and the times in which none had an answer. */
+/**
+ * Draws the clients' strip of the timeline: a bar for each operation, and the silences, which
+ * are unusually long times in which clients waited and none got an answer.
+ */
 
 import { durationOf } from "view/axis";
 import { describeOperation } from "view/captions";
@@ -7,11 +10,13 @@ import { FONT } from "view/lanes";
 import { lastUpTo } from "view/recording";
 import { stripes } from "view/theme";
 
+/** The number of rows of bars. An operation that finds no free row is not drawn. */
 const BAR_ROWS = 6;
 
-/** A silence is shown if it lasts this many times longer than usual. */
+/** A silence is shown if it lasts this many times longer than the median wait. */
 const SILENCE_FACTOR = 8;
 
+/** The operations of a run, each assigned to a row of the strip, and the silences. */
 export class Requests {
   /** @param {Run} run */
   constructor(run) {
@@ -35,8 +40,7 @@ export class Requests {
 }
 
 /**
- * Returns times in which clients waited and none was answered, if they are unusual.
- *
+ * Returns the silences of a run, in the order of time.
  * @param {import("view/records").Operations} operations
  * @returns {{from_us: number, to_us: number}[]}
  */
@@ -62,6 +66,7 @@ function findSilences({ count, called_us, answered_us }) {
 }
 
 /**
+ * Draws the strip, from the y coordinate `top` down.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Requests} requests
@@ -112,7 +117,6 @@ export function paintClients(ctx, scene, requests, top, height) {
 
 /**
  * Draws the operations that contradict each other, with their values.
- *
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number} top

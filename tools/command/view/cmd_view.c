@@ -1,4 +1,4 @@
-/* A run as a picture: one HTML file. */
+/* Options and entry point of 'raftsim view', which writes a run as HTML. */
 #include "tools/command/cli/help.h"
 #include "tools/command/view/view.h"
 
@@ -35,7 +35,7 @@ static enum exit_code cmd_view(const struct command_line *line)
     return code;
 }
 
-extern const struct help_section view_page[];
+extern const struct help_section view_page[]; /* defined in help.c */
 
 const struct help_page help_view = {
     .name = "view",

@@ -1,13 +1,15 @@
-/** Describes the steps and messages of the timeline in short texts. */
+/**
+ * Describes the timeline's steps and messages in short texts. A `record` or `message` is a row
+ * number in the run's tables, and `previous` is the same node's record before.
+ */
 
-/** The weights that decide which changes are shown if there is no room for all. */
+/** The weights of a node's state changes. If room is scarce, heavier ones are shown first. */
 export const MAJOR = 3;
 export const USEFUL = 2;
 const ROUTINE = 1;
 
 /**
- * Returns "3", "3 to 5"
- *
+ * Formats a range of log indexes: "3", or "3 to 5".
  * @param {number} first
  * @param {number} last
  */
@@ -16,8 +18,7 @@ function describeRange(first, last) {
 }
 
 /**
- * Returns "members 1, 3"
- *
+ * Describes a configuration, such as "members 1, 3; learners 4".
  * @param {Members} members
  */
 function describeMembers({ voters, old_voters: old, learners }) {
@@ -33,7 +34,6 @@ function describeMembers({ voters, old_voters: old, learners }) {
 
 /**
  * Returns " with 1 vote of 2" if a node leads without votes from a majority.
- *
  * @param {Recording} recording
  * @param {number} record
  */
@@ -45,6 +45,7 @@ function describeVotes(recording, record) {
 }
 
 /**
+ * Describes how a record changed its node's role, term and vote.
  * @param {Recording} recording
  * @param {number} record
  * @param {number} previous
@@ -76,6 +77,7 @@ function changesOfRole(recording, record, previous) {
 }
 
 /**
+ * Describes how a record changed its node's log, snapshot and commit index.
  * @param {Recording} recording
  * @param {number} record
  * @param {number} previous
@@ -123,7 +125,6 @@ function changesOfLog(recording, record, previous) {
 
 /**
  * Returns what a record changed at its node.
- *
  * @param {Recording} recording
  * @param {number} record
  * @returns {{text: string, weight: number}[]}
@@ -147,8 +148,7 @@ export function changesOf(recording, record) {
 }
 
 /**
- * Returns "append_request of term 3 with entries 4 to 5"
- *
+ * Describes a message, such as "append_request of term 3, with 4 to 5, committed 3".
  * @param {Recording} recording
  * @param {number} message
  */
@@ -175,7 +175,7 @@ function describeMessage(recording, message) {
   return parts.join(", ");
 }
 
-/** @type {Record<string, string>} */
+/** @type {Record<string, string>} The text for each way in which a message is not delivered. */
 const OUTCOME_TEXTS = {
   lost: "lost",
   cut: "lost: the link is cut",
@@ -186,8 +186,7 @@ const OUTCOME_TEXTS = {
 };
 
 /**
- * Returns a message, and what became of it unless it arrived.
- *
+ * Describes a message and, if it did not arrive, the reason.
  * @param {Recording} recording
  * @param {number} message
  */
@@ -203,8 +202,7 @@ export function describeDelivery(recording, message) {
 }
 
 /**
- * Returns what a node was given in a step, or what the record stands for.
- *
+ * Describes the input of a step, or the event or finished write of a record; else "".
  * @param {Recording} recording
  * @param {number} record
  */

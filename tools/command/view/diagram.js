@@ -13,13 +13,14 @@ import { paintOverview } from "view/overview";
 import { BAR } from "view/scene";
 import { readTheme } from "view/theme";
 
-/** Pixels: the width of the names at the left, then the heights of the parts. */
+/** Sizes in pixels. GUTTER is the width of the names at the left; SPACE separates strips. */
 export const GUTTER = 62;
 const AXIS_HEIGHT = 46;
 const CLIENTS_HEIGHT = 54;
 const OVERVIEW_HEIGHT = 46;
 const SPACE = 10;
 
+/** The canvas with the time axis, the lanes, the clients' strip and the overview. */
 export class Diagram {
   /**
    * @param {HTMLCanvasElement} canvas
@@ -210,8 +211,7 @@ export class Diagram {
   }
 
   /**
-   * Draws where the run went wrong.
-   *
+   * Draws a vertical line at the time of the violation, if there is one.
    * @param {CanvasRenderingContext2D} ctx
    */
   #paintFailure(ctx) {
@@ -227,7 +227,7 @@ export class Diagram {
     }
   }
 
-  /** Draws the chosen step, and what led there. */
+  /** Draws the cursor at the selected step, and highlights that step's messages. */
   #paintCursor() {
     const { ctx, scene } = this;
     const { records } = scene.recording.run;
@@ -276,7 +276,6 @@ export class Diagram {
 
   /**
    * Draws the faults and other events above the lanes.
-   *
    * @param {CanvasRenderingContext2D} ctx
    */
   #paintEvents(ctx) {
@@ -291,7 +290,6 @@ export class Diagram {
 
   /**
    * Draws the votes of an older term that a leader counted.
-   *
    * @param {CanvasRenderingContext2D} ctx
    */
   #paintLateVotes(ctx) {
@@ -313,8 +311,7 @@ export class Diagram {
   }
 
   /**
-   * Returns what lies under a point of the canvas.
-   *
+   * Locates a point: its x in the lanes, its lane's node or 0, and if it is in the overview.
    * @param {number} x
    * @param {number} y
    * @returns {{x: number, lane: number, overview: boolean}}

@@ -1,7 +1,8 @@
-/** Makes elements. Their content is always text, never markup. */
+/** Helpers that create and find DOM elements. Strings become text, never markup. */
 
 /**
- * @param {string} name of the element, with a class if it has one: "li.muted"
+ * Creates an HTML element with these children.
+ * @param {string} name The tag and any CSS classes, such as "li.muted".
  * @param {...(string | Node)} children
  * @returns {HTMLElement}
  */
@@ -15,7 +16,6 @@ export function make(name, ...children) {
 
 /**
  * Returns the element of the page with this id.
- *
  * @param {string} id
  * @returns {HTMLElement}
  */
@@ -28,8 +28,7 @@ export function get(id) {
 }
 
 /**
- * Returns an element of an SVG picture.
- *
+ * Creates an SVG element.
  * @param {string} name
  * @param {Record<string, string | number>} attributes
  * @param {string} [text]

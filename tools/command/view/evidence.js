@@ -1,12 +1,13 @@
 /**
- * A failure and what led to it, as plain data. sim/explain/evidence_json.h and
- * sim/check/evidence.h say what each field means.
+ * The types of a failure's evidence, which is the steps that led to it and the values that show
+ * it, and queries on them. sim/explain/evidence_json.h and sim/check/evidence.h say what each
+ * field means.
  */
 
 /**
- * @typedef {Object} State
+ * @typedef {Object} State A node's state. `log` and `disk` are numbers of last entries.
  * @property {number} node
- * @property {string} role  or "down"
+ * @property {string} role  The Raft role, or "down".
  * @property {number} term
  * @property {number} vote
  * @property {number} commit
@@ -28,15 +29,14 @@
  * @property {number} commit
  * @property {number} log_index
  * @property {number} log_term
- * @property {number} log  of its sender
+ * @property {number} log  The last entry of the sender's log.
  * @property {number} made_us
  * @property {number} [arrived_us]
  * @property {boolean} lost
  */
 
 /**
- * A value is null where the key has none.
- *
+ * A client's operation on a key. A null value means that the key has no value.
  * @typedef {Object} Operation
  * @property {number} client
  * @property {"read" | "write" | "append" | "compare_and_set"} kind
@@ -48,7 +48,7 @@
  * @property {number} called_us
  * @property {number} [answered_us]
  * @property {number} [node]
- * @property {string} [way]
+ * @property {string} [way] How a read was served, such as "lease".
  */
 
 /**
@@ -59,17 +59,17 @@
  *   {kind: "hard_state", term: number, vote: number} |
  *   ({kind: "nodes" | "members" | "tally", nodes: number[],
  *     shares: Share[]} & Members) |
- *   {kind: "operation", operation: Operation})} Fact
+ *   {kind: "operation", operation: Operation})} Fact A labelled value that a failed check is about.
  */
 
 /**
- * @typedef {Object} Step
+ * @typedef {Object} Step A step of the run that the explanation mentions.
  * @property {number} step
  * @property {number} time_us
- * @property {number} node  0: the world, or a client
- * @property {boolean} violates
+ * @property {number} node  0 for a fault or a client's operation.
+ * @property {boolean} violates Whether the step breaks a rule of Raft.
  * @property {string} text
- * @property {string[]} about
+ * @property {string[]} about The kinds of fact that it shows, such as "role" or "log".
  * @property {State | null} [before]
  * @property {State | null} [after]
  * @property {string} [input]
@@ -85,12 +85,12 @@
  * @property {Message[]} [votes]
  * @property {Message[]} [made]
  * @property {Operation} [operation]
- * @property {string} [caption] of an event
- * @property {number[][]} [cuts] pairs of a sender and a receiver; 0: the clients
+ * @property {string} [caption] The text of a fault or other event.
+ * @property {number[][]} [cuts] The cut links, as [sender, receiver]; 0 is the clients.
  * @property {number} [until_us]
  */
 
-/** @typedef {{headline: string, facts: Fact[], nodes: (State | null)[]}} Finding */
+/** @typedef {{headline: string, facts: Fact[], nodes: (State | null)[]}} Finding A cause or failure. */
 
 /**
  * @typedef {Object} Evidence
@@ -100,22 +100,23 @@
  */
 
 /**
- * Returns the indexes that facts name, that of what is wrong first.
- *
+ * Returns the log indexes that the facts name. The offending one is first.
  * @param {Fact[]} facts
  */
 export function indexesOf(facts) {
   return facts.flatMap((fact) => ("index" in fact ? [fact.index] : []));
 }
 
-/** @param {Fact[]} facts */
+/**
+ * Returns the client operations among the facts.
+ * @param {Fact[]} facts
+ */
 export function operationsOf(facts) {
   return facts.flatMap((fact) => ("operation" in fact ? [fact.operation] : []));
 }
 
 /**
- * Returns the members by which facts count, if they do.
- *
+ * Returns the configuration against which the first tally counts its quorum, if any.
  * @param {Fact[]} facts
  * @returns {Members | undefined}
  */
@@ -125,7 +126,6 @@ export function countedBy(facts) {
 
 /**
  * Returns the votes of older terms among those that a new leader got.
- *
  * @param {Step} step
  */
 export function lateVotesOf({ votes = [], after }) {
@@ -133,9 +133,8 @@ export function lateVotesOf({ votes = [], after }) {
 }
 
 /**
- * Returns the message that a step got, unless that says nothing about what the step did:
- * the last of the pre-votes, or an answer about earlier entries.
- *
+ * Returns the message that a step received, or undefined if it does not explain the step: a
+ * pre-vote response, or an acknowledgement below the new commit index.
  * @param {Step} step
  */
 export function inputOf({ received, about, after, violates }) {

@@ -1,4 +1,7 @@
-/** Draws the facts in a failure's evidence: entries, terms, vote tallies and operations. */
+/**
+ * Draws the facts of a failure, which are the labelled values that a failed check is about:
+ * entries, terms, quorum tallies and client operations.
+ */
 
 import { durationOf } from "view/axis";
 import { describeOperation } from "view/captions";
@@ -9,10 +12,9 @@ import { make } from "view/dom";
 const READ_PATH_TEXTS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
 
 /**
- * Returns a row of nodes, each in the same column in every row, for comparing.
- *
+ * Returns a row of node labels, with a column for each node of `all` so that rows align.
  * @param {number[]} all
- * @param {(node: number) => string | undefined} lookOf undefined: it is left out
+ * @param {(node: number) => string | undefined} lookOf A CSS class, or undefined for a gap.
  */
 function nodeRow(all, lookOf) {
   return make("span.nodes", ...all.map((node) => {
@@ -22,6 +24,7 @@ function nodeRow(all, lookOf) {
 }
 
 /**
+ * Returns a table of the nodes that count toward each quorum, and whether they suffice.
  * @param {Members & {nodes: number[], shares: Share[]}} tally
  * @param {number[]} all
  */
@@ -48,9 +51,10 @@ function tallyOf(tally, all) {
 }
 
 /**
+ * Returns a table of a configuration, with a row for each kind of member.
  * @param {Members} members
  * @param {number[]} all
- * @param {Members} [other] what differs from these is marked
+ * @param {Members} [other] A configuration from which differences are marked.
  */
 function membersOf(members, all, other) {
   /** @type {[keyof Members, string][]} */
@@ -72,8 +76,9 @@ function membersOf(members, all, other) {
 }
 
 /**
+ * Returns the elements that show a fact's value.
  * @param {Fact} fact
- * @param {Fact[]} facts all of its card
+ * @param {Fact[]} facts All facts that are shown together with it.
  * @returns {Part[]}
  */
 function valueOf(fact, facts) {
@@ -115,7 +120,6 @@ function valueOf(fact, facts) {
 
 /**
  * Returns a row for each fact except operations.
- *
  * @param {Fact[]} facts
  */
 export function factList(facts) {
@@ -130,7 +134,6 @@ export function factList(facts) {
 /**
  * Returns where each call and each answer is, from 0 to 1. Only their order counts, so
  * time is not to scale. An answer comes before a call of the same microsecond.
- *
  * @param {Operation[]} operations
  * @returns {{from: number, to: number}[]}
  */
@@ -151,9 +154,8 @@ function positionsOf(operations) {
 /**
  * Returns the operations that contradict each other, as bars from call to answer. Those
  * that show the same value have the same colour.
- *
- * @param {Operation[]} operations the one that is wrong first
- * @param {string} verdict on that one
+ * @param {Operation[]} operations The offending operation is first.
+ * @param {string} verdict What is wrong with that operation.
  * @param {number} width in pixels
  */
 export function barsOf(operations, verdict, width) {

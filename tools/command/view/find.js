@@ -1,14 +1,13 @@
-/** Finds text in what happened. */
+/** The timeline's text search, over the descriptions of a run's records (steps and events). */
 
 import { changesOf, describeInput } from "view/descriptions";
 
 /**
  * Returns the next record after `from` whose description contains the text, or -1.
- *
  * @param {Recording} recording
  * @param {string} text
  * @param {number} from
- * @param {number} by 1: onwards; -1: back
+ * @param {number} by 1 searches forward and -1 backward. Both wrap around.
  */
 export function findText(recording, text, from, by) {
   const { count } = recording.run.records;
@@ -27,7 +26,6 @@ export function findText(recording, text, from, by) {
 
 /**
  * Returns all text about a record, with the commands that it appended.
- *
  * @param {Recording} recording
  * @param {number} record
  */

@@ -1,6 +1,6 @@
 /**
- * Logs below each other, as the paper draws them: a box for each entry, with its term,
- * and a column for each index. The indexes in question are always among the columns.
+ * Draws the logs of several nodes as an HTML grid, as in the Raft paper: a row for each log, a
+ * column for each index, and a box with the term for each entry.
  */
 
 import { nodeChip, tint } from "view/chips";
@@ -9,18 +9,17 @@ import { make } from "view/dom";
 /**
  * @typedef {Object} LogRow
  * @property {State} state
- * @property {string} [name]  instead of the node and its role: "before"
- * @property {number} [first] index; what is before it is left out
- * @property {string} [note]  a line below it
- * @property {boolean} [blamed]
+ * @property {string} [name]  A heading that replaces the node and its role.
+ * @property {number} [first] The first log index to show.
+ * @property {string} [note]  A line of text below the row.
+ * @property {boolean} [blamed] Whether this node is blamed for the failure.
  */
 
 /** The room of a row's name, and of what follows its entries, in pixels. */
 const [NAME_WIDTH, END_WIDTH] = [128, 60];
 
 /**
- * Returns "old voter", "learner"; "" for a voter among voters.
- *
+ * Returns a node's membership, such as "old voter" or "learner"; "" for an ordinary voter.
  * @param {Members} members
  * @param {number} node
  */
@@ -34,8 +33,7 @@ export function membershipOf({ voters, old_voters: old, learners, witnesses }, n
 }
 
 /**
- * Returns the indexes to show, ascending: those in question, then their neighbours.
- *
+ * Returns up to `count` log indexes to show, ascending: `wanted` and their neighbours.
  * @param {number[]} wanted the most important first
  * @param {number} last index of the longest log
  * @param {number} count
@@ -53,10 +51,11 @@ function columnsOf(wanted, last, count) {
 }
 
 /**
+ * Returns the box of one log entry.
  * @param {Recording} recording
  * @param {LogRow} row
  * @param {number} entry
- * @param {Set<string>} used gets the looks that it has
+ * @param {Set<string>} used Collects the box's CSS classes, for the legend.
  */
 function boxOf(recording, { state }, entry, used) {
   const { index, term, kind } = recording.run.entries;
@@ -103,10 +102,11 @@ function rowHeading({ state, name, blamed }, members) {
 }
 
 /**
+ * Returns the grid with its legend.
  * @param {Recording} recording
  * @param {LogRow[]} rows
- * @param {Members} members by which the nodes are named
- * @param {number[]} marked indexes; the first is the one that is wrong
+ * @param {Members} members The configuration that gives each node's membership.
+ * @param {number[]} marked The log indexes to highlight, the offending one first.
  * @param {number} width in pixels
  */
 export function logGrid(recording, rows, members, marked, width) {

@@ -1,11 +1,11 @@
-/** What the page can do, and the keys for it. */
+/** The page's keyboard commands and buttons, and the help dialog that lists them. */
 
 import { get, make } from "view/dom";
 
 /**
  * @typedef {Object} Command
- * @property {string} name  as in the page's data-do
- * @property {string[]} keys as KeyboardEvent.key has them
+ * @property {string} name  The value of the data-do attribute of its button.
+ * @property {string[]} keys Values of KeyboardEvent.key.
  * @property {string} help
  */
 
@@ -40,7 +40,7 @@ function keyLabel(key) {
   return Object.entries(ARROW_SYMBOLS).reduce((text, [name, sign]) => text.replace(name, sign), key);
 }
 
-/** Fills the panel with the keys. */
+/** Fills the help dialog with the keys and the timeline's legend. */
 export function buildHelp() {
   const lines = COMMANDS.flatMap(({ keys, help }) => [
     make("dt", keys.map(keyLabel).join(" or ")),
@@ -67,12 +67,11 @@ export function buildHelp() {
 }
 
 /**
- * Calls `act` with the name of each command that a key asks for, and `node` with the
- * digits.
- *
+ * Calls `act` with a command's name when its key or button is pressed, and `node` with the
+ * number when a key from 1 to 9 is pressed.
  * @param {(name: string) => void} act
  * @param {(node: number) => void} node
- * @param {AbortSignal} signal ends it
+ * @param {AbortSignal} signal Removes the listeners.
  */
 export function listen(act, node, signal) {
   document.addEventListener("keydown", (event) => {

@@ -1,13 +1,14 @@
 /**
- * Keeps labels apart. Whatever is written into a picture at a computed position asks
- * for its room here: what asks first stays, and what finds no room is left out.
+ * Keeps the labels in a picture from overlapping. Each label reserves its box here, and a label
+ * that finds no free box is not drawn.
  */
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
 
-/** Between two labels, in pixels. */
+/** The smallest horizontal gap between two labels, in pixels. */
 const GAP = 2;
 
+/** The boxes that are reserved in one picture. */
 export class Labels {
   /** @param {number} width of the picture, beyond which nothing is placed */
   constructor(width) {
@@ -24,8 +25,7 @@ export class Labels {
   }
 
   /**
-   * Takes the first of these boxes that is free.
-   *
+   * Reserves and returns the first free one of these boxes, or returns undefined.
    * @param {...Box} boxes
    */
   take(...boxes) {
@@ -38,12 +38,11 @@ export class Labels {
 
   /**
    * Writes one line in the current font, at the first of these positions that has room.
-   *
    * @param {CanvasRenderingContext2D} ctx
    * @param {string} text
    * @param {[number, number][]} candidates where its baseline begins
    * @param {string} colour
-   * @param {string} [halo] keeps it readable where lines cross it
+   * @param {string} [halo] The colour of an outline, which keeps it readable over lines.
    */
   write(ctx, text, candidates, colour, halo) {
     const { width } = ctx.measureText(text);

@@ -1,4 +1,7 @@
-/** The lanes: roles and terms, faults, writes, and what nodes did, as text. */
+/**
+ * Draws a lane, which is one node's horizontal strip in the timeline: a bar for its role and
+ * term, its faults, its pending writes, and labels for its state changes.
+ */
 
 import { changesOf, MAJOR, USEFUL } from "view/descriptions";
 import { lastUpTo } from "view/recording";
@@ -8,18 +11,18 @@ import { colourOf, stripes } from "view/theme";
 export const FONT = "11px system-ui, sans-serif";
 
 /**
- * How much of a bar a role fills.
+ * The height of the bar for each role, as a fraction of the full height.
  * @type {Record<string, number>}
  */
 const ROLE_THICKNESS = { follower: 0.42, "pre-candidate": 0.75, candidate: 1, leader: 1 };
 
-/** With more steps of a node in sight, only those of this weight are labelled. */
+/** Changes of each `weight` (importance) are labelled if at most `steps` steps are visible. */
 const LABEL_LIMITS = [
   { weight: MAJOR, steps: 20000 },
   { weight: USEFUL, steps: 150 },
 ];
 
-/** @type {LanePainter} */
+/** @type {LanePainter} Hatches the time spans of the node's faults. */
 export function paintFaults(ctx, scene, lane) {
   const { window, theme } = scene;
   for (const fault of scene.faults[lane.node]) {
@@ -39,7 +42,7 @@ export function paintFaults(ctx, scene, lane) {
   }
 }
 
-/** @type {LanePainter} */
+/** @type {LanePainter} Writes the text of each fault that has room for it. */
 export function nameFaults(ctx, { window, theme, faults, labels }, lane) {
   ctx.font = FONT;
   for (const { from_us, to_us, kind, text } of faults[lane.node]) {
@@ -51,7 +54,7 @@ export function nameFaults(ctx, { window, theme, faults, labels }, lane) {
   }
 }
 
-/** @type {LanePainter} */
+/** @type {LanePainter} Draws the bar: its colour is the term, and its height the role. */
 export function paintRoles(ctx, scene, lane) {
   const { window, theme } = scene;
   ctx.font = `600 ${FONT}`;
@@ -111,9 +114,7 @@ export function paintWrites(ctx, scene, lane) {
 }
 
 /**
- * Returns the records of a node that are in sight, as positions in its list: [first,
- * last].
- *
+ * Returns the first and the last visible record of a node, as positions in its list.
  * @param {Scene} scene
  * @param {number} node
  */
@@ -131,7 +132,7 @@ function visibleRange(scene, node) {
 }
 
 /**
- * Draws what the node did, above its bar: the explained steps first, then what matters.
+ * Labels the node's state changes: the steps of the explanation first, then by weight.
  * @type {LanePainter}
  */
 export function paintChanges(ctx, scene, lane) {

@@ -1,21 +1,22 @@
 /**
- * Logs in the lanes, drawn as the paper draws them in its Figure 8: a box for each
- * entry, with its term, and its index above. A box is filled once the node knows that
- * the entry is committed, and dashed until the entry is on disk.
+ * Draws a node's log in its lane (its strip of the timeline), as in Figure 8 of the Raft paper:
+ * a box for each entry, with its term, and its index above. A box is filled once the node knows
+ * that the entry is committed, and dashed until the entry is on disk.
  */
 
 import { lastUpTo } from "view/recording";
 import { BAR } from "view/scene";
 import { colourOf } from "view/theme";
 
+/** The side of an entry's box in pixels, and the most entries that are drawn of a log. */
 const BOX_SIZE = 16;
 const MAX_ENTRIES = 6;
-const GAP = 5;
 
-/** The gap between logs that the explanation does not mention. */
+/** In pixels: the free margin beside a log, and the spacing of logs drawn at intervals. */
+const GAP = 5;
 const WIDE_GAP = 16;
 
-/** Right of the step, so that a line through it does not cross the boxes. */
+/** A log begins this many pixels right of its step, clear of a line through the step. */
 const X_OFFSET = 3;
 
 /**
@@ -28,6 +29,7 @@ function lastEntriesAt(scene, record) {
 }
 
 /**
+ * Draws the last entries of the log that a node has after `record`.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number} record

@@ -1,4 +1,7 @@
-/** The page: reads the run, shows it, and does what is asked for. */
+/**
+ * The entry point of the page that 'raftsim view' writes. It decodes the embedded run, shows
+ * its timeline or the cause of its failure, and carries out the user's commands.
+ */
 
 import { Axis, Window } from "view/axis";
 import { showCause } from "view/cause";
@@ -14,11 +17,13 @@ import { Scene } from "view/scene";
 import { axisOf, marksOf, omissionOf, recordOf, headlineOf, showHeadline, frameNarrative } from "view/summary";
 import { chooseColours } from "view/theme";
 
+/** The kinds of message that the command "routine" hides or shows. */
 const ROUTINE_MESSAGES = ["append_response", "pre_vote_response", "read_response", "install_response"];
 
-/** What can be done without the timeline. */
+/** The commands that work in the view of a failure. Any other switches to the timeline. */
 const CAUSE_VIEW_COMMANDS = ["view", "cause", "side", "help"];
 
+/** The controller of the page for one run. */
 export class Page {
   /** @param {RunData} data */
   constructor(data) {
@@ -40,12 +45,12 @@ export class Page {
     this.onChoice = () => {};
   }
 
-  /** Releases the page's parts for another run. */
+  /** Removes the event listeners, so that another Page can take over. */
   leave() {
     this.listeners.abort();
   }
 
-  /** @param {boolean} [showsEnd] false: its end is not to be given away */
+  /** @param {boolean} [showsEnd] If false, the view of the failure stays hidden. */
   start(showsEnd = true) {
     const { scene, diagram, recording } = this;
     const { explanation, description, implementation, note = "" } = this.data;
@@ -180,8 +185,7 @@ export class Page {
   }
 
   /**
-   * Returns the next step from here.
-   *
+   * Selects the next or the previous step, if there is one.
    * @param {number} by 1 or -1
    * @param {number} node 0: any
    */

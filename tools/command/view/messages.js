@@ -1,24 +1,24 @@
 /**
- * Messages as lines from lane to lane. Their kind is the weight of the line; a lost
- * one ends with a cross, one that came twice has a dotted twin, and one that was
- * overtaken by a later one is dashed.
+ * Draws the timeline's messages as lines between the nodes' lanes. The line's width shows the
+ * kind. A lost message ends with a cross, a duplicate is dotted, and a message that a later one
+ * overtook is dashed.
  */
 
 import { burstsOf, paintBurst } from "view/bursts";
 import { lastUpTo } from "view/recording";
 import { colourOf } from "view/theme";
 
-/** Blocks of messages, so that those out of sight cost nothing. */
+/** The number of messages in a block of MessageIndex. */
 const BLOCK_SIZE = 256;
 
-/** With more than this many in sight, routine ones make way, and others merge. */
+/** If more messages are visible, heartbeats and responses are omitted and others thinned. */
 const MAX_LINES = 2500;
 
 /**
- * @typedef {Object} Style
+ * @typedef {Object} Style How one class of messages is drawn.
  * @property {number} width
  * @property {number} alpha
- * @property {boolean} routine
+ * @property {boolean} routine Whether they are omitted when too many are visible.
  */
 
 /** @type {Style[]} */
@@ -28,8 +28,10 @@ const STYLES = [
   { width: 1.4, alpha: 0.65, routine: false }, /* entries */
   { width: 1.5, alpha: 0.85, routine: false }, /* vote */
 ];
+/** Indexes into STYLES. */
 const [HEARTBEAT, RESPONSE, ENTRIES, VOTE] = [0, 1, 2, 3];
 
+/** Finds the messages in flight in a time span, and holds the line style of each. */
 export class MessageIndex {
   /** @param {Recording} recording */
   constructor(recording) {
@@ -65,7 +67,6 @@ export class MessageIndex {
 
   /**
    * Calls `visit` for each message that is under way in that time.
-   *
    * @param {number} from_us
    * @param {number} to_us
    * @param {(message: number) => void} visit
@@ -88,7 +89,6 @@ export class MessageIndex {
 
 /**
  * Returns where the line of a message runs, or null if one of its lanes is hidden.
- *
  * @param {Scene} scene
  * @param {number} message
  * @returns {{x0: number, y0: number, x1: number, y1: number, lost: boolean} | null}
@@ -112,7 +112,6 @@ export function lineOf(scene, message) {
 
 /**
  * Adds the line of a message, which ends with a cross if it was lost, or else an arrow.
- *
  * @param {CanvasPath} path
  * @param {NonNullable<ReturnType<typeof lineOf>>} line
  * @param {number} size The length of the arrow's head, or 0 for none.
@@ -134,9 +133,8 @@ function addLine(path, { x0, y0, x1, y1, lost }, size) {
 }
 
 /**
- * Returns the bursts that it has drawn. Votes form their own, so that an election is not
- * lost among other messages.
- *
+ * Draws the visible messages, and returns the bursts (spans too dense for single lines). Votes
+ * form bursts of their own, so that an election stands out.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {MessageIndex} index
@@ -213,9 +211,10 @@ export function paintMessages(ctx, scene, index) {
 }
 
 /**
+ * Draws a dotted line for each repeated delivery of a message.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {Set<number>} drawn Only these messages get their twins, besides earlier ones.
+ * @param {Set<number>} drawn Only these, and messages left of the window, get duplicates.
  */
 function paintDuplicates(ctx, scene, drawn) {
   const { window, recording, theme } = scene;
@@ -238,8 +237,7 @@ function paintDuplicates(ctx, scene, drawn) {
 }
 
 /**
- * Returns the messages that a step came from, and those that it made.
- *
+ * Returns the message that a step received, and those that it sent.
  * @param {Scene} scene
  * @param {number} record
  * @returns {number[]}
@@ -259,13 +257,12 @@ export function messagesOf(scene, record) {
 }
 
 /**
- * Draws messages that matter now, in the colour of their term.
- *
+ * Highlights these messages, in the colour of their term.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number[]} chosen
  * @param {number} width
- * @param {boolean} [areWrong]
+ * @param {boolean} [areWrong] If true, they have the colour of errors instead.
  */
 export function paintChosen(ctx, scene, chosen, width, areWrong = false) {
   for (const message of chosen) {

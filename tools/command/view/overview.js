@@ -3,8 +3,7 @@
 import { colourOf } from "view/theme";
 
 /**
- * Draws how often the run fails if chance goes another way from an instant on.
- *
+ * Plots the share of reruns that fail if the random choices change from each instant on.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {(time_us: number) => number} xOf
@@ -25,9 +24,10 @@ function paintFailureRate(ctx, { theme, explanation }, xOf, height) {
 }
 
 /**
+ * Draws the strip, with a thin row for each node's terms and roles.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {import("view/clients").Requests} requests
+ * @param {import("view/clients").Requests} requests Has the times in which clients got no answer.
  * @param {number} height
  */
 export function paintOverview(ctx, scene, requests, height) {

@@ -1,8 +1,6 @@
-/* The page that shows a run: one HTML file that needs nothing else.
- *
- * What the run did is one JSON text, packed (zlib) and written in base64 into
- * an element that a browser does not execute: whatever users wrote in it stays
- * text.
+/* Builds the self-contained HTML page that shows a run. The run's JSON is
+ * compressed with zlib and embedded as base64 in an element that a browser does
+ * not execute, so a user's text cannot become markup.
  */
 #ifndef TOOLS_VIEW_PAGE_H
 #define TOOLS_VIEW_PAGE_H
@@ -13,10 +11,10 @@
  * `*made_size` bytes, and a NUL after them. */
 char *page_make(const char *json, size_t size, size_t *made_size);
 
-/* Returns how large that page would be. */
+/* Returns about how many bytes page_make() would produce for this JSON. */
 size_t page_size(const char *json, size_t size);
 
-/* The empty page, made from the files beside this one when raftsim is built. */
+/* The page's template, without a run. The build makes it with assemble.py. */
 extern const char page_text[];
 
 #endif

@@ -1,4 +1,7 @@
-/** Fills the panels beside the diagram: the chosen step, the logs and the explanation. */
+/**
+ * Fills the panels beside the timeline: the selected step, the nodes' logs at that step, and
+ * the narrative, which is the explanation of the failure with its numbered steps.
+ */
 
 import { secondsOf } from "view/axis";
 import { changesOf, describeDelivery, describeInput } from "view/descriptions";
@@ -10,7 +13,10 @@ import { WHY_HIDDEN } from "view/records";
 import { faultNotes } from "view/spans";
 import { unmetOf } from "view/summary";
 
-/** @param {Scene} scene */
+/**
+ * Shows the selected step's input, state changes and sent messages.
+ * @param {Scene} scene
+ */
 export function showStep(scene) {
   const { recording, record } = scene;
   const { records, messages } = recording.run;
@@ -38,8 +44,7 @@ export function showStep(scene) {
 }
 
 /**
- * Returns what the checker and the rules say of the chosen step.
- *
+ * Returns the evidence for the selected step, if it is the failure or its cause.
  * @param {Scene} scene
  */
 function factsNow({ evidence, recording, record, failed }) {
@@ -50,7 +55,10 @@ function factsNow({ evidence, recording, record, failed }) {
   ];
 }
 
-/** @param {Scene} scene */
+/**
+ * Shows the logs of all nodes at the selected step.
+ * @param {Scene} scene
+ */
 export function showLogs(scene) {
   const { recording, record } = scene;
   if (recording.run.hidesLogs) {
@@ -80,6 +88,7 @@ export function showLogs(scene) {
 }
 
 /**
+ * Fills the narrative's panel. A click on one of its steps calls `choose`.
  * @param {Scene} scene
  * @param {(record: number) => void} choose
  */
@@ -145,7 +154,7 @@ export function buildNarrative(scene, choose) {
   get("narrative").replaceChildren(...parts);
 }
 
-/** Marks the paragraphs at the side that a card has too, with their headings. */
+/** Gives the class "repeated" to the narrative's paragraphs that the failure's view shows too. */
 export function markRepeated() {
   const shown = [...get("cards").querySelectorAll("p")].map((one) => one.textContent);
   for (const paragraph of get("narrative").querySelectorAll("h2 + p")) {
@@ -155,7 +164,10 @@ export function markRepeated() {
   }
 }
 
-/** @param {Scene} scene */
+/**
+ * Highlights the selected step in the narrative, and scrolls to it.
+ * @param {Scene} scene
+ */
 export function markNarrative(scene) {
   const panel = get("narrative");
   for (const button of panel.querySelectorAll("button")) {

@@ -1,4 +1,7 @@
-/** Handles the pointer on the diagram: hints, clicks, dragging and zooming. */
+/**
+ * Handles the mouse on the timeline: tooltips, clicks, dragging and zooming. A record is a row
+ * in the run's table of steps and events, and a lane is one node's strip.
+ */
 
 import { changesOf, describeDelivery, describeInput } from "view/descriptions";
 import { get } from "view/dom";
@@ -7,12 +10,11 @@ import { lastUpTo } from "view/recording";
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 
-/** How near the pointer has to be, in pixels. */
+/** The largest distance at which the pointer hits a step or a node's bar, in pixels. */
 const HIT_DISTANCE = 14;
 
 /**
- * Returns the record next to a point in a lane; without a lane, next to that time.
- *
+ * Returns the node's step nearest to `x`, or -1. For node 0, returns the record at that time.
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} node
@@ -46,7 +48,6 @@ function recordNear({ scene }, x, node) {
 
 /**
  * Returns the message whose line runs nearest to a point, or -1.
- *
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} y
@@ -72,7 +73,6 @@ function messageNear({ scene, index }, x, y) {
 
 /**
  * Returns the hint for a point under the mouse, or "" if there is nothing.
- *
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} y
@@ -98,9 +98,10 @@ function hintAt(diagram, x, y, node) {
 }
 
 /**
+ * Installs the pointer's listeners. A click calls `choose` with the record that it selects.
  * @param {Diagram} diagram
  * @param {(record: number) => void} choose
- * @param {AbortSignal} signal ends it
+ * @param {AbortSignal} signal Removes the listeners.
  */
 export function follow(diagram, choose, signal) {
   const { canvas, scene } = diagram;

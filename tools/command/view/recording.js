@@ -1,11 +1,11 @@
 /**
- * Indexes the records of a run, to look up a node's state, its log and the faults at any
- * time. A log is given by the number of its last entry.
+ * Indexes the records of a run (its starts, crashes, steps, finished writes and events), to
+ * look up a node's state, its log and the faults at any time. Records and entries are row
+ * numbers in the tables of records.js, and a log is the number of its last entry.
  */
 
 /**
  * Returns the last position in a sorted list whose value is at most `value`, or -1.
- *
  * @param {ArrayLike<number>} list
  * @param {number} value
  */
@@ -25,7 +25,6 @@ export function lastUpTo(list, value) {
 
 /**
  * The records of one node.
- *
  * @typedef {Object} NodeRecords
  * @property {Int32Array} records  all of them
  * @property {Int32Array} changes  those that change its log or commit index
@@ -90,12 +89,12 @@ export class Recording {
       }
     }
     /**
-     * The entry that was first committed at each index, by any node, ...
+     * The entry that was first committed at each index, by any node.
      * @type {number[]}
      */
     this.committed = [0];
     /**
-     * ... and in which record.
+     * The record in which each index was first committed.
      * @type {number[]}
      */
     this.committedIn = [-1];
@@ -158,7 +157,6 @@ export class Recording {
 
   /**
    * Returns the last record of a node up to `record`, itself included, or -1.
-   *
    * @param {number} node
    * @param {number} record
    */
@@ -169,7 +167,6 @@ export class Recording {
 
   /**
    * Returns the last record that is not after this time, or -1.
-   *
    * @param {number} time_us
    */
   recordAt(time_us) {
@@ -178,7 +175,6 @@ export class Recording {
 
   /**
    * Returns the entry of a log at an index, or 0 if the log ends before it.
-   *
    * @param {number} log its last entry
    * @param {number} index
    */
@@ -193,7 +189,6 @@ export class Recording {
 
   /**
    * Returns the last entries of a log, the oldest first.
-   *
    * @param {number} log
    * @param {number} count
    */
@@ -209,8 +204,7 @@ export class Recording {
   }
 
   /**
-   * Returns whether the logs are the same up to the index of `entry`.
-   *
+   * Returns whether the log holds `entry`. Every log holds entry 0.
    * @param {number} log
    * @param {number} entry
    */
@@ -220,7 +214,6 @@ export class Recording {
 
   /**
    * Returns up to which index two logs are the same.
-   *
    * @param {number} one
    * @param {number} other
    */
@@ -233,8 +226,7 @@ export class Recording {
   }
 
   /**
-   * Returns a node after one of its records.
-   *
+   * Returns the state of a node after one of its records.
    * @param {number} record
    * @returns {State}
    */
@@ -250,7 +242,6 @@ export class Recording {
   /**
    * Returns the first and the last index at which a leader's log differs from what was
    * committed in terms before its own, or null if Leader Completeness holds.
-   *
    * @param {number} record of the leader
    * @returns {[number, number] | null}
    */
@@ -276,7 +267,6 @@ export class Recording {
 
   /**
    * Returns the members according to a log.
-   *
    * @param {number} log
    */
   membersOf(log) {
@@ -284,8 +274,7 @@ export class Recording {
   }
 
   /**
-   * Returns the conditions at a time, or null if nothing was known yet.
-   *
+   * Returns the faults in effect at a time, or null before the first such row.
    * @param {number} time_us
    */
   conditionsAt(time_us) {

@@ -1,11 +1,10 @@
 /**
- * The types of a run's data, and their decoding. All that the page draws comes from here, wherever
- * the run took place. sim/explain/columns.h and sim/run/records.h say what each
- * field means.
+ * The types of the recorded run that the page draws, and their decoding. A table has an array
+ * for each column. sim/explain/columns.h and sim/run/records.h explain the fields.
  */
 
 /**
- * @typedef {Object} Records
+ * @typedef {Object} Records Each start, crash, step, finished write and event, in order.
  * @property {number} count
  * @property {Int32Array} kind      An index into names.record.
  * @property {Int32Array} node      The node, or 0 for an event of the whole cluster.
@@ -46,7 +45,7 @@
  */
 
 /**
- * @typedef {Object} Entries
+ * @typedef {Object} Entries All log entries as a tree; `parent` is the entry before.
  * @property {number} count
  * @property {Int32Array} parent
  * @property {Float64Array} index
@@ -55,7 +54,7 @@
  */
 
 /**
- * @typedef {Object} Operations
+ * @typedef {Object} Operations The clients' requests.
  * @property {number} count
  * @property {Int32Array} client
  * @property {Float64Array} called_us
@@ -64,7 +63,7 @@
  */
 
 /**
- * @typedef {Object} Members
+ * @typedef {Object} Members A configuration. It has old voters only while it is joint.
  * @property {number[]} voters
  * @property {number[]} old_voters
  * @property {number[]} learners
@@ -109,7 +108,7 @@
  */
 
 /**
- * @typedef {Object} NarrativeLine
+ * @typedef {Object} NarrativeLine A step in the explanation of a failure.
  * @property {number} step
  * @property {number} time_us
  * @property {number | null} node
@@ -119,7 +118,6 @@
 
 /**
  * 'raftsim explain --json' prints this; `raftsim help explain` describes it.
- *
  * @typedef {Object} Explanation
  * @property {string} file
  * @property {string} seed
@@ -141,7 +139,7 @@
  */
 
 /**
- * @typedef {Object} RunData
+ * @typedef {Object} RunData All data that is embedded in the page.
  * @property {string} description
  * @property {string} [implementation] The name of the Raft, except in the playground.
  * @property {string} [note] Lines of remarks on the implementation.
@@ -159,8 +157,7 @@ const WIDE_COLUMNS = new Set([
 ]);
 
 /**
- * Returns the values of columns that hold differences to the row above.
- *
+ * Decodes a table whose columns hold differences to the row above, and adds its `count`.
  * @param {Record<string, number[]>} columns
  * @returns {any}
  */
@@ -185,6 +182,7 @@ export function decodeDeltas(columns) {
 export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
 
 /**
+ * Decodes the tables of a run.
  * @param {any} data The object that the simulator wrote.
  * @returns {Run}
  */
@@ -204,6 +202,7 @@ export function readRun(data) {
 }
 
 /**
+ * Decodes and decompresses data that is embedded in the page.
  * @param {string} text Data from zlib, in base64.
  * @returns {Promise<ArrayBuffer>}
  */
@@ -215,6 +214,7 @@ export async function unpack(text) {
 }
 
 /**
+ * Decodes all data that is embedded in the page.
  * @param {string} text The packed run that the command put into the page.
  * @returns {Promise<RunData>}
  */

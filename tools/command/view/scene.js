@@ -5,32 +5,31 @@ import { roleSpansOf, faultsOf, writesOf } from "view/spans";
 import { readTheme } from "view/theme";
 
 /**
- * @typedef {Object} Lane
+ * @typedef {Object} Lane One node's horizontal strip in the timeline, in pixels.
  * @property {number} node
  * @property {number} top
  * @property {number} height
- * @property {number} bar    the middle of the bar, from which messages leave
+ * @property {number} bar    The y of the middle of the bar that shows the node's role.
  * @property {boolean} wide  whether there is room for text and logs
  */
 
 /**
- * A step of the explanation, in the picture.
- *
+ * A numbered step of the failure's explanation, as the timeline marks it.
  * @typedef {Object} Mark
  * @property {number} number  in the narrative, from 1
  * @property {number} record
  * @property {number} time_us
- * @property {number} node    0: the world
+ * @property {number} node    0 for a fault or another event of the whole cluster
  * @property {boolean} violates
  * @property {string} text    the line of the explanation
  */
 
-/** The height of a lane's parts. */
+/** Heights in pixels: the role's bar, and the smallest lane with and without text. */
 export const BAR = 15;
 export const WIDE_LANE = 90;
 const NARROW_LANE = 24;
 
-/** From this height on, there is room for two lines of text. */
+/** The height from which a lane has room for two lines of text. */
 export const HIGH_LANE = 104;
 
 export class Scene {
@@ -47,7 +46,7 @@ export class Scene {
     this.explanation = explanation;
     this.evidence = evidence;
     this.diagnosis = diagnosis;
-    /** What is written in the diagram. */
+    /** The boxes that the diagram's labels occupy. */
     this.labels = new Labels(0);
     this.theme = readTheme();
     /** The chosen record. */
@@ -78,13 +77,12 @@ export class Scene {
     this.failed = explanation.violation
       ? recording.stepRecords[explanation.violation.step] ?? -1
       : -1;
-    /** The steps that the explanation has. */
+    /** The records of the steps that the explanation mentions. */
     this.explained = new Set(marks.map((mark) => mark.record));
   }
 
   /**
    * Gives the nodes that are shown their lanes.
-   *
    * @param {number} top
    * @param {number} height
    */

@@ -1,6 +1,6 @@
 /**
- * What led to a failure: a line for each node, with time from top to bottom. Each step
- * has a row of its own, so its caption covers no other.
+ * Draws the steps that led to a failure as a sequence diagram: a line for each node, with time
+ * from top to bottom. Each step has its own row, so captions do not overlap.
  */
 
 import { captionOf, nameOf } from "view/captions";
@@ -13,9 +13,9 @@ import { colourOf } from "view/theme";
 /**
  * @typedef {Object} Row
  * @property {Step} step
- * @property {number} number in the narrative, from 1; 0: it is not a part of it
+ * @property {number} number The step's number in the explanation, from 1; or 0 for none.
  * @property {("cause" | "violation" | "failure")[]} tags
- * @property {string} [caption] instead of that of the step
+ * @property {string} [caption] A text that replaces the step's own caption.
  */
 
 /** From a node's line to a caption beside it, in pixels. */
@@ -33,6 +33,7 @@ const MAX_NODES_TO_SHOW_ALL = 7;
 const nodeOf = (step) => step.operation?.node ?? step.node;
 
 /**
+ * Returns the messages that are drawn as arrows for a step.
  * @param {Step} step
  * @returns {Message[]}
  */
@@ -44,8 +45,7 @@ function messagesOf(step) {
 }
 
 /**
- * Returns the width of its longest line, which is less than the box's if the text wraps.
- *
+ * Returns the width of the element's longest line of text, in pixels.
  * @param {HTMLElement} element
  */
 function textWidthOf(element) {
@@ -54,6 +54,7 @@ function textWidthOf(element) {
   return Math.ceil(range.getBoundingClientRect().width) + 1;
 }
 
+/** Lays out and draws one diagram. */
 class Sequence {
   /**
    * @param {HTMLElement} container
@@ -97,10 +98,9 @@ class Sequence {
 
   /**
    * Returns the position of a time. Between two rows, time runs evenly.
-   *
    * @param {number} time_us
-   * @param {number} [node] whose row it is, if it has one at that time
-   * @param {string} [about] and which of several
+   * @param {number} [node] Prefers this node's row, if it has one at that time.
+   * @param {string} [about] Prefers the row that shows this kind of fact.
    */
   y(time_us, node = 0, about = "") {
     const times = this.rows.map(({ step }) => step.time_us);
@@ -138,7 +138,6 @@ class Sequence {
 
   /**
    * Puts a caption on the side of its node where no arrow comes from, if it fits there.
-   *
    * @param {HTMLElement} caption
    * @param {Step} step
    * @param {number} width of the caption in one line
@@ -235,7 +234,6 @@ class Sequence {
 
   /**
    * Returns when a node led or was down, between the first row and the last.
-   *
    * @param {number} node
    */
   #roleSpansOf(node) {
@@ -336,11 +334,10 @@ class Sequence {
 }
 
 /**
- * Fills an element of the page, for its present width.
- *
+ * Draws the diagram into `container`. A click on a row calls `choose`.
  * @param {HTMLElement} container
  * @param {Scene} scene
- * @param {Row[]} rows one at least, in the order of their times
+ * @param {Row[]} rows At least one row, sorted by time.
  * @param {(step: Step) => void} choose
  */
 export function showSequence(container, scene, rows, choose) {

@@ -1,9 +1,12 @@
-/** The user's source: the guilty statement, and where threads are stuck. */
+/**
+ * Renders the diagnosis of a failure in the source of the tested Raft: the statement that is
+ * blamed for it ("guilty"), where threads are stuck, and the nodes' last output.
+ */
 
 import { make } from "view/dom";
 
 /**
- * @typedef {Object} Frame
+ * @typedef {Object} Frame A stack frame, with the `source` lines from `source_from` on.
  * @property {string} [file]
  * @property {number} [line]
  * @property {string} [function]
@@ -11,13 +14,12 @@ import { make } from "view/dom";
  * @property {number} [source_from]
  */
 
-/** @typedef {Frame & {text: string, callers?: Frame[]}} Location */
-/** @typedef {Location & {decision?: Location}} Statement */
+/** @typedef {Frame & {text: string, callers?: Frame[]}} Location A frame, and what happened there. */
+/** @typedef {Location & {decision?: Location}} Statement `decision` is its last predicate. */
 /** @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Location}} Thread */
 
 /**
- * As in `raftsim help explain`.
- *
+ * The member "diagnosis" of 'raftsim explain --json'; see `raftsim help explain`.
  * @typedef {Object} Diagnosis
  * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location, read?: Location}} [statement]
  * @property {Thread[]} [threads]
@@ -30,11 +32,10 @@ function describeFrame(frame) {
 }
 
 /**
- * A long line wraps below its own indentation, because its end may hold the defect.
- *
+ * Renders a numbered source line. A long one wraps, because its end may hold the defect.
  * @param {number} number
  * @param {string} text
- * @param {string} look a class
+ * @param {string} look A CSS class.
  */
 function lineOf(number, text, look) {
   const code = make("code", text.trimStart());
@@ -43,8 +44,9 @@ function lineOf(number, text, look) {
 }
 
 /**
+ * Renders the source lines around a frame's line, or returns "" if there are none.
  * @param {Frame} frame
- * @param {string} look of its own line
+ * @param {string} look The CSS class of the frame's line.
  */
 function sourceOf({ line, source = [], source_from = 0 }, look) {
   const lines = source.map((text, i) =>
@@ -53,9 +55,10 @@ function sourceOf({ line, source = [], source_from = 0 }, look) {
 }
 
 /**
+ * Renders the sentence `intro`, followed by a location's source and its callers.
  * @param {string} intro
  * @param {Location} location
- * @param {"guilty" | "related" | "held-up" | "usual"} look of its own line
+ * @param {"guilty" | "related" | "held-up" | "usual"} look The CSS class of the location's line.
  */
 function locationOf(intro, location, look) {
   const { file, callers = [] } = location;
@@ -70,8 +73,9 @@ function locationOf(intro, location, look) {
 }
 
 /**
+ * Renders what a thread is doing, and where.
  * @param {Thread} thread
- * @param {boolean} isAnyStuck then an exception, such as a timeout, may only follow from that
+ * @param {boolean} isAnyStuck If true, an exception is shown as a consequence, not as guilty.
  */
 function threadOf(thread, isAnyStuck) {
   const { what, nodes, stuck, suspect, text, holder } = thread;
@@ -82,8 +86,7 @@ function threadOf(thread, isAnyStuck) {
 }
 
 /**
- * Threads whose locks are held at the same location form one group, which ends with that location.
- *
+ * Renders suspect threads, grouped by the location of the thread that holds their lock.
  * @param {Thread[]} suspects
  */
 function groupsOf(suspects) {
@@ -103,8 +106,7 @@ function groupsOf(suspects) {
 }
 
 /**
- * Returns the guilty statement, or nothing.
- *
+ * Renders the guilty statement and related locations, or returns "" if there is none.
  * @param {Diagnosis} [diagnosis]
  */
 export function statementOf(diagnosis) {
@@ -120,8 +122,7 @@ export function statementOf(diagnosis) {
 }
 
 /**
- * Returns the threads, or nothing. Those that wait as usual are folded away.
- *
+ * Renders the threads, or returns "". Threads that are not suspect are collapsed.
  * @param {Diagnosis} [diagnosis]
  */
 export function threadsOf(diagnosis) {
@@ -136,8 +137,7 @@ export function threadsOf(diagnosis) {
 }
 
 /**
- * Returns the last lines that the nodes have printed, or nothing.
- *
+ * Renders the last lines that the nodes printed, or returns "".
  * @param {Diagnosis} [diagnosis]
  */
 export function printedOf(diagnosis) {

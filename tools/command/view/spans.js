@@ -1,10 +1,10 @@
-/** The time spans of a node's roles, writes and faults. */
+/** Computes the time spans of a node's roles, pending writes and faults from a recorded run. */
 
 /**
  * @typedef {Object} RoleSpan
  * @property {number} from_us
  * @property {number} to_us
- * @property {string} role  of names.role, or "down"
+ * @property {string} role  The Raft role, or "down".
  * @property {number} term
  */
 
@@ -14,12 +14,11 @@
  * @property {number} to_us
  * @property {"down" | "paused" | "cut" | "disk" | "clock" | "clients"} kind
  * @property {string} text
- * @property {boolean} severe  the node can do little, or nothing
+ * @property {boolean} severe  Whether the fault keeps the node from most of its work.
  */
 
 /**
- * Returns roles and terms of a node.
- *
+ * Returns the spans in which a node kept the same role and term, in order.
  * @param {Recording} recording
  * @param {number} node
  * @returns {RoleSpan[]}
@@ -44,8 +43,7 @@ export function roleSpansOf(recording, node) {
 }
 
 /**
- * Returns when a node had written what its disk did not hold yet, as two sorted lists.
- *
+ * Returns the start and end times of the spans in which a node's state was not all on disk.
  * @param {Recording} recording
  * @param {number} node
  */
@@ -75,8 +73,7 @@ export function writesOf(recording, node) {
 }
 
 /**
- * Returns "cut off from 3, 4"; "" if all links of the node are open.
- *
+ * Describes a node's blocked links, such as "cut off from 3, 4"; "" if there are none.
  * @param {[number, number][]} blocked
  * @param {number} node
  */
@@ -102,11 +99,10 @@ function describeCuts(blocked, node) {
 }
 
 /**
- * Returns everything that is wrong around a node in these conditions.
- *
+ * Returns the faults that affect a node, among the cluster's faults at one time.
  * @param {import("view/records").Conditions} conditions
  * @param {number} node
- * @param {number} nodes of the cluster
+ * @param {number} nodes The size of the cluster.
  * @returns {{kind: Fault["kind"], text: string, severe: boolean}[]}
  */
 function faultsIn(conditions, node, nodes) {
@@ -139,7 +135,6 @@ function faultsIn(conditions, node, nodes) {
 
 /**
  * Returns the texts of the faults of a node that is up.
- *
  * @param {Recording} recording
  * @param {number} time_us
  * @param {number} node
@@ -151,6 +146,7 @@ export function faultNotes(recording, time_us, node) {
 }
 
 /**
+ * Returns the time span of each fault that affected a node.
  * @param {Recording} recording
  * @param {number} node
  * @returns {Fault[]}

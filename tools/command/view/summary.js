@@ -1,4 +1,7 @@
-/** The headline that says how the run ended, and the part of the run that is shown first. */
+/**
+ * Makes the page's headline, which says how the run ended, and chooses the part of the timeline
+ * that is shown first. A mark is a numbered step of the failure's explanation.
+ */
 
 import { Axis, secondsOf } from "view/axis";
 import { get } from "view/dom";
@@ -7,12 +10,11 @@ import { get } from "view/dom";
 
 const CONTRACT_HEADLINE = "A node broke its contract with the simulator";
 
-/** The room that an explained step gets at first, in pixels. */
+/** The width that each step of the explanation gets when the timeline opens. */
 const PIXELS_PER_STEP = 66;
 
 /**
  * Returns the record that a line of the explanation is about.
- *
  * @param {Recording} recording
  * @param {{step: number, time_us: number, node: number | null}} line
  */
@@ -30,6 +32,7 @@ export function recordOf(recording, line) {
 }
 
 /**
+ * Returns a mark for each step of the explanation.
  * @param {Recording} recording
  * @param {Explanation} explanation
  * @returns {Mark[]}
@@ -46,9 +49,8 @@ export function marksOf(recording, explanation) {
 }
 
 /**
- * Returns what was missed. Steps that never happened come first, because they may have
- * caused the rest.
- *
+ * Returns the scenario's unmet expectations. Scripted steps that never ran come first, because
+ * they may have caused the rest.
  * @param {Explanation} explanation
  */
 export function unmetOf({ unmet = [] }) {
@@ -58,7 +60,6 @@ export function unmetOf({ unmet = [] }) {
 
 /**
  * Returns how the run ended, in one line.
- *
  * @param {Explanation} explanation
  * @param {Evidence} [evidence]
  * @returns {{good: boolean, text: string}}
@@ -82,10 +83,9 @@ export function headlineOf(explanation, evidence) {
 }
 
 /**
- * Makes it the page's headline, in the largest font at which it is one line.
- *
+ * Shows `text` as the page's headline, in the largest font at which it fits one line.
  * @param {string} text
- * @param {string} look a class
+ * @param {string} look A CSS class.
  */
 export function showHeadline(text, look) {
   const title = get("sentence");
@@ -103,7 +103,6 @@ export function showHeadline(text, look) {
 
 /**
  * Returns the axis that shows all explained steps at once, or else the whole run.
- *
  * @param {Recording} recording
  * @param {Mark[]} marks
  */
@@ -116,7 +115,6 @@ export function axisOf(recording, marks) {
 
 /**
  * Shows as many of the last explained steps as have room, or else the whole run.
- *
  * @param {import("view/axis").Window} window
  * @param {Mark[]} marks
  */
@@ -139,8 +137,7 @@ export function frameNarrative(window, marks) {
 }
 
 /**
- * Returns what the page leaves out, or "" if it shows the whole run.
- *
+ * Returns a sentence on which part of the run the page has, or "" if it has all of it.
  * @param {Run} run
  */
 export function omissionOf({ from_us, end_us, whole_us }) {

@@ -1,10 +1,9 @@
 /**
- * Colours and patternCache. Those of terms can be told apart without telling red from
- * green (Okabe and Ito), and terms that are seen side by side do not share one; each is
- * written beside its term as well.
+ * The colours and fill patterns of the page that shows a run. Each Raft term gets a colour from
+ * the Okabe-Ito palette, which colour-blind readers can distinguish.
  */
 
-/** Fill, and the colour of text on it. */
+/** The colours for terms, each as [background, text]. */
 const PALETTE = [
   ["#0072b2", "#ffffff"],
   ["#e69f00", "#000000"],
@@ -15,8 +14,7 @@ const PALETTE = [
 ];
 
 /**
- * The positions in PALETTE that were chosen for the terms of the run on the page.
- *
+ * The index into PALETTE that chooseColours() assigned to each term.
  * @type {Map<number, number>}
  */
 const paletteIndexes = new Map();
@@ -25,20 +23,19 @@ const paletteIndexes = new Map();
 const paletteIndexOf = (term) => paletteIndexes.get(term) ?? (term - 1) % PALETTE.length;
 
 /**
- * Chooses the colours of a run's terms. Logs skip the terms without a leader, so the
- * number of a term does not say which terms it is seen beside.
- *
+ * Assigns a colour to each term of a run, so that consecutive terms differ, and so do terms
+ * whose entries are adjacent in a log, such as 1 and 7.
  * @param {Run} run
  */
 export function chooseColours({ records, entries }) {
-  /** @type {Map<number, Set<number>>} for each term in a log, those just before it there */
+  /** @type {Map<number, Set<number>>} For each term, the terms that directly precede it in logs. */
   const before = new Map();
   for (let i = 1; i < entries.count; i++) {
     const term = entries.term[i];
     before.set(term, (before.get(term) ?? new Set()).add(entries.term[entries.parent[i]]));
   }
   const terms = [...new Set([...records.term, ...before.keys()])].sort((a, b) => a - b);
-  /** @type {number[]} the latest first */
+  /** @type {number[]} The latest terms that have log entries, newest first. */
   let logged = [];
   paletteIndexes.clear();
   for (const term of terms.filter((one) => one > 0)) {
@@ -54,18 +51,27 @@ export function chooseColours({ records, entries }) {
   }
 }
 
-/** @param {number} term */
+/**
+ * Returns a term's colours as [background, text]. Term 0 is grey.
+ * @param {number} term
+ */
 export function colourOf(term) {
   return term === 0 ? ["#8a8f98", "#000000"] : PALETTE[paletteIndexOf(term)];
 }
 
-/** The variables of the style sheet that the canvas uses. */
+/**
+ * The CSS colour variables that the canvas uses:
+ * - paper: the background of the page; panel: that of the overview strip
+ * - ink: text and messages; muted: secondary text; line: grid lines and hatching
+ * - wrong: the red of violations, lost messages and unanswered operations
+ * - accent: answered operations; shade: the grey background of a node's faults
+ */
 const CSS_COLOURS = /** @type {const} */ (
   ["paper", "panel", "ink", "muted", "line", "wrong", "accent", "shade"]);
 
 /** @typedef {Record<(typeof CSS_COLOURS)[number], string>} Theme */
 
-/** Returns the colours of the style sheet, for the canvas. */
+/** Returns the current values of CSS_COLOURS, which differ in light and dark mode. */
 export function readTheme() {
   const style = getComputedStyle(document.documentElement);
   return /** @type {Theme} */ (Object.fromEntries(
@@ -76,8 +82,7 @@ export function readTheme() {
 const patternCache = new Map();
 
 /**
- * Returns stripes, which are the second sign beside a colour.
- *
+ * Returns a fill style of diagonal stripes, or the plain colour if the browser makes none.
  * @param {CanvasRenderingContext2D} context
  * @param {string} colour
  * @param {number} gap between stripes, in pixels

@@ -1,16 +1,15 @@
-/** The messages that the nodes exchanged while the cluster stood still, link by link. */
+/** Makes the table of how many messages of each kind crossed each link during a stall. */
 
 import { nameOf } from "view/captions";
 import { make } from "view/dom";
 
-/** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link */
+/** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link Its message counts. */
 
-/** The most that a reader can take in at a glance. */
+/** The most links that the table lists. */
 const MAX_LINKS = 8;
 
 /**
- * Counts each arrival, duplicates too, as the explanation does; and each lost message.
- *
+ * Returns the message counts of each link in a time span, with duplicates and lost messages.
  * @param {Recording} recording
  * @param {number} from_us
  * @param {number} until_us
@@ -39,8 +38,7 @@ function linksOf({ run: { messages, names, records }, received, stepRecords }, f
 }
 
 /**
- * Returns a row for each link: the busiest, after those between the facts' nodes.
- *
+ * Returns the table. It prefers links between nodes that `facts` name, then the busiest.
  * @param {Recording} recording
  * @param {Fact[]} facts
  * @param {number} from_us

@@ -24,7 +24,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/view/page.h"
 
-/* The most lines that are read at a glance, as in 'raftsim explain'. */
+/* The most lines of a failure's explanation, as in 'raftsim explain'. */
 #define NARRATIVE_LINES 24u
 
 /* The budget of the search for when a failure became inevitable. It takes the

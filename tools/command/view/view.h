@@ -5,15 +5,16 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/failure/subject.h"
 
+/* The options of 'raftsim view'. */
 struct view {
-    struct subject subject;
-    uint64_t max_bytes; /* for the page; what does not fit is left out */
-    const char *output; /* the page's path; "-": standard output; NULL:
-                           NAME-SEED.html, as artifact_path() names failures */
+    struct subject subject; /* the scenario or saved failure to run */
+    uint64_t max_bytes;     /* the page's size limit; a longer run is cut */
+    const char *output;     /* the page's path; "-": standard output; NULL:
+                               NAME-SEED.html in the current directory */
 };
 
-/* Runs the line's operand, writes the page and says where it is. Exit codes are
- * those of help_view. */
+/* Runs the file that the command line names, writes the page and prints its
+ * path. Returns an exit code that 'raftsim help view' lists. */
 enum exit_code view_make(struct view *view, const struct command_line *line);
 
 #endif

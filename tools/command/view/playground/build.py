@@ -3,8 +3,8 @@
 
 build.py CLANG TOP VERSION OUTPUT SOURCE...
 
-TOP is the folder that includes begin at. It is a build of its own: what raftsim is
-configured for is another machine.
+TOP is the root of the source tree, for #include paths. This build is separate from
+Meson's, which is configured for the native machine.
 """
 
 import concurrent.futures

@@ -1,6 +1,6 @@
 /**
- * The cluster at an instant, as a ring: click a server to crash or start it, a link to cut
- * it. All that is written of a server is inside it, where no link crosses it.
+ * Draws the playground's cluster at one instant, as a ring of servers in SVG. The user clicks a
+ * server to crash or start it, and a link to cut or restore it.
  */
 
 import { draw } from "view/dom";
@@ -10,16 +10,17 @@ import { colourOf } from "view/theme";
 /** The radius of a server: the largest, and the smallest that has room for text. */
 const [MAX_RADIUS, MIN_TEXT_RADIUS] = [54, 35];
 
-/** From a server to its timer, in pixels. */
+/** The gap between a server and the arc around it that shows its timer, in pixels. */
 const TIMER_GAP = 7;
 
+/** The most messages in flight that a frame draws. */
 const MAX_MESSAGES = 200;
 
 /**
- * @typedef {Object} Frame
+ * @typedef {Object} Frame The input for drawing one frame of the animation.
  * @property {Recording} recording
  * @property {import("view/messages").MessageIndex} index
- * @property {Float64Array} deadlines of the records
+ * @property {Float64Array} deadlines For each record, the time at which the node's timer is due.
  * @property {number} timeout_us the time that a full ring stands for
  * @property {number} flight_us the shortest time for which a message is shown
  * @property {number} record
@@ -28,7 +29,6 @@ const MAX_MESSAGES = 200;
 
 /**
  * Makes an element work with the mouse and with keys.
- *
  * @param {Element} element
  * @param {string} label
  * @param {() => void} act
@@ -50,7 +50,6 @@ function makeButton(element, label, act) {
 
 /**
  * Returns the longest time for which a follower sets its timer.
- *
  * @param {Recording} recording
  * @param {Float64Array} deadlines
  */
@@ -183,7 +182,6 @@ export class Cluster {
   /**
    * Draws each request as a dot in the colour of its term, larger with entries, and each
    * answer as a ring.
-   *
    * @param {Frame} frame
    */
   #showMessages({ recording, index, now_us, flight_us }) {

@@ -1,7 +1,7 @@
 /**
- * The playground: a cluster that lives in the page. Time runs over a run that is
- * simulated a little ahead; whatever is clicked becomes a step of the scenario at that
- * instant, and the run is made again from its beginning. Its past stays as it was.
+ * The entry point of the playground, a page that simulates a cluster interactively. It plays
+ * back a run that is simulated a little ahead. Each click adds a step to the scenario at the
+ * current instant, and the run is repeated, with the same past.
  */
 
 import { Cluster, timeoutOf } from "play/cluster";
@@ -21,7 +21,7 @@ import { showHeadline } from "view/summary";
 /** The run is simulated this far ahead of the time that is shown. */
 const AHEAD_US = 3e6;
 
-/** This much time is seen while it runs. */
+/** The timeline shows this much virtual time before the current instant. */
 const VISIBLE_US = 1e6;
 
 /** A message is in sight for at least this much wall-clock time. */
@@ -30,6 +30,7 @@ const MIN_FLIGHT_US = 3e5;
 /** The timeline is drawn again at this interval, and the ring for each frame. */
 const REDRAW_INTERVAL_MS = 200;
 
+/** The headline that is shown until the run ends. `look` is a CSS class. */
 const HINT = { text: "Click a server to crash it, or a link to cut it", look: "" };
 
 class Playground {
@@ -86,7 +87,7 @@ class Playground {
     this.open("");
   }
 
-  /** @param {string} name of a shipped scenario; "": the cluster of your own */
+  /** @param {string} name A built-in scenario, or "" for OWN_CLUSTER. */
   open(name) {
     const choice = PRESETS.find((one) => one.name === name);
     [...get("chosen").children].forEach((button, i) =>
@@ -168,7 +169,7 @@ class Playground {
     this.show();
   }
 
-  /** Shows now: what comes later is known, but has not happened. */
+  /** Draws the current instant, and covers the part that is simulated ahead. */
   show() {
     const page = /** @type {Page} */ (this.page);
     const { recording, scene, diagram, window } = page;
@@ -247,8 +248,7 @@ class Playground {
   }
 
   /**
-   * Does something now.
-   *
+   * Applies a user's action to the scenario at the current instant, and plays on.
    * @param {(now_us: number) => Scenario} change
    */
   act(change) {

@@ -21,13 +21,13 @@ import assemble  # noqa: E402  # pylint: disable=wrong-import-position
 
 
 def packed_element(name: str, content: bytes) -> str:
-    """Returns an element that a browser does not execute."""
+    """Returns an inert <script> element with this id and the compressed content."""
     text = base64.b64encode(zlib.compress(content, 9)).decode()
     return f'<script type="text/plain" id="{name}">{text}</script>'
 
 
 def read(name: str) -> str:
-    """Returns a part of the page."""
+    """Returns the text of a file in this folder."""
     return (HERE / name).read_text(encoding="ascii")
 
 

@@ -1,12 +1,12 @@
-/** The scenarios that the playground offers first. */
+/** The scenarios that have a button in the playground, the interactive simulator page. */
 
 /**
  * @typedef {Object} Preset
- * @property {string} name   of a shipped scenario; "" is the cluster of your own
+ * @property {string} name   A built-in scenario, or "" for OWN_CLUSTER.
  * @property {string} title
- * @property {string} hint
- * @property {number} speed  one of the menu
- * @property {number} from_us where it begins to be shown: shortly before its first fault
+ * @property {string} hint   The subtitle of the button.
+ * @property {number} speed  Virtual seconds per real second; a value of the speed menu.
+ * @property {number} from_us The virtual time at which playback starts.
  */
 
 /** @type {Preset[]} */
@@ -23,7 +23,7 @@ export const PRESETS = [
     speed: 0.2, from_us: 0.8e6 },
 ];
 
-/** A cluster in which nothing goes wrong by itself, with messages slow enough to see. */
+/** The default scenario. It has no faults, and its messages are slow enough to see. */
 export const OWN_CLUSTER = {
   description: "A cluster of your own.",
   nodes: 5,

@@ -1,13 +1,13 @@
 /**
- * Turns the user's clicks into steps of the scenario: the simulator does only what the
- * scenario says, so a saved one gives the same run.
+ * Turns the user's clicks in the playground into fault steps of the scenario, so that a saved
+ * scenario reproduces the run.
  */
 
-/** The comment of steps that were made by hand. */
+/** The value of "comment" that marks a step as made by a click. */
 const BY_HAND = "by hand";
 
 /**
- * @typedef {Object} Step
+ * @typedef {Object} Step An item of the scenario's "faults". `at` and `for` are like "5ms".
  * @property {string} [at]
  * @property {string} [for]
  * @property {string} [comment]
@@ -23,19 +23,24 @@ const formatDuration = (time_us) => `${time_us / 1000}ms`;
 /** @param {string} duration as formatDuration() writes it */
 const parseDuration = (duration) => Math.round(Number.parseFloat(duration) * 1000);
 
-/** @param {Step} step */
+/**
+ * Returns the start of a clicked step in microseconds, or -1 for any other step.
+ * @param {Step} step
+ */
 function startOf(step) {
   return step.comment === BY_HAND ? parseDuration(step.at ?? "0ms") : -1;
 }
 
-/** @param {Step} step */
+/**
+ * Returns the end of a clicked step in microseconds, or Infinity if it has none.
+ * @param {Step} step
+ */
 function endOf(step) {
   return step.for === undefined ? Infinity : startOf(step) + parseDuration(step.for);
 }
 
 /**
- * Returns the scenario without what was done by hand after this time.
- *
+ * Returns the scenario without the clicks after `now_us`, including those that end a fault.
  * @param {Scenario} scenario
  * @param {number} now_us
  * @returns {Scenario}
@@ -51,8 +56,7 @@ function withoutLaterClicks(scenario, now_us) {
 }
 
 /**
- * Begins an action, or ends it if it was begun by hand and lasts.
- *
+ * Returns the scenario with `action` begun now, or ended now if an earlier click began it.
  * @param {Scenario} scenario
  * @param {number} now_us
  * @param {Step} action
@@ -77,8 +81,7 @@ export function toggle(scenario, now_us, action) {
 }
 
 /**
- * Adds an action that has no end.
- *
+ * Returns the scenario with `action` added at `now_us`, without an end.
  * @param {Scenario} scenario
  * @param {number} now_us
  * @param {Record<string, unknown>} action

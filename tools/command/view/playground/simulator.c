@@ -1,8 +1,8 @@
-/* The simulator inside a page, as WebAssembly: a run that the page advances,
- * and whose records it draws.
+/* The interface of the simulator as WebAssembly, for the playground: a web page
+ * that advances a run and draws it.
  *
- * The page puts text into play_input(), calls a function, and reads what it has
- * to say from play_output(). There is one run at a time. */
+ * The page puts text into play_input(), calls a function, and reads the result
+ * from play_output(). There is one run at a time. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,27 +16,27 @@
 #include "sim/simulation.h"
 #include "tools/command/report/explain_json.h"
 
-/* What the page can call. */
+/* Exports a function to the page's JavaScript. */
 #ifdef __wasm__
 #define EXPORT(name) __attribute__((export_name(#name))) name
 #else
 #define EXPORT(name) name
 #endif
 
-/* Events between two looks at the time. */
+/* The events that play_run() simulates between two checks of the time. */
 #define EVENTS_PER_SLICE 64u
 
-/* Lines of an explanation, as in 'raftsim view'. */
+/* The most lines of a failure's explanation, as in 'raftsim view'. */
 #define NARRATIVE_LINES 24u
 
 static struct {
-    char *text; /* the page's; the scenario is read from it */
+    char *text; /* the input buffer, which the page fills */
     struct sim_scenario *scenario;
     struct sim_simulation *simulation;
     struct sim_json_writer output;
 } play;
 
-/* Returns the buffer for a text of the page: a scenario, or any JSON. */
+/* Returns a new input buffer of `size` bytes, and frees the previous one. */
 char *EXPORT(play_input)(size_t size)
 {
     free(play.text);
@@ -76,7 +76,8 @@ static void put_problems(const struct sim_scenario_problems *problems)
 }
 
 /* Begins the run of the scenario in the input, with its own seed, and returns
- * 0. Otherwise the run before goes on, and the output lists what is wrong. */
+ * 0. If it is invalid, keeps the current run, outputs the errors as JSON and
+ * returns their size. */
 size_t EXPORT(play_open)(size_t size)
 {
     struct sim_scenario_problems problems;

@@ -1,4 +1,4 @@
-/** The simulator, as WebAssembly: simulator.c says what each function does. */
+/** Wraps the simulator's WebAssembly module for the playground page; see simulator.c. */
 
 import { readRun, decodeDeltas } from "view/records";
 
@@ -15,16 +15,16 @@ import { readRun, decodeDeltas } from "view/records";
  */
 
 /**
- * @typedef {Object} Problem
+ * @typedef {Object} Problem An error in a scenario's text. `pointer` is a JSON pointer.
  * @property {number} line
  * @property {number} column
  * @property {string} pointer
  * @property {string} message
  */
 
-/** @typedef {RunData & {hash: string, deadlines: Float64Array}} HashedRunData */
+/** @typedef {RunData & {hash: string, deadlines: Float64Array}} HashedRunData With the run's hash and timers. */
 
-/** An error number of WASI: there is nothing to move to. */
+/** WASI's error number for a seek on a stream that cannot seek. */
 const ESPIPE = 70;
 
 export class Simulator {
@@ -91,8 +91,7 @@ export class Simulator {
   }
 
   /**
-   * Begins a run. With problems, the run before goes on.
-   *
+   * Starts a run. If the scenario is invalid, returns its errors and keeps the current run.
    * @param {string} text a scenario
    * @returns {Problem[]}
    */
