@@ -11,7 +11,7 @@ int command_remove(int argc, char **argv);
 int command_recover(int argc, char **argv);
 int command_demo(int argc, char **argv);
 
-/* Prints an error in the command line; `which` may be NULL. Returns 2. */
-int usage_error(const char *what, const char *which);
+/* Prints an error in the command line; `argument` may be NULL. Returns 2. */
+int usage_error(const char *problem, const char *argument);
 
 #endif

@@ -78,11 +78,11 @@ static void drop_front(struct buffer *buffer, size_t *at)
     }
 }
 
-void connection_read(struct connection *connection, size_t most)
+void connection_read(struct connection *connection, size_t max_bytes)
 {
     uint8_t room[65536];
-    while (most > 0) {
-        size_t wanted = most < sizeof room ? most : sizeof room;
+    while (max_bytes > 0) {
+        size_t wanted = max_bytes < sizeof room ? max_bytes : sizeof room;
         ssize_t size = recv(connection->socket, room, wanted, 0);
         if (size < 0) {
             note_error(connection);
@@ -90,7 +90,7 @@ void connection_read(struct connection *connection, size_t most)
         }
         connection->is_at_end = size == 0;
         buffer_add(&connection->in, room, (size_t)size);
-        most = (size_t)size < wanted ? 0 : most - wanted;
+        max_bytes = (size_t)size < wanted ? 0 : max_bytes - wanted;
     }
 }
 

@@ -34,8 +34,8 @@ bool connection_open(struct connection *connection, uv_loop_t *loop,
 void connection_watch(struct connection *connection, int events,
                       uv_poll_cb callback);
 
-/* Reads what has arrived, but at most `most` bytes. */
-void connection_read(struct connection *connection, size_t most);
+/* Reads what has arrived, but at most `max_bytes` bytes. */
+void connection_read(struct connection *connection, size_t max_bytes);
 
 /* Returns what was read and not taken; valid until the next read or take. */
 struct slice connection_unread(const struct connection *connection);

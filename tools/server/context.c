@@ -5,7 +5,7 @@
 /* --- the client's identity ------------------------------------------------ */
 
 /* Returns whether it is one printable word, and otherwise adds an error. */
-static bool is_name(struct slice name, struct buffer *out)
+static bool check_name(struct slice name, struct buffer *out)
 {
     for (size_t i = 0; i < name.size; i++) {
         if (name.bytes[i] < '!' || name.bytes[i] > '~') {
@@ -69,7 +69,7 @@ void context_hello(struct context *context, const struct resp_request *request,
         return;
     }
     if (n == 4) {
-        if (!is_name(arguments[3], out)) {
+        if (!check_name(arguments[3], out)) {
             return;
         }
         set_name(context, arguments[3]);
@@ -84,7 +84,7 @@ void context_client(struct context *context, const struct resp_request *request,
     const struct slice *arguments = request->arguments;
     size_t n = request->n_arguments;
     if (n == 3 && resp_is(arguments[1], "SETNAME")) {
-        if (is_name(arguments[2], out)) {
+        if (check_name(arguments[2], out)) {
             set_name(context, arguments[2]);
             resp_line(out, "OK");
         }

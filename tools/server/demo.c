@@ -11,9 +11,9 @@
 #include "tools/server/command.h"
 #include "tools/server/folder.h"
 
-#define SERVERS 3
+#define N_SERVERS 3
 
-static const char *const addresses[SERVERS] = {
+static const char *const addresses[N_SERVERS] = {
     "127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"};
 
 static const char guide[] =
@@ -27,7 +27,7 @@ static const char guide[] =
     "\n"
     "Ctrl-C ends them. Their data stay in %s/.\n\n";
 
-static bool is_new(const char *folder, int i)
+static bool is_unused(const char *folder, int i)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%d", folder, i + 1);
@@ -35,11 +35,11 @@ static bool is_new(const char *folder, int i)
 }
 
 /* Starts the server in this folder. */
-static pid_t start(const char *folder, int i, const sigset_t *signals)
+static pid_t start_server(const char *folder, int i, const sigset_t *signals)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%d", folder, i + 1);
-    const char *how = i > 0 ? "--join" : is_new(folder, i) ? "--new" : NULL;
+    const char *how = i > 0 ? "--join" : is_unused(folder, i) ? "--new" : NULL;
     const char *whom = i > 0 ? addresses[0] : NULL;
     pid_t child = fork();
     if (child == 0) {
@@ -54,7 +54,7 @@ static pid_t start(const char *folder, int i, const sigset_t *signals)
 }
 
 /* Waits for a reply. Returns false if the server or the user gives up. */
-static bool wait_for(pid_t child, int i, const sigset_t *signals)
+static bool await_reply(pid_t child, int i, const sigset_t *signals)
 {
     const struct timespec pause = {.tv_nsec = 20000000};
     struct buffer reply = {0};
@@ -76,20 +76,20 @@ static bool start_all(const char *folder, pid_t *children,
                       const sigset_t *signals)
 {
     bool all_run = true;
-    for (int i = 0; i < SERVERS; i++) {
-        bool joins = is_new(folder, i);
-        children[i] = start(folder, i, signals);
-        all_run = all_run && (!joins || wait_for(children[i], i, signals));
+    for (int i = 0; i < N_SERVERS; i++) {
+        bool joins = is_unused(folder, i);
+        children[i] = start_server(folder, i, signals);
+        all_run = all_run && (!joins || await_reply(children[i], i, signals));
     }
-    for (int i = 0; i < SERVERS; i++) {
-        all_run = all_run && wait_for(children[i], i, signals);
+    for (int i = 0; i < N_SERVERS; i++) {
+        all_run = all_run && await_reply(children[i], i, signals);
     }
     return all_run;
 }
 
-static void stop(const pid_t *children)
+static void stop_all(const pid_t *children)
 {
-    for (int i = 0; i < SERVERS; i++) {
+    for (int i = 0; i < N_SERVERS; i++) {
         kill(children[i], SIGTERM);
     }
     while (wait(NULL) > 0) {
@@ -97,15 +97,15 @@ static void stop(const pid_t *children)
 }
 
 /* Waits until the user interrupts, or all servers have ended. */
-static void watch(const pid_t *children, const sigset_t *signals)
+static void wait_for_end(const pid_t *children, const sigset_t *signals)
 {
     int number = SIGCHLD;
-    int running = SERVERS;
+    int running = N_SERVERS;
     while (number == SIGCHLD && running > 0) {
         sigwait(signals, &number);
         for (pid_t ended = waitpid(-1, NULL, WNOHANG); ended > 0;
              ended = waitpid(-1, NULL, WNOHANG)) {
-            for (int i = 0; i < SERVERS; i++) {
+            for (int i = 0; i < N_SERVERS; i++) {
                 if (children[i] == ended) {
                     fprintf(stderr, "raftkv: server %d has ended\n", i + 1);
                 }
@@ -118,7 +118,7 @@ static void watch(const pid_t *children, const sigset_t *signals)
 int command_demo(int argc, char **argv)
 {
     const char *folder = argc > 1 ? argv[1] : "raftkv-demo";
-    pid_t children[SERVERS];
+    pid_t children[N_SERVERS];
     sigset_t signals;
     if (argc > 2 || folder[0] == '-') {
         return usage_error("'demo' takes one folder", NULL);
@@ -133,8 +133,8 @@ int command_demo(int argc, char **argv)
     if (all_run) {
         printf(guide, folder, folder);
         fflush(stdout);
-        watch(children, &signals);
+        wait_for_end(children, &signals);
     }
-    stop(children);
+    stop_all(children);
     return all_run ? 0 : 1;
 }

@@ -6,14 +6,14 @@
 
 #include "tools/server/machine.h"
 
-#define FORMAT 1u
+#define IMAGE_FORMAT 1u
 
-#define SERVER_SIZE ((size_t)8 + 1 + BATCH_MAX_ADDRESS)
+#define SERVER_RECORD_SIZE ((size_t)8 + 1 + BATCH_MAX_ADDRESS)
 
 size_t machine_image_size(const struct machine *machine)
 {
     size_t size = 4 + 8 + 8 * machine->map.n_items + machine->map.n_bytes + 4 +
-                  SERVER_SIZE * machine->n_servers + 4 +
+                  SERVER_RECORD_SIZE * machine->n_servers + 4 +
                   20 * machine->n_sessions;
     for (size_t i = 0; i < machine->n_sessions; i++) {
         size += machine->sessions[i].replies.size;
@@ -23,7 +23,7 @@ size_t machine_image_size(const struct machine *machine)
 
 void machine_image(const struct machine *machine, struct buffer *out)
 {
-    buffer_add_32(out, FORMAT);
+    buffer_add_32(out, IMAGE_FORMAT);
     buffer_add_64(out, machine->map.n_items);
     for (const struct map_item *item = map_next(&machine->map, NULL);
          item != NULL; item = map_next(&machine->map, item)) {
@@ -49,7 +49,7 @@ void machine_image(const struct machine *machine, struct buffer *out)
 static void load_servers(struct machine *machine, struct byte_reader *reader)
 {
     size_t n = read_32(reader);
-    if (reader->failed || n > reader->left / SERVER_SIZE) {
+    if (reader->failed || n > reader->left / SERVER_RECORD_SIZE) {
         reader->failed = true;
         return;
     }
@@ -92,7 +92,7 @@ void machine_load(struct machine *machine, struct slice image)
     if (image.size == 0) {
         return;
     }
-    bool is_known = read_32(&reader) == FORMAT;
+    bool is_known = read_32(&reader) == IMAGE_FORMAT;
     uint64_t n_items = read_64(&reader);
     for (uint64_t i = 0; i < n_items && is_known && !reader.failed; i++) {
         struct slice key = read_slice(&reader);

@@ -42,10 +42,10 @@ static const char usage[] =
     "ADDRESS (default: 127.0.0.1:7001).\n"
     "Exit codes: 0 done, 1 failed, 2 wrong usage.\n";
 
-int usage_error(const char *what, const char *which)
+int usage_error(const char *problem, const char *argument)
 {
-    fprintf(stderr, "raftkv: %s%s%s\nTry 'raftkv --help'.\n", what,
-            which == NULL ? "" : ": ", which == NULL ? "" : which);
+    fprintf(stderr, "raftkv: %s%s%s\nTry 'raftkv --help'.\n", problem,
+            argument == NULL ? "" : ": ", argument == NULL ? "" : argument);
     return 2;
 }
 

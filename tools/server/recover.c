@@ -16,7 +16,7 @@
 #include "tools/server/options.h"
 #include "tools/server/server.h"
 
-#define N_ENTRIES 3u
+#define N_ADDED_ENTRIES 3u
 
 static const char no_data[] = "it has no data of a cluster";
 
@@ -65,7 +65,7 @@ static int set_addresses(struct table_metadata *metadata,
                                            "--advertise");
 }
 
-static struct raft_position last_of(const struct raft_image *image)
+static struct raft_position last_position(const struct raft_image *image)
 {
     uint64_t n = image->n_entries;
     return n == 0 ? image->snapshot.position
@@ -89,14 +89,14 @@ static bool load(struct folder *folder, const char *path,
         return false;
     }
     if (image->n_entries > 0 &&
-        last_of(image).index < image->snapshot.position.index) {
+        last_position(image).index < image->snapshot.position.index) {
         image->n_entries = 0; /* the rest of the log is damaged */
     }
     return true;
 }
 
-static void stay_alone(const struct table_metadata *metadata,
-                       struct buffer *command)
+static void encode_recover_batch(const struct table_metadata *metadata,
+                                 struct buffer *command)
 {
     batch_begin(command, 1);
     batch_command(command, BATCH_RECOVER, 0, 3);
@@ -113,14 +113,14 @@ static bool save_alone(struct folder *folder, struct table_content *content)
                                      .flags = RAFT_MEMBER_VOTER};
     uint8_t members[RAFT_MEMBER_SIZE];
     struct buffer command = {0};
-    uint64_t next = last_of(image).index + 1;
+    uint64_t next = last_position(image).index + 1;
     uint64_t term = image->hard_state.current_term;
     uv_random(NULL, NULL, &content->metadata.cluster,
               sizeof content->metadata.cluster, 0, NULL);
     content->metadata.others[0] = '\0';
     raft_configuration_encode(&self, 1, members);
-    stay_alone(&content->metadata, &command);
-    const struct raft_entry added[N_ENTRIES] = {
+    encode_recover_batch(&content->metadata, &command);
+    const struct raft_entry added[N_ADDED_ENTRIES] = {
         {.term = term,
          .kind = RAFT_ENTRY_CONFIGURATION,
          .data = members,
@@ -134,11 +134,11 @@ static bool save_alone(struct folder *folder, struct table_content *content)
          .size = (uint32_t)command.size},
     };
     content->entries = memory_resize(
-        content->entries, (image->n_entries + N_ENTRIES) * sizeof *added);
+        content->entries, (image->n_entries + N_ADDED_ENTRIES) * sizeof *added);
     memcpy(content->entries + image->n_entries, added, sizeof added);
     image->first_index = image->n_entries == 0 ? next : image->first_index;
     image->entries = content->entries;
-    image->n_entries += N_ENTRIES;
+    image->n_entries += N_ADDED_ENTRIES;
     content->commits += folder->n_lost; /* they cannot be recovered */
     bool saved = folder_save(folder, content);
     buffer_free(&command);
@@ -151,10 +151,10 @@ static int fail(const struct folder *folder, const char *problem)
     return 1;
 }
 
-static void print_end(const struct folder *folder,
-                      const struct table_content *content)
+static void print_last_entry(const struct folder *folder,
+                             const struct table_content *content)
 {
-    struct raft_position last = last_of(&content->image);
+    struct raft_position last = last_position(&content->image);
     printf("The data of server %" PRIu64 " end in term %" PRIu64
            " with entry %" PRIu64 ".\n",
            content->metadata.id, last.term, last.index);
@@ -173,10 +173,10 @@ static int recover(const struct options *options, struct table_content *content)
         return fail(&folder, folder.problem);
     }
     if (content->metadata.id == RAFT_NONE ||
-        last_of(&content->image).index == 0) {
+        last_position(&content->image).index == 0) {
         return fail(&folder, no_data);
     }
-    print_end(&folder, content);
+    print_last_entry(&folder, content);
     if (!options->alone) {
         return 0;
     }

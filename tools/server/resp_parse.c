@@ -7,7 +7,7 @@
 
 /* A count above the limits of Redis is a protocol error. */
 #define MAX_STRINGS ((int64_t)INT32_MAX)
-#define MAX_STRING ((int64_t)512 << 20)
+#define MAX_STRING_BYTES ((int64_t)512 << 20)
 
 /* The bytes of a request, and the position in them. */
 struct cursor {
@@ -15,7 +15,7 @@ struct cursor {
     size_t at;
 };
 
-static size_t left_of(const struct cursor *cursor)
+static size_t bytes_left(const struct cursor *cursor)
 {
     return cursor->bytes.size - cursor->at;
 }
@@ -24,7 +24,7 @@ static size_t left_of(const struct cursor *cursor)
 static enum resp_status take_line(struct cursor *cursor, struct slice *line)
 {
     const uint8_t *begin = cursor->bytes.bytes + cursor->at;
-    size_t left = left_of(cursor);
+    size_t left = bytes_left(cursor);
     size_t most = left < RESP_MAX_LINE ? left : RESP_MAX_LINE;
     const uint8_t *end = memchr(begin, '\n', most);
     if (end == NULL) {
@@ -55,7 +55,7 @@ static enum resp_status take_count(struct cursor *cursor, char sign,
     if (line.size < 2 || line.bytes[0] != (uint8_t)sign ||
         !resp_number((struct slice){line.bytes + 1, line.size - 1}, &number) ||
         (sign == '*' ? number > MAX_STRINGS
-                     : number < 0 || number > MAX_STRING)) {
+                     : number < 0 || number > MAX_STRING_BYTES)) {
         return RESP_BROKEN;
     }
     *count = number < 0 ? 0 : (size_t)number;
@@ -71,7 +71,7 @@ static enum resp_status take_string(struct cursor *cursor, struct slice *string)
     if (cursor->at + string->size > RESP_MAX_BYTES) {
         return RESP_TOO_LARGE;
     }
-    if (left_of(cursor) < string->size + 2) {
+    if (bytes_left(cursor) < string->size + 2) {
         return RESP_PARTIAL;
     }
     string->bytes = cursor->bytes.bytes + cursor->at;
@@ -111,7 +111,7 @@ static enum resp_status drop_rest(struct cursor *cursor, struct resp_rest *rest)
         rest->n_bytes += 2;
         rest->n_strings--;
     }
-    size_t left = left_of(cursor);
+    size_t left = bytes_left(cursor);
     size_t size = rest->n_bytes < left ? rest->n_bytes : left;
     cursor->at += size;
     rest->n_bytes -= size;
@@ -124,7 +124,7 @@ static enum resp_status drop_rest(struct cursor *cursor, struct resp_rest *rest)
 static uint8_t take_escape(struct cursor *line)
 {
     const uint8_t *at = line->bytes.bytes + line->at;
-    if (at[0] == 'x' && left_of(line) >= 3 && isxdigit(at[1]) != 0 &&
+    if (at[0] == 'x' && bytes_left(line) >= 3 && isxdigit(at[1]) != 0 &&
         isxdigit(at[2]) != 0) {
         const char digits[] = {(char)at[1], (char)at[2], '\0'};
         line->at += 3;
@@ -141,12 +141,12 @@ static uint8_t take_escape(struct cursor *line)
 static bool take_quoted(struct cursor *line, uint8_t quote, uint8_t **to)
 {
     const uint8_t *bytes = line->bytes.bytes;
-    while (left_of(line) > 0) {
+    while (bytes_left(line) > 0) {
         uint8_t byte = bytes[line->at++];
         if (byte == quote) {
-            return left_of(line) == 0 || isspace(bytes[line->at]) != 0;
+            return bytes_left(line) == 0 || isspace(bytes[line->at]) != 0;
         }
-        if (byte == '\\' && left_of(line) > 0 &&
+        if (byte == '\\' && bytes_left(line) > 0 &&
             (quote == '"' || bytes[line->at] == quote)) {
             byte = take_escape(line);
         }
@@ -158,7 +158,7 @@ static bool take_quoted(struct cursor *line, uint8_t quote, uint8_t **to)
 /* Copies a word, which is never longer than it was in the line. */
 static bool take_word(struct cursor *line, uint8_t **to)
 {
-    while (left_of(line) > 0) {
+    while (bytes_left(line) > 0) {
         uint8_t byte = line->bytes.bytes[line->at++];
         if (byte == ' ' || byte == '\t' || byte == '\r') {
             break;
@@ -200,7 +200,7 @@ static enum resp_status parse_words(struct cursor *cursor,
     if (is_request_line(line.bytes)) {
         return RESP_HTTP;
     }
-    while (left_of(&line) > 0) {
+    while (bytes_left(&line) > 0) {
         const uint8_t *word = to;
         if (isspace(line.bytes.bytes[line.at]) != 0) {
             line.at++;

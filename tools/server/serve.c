@@ -76,7 +76,7 @@ static int set_addresses(struct table_metadata *metadata,
                : code;
 }
 
-static bool fail(const struct folder *folder)
+static bool print_problem(const struct folder *folder)
 {
     fprintf(stderr, "raftkv: %s: %s\n", folder->path, folder->problem);
     return false;
@@ -84,11 +84,11 @@ static bool fail(const struct folder *folder)
 
 static bool save(struct folder *folder, struct table_content *content)
 {
-    return folder_save(folder, content) || fail(folder);
+    return folder_save(folder, content) || print_problem(folder);
 }
 
 /* Founds a cluster of one, which others can join. */
-static bool found(struct folder *folder, struct table_content *content)
+static bool found_cluster(struct folder *folder, struct table_content *content)
 {
     const struct raft_member self = {.id = 1, .flags = RAFT_MEMBER_VOTER};
     content->metadata.id = 1;
@@ -101,7 +101,7 @@ static bool found(struct folder *folder, struct table_content *content)
 
 /* Asks the cluster for the server's number until it answers. Returns false if
  * it refuses. */
-static bool ask_for_number(struct table_metadata *metadata, const char *address)
+static bool ask_for_id(struct table_metadata *metadata, const char *address)
 {
     struct buffer reply = {0};
     bool has_said = false;
@@ -135,11 +135,11 @@ static bool ask_for_number(struct table_metadata *metadata, const char *address)
 static bool join(struct folder *folder, struct table_content *content,
                  const char *address)
 {
-    return save(folder, content) &&
-           ask_for_number(&content->metadata, address) && save(folder, content);
+    return save(folder, content) && ask_for_id(&content->metadata, address) &&
+           save(folder, content);
 }
 
-static const char no_server[] =
+static const char no_server_error[] =
     "the folder has no server yet; a first one needs --new, another one --join "
     "ADDRESS";
 
@@ -151,11 +151,11 @@ static int prepare(struct folder *folder, const struct options *options,
     struct table_content content = {0};
     bool makes_one = options->is_new || options->join != NULL;
     if (!makes_one && access(options->folder, F_OK) != 0) {
-        return usage_error(no_server, options->folder);
+        return usage_error(no_server_error, options->folder);
     }
     if (!folder_open(folder, options->folder) ||
         (folder->generation > 0 && !folder_load(folder, &content))) {
-        fail(folder);
+        print_problem(folder);
         table_content_free(&content);
         return 1;
     }
@@ -165,7 +165,7 @@ static int prepare(struct folder *folder, const struct options *options,
         code = usage_error("--new: the folder has a server already",
                            options->folder);
     } else if (code == 0 && !is_server && !makes_one) {
-        code = usage_error(no_server, options->folder);
+        code = usage_error(no_server_error, options->folder);
     }
     *socket = code == 0 ? connection_listen(content.metadata.listen) : -1;
     if (code == 0 && *socket < 0) {
@@ -180,7 +180,7 @@ static int prepare(struct folder *folder, const struct options *options,
             content.metadata.identity = drawn[0];
         }
         content.metadata.cluster = drawn[1];
-        code = (options->is_new ? found(folder, &content)
+        code = (options->is_new ? found_cluster(folder, &content)
                                 : join(folder, &content, options->join))
                    ? 0
                    : 1;

@@ -79,10 +79,10 @@ void store_metadata(struct store *store, const struct table_metadata *metadata)
     add_job(store, job);
 }
 
-void store_poll(struct store *store, struct store_status *progress)
+void store_poll(struct store *store, struct store_status *status)
 {
     uv_mutex_lock(&store->mutex);
-    *progress = store->state;
+    *status = store->state;
     uv_mutex_unlock(&store->mutex);
 }
 

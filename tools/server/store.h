@@ -31,7 +31,7 @@ struct store_status {
     uint64_t busy_since_us; /* a time of uv_hrtime(); 0: it is idle */
 };
 
-void store_poll(struct store *store, struct store_status *progress);
+void store_poll(struct store *store, struct store_status *status);
 
 /* Waits for the commit in progress, drops later writes, and frees the store. */
 void store_stop(struct store *store);

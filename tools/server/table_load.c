@@ -5,18 +5,18 @@
 
 #include "tools/server/table_internal.h"
 
-static uint64_t number_of(sqlite3_stmt *row, int column)
+static uint64_t column_number(sqlite3_stmt *row, int column)
 {
     return (uint64_t)sqlite3_column_int64(row, column);
 }
 
-static struct slice bytes_of(sqlite3_stmt *row, int column)
+static struct slice column_bytes(sqlite3_stmt *row, int column)
 {
     const uint8_t *bytes = sqlite3_column_blob(row, column);
     return (struct slice){bytes, (size_t)sqlite3_column_bytes(row, column)};
 }
 
-static void text_of(sqlite3_stmt *row, int column, char *text, size_t size)
+static void column_text(sqlite3_stmt *row, int column, char *text, size_t size)
 {
     const unsigned char *found = sqlite3_column_text(row, column);
     snprintf(text, size, "%s", found == NULL ? "" : (const char *)found);
@@ -25,7 +25,7 @@ static void text_of(sqlite3_stmt *row, int column, char *text, size_t size)
 /* Notes that the disk has changed durable data, and returns false. A server
  * cannot go on then, because that may have been a vote or an entry's last
  * copy. */
-static bool damaged(struct table *table, const char *what)
+static bool fail_as_damaged(struct table *table, const char *what)
 {
     snprintf(table->problem, sizeof table->problem,
              "the disk has changed or lost %s, which was durable. To go on, "
@@ -35,7 +35,7 @@ static bool damaged(struct table *table, const char *what)
     return false;
 }
 
-static bool broken(struct table *table)
+static bool fail_with_sqlite_error(struct table *table)
 {
     snprintf(table->problem, sizeof table->problem, "cannot read the file: %s",
              sqlite3_errmsg(table->file));
@@ -49,11 +49,11 @@ static int next_row(sqlite3_stmt *rows)
     return result == SQLITE_ROW ? 1 : result == SQLITE_DONE ? 0 : -1;
 }
 
-static bool load_facts(struct table *table, sqlite3_stmt *row, void *to)
+static bool load_metadata(struct table *table, sqlite3_stmt *row, void *to)
 {
     struct table_content *content = to;
     struct table_metadata *metadata = &content->metadata;
-    content->format = number_of(row, 1);
+    content->format = column_number(row, 1);
     if (content->format < 1 || content->format > TABLE_FORMAT) {
         snprintf(table->problem, sizeof table->problem,
                  "the folder has format %" PRIu64 ", and this version of "
@@ -61,46 +61,46 @@ static bool load_facts(struct table *table, sqlite3_stmt *row, void *to)
                  content->format, TABLE_FORMAT);
         return false;
     }
-    metadata->cluster = number_of(row, 2);
-    metadata->identity = number_of(row, 3);
-    metadata->id = number_of(row, 4);
-    text_of(row, 5, metadata->listen, sizeof metadata->listen);
-    text_of(row, 6, metadata->address, sizeof metadata->address);
-    text_of(row, 7, metadata->others, sizeof metadata->others);
-    return number_of(row, 8) ==
+    metadata->cluster = column_number(row, 2);
+    metadata->identity = column_number(row, 3);
+    metadata->id = column_number(row, 4);
+    column_text(row, 5, metadata->listen, sizeof metadata->listen);
+    column_text(row, 6, metadata->address, sizeof metadata->address);
+    column_text(row, 7, metadata->others, sizeof metadata->others);
+    return column_number(row, 8) ==
                table__sum_metadata(content->format, metadata) ||
-           damaged(table, "the facts about this server");
+           fail_as_damaged(table, "the facts about this server");
 }
 
 static bool load_state(struct table *table, sqlite3_stmt *row, void *to)
 {
     struct table_state *state = to;
-    state->hard_state.current_term = number_of(row, 1);
-    state->hard_state.voted_for = number_of(row, 2);
-    state->first_index = number_of(row, 3);
-    state->last_index = number_of(row, 4);
-    state->commits = number_of(row, 5);
-    return number_of(row, 6) == table__sum_state(state) ||
-           damaged(table, "the hard state");
+    state->hard_state.current_term = column_number(row, 1);
+    state->hard_state.voted_for = column_number(row, 2);
+    state->first_index = column_number(row, 3);
+    state->last_index = column_number(row, 4);
+    state->commits = column_number(row, 5);
+    return column_number(row, 6) == table__sum_state(state) ||
+           fail_as_damaged(table, "the hard state");
 }
 
 static bool load_snapshot(struct table *table, sqlite3_stmt *row, void *to)
 {
     struct table_content *content = to;
     struct raft_snapshot *snapshot = &content->image.snapshot;
-    struct slice meta = bytes_of(row, 3);
-    struct slice image = bytes_of(row, 4);
+    struct slice meta = column_bytes(row, 3);
+    struct slice image = column_bytes(row, 4);
     buffer_add(&content->meta, meta.bytes, meta.size);
     buffer_add(&content->snapshot, image.bytes, image.size);
     *snapshot = (struct raft_snapshot){
-        .position = {number_of(row, 1), number_of(row, 2)},
+        .position = {column_number(row, 1), column_number(row, 2)},
         .meta = content->meta.bytes,
         .meta_size = content->meta.size,
         .image = content->snapshot.bytes,
         .image_size = content->snapshot.size,
     };
-    return number_of(row, 5) == table__sum_snapshot(snapshot) ||
-           damaged(table, "the snapshot");
+    return column_number(row, 5) == table__sum_snapshot(snapshot) ||
+           fail_as_damaged(table, "the snapshot");
 }
 
 /* Loads a table that has one row. */
@@ -110,12 +110,12 @@ static bool load_row(struct table *table, const char *query,
 {
     sqlite3_stmt *row;
     if (sqlite3_prepare_v2(table->file, query, -1, &row, NULL) != SQLITE_OK) {
-        return broken(table);
+        return fail_with_sqlite_error(table);
     }
     int found = next_row(row);
     bool done = found == 1   ? load(table, row, to)
-                : found == 0 ? damaged(table, "a row")
-                             : broken(table);
+                : found == 0 ? fail_as_damaged(table, "a row")
+                             : fail_with_sqlite_error(table);
     sqlite3_finalize(row);
     return done;
 }
@@ -124,19 +124,19 @@ static bool load_row(struct table *table, const char *query,
 static bool load_entry(sqlite3_stmt *row, uint64_t index,
                        struct raft_entry *entry, struct buffer *data)
 {
-    struct slice bytes = bytes_of(row, 6);
+    struct slice bytes = column_bytes(row, 6);
     *entry = (struct raft_entry){
-        .term = number_of(row, 1),
-        .kind = (enum raft_entry_kind)number_of(row, 2),
-        .omitted = number_of(row, 3) != 0,
-        .session = number_of(row, 4),
-        .sequence = number_of(row, 5),
+        .term = column_number(row, 1),
+        .kind = (enum raft_entry_kind)column_number(row, 2),
+        .omitted = column_number(row, 3) != 0,
+        .session = column_number(row, 4),
+        .sequence = column_number(row, 5),
         .data = bytes.bytes,
         .size = (uint32_t)bytes.size,
     };
     buffer_add(data, bytes.bytes, bytes.size);
-    return number_of(row, 0) == index &&
-           number_of(row, 7) == table__sum_entry(index, entry);
+    return column_number(row, 0) == index &&
+           column_number(row, 7) == table__sum_entry(index, entry);
 }
 
 static bool load_entries(struct table *table, struct table_content *content,
@@ -150,11 +150,11 @@ static bool load_entries(struct table *table, struct table_content *content,
     for (uint64_t i = 0; i < n && sound; i++) {
         int found = next_row(rows);
         if (found < 0) {
-            sound = broken(table);
+            sound = fail_with_sqlite_error(table);
         } else if (found == 0 ||
                    !load_entry(rows, state->first_index + i,
                                &content->entries[i], &content->data)) {
-            sound = damaged(table, "an entry of the log");
+            sound = fail_as_damaged(table, "an entry of the log");
         }
         if (!sound) {
             content->n_damaged = n - i;
@@ -179,7 +179,7 @@ bool table_load(struct table *table, struct table_content *content)
 {
     sqlite3_stmt *rows;
     *content = (struct table_content){0};
-    if (!load_row(table, "SELECT * FROM facts", load_facts, content) ||
+    if (!load_row(table, "SELECT * FROM facts", load_metadata, content) ||
         !load_row(table, "SELECT * FROM state", load_state, &table->state) ||
         !load_row(table, "SELECT * FROM snapshot", load_snapshot, content)) {
         return false;
@@ -187,7 +187,7 @@ bool table_load(struct table *table, struct table_content *content)
     if (sqlite3_prepare_v2(table->file,
                            "SELECT * FROM entries ORDER BY position", -1, &rows,
                            NULL) != SQLITE_OK) {
-        return broken(table);
+        return fail_with_sqlite_error(table);
     }
     bool done = load_entries(table, content, rows);
     sqlite3_finalize(rows);

@@ -41,7 +41,7 @@ static void begin_batch(struct writes_lane *lane)
     batch_begin(&lane->batch, 1);
     lane->sequence++;
     lane->retry_us = 0;
-    lane->was_passed_over = false;
+    lane->skipped_entries = false;
 }
 
 void writes_offer(struct server *server, struct slice command)
@@ -162,7 +162,7 @@ static void expired(struct writes_lane *lane)
 {
     lane->session = 0;
     lane->retry_us = 0;
-    if (lane->was_passed_over) {
+    if (lane->skipped_entries) {
         give_up(lane, "a session has expired");
     } else {
         lane->sequence = 1;
@@ -248,7 +248,7 @@ void writes_restored(struct server *server)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {
         struct writes_lane *lane = &server->writes.lanes[i];
-        lane->was_passed_over = true;
+        lane->skipped_entries = true;
         lane->retry_us = 0;
     }
 }

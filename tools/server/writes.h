@@ -38,7 +38,7 @@ struct writes_lane {
     uint64_t retry_us; /* when it is sent again */
     uint64_t moved_us; /* when a batch was last applied */
     bool
-        was_passed_over; /* a snapshot has replaced entries since it was sent */
+        skipped_entries; /* a snapshot has replaced entries since it was sent */
 };
 
 struct writes {

@@ -24,7 +24,7 @@ def files_of(path: Path) -> list[Path]:
     return [file for file in path.iterdir() if file.is_file()]
 
 
-def reached(top: Path) -> set[Path]:
+def guide_files(top: Path) -> set[Path]:
     found: set[Path] = set()
     waiting = [top / "README.md"]
     for folder in "raft", "scenarios", "sim", "tests", "tools":
@@ -45,7 +45,7 @@ def main() -> None:
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     top = Path(sys.argv[1]).resolve()
-    for file in sorted(reached(top)):
+    for file in sorted(guide_files(top)):
         print(file.relative_to(top))
 
 

@@ -24,7 +24,7 @@
 
 /* With a huge limit for its stack, Linux would put the kit's libraries among
  * the addresses of the program. */
-static void check_machine(char **argv)
+static void set_resource_limits(char **argv)
 {
     struct rlimit stack;
     getrlimit(RLIMIT_STACK, &stack);
@@ -36,7 +36,7 @@ static void check_machine(char **argv)
     setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
 }
 
-static void find_inside(void)
+static void find_preload_library(void)
 {
     char *self = realpath("/proc/self/exe", NULL);
     char *path = sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
@@ -55,7 +55,7 @@ static void find_inside(void)
 
 /* --- incarnations --------------------------------------------------------- */
 
-static char *formed_disks(void)
+static char *prepare_saved_disks(void)
 {
     if (!settings.form.is_given || source.formed_into != NULL) {
         return NULL;
@@ -86,17 +86,17 @@ static void run_incarnation(const cJSON *start, bool *was_stopped)
     int status = 0;
     machine.node = (uint32_t)input_number(start, "node");
     machine.nodes = (uint32_t)input_number(start, "nodes");
-    char *disks = formed_disks();
+    char *disks = prepare_saved_disks();
     if (settings.setup.others != NULL && disks == NULL &&
         input_number(start, "life") == 1 && fork_and_wait(&status)) {
-        step_set_up(start);
+        step_run_setup(start);
     }
     if (status != 0) { /* The child has said why. */
         _exit(2);
     }
     *was_stopped = false;
     if (fork_and_wait(&status)) {
-        step_serve(start, disks);
+        step_run_incarnation(start, disks);
         *was_stopped = true;
         _exit(0);
     }
@@ -116,9 +116,9 @@ int main(int argc, char **argv)
         fputs("raftsim starts this program for --node FILE.json\n", stderr);
         return 2;
     }
-    check_machine(argv);
+    set_resource_limits(argv);
     cJSON *input = cJSON_Parse(pipe_receive());
-    find_inside();
+    find_preload_library();
     settings_read(argv[1]);
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);

@@ -26,7 +26,7 @@
 
 /* --- the command ---------------------------------------------------------- */
 
-static void write_files(void)
+static void write_configured_files(void)
 {
     for (uint32_t i = 0; i < settings.files.n_items; i++) {
         const struct sim_server_pair *at = &settings.files.items[i];
@@ -45,7 +45,7 @@ static void write_files(void)
 }
 
 /* Returns the user's value of a variable, or NULL. */
-static const char *variable(const char *name)
+static const char *configured_variable(const char *name)
 {
     for (uint32_t i = 0; i < settings.environment.n_items; i++) {
         if (strcmp(settings.environment.items[i].name, name) == 0) {
@@ -60,8 +60,8 @@ static char **environment(void)
 {
     const struct sim_server_pair *given = settings.environment.items;
     const char *libraries = getenv("LD_LIBRARY_PATH");
-    char *preloaded =
-        template_expand(or_default(variable("LD_PRELOAD"), ""), machine.node);
+    char *preloaded = template_expand(
+        or_default(configured_variable("LD_PRELOAD"), ""), machine.node);
     size_t count = settings.environment.n_items;
     char **all = sim_calloc(count + 8, sizeof *all);
     char **next = all;
@@ -72,7 +72,7 @@ static char **environment(void)
         }
         free(value);
     }
-    if (libraries != NULL && variable("LD_LIBRARY_PATH") == NULL) {
+    if (libraries != NULL && configured_variable("LD_LIBRARY_PATH") == NULL) {
         *next++ = sim_format("LD_LIBRARY_PATH=%s", libraries);
     }
     *next++ = sim_format("LD_PRELOAD=" INSIDE_PATH " %s", preloaded);
@@ -80,7 +80,7 @@ static char **environment(void)
     *next++ = sim_strdup("HOME=/cwd");
     /* A short incarnation has a small heap, which Go would collect again and
      * again. */
-    if (variable("GOGC") == NULL) {
+    if (configured_variable("GOGC") == NULL) {
         *next++ = sim_strdup("GOGC=400");
     }
     /* OpenSSL and BoringSSL are to do without rdrand and rdseed. */
@@ -100,7 +100,7 @@ static void run_setup(void *argument)
 {
     const char *command = settings.setup.others;
     (void)argument;
-    write_files();
+    write_configured_files();
     run_command(machine.node == 1 ? or_default(settings.setup.first, command)
                                   : command);
 }
@@ -111,7 +111,7 @@ static void run_program(void *disks)
     if (incarnation.is_first && disks != NULL) {
         forming_restore(disks);
     } else if (incarnation.is_first && settings.setup.others == NULL) {
-        write_files();
+        write_configured_files();
     }
     if (incarnation.is_first && (disks != NULL || has_files)) {
         kernel_call("sync", "");
@@ -136,7 +136,7 @@ static bool is_allowed_exit(int code)
            !(machine.is_starting && (incarnation.is_first || settings.state));
 }
 
-static void take_exit(int status)
+static void handle_exit(int status)
 {
     if (is_allowed_exit(status)) {
         incarnation.has_exited = true;
@@ -189,10 +189,10 @@ static void add_address(uint32_t node, char *text)
     }
 }
 
-void program_start(char *disks)
+void program_start(char *saved_disks)
 {
-    hooks = (struct hooks){take_exit, crash_by_signal, glue_connect,
-                           note_io,   stacks_describe, crash_dump_stack};
+    hooks = (struct hooks){handle_exit, crash_by_signal, glue_connect,
+                           note_io,     stacks_describe, crash_dump_stack};
     for (uint32_t node = 1; node <= machine.nodes; node++) {
         for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
             char *text = template_expand(settings.addresses.items[i], node);
@@ -204,5 +204,5 @@ void program_start(char *disks)
     console_begin(leader_take_output);
     threads_begin();
     trap_begin();
-    threads_start(incarnation.is_setup ? run_setup : run_program, disks);
+    threads_start(incarnation.is_setup ? run_setup : run_program, saved_disks);
 }

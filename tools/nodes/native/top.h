@@ -12,13 +12,13 @@ void declaration_put(struct sim_json_writer *line);
 const char *declaration_fingerprint(void);
 
 /* Starts the program, and serves raftsim's steps until that stops the node.
- * `disks` is the folder of forming_disks(), or NULL. */
-void step_serve(const cJSON *start, char *disks);
+ * `saved_disks` is the folder of forming_disks(), or NULL. */
+void step_run_incarnation(const cJSON *start_input, char *saved_disks);
 
 /* Runs the command that sets the node's disk up, and ends this process. */
-_Noreturn void step_set_up(const cJSON *start);
+_Noreturn void step_run_setup(const cJSON *start_input);
 
 /* Boots the machine, and makes the thread that runs the node's command. */
-void program_start(char *disks);
+void program_start(char *saved_disks);
 
 #endif

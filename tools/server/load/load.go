@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	keys      = 50000
+	keyCount  = 50000
 	valueSize = 100
 	timeout   = 5 * time.Second
 	warmUp    = time.Second
@@ -98,12 +98,12 @@ type write struct {
 }
 
 // One client writes until the end. After an error it goes on with the next server.
-func load(connect func(string) (client, error), addresses []string, first int,
+func runClient(connect func(string) (client, error), addresses []string, number int,
 	end time.Time) (writes []write, errors int) {
-	chance := rand.New(rand.NewSource(int64(first)))
+	chance := rand.New(rand.NewSource(int64(number)))
 	value := strings.Repeat("x", valueSize)
 	var c client
-	for i := first; time.Now().Before(end); {
+	for i := number; time.Now().Before(end); {
 		var err error
 		if c == nil {
 			if c, err = connect(addresses[i%len(addresses)]); err != nil {
@@ -112,7 +112,7 @@ func load(connect func(string) (client, error), addresses []string, first int,
 		}
 		begin := time.Now()
 		if err == nil {
-			err = c.put(fmt.Sprintf("key-%d", chance.Intn(keys)), value)
+			err = c.put(fmt.Sprintf("key-%d", chance.Intn(keyCount)), value)
 		}
 		if err == nil {
 			now := time.Now()
@@ -142,7 +142,7 @@ type result struct {
 	Errors          int     `json:"errors"`
 }
 
-func ms(d time.Duration) float64 {
+func milliseconds(d time.Duration) float64 {
 	return float64(d.Microseconds()) / 1000
 }
 
@@ -155,7 +155,7 @@ func summary(writes []write, begin, end time.Time) result {
 		if w.end.Before(begin) || w.end.After(end) {
 			continue
 		}
-		if gap := ms(w.end.Sub(last)); gap > r.LongestGap {
+		if gap := milliseconds(w.end.Sub(last)); gap > r.LongestGap {
 			r.LongestGap = gap
 		}
 		last = w.end
@@ -166,8 +166,8 @@ func summary(writes []write, begin, end time.Time) result {
 	}
 	sort.Slice(took, func(i, j int) bool { return took[i] < took[j] })
 	r.WritesPerSecond = float64(len(took)) / end.Sub(begin).Seconds()
-	r.Median = ms(took[len(took)/2])
-	r.P99 = ms(took[len(took)*99/100])
+	r.Median = milliseconds(took[len(took)/2])
+	r.P99 = milliseconds(took[len(took)*99/100])
 	return r
 }
 
@@ -196,7 +196,7 @@ func main() {
 		group.Add(1)
 		go func(i int) {
 			defer group.Done()
-			writes, failed := load(connect, os.Args[4:], i, end)
+			writes, failed := runClient(connect, os.Args[4:], i, end)
 			mutex.Lock()
 			defer mutex.Unlock()
 			all = append(all, writes...)

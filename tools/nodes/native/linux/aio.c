@@ -83,7 +83,7 @@ SYSCALL(io_destroy, size_t id)
     return 0;
 }
 
-static int call_of(const struct iocb *request)
+static int syscall_of(const struct iocb *request)
 {
     switch (request->aio_lio_opcode) {
     case IOCB_CMD_PREAD:
@@ -104,10 +104,11 @@ static int call_of(const struct iocb *request)
 
 static bool writes(const struct iocb *request)
 {
-    return call_of(request) == SYS_pwrite64 || call_of(request) == SYS_pwritev;
+    return syscall_of(request) == SYS_pwrite64 ||
+           syscall_of(request) == SYS_pwritev;
 }
 
-static void carry_out(void *argument)
+static void run_job(void *argument)
 {
     static const uint64_t one = 1;
     struct job *job = argument;
@@ -116,7 +117,7 @@ static void carry_out(void *argument)
                                         {.size = request->aio_buf},
                                         {.size = request->aio_nbytes},
                                         {.number = request->aio_offset}};
-    long result = syscalls_call(call_of(request), arguments);
+    long result = syscalls_call(syscall_of(request), arguments);
     long error = writes(request) && result >= 0 &&
                          (request->aio_rw_flags & SYNC_FLAGS) != 0
                      ? syscalls_call(SYS_fsync, arguments)
@@ -144,7 +145,7 @@ static long submit(struct context *context, const struct iocb *request)
     bool signals = (request->aio_flags & IOCB_FLAG_RESFD) != 0;
     struct description *counter =
         signals ? descriptors_get((int)request->aio_resfd) : NULL;
-    int call = call_of(request);
+    int call = syscall_of(request);
     if (file == NULL || (signals && counter == NULL)) {
         return -EBADF;
     }
@@ -177,9 +178,9 @@ static long submit(struct context *context, const struct iocb *request)
     if (call == SYS_fsync ||
         (writes(request) && ((request->aio_rw_flags & SYNC_FLAGS) != 0 ||
                              (file->flags & O_DSYNC) != 0))) {
-        threads_start(carry_out, job);
+        threads_start(run_job, job);
     } else {
-        carry_out(job);
+        run_job(job);
     }
     return 0;
 }

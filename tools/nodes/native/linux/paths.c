@@ -15,7 +15,7 @@
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/process.h"
 
-#define PASSED_FLAGS                                                           \
+#define KERNEL_OPEN_FLAGS                                                      \
     (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
 
 /* A path in two forms: as the kernel takes it, and absolute. */
@@ -34,7 +34,7 @@ static struct {
 
 /* --- paths ---------------------------------------------------------------- */
 
-static long find(int descriptor, const char *path, struct resolved *resolved)
+static long resolve(int descriptor, const char *path, struct resolved *resolved)
 {
     const char *from = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
     resolved->folder = -1;
@@ -59,7 +59,7 @@ static long find(int descriptor, const char *path, struct resolved *resolved)
     return 0;
 }
 
-static bool was_seen(const char *whole)
+static bool was_seen_real(const char *whole)
 {
     assert(whole[0] == '/');
     for (size_t at = 0; at < paths.seen.size;
@@ -72,7 +72,7 @@ static bool was_seen(const char *whole)
 }
 
 /* Returns whether there is a real file or folder, and its status. */
-static bool is_real(const struct resolved *resolved, struct stat *status)
+static bool stat_real(const struct resolved *resolved, struct stat *status)
 {
     char *real = paths_real(resolved->whole);
     bool is_there = real != NULL && stat(real, status) == 0 &&
@@ -87,16 +87,17 @@ static bool is_real(const struct resolved *resolved, struct stat *status)
                                 .st_size = PAGE_BYTES,
                                 .st_blksize = PAGE_BYTES};
     }
-    if (is_there && S_ISREG(status->st_mode) && !was_seen(resolved->whole)) {
+    if (is_there && S_ISREG(status->st_mode) &&
+        !was_seen_real(resolved->whole)) {
         bytes_add(&paths.seen, resolved->whole, strlen(resolved->whole) + 1);
     }
     return is_there;
 }
 
 /* The data of a real run would be on the disk of every node. */
-static void check_change(const struct resolved *resolved)
+static void fail_if_real_file(const struct resolved *resolved)
 {
-    if (was_seen(resolved->whole)) {
+    if (was_seen_real(resolved->whole)) {
         char *real = paths_real(resolved->whole);
         kit_fail("the program has found the real file %s, and now changes it. "
                  "If it is left from a real run, remove it. Otherwise put its "
@@ -107,15 +108,15 @@ static void check_change(const struct resolved *resolved)
 
 /* Gives the node's disk a folder that exists on the real one. Returns whether
  * there is such a folder. */
-static bool provide(const struct resolved *resolved)
+static bool mirror_folder(const struct resolved *resolved)
 {
     struct stat status;
-    return is_real(resolved, &status) && S_ISDIR(status.st_mode) &&
+    return stat_real(resolved, &status) && S_ISDIR(status.st_mode) &&
            kernel_call("provide", "s", resolved->whole) == 0;
 }
 
 /* Libraries are looked for in many places, and raftsim need not be asked. */
-static bool is_of_system(const struct resolved *resolved)
+static bool is_system_path(const struct resolved *resolved)
 {
     static const char *const folders[] = {"/lib",       "/lib64", "/usr/lib",
                                           "/usr/lib64", "/proc",  "/sys"};
@@ -156,11 +157,11 @@ static long open_real(const struct resolved *resolved, int flags)
 {
     struct stat status;
     int real = open_synthetic(resolved);
-    if (real < 0 && !is_real(resolved, &status)) {
+    if (real < 0 && !stat_real(resolved, &status)) {
         return -ENOENT;
     }
     if ((flags & O_ACCMODE) != O_RDONLY) {
-        check_change(resolved);
+        fail_if_real_file(resolved);
     }
     if ((flags & (O_DIRECTORY | O_ACCMODE)) != 0) {
         close(real);
@@ -179,16 +180,16 @@ static long open_real(const struct resolved *resolved, int flags)
     return descriptors_add(file, flags);
 }
 
-static long open_own(const struct resolved *resolved, int flags)
+static long open_on_disk(const struct resolved *resolved, int flags)
 {
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
         memory_write_back();
     }
     return kernel_call("open", "isi", resolved->folder, resolved->name,
-                       flags & PASSED_FLAGS);
+                       flags & KERNEL_OPEN_FLAGS);
 }
 
-static long open_stream(const struct resolved *resolved)
+static long open_standard_stream(const struct resolved *resolved)
 {
     int stream =
         strcmp(resolved->whole, "/dev/stdout") == 0 ? STDOUT_FILENO : -1;
@@ -213,19 +214,20 @@ SYSCALL(openat, int folder, const char *path, int flags)
     if ((flags & O_PATH) != 0) {
         flags &= O_PATH | O_DIRECTORY | O_CLOEXEC;
     }
-    long result = find(folder, path, &resolved);
+    long result = resolve(folder, path, &resolved);
     if (result != 0 || (flags & O_TMPFILE) == O_TMPFILE) {
         return result != 0 ? result : -EOPNOTSUPP;
     }
-    if ((result = open_stream(&resolved)) >= 0) {
+    if ((result = open_standard_stream(&resolved)) >= 0) {
         return result;
     }
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
-        check_change(&resolved);
+        fail_if_real_file(&resolved);
     }
-    result = is_of_system(&resolved) ? -ENOENT : open_own(&resolved, flags);
-    if (result == -ENOENT && provide(&resolved)) {
-        result = open_own(&resolved, flags);
+    result =
+        is_system_path(&resolved) ? -ENOENT : open_on_disk(&resolved, flags);
+    if (result == -ENOENT && mirror_folder(&resolved)) {
+        result = open_on_disk(&resolved, flags);
     }
     if (result < 0) {
         return result == -ENOENT ? open_real(&resolved, flags) : result;
@@ -242,7 +244,7 @@ SYSCALL(openat, int folder, const char *path, int flags)
 
 static long stat_path(const struct resolved *resolved, struct stat *status)
 {
-    long error = is_of_system(resolved)
+    long error = is_system_path(resolved)
                      ? -ENOENT
                      : files_stat(resolved->folder, resolved->name, status);
     int real = error == -ENOENT ? open_synthetic(resolved) : -1;
@@ -252,7 +254,7 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
                                 .st_size = lseek(real, 0, SEEK_END)};
         return close(real);
     }
-    return error == -ENOENT && is_real(resolved, status) ? 0 : error;
+    return error == -ENOENT && stat_real(resolved, status) ? 0 : error;
 }
 
 /* A real link counts as what it leads to. */
@@ -265,7 +267,7 @@ SYSCALL(newfstatat, int folder, const char *path, struct stat *status,
     if (is_empty && folder != AT_FDCWD) {
         return files_fstat(folder, status);
     }
-    long error = find(folder, is_empty ? "." : path, &resolved);
+    long error = resolve(folder, is_empty ? "." : path, &resolved);
     return error != 0 ? error : stat_path(&resolved, status);
 }
 
@@ -284,7 +286,7 @@ SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
 {
     struct resolved resolved;
     struct stat status;
-    long error = room <= 0 ? -EINVAL : find(folder, path, &resolved);
+    long error = room <= 0 ? -EINVAL : resolve(folder, path, &resolved);
     if (error == 0 && strcmp(resolved.whole, "/proc/self/exe") == 0) {
         size_t size = sim_min(strlen(machine.program_path), (size_t)room);
         memcpy(target, machine.program_path, size);
@@ -328,12 +330,12 @@ SYSCALL(chdir, const char *path)
 {
     struct resolved resolved;
     struct stat status;
-    long error = find(AT_FDCWD, path, &resolved);
+    long error = resolve(AT_FDCWD, path, &resolved);
     error = error != 0 ? error : stat_path(&resolved, &status);
     if (error != 0 || !S_ISDIR(status.st_mode)) {
         return error != 0 ? error : -ENOTDIR;
     }
-    provide(&resolved);
+    mirror_folder(&resolved);
     free(paths.folder);
     paths.folder = without_dots(resolved.whole);
     return 0;
@@ -356,11 +358,11 @@ SYSCALL(mkdirat, int folder, const char *path)
 {
     struct resolved resolved;
     memory_write_back();
-    long error = find(folder, path, &resolved);
+    long error = resolve(folder, path, &resolved);
     if (error != 0) {
         return error;
     }
-    return provide(&resolved)
+    return mirror_folder(&resolved)
                ? -EEXIST
                : kernel_call("mkdir", "is", resolved.folder, resolved.name);
 }
@@ -368,12 +370,13 @@ SYSCALL(mkdirat, int folder, const char *path)
 SYSCALL(unlinkat, int folder, const char *path, int flags)
 {
     struct resolved resolved;
-    long error =
-        (flags & ~AT_REMOVEDIR) != 0 ? -EINVAL : find(folder, path, &resolved);
+    long error = (flags & ~AT_REMOVEDIR) != 0
+                     ? -EINVAL
+                     : resolve(folder, path, &resolved);
     if (error != 0) {
         return error;
     }
-    check_change(&resolved);
+    fail_if_real_file(&resolved);
     memory_write_back();
     return kernel_call((flags & AT_REMOVEDIR) != 0 ? "rmdir" : "unlink", "is",
                        resolved.folder, resolved.name);
@@ -385,13 +388,13 @@ static long give_name(const char *call, int old_folder, const char *old_path,
     struct resolved from;
     struct resolved to;
     struct stat status;
-    long error = find(old_folder, old_path, &from);
-    error = error != 0 ? error : find(new_folder, new_path, &to);
+    long error = resolve(old_folder, old_path, &from);
+    error = error != 0 ? error : resolve(new_folder, new_path, &to);
     if (error != 0 || (!replaces && stat_path(&to, &status) == 0)) {
         return error != 0 ? error : -EEXIST;
     }
-    check_change(&from);
-    check_change(&to);
+    fail_if_real_file(&from);
+    fail_if_real_file(&to);
     memory_write_back();
     return kernel_call(call, "isis", from.folder, from.name, to.folder,
                        to.name);

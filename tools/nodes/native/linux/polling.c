@@ -45,7 +45,7 @@ static unsigned events_for(const struct description *description,
 }
 
 /* Looks until something is ready, or the time has come. */
-static long look_until(long (*look)(const void *query), const void *query,
+static long poll_until(long (*look)(const void *query), const void *query,
                        uint64_t until_ns)
 {
     long count = look(query);
@@ -65,7 +65,7 @@ struct poll_query {
     size_t count;
 };
 
-static long look_at_list(const void *argument)
+static long scan_pollfds(const void *argument)
 {
     const struct poll_query *query = argument;
     struct pollfd *list = query->list;
@@ -82,20 +82,20 @@ static long look_at_list(const void *argument)
     return count;
 }
 
-static long wait_for_list(const struct poll_query *query, uint64_t until_ns)
+static long wait_for_pollfds(const struct poll_query *query, uint64_t until_ns)
 {
     if (query->count > INT_MAX) {
         return -EINVAL;
     }
     return buffer_is_valid(query->list, query->count * sizeof *query->list)
-               ? look_until(look_at_list, query, until_ns)
+               ? poll_until(scan_pollfds, query, until_ns)
                : -EFAULT;
 }
 
 SYSCALL(poll, struct pollfd *list, unsigned count, int timeout_ms)
 {
-    return wait_for_list(&(struct poll_query){list, count},
-                         clock_after_ms(timeout_ms));
+    return wait_for_pollfds(&(struct poll_query){list, count},
+                            clock_after_ms(timeout_ms));
 }
 
 SYSCALL(ppoll, struct pollfd *list, unsigned count,
@@ -103,8 +103,8 @@ SYSCALL(ppoll, struct pollfd *list, unsigned count,
 {
     return clock_is_invalid(timeout)
                ? -EINVAL
-               : wait_for_list(&(struct poll_query){list, count},
-                               clock_after_ns(timeout));
+               : wait_for_pollfds(&(struct poll_query){list, count},
+                                  clock_after_ns(timeout));
 }
 
 struct select_query {
@@ -119,7 +119,7 @@ static bool has_bit(const uint64_t *set, size_t bit)
 }
 
 /* Counts what is ready in the sets, and leaves only that if it `updates`. */
-static long go_through_sets(const struct select_query *query, bool updates)
+static long scan_fd_sets(const struct select_query *query, bool updates)
 {
     static const unsigned counted[] = {POLLIN | POLLHUP | POLLERR,
                                        POLLOUT | POLLERR, POLLPRI};
@@ -144,9 +144,9 @@ static long go_through_sets(const struct select_query *query, bool updates)
     return count;
 }
 
-static long look_at_sets(const void *query)
+static long count_ready_in_sets(const void *query)
 {
-    return go_through_sets(query, false);
+    return scan_fd_sets(query, false);
 }
 
 SYSCALL(pselect6, int n_bits, void *reads, void *writes, void *exceptions,
@@ -159,11 +159,11 @@ SYSCALL(pselect6, int n_bits, void *reads, void *writes, void *exceptions,
         sim_min((size_t)n_bits, PROCESS_MAX_DESCRIPTORS),
         {reads, writes, exceptions}};
     uint64_t until_ns = clock_after_ns(timeout);
-    long count = look_until(look_at_sets, &query, until_ns);
+    long count = poll_until(count_ready_in_sets, &query, until_ns);
     if (until_ns != NEVER) {
         *timeout = clock_span_of(until_ns - sim_min(until_ns, machine.now_ns));
     }
-    return count < 0 ? count : go_through_sets(&query, true);
+    return count < 0 ? count : scan_fd_sets(&query, true);
 }
 
 SYSCALL(select, int n_bits, void *reads, void *writes, void *exceptions,
@@ -332,7 +332,7 @@ struct epoll_query {
     int most;
 };
 
-static long look_at_epoll(const void *argument)
+static long scan_epoll(const void *argument)
 {
     const struct epoll_query *query = argument;
     struct epoll *epoll = query->epoll;
@@ -361,9 +361,9 @@ static long wait_for_epoll(int descriptor, struct epoll_event *events, int most,
         return base == NULL ? -EBADF : -EINVAL;
     }
     base->n_references++;
-    long count = look_until(
-        look_at_epoll,
-        &(struct epoll_query){(struct epoll *)base, events, most}, until_ns);
+    long count = poll_until(
+        scan_epoll, &(struct epoll_query){(struct epoll *)base, events, most},
+        until_ns);
     description_release(base);
     return count;
 }

@@ -150,8 +150,8 @@ bool sockets_may_reach_peer(int descriptor)
 
 /* --- messages ------------------------------------------------------------- */
 
-static long carry_out(struct socket *socket, unsigned event,
-                      struct transfer *transfer)
+static long run_transfer(struct socket *socket, unsigned event,
+                         struct transfer *transfer)
 {
     struct description *base = &socket->base;
     long (*attempt)(struct description *, void *) =
@@ -199,7 +199,7 @@ static long receive(int descriptor, struct transfer *transfer, void *address,
         return result;
     }
     const struct socket before = *socket; /* Another thread may close it. */
-    result = carry_out(socket, POLLIN, transfer);
+    result = run_transfer(socket, POLLIN, transfer);
     long error = result < 0 ? result : socket_check_room(address, address_size);
     if (error != 0) {
         return error;
@@ -235,7 +235,7 @@ SYSCALL(sendto, int descriptor, void *data, size_t size, int flags,
         transfer.node = error == 0 ? socket_route(to) : 0;
         transfer.port = to.port;
     }
-    return error != 0 ? error : carry_out(socket, POLLOUT, &transfer);
+    return error != 0 ? error : run_transfer(socket, POLLOUT, &transfer);
 }
 
 static long check_message(const struct msghdr *message)

@@ -31,7 +31,7 @@ static uint64_t *timeout_of(struct socket *socket, int name)
 /* --- setting -------------------------------------------------------------- */
 
 /* Returns the size below which Linux rejects the value of an option. */
-static size_t least_size_of(int level, int name)
+static size_t min_option_size(int level, int name)
 {
     switch (OPTION(level, name)) {
     case OPTION(SOL_SOCKET, SO_RCVTIMEO):
@@ -73,7 +73,7 @@ SYSCALL(setsockopt, int descriptor, int level, int name, const void *bytes,
     if (socket == NULL) {
         return error;
     }
-    if (size < (int)least_size_of(level, name)) {
+    if (size < (int)min_option_size(level, name)) {
         return -EINVAL;
     }
     memset(&value, 0, sizeof value);
@@ -122,7 +122,7 @@ static uint8_t tcp_state_of(const struct socket *socket)
     return kernel_next_int() != 0 ? TCP_ESTABLISHED : TCP_SYN_SENT;
 }
 
-static int number_of(const struct socket *socket, int level, int name)
+static int get_int_option(const struct socket *socket, int level, int name)
 {
     if (level == SOL_SOCKET && name == SO_DOMAIN) {
         return socket->family;
@@ -150,7 +150,7 @@ static size_t get(struct socket *socket, int level, int name,
         return sizeof value->time;
     }
     case OPTION(SOL_SOCKET, SO_LINGER): {
-        int seconds = number_of(socket, level, name);
+        int seconds = get_int_option(socket, level, name);
         value->linger =
             (struct linger){seconds >= 0, seconds >= 0 ? seconds : 0};
         return sizeof value->linger;
@@ -160,7 +160,7 @@ static size_t get(struct socket *socket, int level, int name,
         value->info.tcpi_snd_mss = value->info.tcpi_rcv_mss = SEGMENT_BYTES;
         return sizeof value->info;
     default:
-        value->number = number_of(socket, level, name);
+        value->number = get_int_option(socket, level, name);
         return sizeof value->number;
     }
 }

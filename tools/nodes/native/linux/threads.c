@@ -379,12 +379,12 @@ void threads_interrupt(void)
     threads_yield();
 }
 
-long threads_wake_futex(const int *futex, int most, unsigned bits)
+long threads_wake_futex(const int *futex, int limit, unsigned bits)
 {
     assert(threads.count > 0);
     long n_woken = 0;
     size_t first = (size_t)sim_prng_below(&machine.schedule, threads.count);
-    for (size_t i = 0; i < threads.count && n_woken < most; i++) {
+    for (size_t i = 0; i < threads.count && n_woken < limit; i++) {
         struct thread *thread = threads.all[(first + i) % threads.count];
         if (thread->wait == WAITS_FOR_FUTEX && thread->futex == futex &&
             (thread->futex_bits & bits) != 0) {

@@ -86,8 +86,8 @@ void threads_idle_sleep(uint64_t until_ns);
 /* Wakes all that wait for this. */
 void threads_wake(enum wait wait);
 
-/* Wakes at most `most` threads that wait for a futex, and returns how many. */
-long threads_wake_futex(const int *futex, int most, unsigned bits);
+/* Wakes at most `limit` threads that wait for a futex, and returns how many. */
+long threads_wake_futex(const int *futex, int limit, unsigned bits);
 
 /* Lets the scheduler choose again. */
 void threads_yield(void);

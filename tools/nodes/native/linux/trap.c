@@ -20,7 +20,7 @@ static struct {
     bool traces;
 } trap;
 
-static void trace(int number, const union argument *a, long result)
+static void print_call(int number, const union argument *a, long result)
 {
     const char *path = number == SYS_openat || number == SYS_newfstatat
                            ? a[1].text
@@ -32,7 +32,7 @@ static void trace(int number, const union argument *a, long result)
             a[1].number, a[2].number, path, result);
 }
 
-static void take_call(int number, ucontext_t *context)
+static void handle_syscall(int number, ucontext_t *context)
 {
     greg_t *registers = context->uc_mcontext.gregs;
     const union argument a[] = {{registers[REG_RDI]}, {registers[REG_RSI]},
@@ -49,13 +49,13 @@ static void take_call(int number, ucontext_t *context)
         result = syscalls_call(number, a);
     }
     if (trap.traces) {
-        trace(number, a, result);
+        print_call(number, a, result);
     }
     registers[REG_RAX] = result;
 }
 
 /* Carries out rdtsc or rdtscp. Returns false for any other instruction. */
-static bool read_counter(greg_t *registers)
+static bool emulate_rdtsc(greg_t *registers)
 {
     const unsigned char *code = pointer_to((uintptr_t)registers[REG_RIP]);
     bool has_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
@@ -72,7 +72,7 @@ static bool read_counter(greg_t *registers)
 
 /* In the kit's code, the thread's next call has a safer moment. If the signal
  * comes again before that, the kit waits for raftsim within a call. */
-static void take_stack_request(bool has_own_tls, ucontext_t *context)
+static void handle_stack_request(bool has_own_tls, ucontext_t *context)
 {
     bool is_in_program =
         has_own_tls &&
@@ -86,7 +86,7 @@ static void take_stack_request(bool has_own_tls, ucontext_t *context)
     trap.owes_stack = true;
 }
 
-static void take_own_fault(const siginfo_t *info, greg_t *registers)
+static void handle_kit_fault(const siginfo_t *info, greg_t *registers)
 {
     static bool has_faulted;
     if ((uintptr_t)registers[REG_RIP] == (uintptr_t)buffer__can_read) {
@@ -102,21 +102,21 @@ static void take_own_fault(const siginfo_t *info, greg_t *registers)
         is_in_call ? hooks.describe_stack() : "");
 }
 
-static void take_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
+static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
 {
     greg_t *registers = context->uc_mcontext.gregs;
     if (info->si_signo == SIGWINCH) {
-        take_stack_request(tls != kit_tls, context);
+        handle_stack_request(tls != kit_tls, context);
         return;
     }
     if (tls == kit_tls) {
-        take_own_fault(info, registers);
+        handle_kit_fault(info, registers);
         return;
     }
     current->tls = tls;
     if (info->si_signo == SIGSYS) {
-        take_call(info->si_syscall, context);
-    } else if (info->si_code != SI_KERNEL || !read_counter(registers)) {
+        handle_syscall(info->si_syscall, context);
+    } else if (info->si_code != SI_KERNEL || !emulate_rdtsc(registers)) {
         signals_deliver(info, context);
     }
 }
@@ -125,7 +125,7 @@ __attribute__((no_stack_protector)) static void
 on_signal(int signal, siginfo_t *info, void *context)
 {
     static void (*volatile const not_inlined)(siginfo_t *, ucontext_t *,
-                                              uintptr_t) = take_signal;
+                                              uintptr_t) = handle_signal;
     uintptr_t tls = exchange_tls(kit_tls);
     not_inlined(info, context, tls);
     exchange_tls(signal == SIGSYS ? current->tls : tls);
@@ -133,7 +133,7 @@ on_signal(int signal, siginfo_t *info, void *context)
 
 /* --- the beginning -------------------------------------------------------- */
 
-static void filter_calls(void)
+static void install_seccomp_filter(void)
 {
     /* madvise() changes only the program's memory. The vsyscall page lies above
      * the kit, and would give the real time. */
@@ -168,5 +168,5 @@ void trap_begin(void)
     for (size_t i = 0; i < sizeof signals / sizeof *signals; i++) {
         sigaction(signals[i], &action, NULL);
     }
-    filter_calls();
+    install_seccomp_filter();
 }

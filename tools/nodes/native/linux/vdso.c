@@ -9,7 +9,7 @@
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define NAMES "\0__vdso_clock_gettime"
+#define STRING_TABLE "\0__vdso_clock_gettime"
 
 /* At this interval, a reading makes the real call, to notice a busy loop. */
 #define READINGS_PER_CALL 256u
@@ -24,17 +24,17 @@ struct vdso {
     Elf64_Verdef version;
     Elf64_Sym symbols[2];
     uint32_t hash[5];
-    char names[sizeof NAMES];
+    char names[sizeof STRING_TABLE];
     unsigned char code[8]; /* Code that makes the system call. */
 };
 
-static clock_function call_clock;
+static clock_function clock_syscall;
 
 /* This runs on the program's stack and with its FS, so it cannot switch. */
 static int read_clock(int clock, struct timespec *time)
 {
     if (time == NULL || ++current->polls % READINGS_PER_CALL == 0) {
-        return call_clock(clock, time);
+        return clock_syscall(clock, time);
     }
     *time = clock_read_no_switch(clock);
     return 0;
@@ -67,11 +67,11 @@ uintptr_t vdso_make(void)
                        .st_shndx = 1,
                        .st_value = (uintptr_t)read_clock - base},
         .hash = {1, 2, 1, 0, 0}, /* The only bucket has the symbol 1. */
-        .names = NAMES,
+        .names = STRING_TABLE,
         .code = {0xb8, SYS_clock_gettime, 0, 0, 0, 0x0f, 0x05, 0xc3},
     };
     const unsigned char *code = vdso->code;
-    memcpy(&call_clock, &code, sizeof call_clock);
+    memcpy(&clock_syscall, &code, sizeof clock_syscall);
     if (mprotect(vdso, PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC) != 0) {
         kit_fail("the program cannot be loaded: %s", strerror(errno));
     }
