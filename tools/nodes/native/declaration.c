@@ -1,4 +1,5 @@
-/* Makes the declaration, in which the kit says what the server shows and can do
+/* Builds the native kit's first reply to raftsim, which declares the state that
+ * the server under test exposes, and its features
  * (tools/manual/protocol.md). */
 #include <ctype.h>
 #include <fcntl.h>
@@ -20,7 +21,7 @@
 #include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/top.h"
 
-/* Many short runs find more than a few long ones. */
+/* The default workload is small: many short runs find more than a few long. */
 #define USUAL_COMMANDS 200
 #define USUAL_VALUE_BYTES 64
 

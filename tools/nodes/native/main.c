@@ -1,5 +1,5 @@
-/* The native kit: a program for `--node FILE.json`. It declares what the file
- * says, and then forks for each incarnation of a node. */
+/* main() of the native kit, the adapter that runs a Linux server (the program)
+ * as a node of raftsim. It reads FILE.json, and forks for each node start. */
 #include <libgen.h>
 #include <signal.h>
 #include <stdio.h>
@@ -18,12 +18,12 @@
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/top.h"
 
-#define HAS_FSGSBASE 2u
+#define HAS_FSGSBASE 2u /* bit of AT_HWCAP2: user code may set FS */
 
-/* --- the machine ---------------------------------------------------------- */
+/* --- the real host -------------------------------------------------------- */
 
-/* With a huge limit for its stack, Linux would put the kit's libraries among
- * the addresses of the program. */
+/* Disables core dumps, and re-executes with a lower stack limit if needed: a
+ * huge one would put the kit's libraries among the program's addresses. */
 static void set_resource_limits(char **argv)
 {
     struct rlimit stack;
@@ -40,8 +40,7 @@ static void find_preload_library(void)
 {
     char *self = realpath("/proc/self/exe", NULL);
     char *path = sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
-    machine.inside_path =
-        realpath(path, NULL); /* A stack has it by this name. */
+    machine.inside_path = realpath(path, NULL); /* as in stack traces */
     if (machine.inside_path == NULL || access(machine.inside_path, R_OK) != 0) {
         kit_fail("%s: %s", path, strerror(errno));
     }
@@ -79,8 +78,8 @@ static bool fork_and_wait(int *status)
     return child == 0;
 }
 
-/* Returns when raftsim has stopped the node. If the program ends, this process
- * ends in the same way. */
+/* Runs the node in a child process until raftsim stops it. If the program ends
+ * first, this process ends in the same way. `was_stopped` is shared memory. */
 static void run_incarnation(const cJSON *start, bool *was_stopped)
 {
     int status = 0;

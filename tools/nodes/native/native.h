@@ -1,9 +1,9 @@
-/* Shows a Raft in C or C++ to raftsim's native kit: see native.md in the
- * manual.
+/* Exposes the state of a Raft in C or C++ to raftsim's native kit, the adapter
+ * that runs Linux servers in the simulator (native.md in the manual).
  *
- * Define a function that shows the state, and call raftsim_serve() once. This
- * header is all that it takes; link with -pthread. Outside raftsim,
- * raftsim_serve() does nothing, so the program stays the one that you ship.
+ * Define the callbacks of struct raftsim_glue, and call raftsim_serve() once.
+ * Link with -pthread. Outside raftsim, raftsim_serve() does nothing, so the
+ * program stays the one that you ship.
  *
  * If no "client" of the JSON file can speak the server's protocol, define a
  * write and a read, and call raftsim_serve_clients() once, with or without
@@ -29,7 +29,7 @@ enum raftsim_role {
     RAFTSIM_LEADER
 };
 
-/* Where the state goes. It is valid during one call of `show`. */
+/* The output of `show`, which is valid during one call of it. */
 struct raftsim_view {
     FILE *out;
 };
@@ -56,8 +56,8 @@ struct raftsim_glue {
     void (*compact)(void *raft);
 };
 
-/* The term is 0 before the first election. The vote is a node from 1 on, or 0.
- * Indexes count from 1, so `commit` is 0 if nothing is committed (Figure 2). */
+/* Reports the state of Figure 2. `term` is 0 before the first election, `vote`
+ * is a node from 1 on or else 0, and `commit` is 0 if nothing is committed. */
 static inline void raftsim_state(struct raftsim_view *view, int role,
                                  uint64_t term, uint64_t vote, uint64_t commit)
 {
@@ -68,21 +68,21 @@ static inline void raftsim_state(struct raftsim_view *view, int role,
             commit);
 }
 
-/* The last entry that the snapshot covers (Figure 13); index 0 if none. */
+/* Reports the last entry in the snapshot (Figure 13); index 0 if none. */
 static inline void raftsim_snapshot(struct raftsim_view *view, uint64_t index,
                                     uint64_t term)
 {
     fprintf(view->out, "snapshot %" PRIu64 " %" PRIu64 "\n", index, term);
 }
 
-/* It has no branch, which long random commands would make slow. */
+/* Tests for a lowercase hex digit, without a branch, for speed. */
 static inline int raftsim__is_hex(unsigned byte)
 {
     return (byte - '0' < 10u) | (byte - 'a' < 6u);
 }
 
-/* The command is looked for in the entry's bytes, which may be NULL if there
- * are none. An entry without one counts as the Raft's own, such as a no-op. */
+/* Reports a log entry. raftsim's command is searched for in `bytes` (NULL if
+ * empty). An entry without one counts as the Raft's own, such as a no-op. */
 static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
                                  uint64_t term, const void *bytes, size_t size)
 {
@@ -107,14 +107,14 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
     fputc('\n', view->out);
 }
 
-/* Each of these sets has the bit 1u << node for each of its nodes. */
+/* A configuration. Each set has the bit 1u << node for each of its nodes. */
 struct raftsim_members {
     uint32_t voters, learners;
     uint32_t old_voters; /* in joint consensus */
 };
 
-/* These are for the "features" of the JSON file, and raftsim_serve_with(). Each
- * goes to the leader, has its own thread, and may block or refuse. */
+/* Callbacks for the JSON file's "features", passed to raftsim_serve_with().
+ * Each is called on the leader, in its own thread, and may block or refuse. */
 struct raftsim_orders {
     /* Makes one step towards these members. Without the feature "joint", at
      * most one voter differs. The call is repeated until the log has them, so
@@ -164,14 +164,14 @@ enum raftsim_outcome {
     RAFTSIM_REFUSED /* A write certainly has no effect. */
 };
 
-/* Where the value of a read goes. It is valid during one call of `read`. */
+/* The result of `read`, which is valid during one call of it. */
 struct raftsim_reply {
     char *line;
 };
 
-/* These are for the protocol "glue". Each does what a client's request to this
- * node would do, waits for the answer, and returns a raftsim_outcome. Each call
- * has its own thread, and its words are valid until it returns. */
+/* Callbacks for the client protocol "glue". Each acts as a client's request to
+ * this node would, waits for the answer, and returns a raftsim_outcome. Each
+ * call has its own thread, and its strings are valid until it returns. */
 struct raftsim_service {
     void *server; /* is passed to each function */
 
@@ -182,15 +182,15 @@ struct raftsim_service {
     int (*read)(void *server, const char *key, struct raftsim_reply *reply);
 };
 
-/* A service may also have these. Each answers as `write` does, and is called if
- * the settings have "append": {} or "delete": {} in "client". */
+/* Optional callbacks that change a key. Each returns as `write` does, and is
+ * called if the settings have "append": {} or "delete": {} in "client". */
 struct raftsim_changes {
     /* Adds the value to the end of what the key has, if anything. */
     int (*append)(void *server, const char *key, const char *value);
     int (*remove)(void *server, const char *key);
 };
 
-/* The value is looked for in the bytes. If there are none, the key has none. */
+/* Reports the bytes that a read found. Size 0 means that the key is absent. */
 static inline void raftsim_value(struct raftsim_reply *reply, const void *bytes,
                                  size_t size)
 {
@@ -218,10 +218,10 @@ static inline void raftsim_value(struct raftsim_reply *reply, const void *bytes,
 
 struct raftsim__work {
     struct raftsim_glue glue;
-    char *line; /* It belongs to the thread that has this. */
+    char *line; /* The request, which the handling thread frees. */
     struct raftsim_service service;
     struct raftsim_changes changes;
-    int stream; /* It listens for clients, or leads to one. */
+    int stream; /* The listening socket, or one client's socket. */
     struct raftsim_orders orders;
 };
 
@@ -239,7 +239,7 @@ static inline int raftsim__start(void *(*function)(void *),
     return 0;
 }
 
-/* Reads " 1,2,4" or " -", and moves on. */
+/* Parses a set of nodes, " 1,2,4" or " -", and advances `*at`. */
 static inline uint32_t raftsim__read_nodes(char **at)
 {
     uint32_t set = 0;
@@ -404,15 +404,15 @@ static inline int raftsim_serve_with(struct raftsim_glue glue,
                : 0;
 }
 
-/* Does the same for a Raft without changes of members and transfers. */
+/* Calls raftsim_serve_with() without membership changes and transfers. */
 static inline int raftsim_serve(struct raftsim_glue glue)
 {
     struct raftsim_orders none = {NULL, NULL};
     return raftsim_serve_with(glue, none);
 }
 
-/* Does the same for raftsim's clients. Call it when the server is ready for
- * them. Returns 0, or -1 if it cannot listen. */
+/* Under raftsim, starts a thread that serves simulated clients. Call it when
+ * the server is ready for them. Returns 0, or -1 if it cannot listen. */
 static inline int raftsim_serve_clients_with(struct raftsim_service service,
                                              struct raftsim_changes changes)
 {
@@ -432,7 +432,7 @@ static inline int raftsim_serve_clients_with(struct raftsim_service service,
     return raftsim__start(raftsim__accept, &work);
 }
 
-/* Does that for a service that only writes and reads. */
+/* Calls raftsim_serve_clients_with() without `append` and `remove`. */
 static inline int raftsim_serve_clients(struct raftsim_service service)
 {
     struct raftsim_changes none = {NULL, NULL};

@@ -1,5 +1,5 @@
-/* Puts the user's program on the simulated machine: its addresses, files,
- * environment and command, and the hooks from linux/ to the other layers. */
+/* Starts the server under test (the program) on the simulated Linux: sets up
+ * its addresses, files and environment, and the callbacks from linux/. */
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +44,7 @@ static void write_configured_files(void)
     }
 }
 
-/* Returns the user's value of a variable, or NULL. */
+/* Returns the value that the settings give an environment variable, or NULL. */
 static const char *configured_variable(const char *name)
 {
     for (uint32_t i = 0; i < settings.environment.n_items; i++) {
@@ -55,7 +55,7 @@ static const char *configured_variable(const char *name)
     return NULL;
 }
 
-/* Passes on no real variable but the path of libraries. */
+/* Builds the program's environment, which inherits only LD_LIBRARY_PATH. */
 static char **environment(void)
 {
     const struct sim_server_pair *given = settings.environment.items;
@@ -124,8 +124,8 @@ static void run_program(void *disks)
 
 /* --- the hooks ------------------------------------------------------------ */
 
-/* A first start that fails shows a mistake in the command. In any start, glue
- * has to show what the node has recovered. */
+/* Returns whether this exit leads to a restart, and is not a failure. An exit
+ * during startup fails in a node's first start, or if its state is observed. */
 static bool is_allowed_exit(int code)
 {
     bool is_listed = incarnation.is_removed;

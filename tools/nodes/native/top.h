@@ -1,24 +1,33 @@
-/* What the files of the kit's top layer call in each other. */
+/* Internal interface of the native kit, the adapter that lets raftsim test a
+ * Raft server that is an ordinary Linux executable, called "the program".
+ *
+ * A node is one member of the simulated cluster, and an incarnation lasts from
+ * one start of a node to its stop. For each incarnation, the kit forks. The
+ * child process loads the program into itself, and simulates Linux for it. */
 #ifndef NATIVE_TOP_H
 #define NATIVE_TOP_H
 
 #include "sim/base/json_write.h"
 #include "tools/nodes/native/common/input.h"
 
-/* Adds the declaration: what the server shows and can do. */
+/* Adds the kit's first reply to raftsim to the JSON object in `line`: which
+ * Raft state the program exposes, and which features it supports. */
 void declaration_put(struct sim_json_writer *line);
 
-/* Returns the program's name, and a hash of its versions and their files. */
+/* Returns "NAME HASH", a static string that identifies the program's build. */
 const char *declaration_fingerprint(void);
 
-/* Starts the program, and serves raftsim's steps until that stops the node.
- * `saved_disks` is the folder of forming_disks(), or NULL. */
+/* Runs the program, and answers each input from raftsim (a step) until one says
+ * "stop". `start_input` is raftsim's message that starts the node.
+ * `saved_disks` is a folder with the initial files of all nodes, or NULL. */
 void step_run_incarnation(const cJSON *start_input, char *saved_disks);
 
-/* Runs the command that sets the node's disk up, and ends this process. */
+/* Runs the user's setup command, which prepares the node's disk before the
+ * first incarnation, in place of the program. Exits when it has finished. */
 _Noreturn void step_run_setup(const cJSON *start_input);
 
-/* Boots the machine, and makes the thread that runs the node's command. */
+/* Initializes the simulated Linux, and creates the thread that will load the
+ * program or the setup command. Both functions above call this. */
 void program_start(char *saved_disks);
 
 #endif

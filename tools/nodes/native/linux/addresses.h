@@ -1,10 +1,10 @@
-/* Maps a host and a port to a node. There is no other name service. */
+/* The name service of the simulated network: maps hosts and ports to nodes. */
 #ifndef NATIVE_ADDRESSES_H
 #define NATIVE_ADDRESSES_H
 
 #include "tools/nodes/native/linux/bytes.h"
 
-#define LOOPBACK UINT32_C(0x7f000001)
+#define LOOPBACK UINT32_C(0x7f000001) /* 127.0.0.1 */
 
 /* An address is an IPv4 address in the host's byte order. The loopback address
  * of IPv6 counts as LOOPBACK. */
@@ -17,14 +17,14 @@ struct address {
  * Returns another node that has it already, or else 0. */
 uint32_t addresses_add(uint32_t node, const char *host, uint16_t port);
 
-/* Returns the node, or 0. A host that only one node has leads there with any
- * port. The loopback address leads back with a port that no other node has. */
+/* Returns the node at the address, or 0. If no port matches, a host of only one
+ * node leads to that node, and the loopback address to this node. */
 uint32_t addresses_node_at(struct address address);
 
 /* Returns the first address of a node. */
 struct address addresses_of(uint32_t node);
 
-const char *addresses_own_name(void); /* this machine's host name */
+const char *addresses_own_name(void); /* this node's host name */
 
 /* Adds the text of /etc/hosts. */
 void addresses_put_hosts(struct sim_text *text);

@@ -1,8 +1,6 @@
-/* The asynchronous I/O of Linux: io_submit(2) and its relatives.
- *
- * A request that waits for the disk gets a thread, and any other is carried out
- * when it is submitted. As on a file system without direct I/O, RWF_NOWAIT is
- * not supported. */
+/* Simulates io_submit(2) and its relatives for the program under test. A
+ * request that waits for the disk gets a thread, and any other is carried out
+ * when it is submitted. RWF_NOWAIT is not supported. */
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/aio_abi.h>
@@ -20,8 +18,8 @@
 #define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
 
 struct context {
-    uintptr_t id; /* 0 once the context is destroyed. */
-    struct sim_text events;
+    uintptr_t id;           /* 0 once the context is destroyed. */
+    struct sim_text events; /* Completions, each a struct io_event. */
     size_t n_jobs;
     struct context *next;
 };
@@ -33,7 +31,7 @@ struct job {
     uintptr_t address;           /* The program's copy of the request. */
     int descriptor;              /* Duplicate of the file's. */
     struct description *counter; /* An eventfd, or NULL. */
-    struct sim_text parts;
+    struct sim_text parts;       /* Copy of the request's iovecs. */
 };
 
 static struct context *contexts;
@@ -47,8 +45,7 @@ static struct context *context_of(uintptr_t id)
     return context;
 }
 
-/* libaio looks for a ring of events at the id, and asks Linux if there is none.
- */
+/* The id is an empty page, so libaio finds no ring there and makes calls. */
 SYSCALL(io_setup, unsigned n_events, aio_context_t *id)
 {
     if (n_events == 0 || *id != 0) {
@@ -138,7 +135,7 @@ static void run_job(void *argument)
     free(job);
 }
 
-/* The program may reuse the request, its list of parts and its descriptors. */
+/* Copies the request, which the program may reuse, and starts its job. */
 static long submit(struct context *context, const struct iocb *request)
 {
     const struct description *file = descriptors_get((int)request->aio_fildes);

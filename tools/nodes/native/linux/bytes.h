@@ -4,7 +4,7 @@
 
 #include "sim/base/text.h"
 
-/* Adds `size` bytes that are not set, and returns the first. */
+/* Appends `size` uninitialized bytes, and returns a pointer to them. */
 char *bytes_extend(struct sim_text *text, size_t size);
 
 void bytes_add(struct sim_text *text, const void *data, size_t size);

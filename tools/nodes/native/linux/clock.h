@@ -1,5 +1,5 @@
-/* The program's clocks and sleeps. Each reading advances the clock a little, so
- * it is often ahead of raftsim's, which catches up with the next input. */
+/* Simulated clocks and sleeps for the program under test. Each reading advances
+ * the clock a little, so it may be ahead of raftsim's until the next input. */
 #ifndef NATIVE_CLOCK_H
 #define NATIVE_CLOCK_H
 
@@ -11,16 +11,16 @@
 /* Reads the monotonic clock. */
 uint64_t clock_read_ns(void);
 
-bool clock_is_of_day(int clock); /* as CLOCK_REALTIME is */
+bool clock_is_of_day(int clock); /* true for wall clocks */
 
 /* Returns whether Linux gives EINVAL for a time. NULL is valid. */
 bool clock_is_invalid(const struct timespec *time);
 
-/* Converts a duration. One of over a century is NEVER, and so is NULL. */
+/* Convert a duration to and from ns. NULL, or over a century, gives NEVER. */
 uint64_t clock_ns_of(const struct timespec *span);
 struct timespec clock_span_of(uint64_t ns);
 
-/* Return when a wait ends, by the monotonic clock. */
+/* Convert a relative or absolute timeout to a monotonic deadline. */
 uint64_t clock_after_ns(const struct timespec *span);
 uint64_t clock_at_ns(const struct timespec *time, bool is_of_day);
 uint64_t clock_after_ms(int timeout_ms); /* negative: NEVER */

@@ -1,4 +1,4 @@
-/* eventfd(2), timerfd_create(2), and signalfd(2), which never gets a signal. */
+/* Simulates eventfd(2), timerfd_create(2), and a signalfd(2) that is silent. */
 #include <fcntl.h>
 #include <poll.h>
 #include <string.h>
@@ -15,7 +15,7 @@ struct counter {
     uint64_t count;
     bool is_semaphore;
 
-    /* Of a timer. */
+    /* Only a timer has these. `is_of_day` means that it uses the wall clock. */
     bool is_of_day;
     uint64_t due_ns, period_ns;
     struct counter *next;

@@ -1,7 +1,7 @@
-/* The program's descriptors, and what they lead to.
- *
- * A description is what the duplicates of a descriptor share. Its type has the
- * operations, none of which blocks for another thread or node. */
+/* The file descriptors of the program under test. A description is what the
+ * duplicates of a descriptor share, as in POSIX, and its operations never block
+ * for another thread or node. "The kernel" is raftsim's simulated one. A long
+ * result is that of a system call: negative for an error. */
 #ifndef NATIVE_DESCRIPTORS_H
 #define NATIVE_DESCRIPTORS_H
 
@@ -40,24 +40,26 @@ struct description {
 struct description *description_new(const struct description_type *type,
                                     size_t size, int flags);
 
-/* Lets the description stand for a descriptor of raftsim's, which is closed
- * with the last reference. */
+/* Attaches the kernel's descriptor `number`, which is closed when the last
+ * reference is released. */
 void description_bind(struct description *description, long number);
 
+/* Drops a reference, and closes and frees the description with the last. */
 void description_release(struct description *description);
 
+/* Returns the poll() events that hold now. */
 unsigned description_events(const struct description *description);
 
-/* Notes that something new has happened, and wakes the waiting threads. */
+/* Counts a new event for EPOLLET, and wakes the waiting threads. */
 void description_notify(struct description *description);
 
-/* Waits for one of these events, an error or the end. Returns false if the time
- * has come first. */
+/* Waits for one of these poll() events, an error or a hangup. Returns false if
+ * the deadline passes first. */
 bool description_wait(const struct description *description, unsigned events,
                       uint64_t until_ns);
 
-/* Repeats an attempt while it gives -EAGAIN, as far as the description blocks.
- * `event` is POLLIN or POLLOUT. */
+/* Calls `attempt` again after each -EAGAIN, once `event` (POLLIN or POLLOUT)
+ * occurs, unless the description is non-blocking or its timeout has passed. */
 long description_retry(struct description *description, unsigned event,
                        long (*attempt)(struct description *description,
                                        void *argument),
@@ -86,7 +88,7 @@ void polling_forget(const struct description *description);
 /* Counts a new event for each nested epoll that has the description. */
 void polling_pass_on_edge(const struct description *description);
 
-/* Fires each timerfd that is due, and returns the next time. (counters.c) */
+/* Fires each due timerfd, and returns the next expiry or NEVER. (counters.c) */
 uint64_t counters_run(void);
 
 #endif

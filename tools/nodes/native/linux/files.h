@@ -1,9 +1,7 @@
-/* The node's files, with the real ones behind them.
- *
- * A path leads to the node's disk. If nothing is there, it leads to the real
- * file, which can only be read. The working folder is /cwd, and its real files
- * are those beside the settings. /proc, /sys and the names of hosts are
- * synthetic, because the real ones differ from run to run. */
+/* The file system that the program under test sees: the node's simulated disk,
+ * laid over the host's real files, which are read-only. The working folder is
+ * /cwd, and its real files are those beside the settings file. /proc, /sys and
+ * host names are synthetic, because the real ones differ from run to run. */
 #ifndef NATIVE_FILES_H
 #define NATIVE_FILES_H
 
@@ -25,13 +23,14 @@ struct file {
     size_t position;
 };
 
-/* The first type is that of a file or folder of the node, and the second that
- * of a real or synthetic file. */
+/* The types of a file on the simulated disk, and of a real or synthetic one. */
 extern const struct description_type file_type, real_type;
 
+/* Returns the inode number of a file on the simulated disk, and caches it. */
 long files_inode(const struct description *file);
 
-/* Does stat() for a path from the kernel's descriptor `number`, or for "". */
+/* Does stat() for a path relative to the simulated kernel's descriptor
+ * `number`, or for that descriptor itself if the path is "". */
 long files_stat(int number, const char *path, struct stat *status);
 
 long files_truncate(struct description *file, long size);
@@ -39,8 +38,8 @@ long files_truncate(struct description *file, long size);
 long files_fstat(int descriptor, struct stat *status);
 long files_statfs(struct statfs *status);
 
-/* Returns the path of the real file behind an absolute one, to be freed; or
- * NULL if that is hidden. */
+/* Maps an absolute path of the program to the host's path, to be freed. Returns
+ * NULL if the real file is hidden from the program. */
 char *paths_real(const char *path);
 
 /* Adds the text of a synthetic file. Returns false for any other. */

@@ -1,5 +1,5 @@
-/* Makes the calls of raftsim's kernel, which has the files and sockets
- * (sim/kernel/calls.def). Descriptors are the kernel's here. */
+/* Remote calls to the simulated kernel in the raftsim process, which has the
+ * files and sockets (sim/kernel/calls.def), and its own descriptor numbers. */
 #ifndef NATIVE_KERNEL_H
 #define NATIVE_KERNEL_H
 
@@ -10,12 +10,12 @@
  * size_t. Returns the result, which is negative for an error. */
 long kernel_call(const char *name, const char *types, ...);
 
-/* Take the next value of the last reply. The data is valid until the next use
- * of this file. */
+/* Return the next extra value in the reply to the last kernel_call(). The data
+ * is valid until the next call. */
 long kernel_next_int(void);
 const char *kernel_next_data(size_t *size);
 
-/* Wakes the thread whose call has waited for the disk with this ticket. */
+/* Completes the disk call to which the kernel gave the number `ticket`. */
 void kernel_take_result(long ticket, long result);
 
 #endif

@@ -1,10 +1,10 @@
-/* What all parts of the native kit share: the simulated machine that this
- * process is, the hooks by which it calls the layers above, and the ways to
- * end. */
+/* Shared state of the native kit, the adapter that loads a Linux server (the
+ * program) into this process and simulates Linux for it, as one node of a
+ * cluster. It also has the callbacks to the upper layers, and fatal errors. */
 #ifndef NATIVE_KIT_H
 #define NATIVE_KIT_H
 
-/* A failed assertion ends the command as kit_fail() does. */
+/* A failed assertion is reported through kit_fail(). */
 #include <assert.h>
 #include <errno.h>
 #include <stdbool.h>
@@ -14,26 +14,26 @@
 #include "sim/base/numbers.h"
 #include "sim/random/prng.h"
 
-#define NEVER UINT64_MAX /* as a time */
+#define NEVER UINT64_MAX /* as a deadline or duration: infinite */
 #define NS_PER_US UINT64_C(1000)
 #define NS_PER_MS UINT64_C(1000000)
 #define NS_PER_S UINT64_C(1000000000)
 #define PAGE_BYTES ((size_t)4096)
 
-/* Everything of the program is below this address, and all of the kit above. */
+/* The program's memory is below this address, and the kit's is above it. */
 #define PROGRAM_END ((uintptr_t)1 << 44)
 
-#define PROCESSORS 2
+#define PROCESSORS 2 /* the simulated machine's number of CPUs */
 
 struct linux_machine {
-    uint32_t node, nodes; /* Its number, from 1, and the count of all. */
+    uint32_t node, nodes; /* This node, from 1, and the cluster's size. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
     bool is_starting;     /* The first step has not ended, so nothing pauses. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
-    uint64_t timeout_ns;  /* The program's usual timeout, the unit of pauses. */
-    uint64_t preempts_until_ns; /* When preemption.h ends. */
+    uint64_t timeout_ns;  /* Least election timeout; scales pauses. */
+    uint64_t preempts_until_ns; /* When threads stop being preempted. */
     uint64_t longest_wait_ns;   /* Longest sleep or timeout so far. */
     struct sim_prng random;     /* Source of the program's random bytes. */
     struct sim_prng schedule;   /* Source of the scheduler's choices. */
@@ -78,7 +78,7 @@ static inline void *pointer_to(uintptr_t address)
         .pointer;
 }
 
-/* Turns the result of a real call into that of a system call. */
+/* Returns the result of a libc call, or -errno if it is negative. */
 static inline long result_of(long result)
 {
     return result < 0 ? -errno : result;
@@ -89,7 +89,7 @@ static inline long result_of(long result)
 __attribute__((format(printf, 1, 2))) _Noreturn void
 kit_fail(const char *format, ...);
 
-/* Does the same, for something that the kit cannot simulate. */
+/* Calls kit_fail() for a feature that the kit cannot simulate. */
 #define kit_refuse(...) kit_fail("the native kit cannot simulate " __VA_ARGS__)
 
 #endif

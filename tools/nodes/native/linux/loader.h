@@ -1,5 +1,5 @@
-/* Does what execve() would, but within this process and at fixed addresses. So
- * runs repeat although the addresses of the kit are random. */
+/* Loads the program under test as execve() would, but into this process (the
+ * kit) and at fixed addresses, so that runs are reproducible. */
 #ifndef NATIVE_LOADER_H
 #define NATIVE_LOADER_H
 
@@ -21,7 +21,7 @@ void sanitizers_refuse(const char *path);
  * program itself; else 0. */
 uintptr_t loader_code_offset(uintptr_t address);
 
-/* Lets the current thread become the program. Both lists end with NULL. */
+/* Loads the program and runs it in this thread. Both lists end with NULL. */
 _Noreturn void loader_run(const char *path, char *const *arguments,
                           char *const *environment);
 

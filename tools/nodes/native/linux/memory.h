@@ -1,14 +1,14 @@
-/* The program's addresses, which the kit chooses, and its mapped files.
+/* Simulates mmap() for the program under test, at reproducible addresses.
  *
- * A file that is mapped has a copy in memory, which all its maps share. Writes
- * to the file go there too, and what the program changes there is written to
- * the file before any file is read or changed, and at the end of each step. */
+ * A mapped file has a copy in memory, which all its maps share. Writes to the
+ * file update the copy, and the program's stores are written to the file before
+ * any file is read or changed, and before each reply to raftsim. */
 #ifndef NATIVE_MEMORY_H
 #define NATIVE_MEMORY_H
 
 #include "tools/nodes/native/linux/descriptors.h"
 
-/* Returns addresses that nothing has had before. */
+/* Returns the start of `size` bytes of address space that were never used. */
 uintptr_t memory_reserve(size_t size);
 
 /* Writes what the program has changed through maps to their files. A kill

@@ -1,5 +1,5 @@
-/* The library of Go lists the interfaces by netlink, and servers do not start
- * if that fails. On this socket, every list is empty. */
+/* Simulates a netlink socket on which every list is empty. Go's library lists
+ * the network interfaces that way, and servers do not start if it fails. */
 #include "tools/nodes/native/linux/sockets_internal.h"
 #include <fcntl.h>
 #include <linux/netlink.h>

@@ -1,4 +1,6 @@
-/* The calls that follow a path. */
+/* Simulates the system calls that take a path. A path leads to the node's
+ * simulated disk or, if nothing is there, to the host's real file,
+ * read-only. */
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <limits.h>
@@ -20,9 +22,9 @@
 
 /* A path in two forms: as the kernel takes it, and absolute. */
 struct resolved {
-    int folder;       /* The kernel's descriptor of a folder, or -1. */
-    const char *name; /* Path from that folder. */
-    char whole[2 * PATH_MAX];
+    int folder;               /* The kernel's descriptor of a folder, or -1. */
+    const char *name;         /* Path from that folder. */
+    char whole[2 * PATH_MAX]; /* Absolute path. */
 };
 
 static struct {
@@ -34,6 +36,7 @@ static struct {
 
 /* --- paths ---------------------------------------------------------------- */
 
+/* Resolves a path relative to a descriptor, as openat() does; 0 or -errno. */
 static long resolve(int descriptor, const char *path, struct resolved *resolved)
 {
     const char *from = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
@@ -94,7 +97,8 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
     return is_there;
 }
 
-/* The data of a real run would be on the disk of every node. */
+/* Fails on a change to a real file that the program has seen. Such a file may
+ * be left from a real run, and would be on the disk of every node. */
 static void fail_if_real_file(const struct resolved *resolved)
 {
     if (was_seen_real(resolved->whole)) {
@@ -115,7 +119,7 @@ static bool mirror_folder(const struct resolved *resolved)
            kernel_call("provide", "s", resolved->whole) == 0;
 }
 
-/* Libraries are looked for in many places, and raftsim need not be asked. */
+/* Returns whether the path is in a system folder, so raftsim is not asked. */
 static bool is_system_path(const struct resolved *resolved)
 {
     static const char *const folders[] = {"/lib",       "/lib64", "/usr/lib",
@@ -382,6 +386,7 @@ SYSCALL(unlinkat, int folder, const char *path, int flags)
                        resolved.folder, resolved.name);
 }
 
+/* Makes the kernel's call "rename" or "link". */
 static long give_name(const char *call, int old_folder, const char *old_path,
                       int new_folder, const char *new_path, bool replaces)
 {

@@ -1,4 +1,4 @@
-/* The pipe to raftsim, for the lines of JSON of tools/manual/protocol.md. */
+/* Exchanges lines of JSON with the raftsim process on stdin and stdout. */
 #ifndef NATIVE_PIPE_H
 #define NATIVE_PIPE_H
 
@@ -11,7 +11,7 @@ char *pipe_receive(void);
 /* Sends the line, and empties it. */
 void pipe_send(struct sim_json_writer *line);
 
-/* Adds a text from the program, with '?' for all but printable ASCII. */
+/* Adds a JSON string member, with '?' for all but printable ASCII. */
 void pipe_put_text(struct sim_json_writer *writer, const char *name,
                    const char *text);
 

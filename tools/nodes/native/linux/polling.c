@@ -1,4 +1,4 @@
-/* poll(2), select(2) and epoll(7). */
+/* Simulates poll(2), select(2) and epoll(7) for the program under test. */
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
@@ -16,12 +16,12 @@
 #define ALWAYS_REPORTED (POLLERR | POLLHUP)
 #define US_PER_S 1000000
 
-struct interest {
+struct interest { /* a descriptor that an epoll instance watches */
     struct description *description;
     int descriptor;
     struct epoll_event event;
-    uint64_t edges_reported; /* of the description, with EPOLLET */
-    bool is_spent;           /* with EPOLLONESHOT */
+    uint64_t edges_reported; /* the description's `edges`, for EPOLLET */
+    bool is_spent;           /* EPOLLONESHOT has fired */
 };
 
 struct epoll {
@@ -44,7 +44,7 @@ static unsigned events_for(const struct description *description,
     return events & (wanted | ALWAYS_REPORTED);
 }
 
-/* Looks until something is ready, or the time has come. */
+/* Calls `look` until it counts a ready descriptor or the deadline passes. */
 static long poll_until(long (*look)(const void *query), const void *query,
                        uint64_t until_ns)
 {

@@ -1,16 +1,16 @@
-/* Preempts threads, if the scenario has /host/preempts: a new thread, or one
- * that has given up its locks and is about to send. Later messages then
- * overtake it.
+/* Pauses threads of the program under test at random, if the scenario has
+ * /host/preempts: a new thread, or one that holds no lock and is about to send.
+ * Later messages then overtake its message.
  *
- * As in PCT (Burckhardt et al., 2010), an incarnation has only a few
- * preemptions. The chance of a call site falls with its visits, so a frequent
- * one does not use up the time that they may take. */
+ * As in PCT (Burckhardt et al., 2010), there are only a few preemptions. The
+ * chance of one at a call site falls with its visits, so a frequent site does
+ * not use up the time budget. */
 #ifndef NATIVE_PREEMPTION_H
 #define NATIVE_PREEMPTION_H
 
 #include "tools/nodes/native/linux/threads.h"
 
-/* Notes where the current thread counts the locks that it holds. */
+/* Records the address of the thread-local count of held locks. */
 void preempt_note_locks(const int *n_held);
 
 /* These may preempt the current thread: before it makes this system call, or

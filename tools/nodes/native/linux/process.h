@@ -1,4 +1,4 @@
-/* The program as a process: what it learns of itself and of the machine. */
+/* Simulates the ids, limits and random bytes of the program under test. */
 #ifndef NATIVE_PROCESS_H
 #define NATIVE_PROCESS_H
 
@@ -6,21 +6,20 @@
 
 #define PROCESS_STACK_BYTES ((size_t)8 << 20)
 #define PROCESS_MAX_DESCRIPTORS 4096
-#define PROCESS_USER 1000
+#define PROCESS_USER 1000 /* its uid and gid */
 
-void process_begin(void);
+void process_begin(void); /* sets the initial resource limits */
 
 void process_random_bytes(void *bytes, size_t size); /* from the seed */
 
-/* Takes over the text. Only the first warning of a step is reported. */
+/* Queues a warning for the user, and frees it if one is queued already. */
 void process_warn(char *warning);
 
-/* Returns minus the error, for a call that needs something that the machine
- * lacks. The first such call gets a warning. */
+/* Returns -error for a system call that needs the unsimulated feature `what`,
+ * and warns the first time. */
 long process_unsupported(const char *what, int error);
 
-/* Returns the first warning since the last call, or NULL. The caller
- * frees it. */
+/* Removes and returns the queued warning, to be freed, or returns NULL. */
 char *process_take_warning(void);
 
 #endif

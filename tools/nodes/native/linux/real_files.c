@@ -1,6 +1,5 @@
-/* Decides which real files the program sees, and makes up those that describe
- * the machine. It finds no others in these folders, as on a Linux that has not
- * mounted them. */
+/* Decides which of the host's real files the program under test sees, and makes
+ * up those that describe the machine, as in /proc and /sys. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -29,7 +28,7 @@ static const char *const fixed_files[][2] = {
     {"/sys/devices/system/cpu/present", PROCESSOR_LIST},
 };
 
-/* Servers take their identity from this, which is new with each opening. */
+/* Appends a new random UUID, from which servers take their identity. */
 static void put_uuid(struct sim_text *text)
 {
     uint16_t parts[8];

@@ -1,4 +1,5 @@
-/* Most sanitizers need addresses that the kit keeps for itself. */
+/* Rejects an executable whose ELF symbols show a sanitizer that needs addresses
+ * which the simulator keeps for itself. */
 #include <elf.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -9,7 +10,7 @@
 #include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/loader.h"
 
-/* A larger table is damaged. */
+/* A larger symbol or string table is taken to be corrupt, and skipped. */
 #define MAX_TABLE_BYTES ((size_t)1 << 30)
 
 /* AddressSanitizer contains LeakSanitizer, and so comes first. */
@@ -35,8 +36,8 @@ static void *read_part(int file, uint64_t offset, size_t size)
     return data;
 }
 
-/* Returns the first sanitizer of the table, or N_SANITIZERS. With a weak
- * symbol, a program only asks whether there is one. */
+/* Returns the lowest index in `sanitizers` whose symbol is in the table, or
+ * N_SANITIZERS. Weak symbols only probe for a sanitizer, and are ignored. */
 static size_t find_in(int file, const Elf64_Shdr *table,
                       const Elf64_Shdr *texts)
 {

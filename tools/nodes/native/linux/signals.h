@@ -1,4 +1,4 @@
-/* The program's signals. A thread gets only those that it causes itself. */
+/* Simulated signals. A thread gets only those that it causes itself. */
 #ifndef NATIVE_SIGNALS_H
 #define NATIVE_SIGNALS_H
 

@@ -1,4 +1,4 @@
-/* Finds the socket of a descriptor, and the node of the program's sockaddr. */
+/* Converts between a simulated socket's struct sockaddr and cluster nodes. */
 #include <arpa/inet.h>
 #include <string.h>
 
@@ -98,7 +98,6 @@ struct address socket_address_of(uint32_t node, long port)
                             (uint16_t)port};
 }
 
-/* The user has to learn of a wrong address, which looks like a stall. */
 uint32_t socket_route(struct address address)
 {
     uint32_t node = addresses_node_at(address);

@@ -1,4 +1,4 @@
-/* The calls that read from and write to sockets and pipes. */
+/* Simulates the system calls that read from and write to sockets and pipes. */
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
@@ -287,8 +287,8 @@ SYSCALL(sendmsg, int descriptor, const struct msghdr *message, int flags)
     return size;
 }
 
-/* Linux may handle fewer messages than it was given, so the next two calls
- * handle only the first. */
+/* Returns the result of recvmmsg() or sendmmsg() after the first message. They
+ * handle only that one, as Linux may. */
 static long count_first(struct mmsghdr *first, long size)
 {
     first->msg_len = size > 0 ? (unsigned)size : 0;

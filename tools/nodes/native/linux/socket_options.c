@@ -1,4 +1,4 @@
-/* The options of sockets. raftsim keeps those that are one number. */
+/* Simulates setsockopt() and getsockopt(). raftsim stores integer options. */
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -8,10 +8,10 @@
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/sockets_internal.h"
 
-/* A read from one of raftsim's streams can end after this number of bytes. */
+/* The TCP segment size of the simulated network. */
 #define SEGMENT_BYTES 1448
 
-/* This gives one number for a level and a name, for a switch. */
+/* Combines an option's level and name into one number, for a switch. */
 #define OPTION(level, name) ((long)(level) * (1L << 32) + (unsigned)(name))
 
 union value {
@@ -104,7 +104,7 @@ SYSCALL(setsockopt, int descriptor, int level, int name, const void *bytes,
 
 /* --- getting -------------------------------------------------------------- */
 
-/* Servers ask for the state to learn whether the peer has closed. */
+/* Returns the state for TCP_INFO, by which servers detect a closed peer. */
 static uint8_t tcp_state_of(const struct socket *socket)
 {
     unsigned events = description_events(&socket->base);
@@ -138,7 +138,7 @@ static int get_int_option(const struct socket *socket, int level, int name)
                : number;
 }
 
-/* Returns the size of the value. */
+/* Reads an option into `value`, and returns its size. */
 static size_t get(struct socket *socket, int level, int name,
                   union value *value)
 {

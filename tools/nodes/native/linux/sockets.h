@@ -1,5 +1,5 @@
-/* Sockets and pipes, which are raftsim's. A socket of IPv6 reaches the same
- * hosts as one of IPv4. */
+/* Sockets and pipes of the program under test, on raftsim's simulated network.
+ * IPv6 reaches the same hosts as IPv4. A step handles one input of raftsim. */
 #ifndef NATIVE_SOCKETS_H
 #define NATIVE_SOCKETS_H
 
@@ -21,12 +21,12 @@ extern struct traffic traffic;
 /* Returns whether what is written to the descriptor may go to another node. */
 bool sockets_may_reach_peer(int descriptor);
 
-/* Returns a stream to a node's port for the kit itself, or NULL with an error
- * in `*error`. It blocks, and gives up when its timeouts are over. */
+/* Opens a blocking TCP connection to a node, for a simulated client. Returns
+ * NULL with an error in `*error` if that fails or times out. */
 struct description *sockets_dial(uint32_t node, uint16_t port,
                                  uint64_t timeout_ns, long *error);
 
-/* Carries out a call on a socket of netlink. Returns false for any other. */
+/* Carries out a system call on a netlink socket. Returns false for others. */
 bool netlink_take_call(int number, const union argument *a, long *result);
 
 #endif

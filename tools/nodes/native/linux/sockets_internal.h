@@ -1,4 +1,4 @@
-/* These files implement sockets.h:
+/* These files simulate sockets for the program under test (sockets.h):
  *
  *   sockets.c          opens, names and connects sockets.
  *   socket_addresses.c finds a socket, and converts the forms of an address.
@@ -20,7 +20,7 @@ struct socket {
     struct description base;
     int family, type; /* Both are 0 for a pipe. */
     bool listens, is_six_only, is_connected;
-    /* The kit's own sockets raise no SIGPIPE, and do not count as traffic. */
+    /* A simulated client's socket: it raises no SIGPIPE and is not traffic. */
     bool is_of_kit;
     uint32_t own_host, peer_host;
     uint32_t peer; /* The peer's node, or 0. */
@@ -33,13 +33,13 @@ struct socket {
 
 extern const struct description_type socket_type;
 
+/* Returns whether this is another node of the cluster; 0 is no node. */
 static inline bool is_remote(uint32_t node)
 {
     return node != 0 && node != machine.node;
 }
 
-/* Returns the socket, or NULL with an error. One that the hook `connect` has
- * taken counts too. */
+/* Returns the socket of a descriptor, or NULL with -errno in `*error`. */
 struct socket *socket_at(int descriptor, long *error);
 
 /* These two convert from and to the program's struct sockaddr, and return an
@@ -52,13 +52,14 @@ long socket_write_address(const struct socket *socket, struct address address,
 /* Returns the error for a buffer whose size is missing or negative, or 0. */
 long socket_check_room(const void *bytes, const int *size);
 
+/* Returns the node's host with this port; node 0 gives the host 0.0.0.0. */
 struct address socket_address_of(uint32_t node, long port);
 
 /* Returns the node that an address leads to, or 0, and notes the attempt in
  * `traffic`. */
 uint32_t socket_route(struct address address);
 
-/* Returns a new descriptor. It uses only O_CLOEXEC of `flags`. */
+/* Opens a netlink socket, and returns its descriptor. Uses only O_CLOEXEC. */
 long netlink_open(int flags);
 
 #endif

@@ -1,4 +1,4 @@
-/* Defines the handlers of system calls, and dispatches calls to them. */
+/* Defines and dispatches the handlers of simulated system calls. */
 #ifndef NATIVE_SYSCALLS_H
 #define NATIVE_SYSCALLS_H
 
@@ -51,7 +51,7 @@ typedef long (*call_function)(const union argument *a);
 /* Defines a call that has no effect, and always returns the same. */
 #define SYSCALL_RETURNS(name, result) REGISTER(SYS_##name, NULL, result)
 
-/* This runs before main(). Its last line takes the semicolon. */
+/* Registers a handler before main(). The last line takes the semicolon. */
 #define REGISTER(number, function, result)                                     \
     __attribute__((constructor)) static void register_##number(void)           \
     {                                                                          \
@@ -78,7 +78,7 @@ typedef long (*call_function)(const union argument *a);
 #define TAKE_6(a, first, ...) TAKE_1(a, first), TAKE_5((a) + 1, __VA_ARGS__)
 #define SEVENTH(a, b, c, d, e, f, seventh, ...) seventh
 
-/* Without a function, the call returns `result`. */
+/* Sets the handler of a call. If `function` is NULL, it returns `result`. */
 void syscalls_register(int number, call_function function, long result);
 
 /* Carries out a system call, as if the current thread had made it. */
@@ -86,7 +86,7 @@ long syscalls_call(int number, const union argument *a);
 
 const char *syscalls_name(int number);
 
-/* From now on, code below PROGRAM_END reaches only the kit. (trap.c) */
+/* Starts to intercept the system calls of the program under test. (trap.c) */
 void trap_begin(void);
 
 #endif

@@ -1,4 +1,4 @@
-/* Handles the calls that start, end and synchronize threads. */
+/* Simulates the system calls that start, end and synchronize threads. */
 #include <asm/prctl.h>
 #include <limits.h>
 #include <linux/futex.h>
@@ -138,7 +138,8 @@ SYSCALL_0(sched_yield)
     return 0;
 }
 
-/* A thread that holds another lock may be in the middle of a change. */
+/* Handles the made-up call that precedes a lock (inside.h). It pauses only a
+ * thread that holds no lock, because a holder may be in mid-change. */
 SYSCALL(inside_lock, const int *n_held)
 {
     preempt_note_locks(n_held);

@@ -1,8 +1,9 @@
-/* The program's threads, and the kit's own, as coroutines of one real thread.
+/* Runs the threads of the program under test, and those of the kit (the adapter
+ * that simulates Linux for it), as coroutines of one real thread.
  *
  * Each has a stack on which the kit carries out its system calls, so a call
- * that blocks simply switches to the scheduler. The seed decides which of the
- * threads that can run is next. Computing takes no time. */
+ * that blocks simply switches to the scheduler. The seed decides which thread
+ * runs next. Computing takes no time. A step handles one input of raftsim. */
 #ifndef NATIVE_THREADS_H
 #define NATIVE_THREADS_H
 
@@ -15,11 +16,11 @@ enum wait {
     RUNS,
     SLEEPS,
     IDLES,           /* until another thread runs; see threads_idle_sleep() */
-    WAITS_FOR_EVENT, /* of any descriptor; it then looks again */
+    WAITS_FOR_EVENT, /* on any descriptor; the thread then checks again */
     WAITS_FOR_FUTEX,
     WAITS_FOR_DISK,
-    SPINS,     /* it has polled so often that it waits for the next input */
-    IS_PAUSED, /* as by a busy machine */
+    SPINS,     /* in a busy loop, and so suspended until the next step */
+    IS_PAUSED, /* descheduled, as on a busy machine */
     HAS_ENDED,
 };
 
@@ -37,12 +38,12 @@ struct thread {
     /* The rest is for the scheduler. */
     void *stack, *stack_pointer;
     enum wait wait;
-    uint64_t until_ns;
-    uint64_t call_ns; /* when raftsim has to make a step for that */
-    const int *futex; /* NULL once it is woken */
+    uint64_t until_ns; /* when its wait times out */
+    uint64_t call_ns;  /* when raftsim must make a step for that timeout */
+    const int *futex;  /* NULL once it is woken */
     unsigned futex_bits;
     uint32_t polls;    /* calls of threads_poll() since its last wait */
-    uintptr_t creator; /* the stack pointer at the call that has made it */
+    uintptr_t creator; /* the parent's stack pointer at clone() */
     uint64_t no_pause_until_ns;
     void (*function)(void *argument);
     void *argument;
@@ -54,8 +55,8 @@ extern struct thread *current;
 /* The kit's own value of the register FS. */
 extern uintptr_t kit_tls;
 
-/* The C library of the program and that of the kit each have their own data
- * for a thread. Nothing of either may be used around a change. */
+/* Sets the register FS (thread-local storage), and returns its old value. The
+ * program and the kit each have their own, so use none around this call. */
 static inline uintptr_t exchange_tls(uintptr_t tls)
 {
     uintptr_t before;
@@ -66,27 +67,27 @@ static inline uintptr_t exchange_tls(uintptr_t tls)
     return before;
 }
 
-void threads_begin(void);
+void threads_begin(void); /* initializes the scheduler from the seed */
 
 /* Makes a thread that runs a function of the kit. */
 struct thread *threads_start(void (*function)(void *argument), void *argument);
 
-/* Lets the current thread go on in the program, with these registers. */
+/* Jumps into the program's code in this thread, with these registers. */
 _Noreturn void threads_enter(const mcontext_t *registers);
 
 /* --- for a thread --------------------------------------------------------- */
 
-/* Blocks until it is woken. Returns false if the time has come. */
+/* Blocks this thread until it is woken. Returns false at the deadline. */
 bool threads_wait(enum wait wait, uint64_t until_ns);
 
-/* Sleeps for a runtime that only watches its other threads. If none of them has
- * run for several naps, this one lasts until one does, or up to 10 ms more. */
+/* Sleeps for Go's monitor thread. If no other thread has run during several
+ * such sleeps, this one lasts until one does, or up to 10 ms more. */
 void threads_idle_sleep(uint64_t until_ns);
 
-/* Wakes all that wait for this. */
+/* Wakes all threads that are in this kind of wait. */
 void threads_wake(enum wait wait);
 
-/* Wakes at most `limit` threads that wait for a futex, and returns how many. */
+/* Wakes at most `limit` waiters of a futex, and returns how many. */
 long threads_wake_futex(const int *futex, int limit, unsigned bits);
 
 /* Lets the scheduler choose again. */
@@ -113,18 +114,18 @@ void threads_interrupt(void);
 /* Runs threads until all wait. Returns false if one has interrupted that. */
 bool threads_run(void);
 
-/* Runs only this one, until it waits. */
+/* Runs only this thread, until it waits. */
 void threads_run_only(struct thread *thread);
 
-/* Returns when the first wait ends. `*call_ns` gets when raftsim has to make a
- * step: short sleeps share a step. Both may be NEVER. */
+/* Returns the earliest deadline of any thread. `*call_ns` gets the time of the
+ * step for it, which is later for a short sleep. Both may be NEVER. */
 uint64_t threads_next_ns(uint64_t *call_ns);
 
 /* Returns whether a thread may be in the middle of a change: it waits for the
  * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
 bool threads_are_mid_change(void);
 
-/* Returns a time that is short beside the program's timeout. */
+/* Returns a short duration: a fixed fraction of the election timeout. */
 uint64_t threads_tick_ns(void);
 
 /* Returns the stack on which the current thread handles signals. */
@@ -133,7 +134,7 @@ stack_t threads_signal_stack(void);
 /* Returns the thread with this id, or NULL. */
 const struct thread *threads_find(int id);
 
-/* Returns each thread for one of the indexes from 0 on, and then NULL. */
+/* Returns the thread at this index from 0 on, or NULL after the last. */
 const struct thread *threads_at(size_t index);
 size_t threads_count(void);
 

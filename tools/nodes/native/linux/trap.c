@@ -1,5 +1,5 @@
-/* The ways from the program into the kit: each system call, the instruction
- * rdtsc, and faults. */
+/* Intercepts the system calls, rdtsc instructions and faults of the program
+ * under test as signals, for the kit (the code that simulates Linux). */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <stdio.h>
@@ -14,10 +14,9 @@
 #include "tools/nodes/native/linux/sockets.h"
 
 static struct {
-
-    bool owes_stack; /* raftsim has asked for it while the kit ran */
-    int number;      /* of the latest call */
-    bool traces;
+    bool owes_stack; /* raftsim waits for a stack dump */
+    int number;      /* the latest system call */
+    bool traces;     /* RAFTSIM_CALLS is set, so each call is printed */
 } trap;
 
 static void print_call(int number, const union argument *a, long result)
@@ -70,8 +69,8 @@ static bool emulate_rdtsc(greg_t *registers)
     return true;
 }
 
-/* In the kit's code, the thread's next call has a safer moment. If the signal
- * comes again before that, the kit waits for raftsim within a call. */
+/* Dumps a hung thread's stack. In the kit's code, the dump is put off until the
+ * thread's next system call, or until raftsim asks again. */
 static void handle_stack_request(bool has_own_tls, ucontext_t *context)
 {
     bool is_in_program =
@@ -86,6 +85,7 @@ static void handle_stack_request(bool has_own_tls, ucontext_t *context)
     trap.owes_stack = true;
 }
 
+/* Fails for a fault in the kit's own code, unless it was probing a buffer. */
 static void handle_kit_fault(const siginfo_t *info, greg_t *registers)
 {
     static bool has_faulted;

@@ -1,5 +1,5 @@
-/* A vDSO lets a program read the simulated clock without a system call. The
- * runtime of Go reads it at almost every switch of goroutines. */
+/* Builds a vDSO, by which the program under test reads the simulated clock
+ * without a system call. Go reads it at almost every switch of goroutines. */
 #include <elf.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -11,7 +11,7 @@
 
 #define STRING_TABLE "\0__vdso_clock_gettime"
 
-/* At this interval, a reading makes the real call, to notice a busy loop. */
+/* One in this many readings makes the system call, to notice a busy loop. */
 #define READINGS_PER_CALL 256u
 
 typedef int (*clock_function)(int clock, struct timespec *time);
@@ -28,9 +28,9 @@ struct vdso {
     unsigned char code[8]; /* Code that makes the system call. */
 };
 
-static clock_function clock_syscall;
+static clock_function clock_syscall; /* points to the vDSO's `code` */
 
-/* This runs on the program's stack and with its FS, so it cannot switch. */
+/* Implements clock_gettime(). It is on the program's stack, so cannot yield. */
 static int read_clock(int clock, struct timespec *time)
 {
     if (time == NULL || ++current->polls % READINGS_PER_CALL == 0) {
