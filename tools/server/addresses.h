@@ -1,4 +1,4 @@
-/* Addresses as text: IP:PORT, [IP]:PORT for IPv6. */
+/* Parses and classifies socket addresses: IP:PORT, or [IP]:PORT for IPv6. */
 #ifndef SERVER_ADDRESSES_H
 #define SERVER_ADDRESSES_H
 

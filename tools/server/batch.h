@@ -1,4 +1,4 @@
-/* A batch of commands, which is one entry of the log.
+/* Encodes and decodes a batch: the key-value commands of one Raft log entry.
  *
  * It has its format in 4 bytes, then commands. Each has its kind and its flags
  * (a byte each), the number of arguments (4 bytes), and the arguments, each
@@ -10,7 +10,7 @@
 
 #include "tools/server/buffer.h"
 
-#define BATCH_FORMAT 2u
+#define BATCH_FORMAT 2u /* the newest format that this version knows */
 
 /* The address of a server is shorter than this. */
 #define BATCH_MAX_ADDRESS 64u
@@ -28,22 +28,24 @@ enum batch_kind {
     BATCH_LEAVE,       /* id (8 bytes): a server to be removed */
     BATCH_RECOVER,     /* address, identity, id (8 bytes each): the only server
                         that is left; from `raftkv recover` alone */
-    BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, and these two: */
+    BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, GET and REPLY */
     BATCH_GET,         /* key */
     BATCH_REPLY,       /* the reply to a command that needs no data */
 };
 
 enum batch_flag {
-    BATCH_IF_ABSENT = 1,
-    BATCH_IF_PRESENT = 2,
-    BATCH_GIVE_OLD = 4,  /* the reply is the old value */
+    BATCH_IF_ABSENT = 1,  /* SET NX */
+    BATCH_IF_PRESENT = 2, /* SET XX */
+    BATCH_GIVE_OLD = 4,   /* the reply is the old value */
     BATCH_BOOTSTRAP = 8, /* the first server joins, which the others wait for */
 };
 
-/* Begins a batch, and adds a command with one argument after the other. */
+/* Appends the header of a batch. */
 void batch_begin(struct buffer *batch, uint32_t format);
+/* Appends the header of a command, which its arguments have to follow. */
 void batch_command(struct buffer *batch, enum batch_kind kind, uint8_t flags,
                    uint32_t n_arguments);
+/* Appends a number as an argument. */
 void batch_number(struct buffer *batch, uint64_t number);
 
 struct batch_command {
@@ -65,10 +67,10 @@ uint64_t batch_read_number(struct batch_command *command);
 /* Returns whether the reply to this command can be a stored value. */
 bool batch_gives_value(const struct batch_command *command);
 
-/* What commands ask of the batch that holds them. All zero: nothing. */
+/* What commands need of their batch: a least format, and room for replies. */
 struct batch_needs {
     uint32_t format;
-    uint32_t n_values; /* a transaction with more counts as BATCH_MAX_VALUES */
+    uint32_t n_values; /* replies with a value; at most BATCH_MAX_VALUES */
 };
 
 struct batch_needs batch_needs_of(struct slice command);

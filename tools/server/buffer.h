@@ -16,7 +16,7 @@ void *memory_resize(void *block, size_t size);
 /* Works as calloc(1, size). */
 void *memory_new(size_t size);
 
-/* Bytes that belong to other code. */
+/* A view of bytes that it does not own. */
 struct slice {
     const uint8_t *bytes;
     size_t size;
@@ -29,7 +29,7 @@ struct slice slice_of_text(const char *text);
 uint64_t checksum(uint64_t before, struct slice bytes);
 uint64_t checksum_number(uint64_t before, uint64_t number);
 
-/* All zero is an empty one. */
+/* A growing array of bytes. A zeroed struct is empty. */
 struct buffer {
     uint8_t *bytes;
     size_t size;

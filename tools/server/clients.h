@@ -1,5 +1,5 @@
-/* Connections of clients, and of other servers, which connect in the same way
- * and then identify themselves.
+/* The raftkv server's connections from clients, and from other servers, which
+ * connect in the same way and then identify themselves.
  *
  * After any event, a client is served: its requests are processed as far as
  * possible (requests.h), its replies are sent, and its memory is counted. What
@@ -14,7 +14,7 @@
 #include "tools/server/queue.h"
 #include "tools/server/requests.h"
 
-/* The most clients, if the system allows so many open files. */
+/* The limit on clients, if the system allows that many open files. */
 #define CLIENTS_MAX 4096u
 
 /* The extra connections that are accepted for a moment beyond that limit,
@@ -31,11 +31,11 @@ struct kv_client {
     struct server *server;
     struct connection connection;
     struct requests requests;
-    struct queue_link in_all; /* in no queue if it is closed */
-    struct queue_link in_busy;
-    size_t n_bytes; /* bytes of its buffers, as counted */
-    raft_id peer;   /* the server that sends messages here; or RAFT_NONE */
-    uint64_t guest_since_us; /* 0: it is not a guest */
+    struct queue_link in_all;  /* in clients.all, until it is closed */
+    struct queue_link in_busy; /* in clients.busy, if it is to be served */
+    size_t n_bytes;            /* bytes of its buffers, as counted */
+    raft_id peer; /* the server that sends messages here; or RAFT_NONE */
+    uint64_t guest_since_us; /* when it came as a guest, or 0 */
 };
 
 struct clients {
@@ -46,10 +46,10 @@ struct clients {
     size_t count;
     size_t most; /* the limit for `count`, without guests */
     size_t n_guests;
-    size_t n_bytes;    /* the sum over all clients */
-    uint64_t n_opened; /* since the start */
-    bool are_leaving;
-    bool has_logged_http;
+    size_t n_bytes;              /* the sum over all clients */
+    uint64_t n_opened;           /* since the start */
+    bool are_leaving;            /* clients_leave() was called */
+    bool has_logged_http;        /* the warning about HTTP was printed */
     struct resp_request request; /* the one that is being processed */
 };
 
@@ -63,13 +63,13 @@ void clients_add(struct server *server, int socket);
  * are counted at once, which may close it or others. */
 void clients_touch(struct kv_client *client);
 
-/* Serves those that were touched. */
+/* Serves the clients that clients_touch() has scheduled. */
 void clients_serve(struct server *server);
 
 /* Ends the waits that have timed out. */
 void clients_tick(struct server *server);
 
-/* Takes no further connections, and asks the cluster for nothing new. */
+/* Begins the shutdown: takes no new connections, reads or writes. */
 void clients_leave(struct server *server);
 
 /* Returns whether a client waits for the cluster. */

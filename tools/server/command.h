@@ -1,5 +1,5 @@
-/* The commands of raftkv. Each gets its own arguments, with its name first, and
- * returns the exit code. */
+/* The subcommands of raftkv, a replicated key-value server. Each gets its own
+ * arguments, with its name first, and returns the exit code. */
 #ifndef SERVER_COMMAND_H
 #define SERVER_COMMAND_H
 

@@ -1,4 +1,4 @@
-/* The Redis commands: what a request asks for. */
+/* Interprets a Redis request: answers it, or classifies it as read or write. */
 #ifndef SERVER_COMMANDS_H
 #define SERVER_COMMANDS_H
 
@@ -8,9 +8,9 @@ struct server;
 
 enum commands_kind {
     COMMANDS_NOW,         /* `out` is the reply */
-    COMMANDS_LAST,        /* the same, and the connection ends */
-    COMMANDS_UNSUPPORTED, /* `out` is an error where Redis may have none */
-    COMMANDS_READ,        /* the value of the key that is the first argument */
+    COMMANDS_LAST,        /* `out` is the reply; then disconnect */
+    COMMANDS_UNSUPPORTED, /* `out` is an error: only Redis supports this */
+    COMMANDS_READ,        /* a GET, which the caller has to answer */
     COMMANDS_WRITE,       /* `out` is a command for a batch */
     COMMANDS_LINK,        /* another server greets this one */
 };
@@ -22,7 +22,7 @@ enum commands_kind commands_process(const struct server *server,
                                     const struct resp_request *request,
                                     struct buffer *out);
 
-/* Does the same for a valid SET, DEL or INCR outside of a transaction, and
+/* Encodes a valid SET, DEL or INCR into `out` as a command for a batch, and
  * returns false for any other request. Changes nothing but `out`. */
 bool commands_process_write(const struct resp_request *request,
                             struct buffer *out);

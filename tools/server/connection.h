@@ -10,16 +10,16 @@
 struct connection {
     uv_poll_t poll; /* its `data` is the owner's */
     int socket;
-    int events; /* those that are watched */
+    int events; /* the watched events: UV_READABLE, UV_WRITABLE */
     struct buffer in;
-    size_t in_at;     /* what is before it was taken */
-    uint64_t n_taken; /* bytes, since the connection began */
+    size_t in_at;     /* offset of the first unconsumed byte in `in` */
+    uint64_t n_taken; /* bytes consumed since the connection began */
     struct buffer out;
-    size_t out_at;    /* what is before it was sent */
+    size_t out_at;    /* offset of the first unsent byte in `out` */
     uint64_t sent_ms; /* the loop's time when the system last took bytes */
     bool is_at_end;   /* the other side sends nothing more */
     bool is_shut;     /* this side sends nothing more */
-    bool is_broken;
+    bool is_broken;   /* it has failed, and has to be closed */
 };
 
 /* Returns a socket that listens at this address, or -1 with errno set. */
@@ -37,8 +37,9 @@ void connection_watch(struct connection *connection, int events,
 /* Reads what has arrived, but at most `max_bytes` bytes. */
 void connection_read(struct connection *connection, size_t max_bytes);
 
-/* Returns what was read and not taken; valid until the next read or take. */
+/* Returns the unconsumed input, which is valid until the next read or take. */
 struct slice connection_unread(const struct connection *connection);
+/* Consumes the first `size` bytes of that input. */
 void connection_take(struct connection *connection, size_t size);
 
 /* Sends as much of `out` as the system takes. */

@@ -1,5 +1,5 @@
-/* The state that a connection keeps between requests, and the commands that
- * change it. Each function adds the reply to `out`. */
+/* The state that a Redis client's connection keeps between requests, and the
+ * commands HELLO, CLIENT, MULTI, DISCARD and EXEC, which reply into `out`. */
 #ifndef SERVER_CONTEXT_H
 #define SERVER_CONTEXT_H
 
@@ -14,15 +14,15 @@
 #define CONTEXT_MAX_BYTES ((size_t)8 << 20)
 
 enum context_state {
-    CONTEXT_PLAIN,
+    CONTEXT_PLAIN,   /* outside a transaction */
     CONTEXT_QUEUING, /* after MULTI */
-    CONTEXT_ABORTED, /* the same, and a request was refused since */
+    CONTEXT_ABORTED, /* after MULTI and a refused request */
 };
 
 struct context {
-    uint64_t id;
+    uint64_t id; /* the connection's number, which HELLO reports */
     enum resp_protocol protocol;
-    struct buffer name;
+    struct buffer name; /* from CLIENT SETNAME */
     enum context_state state;
     struct buffer queued; /* commands (batch.h), each with its size */
     uint32_t n_queued;
@@ -34,6 +34,7 @@ void context_client(struct context *context, const struct resp_request *request,
                     struct buffer *out);
 
 void context_multi(struct context *context, struct buffer *out);
+/* Adds an encoded command to the open transaction, and replies QUEUED. */
 void context_queue(struct context *context, struct slice command,
                    struct buffer *out);
 void context_discard(struct context *context, struct buffer *out);

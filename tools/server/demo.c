@@ -1,4 +1,4 @@
-/* raftkv demo: three servers on this machine. */
+/* Implements `raftkv demo`, which runs three servers as child processes. */
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -34,7 +34,7 @@ static bool is_unused(const char *folder, int i)
     return !folder_is_used(path);
 }
 
-/* Starts the server in this folder. */
+/* Starts server i + 1 in its subfolder, and returns its process id. */
 static pid_t start_server(const char *folder, int i, const sigset_t *signals)
 {
     char path[4200];
@@ -53,7 +53,7 @@ static pid_t start_server(const char *folder, int i, const sigset_t *signals)
     return child;
 }
 
-/* Waits for a reply. Returns false if the server or the user gives up. */
+/* Waits until server i + 1 answers. Returns false if it ends, or on Ctrl-C. */
 static bool await_reply(pid_t child, int i, const sigset_t *signals)
 {
     const struct timespec pause = {.tv_nsec = 20000000};

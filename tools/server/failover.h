@@ -22,17 +22,17 @@ struct server;
 
 /* The reports about a leader that refuses connections. All zero: none. */
 struct failover {
-    raft_id dead;
+    raft_id dead;      /* the leader that refuses connections */
     uint64_t term;     /* the term that it led */
     uint64_t since_us; /* the time of the first report */
-    uint64_t due_us;   /* this server's turn; 0: there are too few reports */
+    uint64_t due_us;   /* when to campaign; 0: too few reports */
     bool has_reported[RAFT_MAX_MEMBERS]; /* for each member, in their order */
 };
 
 /* Notes that the server `dead` refuses connections. */
 void failover_begin(struct server *server, raft_id dead);
 
-/* Takes such a report from another server: PEERS_REFUSED_BY. */
+/* Handles another server's report of a refusal (PEERS_REFUSED_BY). */
 void failover_receive(struct server *server, raft_id from, struct slice frame);
 
 /* Campaigns if it is time, and there is no new leader. */

@@ -1,4 +1,4 @@
-/* A server's folder, used by one process at a time:
+/* The data directory of a raftkv server, used by one process at a time:
  *
  *   lock     held by the process. It counts the commits that were reported as
  *            durable, in 8 bytes; since format 2, their checksum follows
@@ -20,15 +20,15 @@
 
 struct folder {
     char path[FOLDER_MAX_PATH];
-    int lock;            /* the descriptor of that file */
+    int lock;            /* the descriptor of the file "lock" */
     uint64_t generation; /* N; 0: there is no table yet */
 
     /* These are set by each load. */
-    uint64_t counted;  /* the commits that were durable */
-    uint64_t n_lost;   /* those of them that are not in the table */
+    uint64_t counted;  /* durable commits according to "lock" */
+    uint64_t n_lost;   /* counted commits that the table lacks */
     bool is_uncounted; /* the count is damaged, so neither is known */
 
-    char problem[PROBLEM_SIZE];
+    char problem[PROBLEM_SIZE]; /* why a function has returned false */
 };
 
 /* Returns whether a server has stored something at this path. */
@@ -37,7 +37,7 @@ bool folder_is_used(const char *path);
 /* Makes the folder if need be, and locks it. */
 bool folder_open(struct folder *folder, const char *path);
 
-/* Reads what is durable. */
+/* Loads the current table, and compares its commits with those in "lock". */
 bool folder_load(struct folder *folder, struct table_content *content);
 
 /* Puts `content` in a new table, in place of all others. */

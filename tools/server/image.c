@@ -1,5 +1,5 @@
-/* The state machine as bytes: the format, the pairs, the servers, the sessions,
- * each list with its number before it. */
+/* Serializes raftkv's state machine for snapshots: the format, then the
+ * key-value pairs, servers and sessions, each list preceded by its length. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

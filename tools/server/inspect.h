@@ -1,11 +1,10 @@
-/* The node's state, for raftsim's native kit, which runs this very binary. */
+/* Exposes the server's Raft state to the simulator raftsim, which tests it. */
 #ifndef SERVER_INSPECT_H
 #define SERVER_INSPECT_H
 
 struct server;
 
-/* Does nothing outside raftsim. The server has to last as long as the process.
- */
+/* Starts to answer raftsim, if run by it. `server` must never be freed. */
 void inspect_begin(struct server *server);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the commands of clients do to the keys, and what they answer. */
+/* Applies clients' commands to the key-value map, and builds their replies. */
 #ifndef SERVER_KEYS_H
 #define SERVER_KEYS_H
 

@@ -1,6 +1,6 @@
-/* The leader's part in the writes of all servers, including its own. It hands
- * them to the node, and sends each server the outcome as soon as it has applied
- * them. So a server need not wait for the node's next message. */
+/* The leader's side of writes. It proposes each server's batches of commands to
+ * the Raft node, and sends that server the outcome as soon as they are applied.
+ * A lane is one of a server's client sessions (writes.h). */
 #ifndef SERVER_LEADER_H
 #define SERVER_LEADER_H
 
@@ -9,32 +9,32 @@
 
 struct server;
 
-/* A request that a lane (writes.h) of a server is waiting for. */
+/* A pending request of a lane: to open a session, or to append a batch. */
 struct leader_request {
     raft_id from; /* RAFT_NONE: the slot is free */
     uint32_t lane;
-    struct raft_position
-        opening;      /* the entry that opens its session, if it asks for one */
-    uint64_t session; /* otherwise the session and sequence of a batch */
+    struct raft_position opening; /* the entry that opens the session */
+    uint64_t session;             /* the session and sequence of a batch */
     uint64_t sequence;
     struct raft_position entry; /* where that batch was added to the log */
 };
 
-#define LEADER_REQUESTS 64u
+#define LEADER_REQUESTS 64u /* slots, for all lanes of all servers */
 
 struct leader {
     struct leader_request requests[LEADER_REQUESTS];
 };
 
+/* Ask the Raft node for a new session, or to append a batch, for a lane. */
 void leader_open_session(struct server *server, raft_id from, uint32_t lane);
 void leader_propose(struct server *server, raft_id from, uint32_t lane,
                     uint64_t session, uint64_t sequence, struct slice commands);
 
-/* Takes one of these requests as another server has sent it. */
+/* Decodes a PEERS_SESSION or PEERS_PROPOSAL, and calls a function above. */
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 
-/* Take the node's reply to a request. */
+/* Handle the Raft node's decision on the request with this server_tag(). */
 void leader_accepted(struct server *server, uint64_t tag,
                      struct raft_position position);
 void leader_rejected(struct server *server, uint64_t tag);

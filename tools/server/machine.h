@@ -1,6 +1,6 @@
-/* The state machine. It holds the keys with their values, the cluster's servers
- * with their addresses, and the latest replies of each session. An entry of the
- * log is a batch. */
+/* raftkv's replicated state machine: the keys with their values, the servers
+ * with their addresses, and the latest replies of each client session. A log
+ * entry holds a batch of commands. */
 #ifndef SERVER_MACHINE_H
 #define SERVER_MACHINE_H
 
@@ -12,19 +12,19 @@
 /* A server that is, or was, one of the cluster. The first one has id 1, the
  * next one 2 and so on: no id is given twice. */
 struct machine_server {
-    uint64_t identity; /* a random number that its folder has drawn */
+    uint64_t identity; /* a random number that identifies its data directory */
     char address[BATCH_MAX_ADDRESS];
-    bool is_gone;
+    bool is_gone; /* its removal was requested */
 };
 
-/* The replies to a session's latest batch, in case that comes again. */
+/* The replies to a session's latest batch, in case the batch is repeated. */
 struct machine_session {
-    uint64_t name;
+    uint64_t name; /* the index of the entry that opened the session */
     uint64_t sequence;
     struct buffer replies;
 };
 
-/* All zero is an empty one. */
+/* The whole state. A zeroed struct is empty. */
 struct machine {
     struct map map;
     struct machine_server *servers; /* the one with id 1 first */
@@ -49,7 +49,7 @@ const struct machine_server *machine_server(const struct machine *machine,
 /* Returns whether a server has joined, and is leaving or gone. */
 bool machine_has_left(const struct machine *machine, raft_id id);
 
-/* Return the exact size of the state's image for a snapshot, and add that. */
+/* Return the exact size of the serialized state, and append it to `out`. */
 size_t machine_image_size(const struct machine *machine);
 void machine_image(const struct machine *machine, struct buffer *out);
 

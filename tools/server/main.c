@@ -1,4 +1,4 @@
-/* The command raftkv. */
+/* main() of raftkv, a replicated key-value server: runs a subcommand. */
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -49,7 +49,7 @@ int usage_error(const char *problem, const char *argument)
     return 2;
 }
 
-/* Otherwise the next file that is opened would receive the messages. */
+/* Opens /dev/null for a closed descriptor 0 to 2, so no data file gets it. */
 static bool open_standard_files(void)
 {
     for (int file = 0; file <= 2; file++) {

@@ -1,4 +1,4 @@
-/* Keys and their values, in memory. */
+/* An in-memory hash table with chaining, from byte strings to byte strings. */
 #ifndef SERVER_MAP_H
 #define SERVER_MAP_H
 
@@ -12,7 +12,7 @@ struct map_item {
     uint8_t bytes[]; /* the key, then the value */
 };
 
-/* All zero is an empty one. */
+/* A zeroed struct is an empty map. */
 struct map {
     struct map_item **slots;
     size_t n_slots; /* 0, or a power of 2 */

@@ -1,8 +1,8 @@
-/* Servers that join or leave.
+/* Changes the Raft membership when raftkv servers join or leave.
  *
- * The state machine says which servers there are to be. The leader compares
- * that with the node's members, and changes those one by one: so a change
- * continues after the leadership has changed. */
+ * The state machine lists the wanted servers. The leader compares that list
+ * with the Raft configuration, and changes one member at a time. So a change
+ * continues under a new leader. */
 #ifndef SERVER_MEMBERS_H
 #define SERVER_MEMBERS_H
 

@@ -1,11 +1,11 @@
-/* Options and addresses on the command line. Each function prints what is wrong
- * and returns the exit code, or returns 0. */
+/* Parses the options of raftkv's subcommands. Each function prints what is
+ * wrong and returns the exit code, or returns 0. */
 #ifndef SERVER_OPTIONS_H
 #define SERVER_OPTIONS_H
 
 #include <stdbool.h>
 
-/* An option has either `value` or `flag`. */
+/* A long option. Its argument goes to `*value`, or else it sets `*flag`. */
 struct command_option {
     const char *name; /* NULL after the last */
     const char **value;
@@ -15,7 +15,7 @@ struct command_option {
 #define COMMAND_MAX_OPTIONS 8u
 
 int options_read(int argc, char **argv, const struct command_option *options,
-                 const char **folder);
+                 const char **folder); /* gets the only operand */
 
 /* Checks that `given` is an address or NULL. */
 int options_check_address(const char *given);

@@ -1,5 +1,5 @@
-/* Links to the other servers. Each server connects to each other one, and only
- * sends on that link. Replies come over the other server's link.
+/* TCP links between raftkv servers. Each server connects to each other one, and
+ * only sends on that link. Replies come over the other server's link.
  *
  * A link begins like a client's: RAFTKV LINK VERSION CLUSTER FROM TO ADDRESS,
  * all as text. After the reply +OK follow frames: the size of the payload in 4
@@ -16,10 +16,10 @@ enum peers_kind {
     PEERS_MESSAGE = 1, /* a message of the Raft node */
     PEERS_PROPOSAL,    /* to the leader: a lane (4 bytes), session, sequence (8
                           each), commands */
-    PEERS_SESSION,     /* to the leader: a lane that needs one */
-    PEERS_OPENED,      /* from it: the lane, its session, 8 bytes without use */
-    PEERS_APPLIED,     /* from it: the lane, session, sequence, answers */
-    PEERS_REFUSED,     /* from it: a lane that has to ask again */
+    PEERS_SESSION,     /* to the leader: a lane (writes.h) needs a session */
+    PEERS_OPENED,      /* from the leader: lane, session, 8 unused bytes */
+    PEERS_APPLIED,     /* from the leader: lane, session, sequence, replies */
+    PEERS_REFUSED,     /* from the leader: a lane that has to ask again */
     PEERS_REFUSED_BY,  /* to all: a leader that refuses connections, its term */
 };
 
@@ -34,13 +34,13 @@ struct peer {
     char address[64];
     struct peers_link *link; /* NULL: there is none */
     bool is_up;              /* the greeting was accepted */
-    struct buffer queue;     /* frames that wait for their turn */
+    struct buffer queue;     /* frames that are not yet written */
     uint64_t retry_us;       /* when to connect */
     uint64_t lost_us;        /* when a link that worked ended last */
-    char problem[200];       /* the one that was printed last */
+    char problem[200];       /* the error that was printed last */
 };
 
-/* A message that waits for the disk. */
+/* The header of a message that waits until `after_write` is durable. */
 struct peers_deferred {
     uint64_t after_write;
     raft_id to;
@@ -76,7 +76,7 @@ void peers_learn(struct server *server);
 /* Connects where there is no link. */
 void peers_tick(struct server *server);
 
-/* Reconnects all links that are not new. */
+/* Reconnects all older links, to learn whether this server was removed. */
 void peers_renew(struct server *server);
 
 /* Writes what was queued. */

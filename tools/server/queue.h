@@ -4,13 +4,13 @@
 
 struct kv_client;
 
-/* All zero is an empty one. */
+/* A zeroed struct is an empty queue. */
 struct queue {
     struct queue_link *first;
     struct queue_link *last;
 };
 
-/* A part of a client, which is in at most one queue. */
+/* A list node inside a client. Each link is in at most one queue. */
 struct queue_link {
     struct kv_client *client;
     struct queue *queue; /* NULL: it is in none */

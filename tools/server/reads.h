@@ -2,7 +2,7 @@
  * confirmed that its state machine is as new as any reply that a client got
  * before the GET came.
  *
- * Queries to the node are numbered. A client needs a yes to any query that was
+ * Queries (ReadIndex) are numbered. A client needs the success of any query
  * made after its GETs came. So clients share queries, and any later query makes
  * up for one that fails. */
 #ifndef SERVER_READS_H
@@ -19,11 +19,10 @@ struct reads {
     struct queue waiting; /* sorted by query */
     uint64_t asked;       /* the latest query */
     bool was_rejected;    /* that query has failed */
-    uint64_t retry_us;    /* then the next is made at this time */
-    uint64_t permitted;   /* the latest query that got a yes */
-    uint64_t
-        forgotten;   /* the latest query to an earlier node of this process */
-    uint32_t n_open; /* queries without a reply */
+    uint64_t retry_us;    /* when to ask again after that */
+    uint64_t permitted;   /* the latest query that succeeded */
+    uint64_t forgotten;   /* the last query before a disk failure */
+    uint32_t n_open;      /* queries without a reply */
 };
 
 /* Makes the client wait for requests_resume(). Returns its query's number. */
@@ -36,7 +35,7 @@ bool reads_are_permitted(const struct server *server, uint64_t query);
 /* Makes a query for the clients that wait. */
 void reads_send(struct server *server);
 
-/* Take the node's reply to a query. */
+/* Handle the Raft node's answer to the query with this server_tag(). */
 void reads_ready(struct server *server, uint64_t tag);
 void reads_rejected(struct server *server, uint64_t tag);
 

@@ -1,11 +1,10 @@
-/* raftkv recover: a server goes on without the others, when a majority is lost
- * for good.
+/* Implements `raftkv recover`, which lets one server go on without the others
+ * when a majority is lost for good.
  *
- * Only its log changes. That gets a configuration in which this server is the
- * only voter, as if a leader had appended that last, and a command by which the
- * others are gone for the state machine as well. So the server elects itself
- * when it starts, and commits all that it has. It is a new cluster with a new
- * number: servers of the old one that come back are not let in. */
+ * It appends to the server's log a configuration in which this server is the
+ * only voter, and a command that removes the others from the state machine. So
+ * the server elects itself when it starts, and commits all that it has. The
+ * cluster gets a new id, so servers of the old one are not let in. */
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>

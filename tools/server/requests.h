@@ -1,4 +1,4 @@
-/* A client's requests, processed in their order.
+/* Processes the requests of one Redis client of raftkv, in their order.
  *
  * A client waits for one thing at a time, and its later requests wait too: for
  * the replies to a run of writes, which travels in one entry of the log, or for
@@ -19,26 +19,25 @@
 enum requests_need {
     REQUESTS_INPUT,   /* the rest of that request */
     REQUESTS_ROOM,    /* the client has to read replies first */
-    REQUESTS_CLUSTER, /* it waits in a queue of reads.h or writes.h */
-    REQUESTS_LINK,    /* it is another server, and frames follow */
-    REQUESTS_END,     /* it has all the replies that it will get */
+    REQUESTS_CLUSTER, /* the cluster's answer to a read or write */
+    REQUESTS_LINK,    /* none: it is a server, and frames follow */
+    REQUESTS_END,     /* none: the connection is ending */
 };
 
 struct requests {
     enum requests_need need;
     struct context context;
-    struct resp_rest rest;
-    struct queue_link in_waiting;
-    uint64_t since_us; /* when it began to wait */
-    uint32_t lane;
+    struct resp_rest rest;        /* the part of a request to be dropped */
+    struct queue_link in_waiting; /* in a queue of reads.h or writes.h */
+    uint64_t since_us;            /* when it began to wait */
+    uint32_t lane;         /* index of the session for its writes (writes.h) */
     struct writes_run run; /* without commands if no write is in flight */
-    uint64_t query;        /* see reads.h */
+    uint64_t query;        /* the read query that it waits for */
 
     /* These are positions in the connection's bytes. */
-    uint64_t readable_until; /* requests up to here came before the query */
-    uint64_t
-        refused_until;   /* requests up to here were behind one that failed */
-    const char *refusal; /* the reason for that failure */
+    uint64_t readable_until; /* requests up to here precede `query` */
+    uint64_t refused_until;  /* requests up to here follow a failure */
+    const char *refusal;     /* the reason for that failure */
 };
 
 /* Starts a client with an `id` that no other connection here has had. */
@@ -48,10 +47,11 @@ void requests_open(struct kv_client *client, uint64_t id);
  * a guest (clients.h), and not a server. */
 bool requests_process(struct kv_client *client);
 
-/* End the wait of a client: each takes it out of its queue and touches it.
- * `replies` is at the first reply to its run; `why` must stay valid. */
+/* Ends the client's wait for the cluster, and schedules it to be served. */
 void requests_resume(struct kv_client *client);
+/* Answers its writes, and resumes it. `replies` is at its first reply. */
 void requests_reply(struct kv_client *client, struct byte_reader *replies);
+/* Fails its requests, and resumes it. The string `why` must stay valid. */
 void requests_fail(struct kv_client *client, const char *why);
 
 /* Fails a client that has waited too long. */

@@ -5,18 +5,18 @@
 
 #include "tools/server/buffer.h"
 
-/* The most arguments and bytes in a request. */
+/* The limits on the arguments and bytes of a request. */
 #define RESP_MAX_ARGUMENTS 1024u
 #define RESP_MAX_BYTES ((size_t)1 << 20)
 
 /* A longer line is a protocol error. */
 #define RESP_MAX_LINE ((size_t)64 << 10)
 
-/* What is still to come of a request that is too large, and is dropped as it
- * comes. All zero: nothing. */
+/* The part of an oversized request that has not yet arrived, and will be
+ * dropped. It is zero if there is none. */
 struct resp_rest {
     size_t n_bytes;   /* the rest of this string, with its line end */
-    size_t n_strings; /* after that one */
+    size_t n_strings; /* the number of strings after it */
 };
 
 struct resp_request {
@@ -29,7 +29,7 @@ struct resp_request {
 };
 
 enum resp_status {
-    RESP_WHOLE,
+    RESP_WHOLE,     /* a complete request */
     RESP_PARTIAL,   /* more has to come */
     RESP_TOO_LARGE, /* the requests after it can be read */
     RESP_BROKEN,    /* what follows cannot be read */

@@ -1,4 +1,4 @@
-/* Requests, from the bytes that a client sends. */
+/* Parses requests in RESP, the Redis protocol: arrays, or lines of words. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* raftkv serve: from a folder to a running server. */
+/* Implements `raftkv serve`: founds or joins a cluster, and runs a server. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -131,7 +131,7 @@ static bool ask_for_id(struct table_metadata *metadata, const char *address)
     return done;
 }
 
-/* Saves the folder first, so that asking again gives it the same number. */
+/* Joins a cluster. It saves first, so that asking again gives the same id. */
 static bool join(struct folder *folder, struct table_content *content,
                  const char *address)
 {
@@ -143,8 +143,8 @@ static const char no_server_error[] =
     "the folder has no server yet; a first one needs --new, another one --join "
     "ADDRESS";
 
-/* Makes sure that the folder has a server, and sets its facts and its socket.
- * It listens first, so that no member has an address that it cannot use. */
+/* Opens the folder, founds or joins a cluster if needed, and returns 0 or an
+ * exit code. It listens first, so that no member has an unusable address. */
 static int prepare(struct folder *folder, const struct options *options,
                    struct table_metadata *metadata, int *socket)
 {

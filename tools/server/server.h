@@ -1,4 +1,4 @@
-/* A server: a Raft node, and what it needs of the world. All of it runs in one
+/* A raftkv key-value server: a Raft node and its I/O. All of it runs in one
  * libuv loop, except for the disk (store.h).
  *
  *   clients.c    connections, and the memory that they hold
@@ -6,7 +6,7 @@
  *   commands.c   what a request asks for
  *   context.c    what a connection remembers, such as a transaction
  *   writes.c     commands on their way to the leader and back, in batches
- *   leader.c     the same, at the leader, for all servers
+ *   leader.c     the leader's side of the writes of all servers
  *   reads.c      GETs that wait until this server may answer them
  *   node.c       the node: its inputs, and its outputs carried out
  *   machine.c    the state machine
@@ -39,8 +39,7 @@
 
 #define SERVER_DISK_FAILED "the disk of this server has failed"
 
-/* The number of sessions that are kept: far more than the servers have
- * lanes. */
+/* The limit on Raft client sessions: far more than all servers use at once. */
 #define SERVER_SESSIONS 1024u
 
 struct server {
@@ -57,9 +56,9 @@ struct server {
     bool has_logged_corruption;
 
     struct machine machine;
-    uint64_t n_changes; /* the changes of its servers that `peers` has seen */
-    uint64_t log_bytes; /* applied since the last snapshot */
-    uint64_t keep_from; /* where the log begins after the next snapshot */
+    uint64_t n_changes;      /* machine.n_changes when `peers` was updated */
+    uint64_t log_bytes;      /* applied since the last snapshot */
+    uint64_t keep_from;      /* where the log begins after the next snapshot */
     uint64_t next_keep_from; /* the next value of `keep_from` */
     uint64_t recent_bytes;   /* applied from `next_keep_from` on */
 
@@ -73,10 +72,10 @@ struct server {
     uint64_t leaving_since_us; /* when it began to shut down, or 0 */
     uv_timer_t deadline;       /* the node's timer */
     uint64_t deadline_us;      /* when that is due */
-    uv_timer_t tick;
-    uv_async_t progress; /* the disk has finished a commit, or failed */
-    uv_prepare_t flush;
-    uv_signal_t signals[2];
+    uv_timer_t tick;           /* drives the periodic ..._tick() functions */
+    uv_async_t progress;       /* the disk has finished a commit, or failed */
+    uv_prepare_t flush;        /* calls server_flush() */
+    uv_signal_t signals[2];    /* SIGTERM and SIGINT */
 };
 
 /* The kind of input that a reply of the node belongs to. */
@@ -88,7 +87,7 @@ enum server_tag {
     SERVER_TRANSFER,
 };
 
-/* Returns the tag for a request of the server `from`; `slot` is below 256. */
+/* Returns the tag that matches a Raft input to its reply. `slot` is < 256. */
 uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t slot);
 
 uint64_t server_now_us(void);
@@ -101,7 +100,7 @@ void server_step(struct server *server, struct raft_input *input);
  * folder must be open, `metadata` must be its own, and `socket` must listen. */
 int server_run(struct server *server, int socket);
 
-/* Ends a round of the loop. */
+/* Serves clients, and sends queued writes, reads and messages. */
 void server_flush(struct server *server);
 
 /* Takes a frame from another server. */

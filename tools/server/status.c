@@ -1,4 +1,4 @@
-/* raftkv status and remove: asks the servers. */
+/* Implements `raftkv status` and `raftkv remove`, which query a server. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

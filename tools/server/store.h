@@ -1,8 +1,8 @@
-/* The disk: one thread that makes writes durable, in their order. While one
- * commit is in progress, further writes gather for the next.
+/* raftkv's disk thread, which makes Raft's writes durable, in their order.
+ * While one commit is in progress, further writes gather for the next.
  *
  * After an error nothing more is written: the server stops the store, and
- * starts anew from what its folder holds. */
+ * restarts from what its data directory holds. */
 #ifndef SERVER_STORE_H
 #define SERVER_STORE_H
 
@@ -28,9 +28,10 @@ struct store_status {
     uint64_t durable; /* the latest durable write; 0: none */
     bool has_failed;  /* later writes may not be durable */
     char problem[PROBLEM_SIZE];
-    uint64_t busy_since_us; /* a time of uv_hrtime(); 0: it is idle */
+    uint64_t busy_since_us; /* when the current commit began; 0: idle */
 };
 
+/* Copies the thread's current status, without waiting for the disk. */
 void store_poll(struct store *store, struct store_status *status);
 
 /* Waits for the commit in progress, drops later writes, and frees the store. */

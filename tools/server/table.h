@@ -1,10 +1,9 @@
-/* What a server has on its disk, as one SQLite file: metadata about itself,
- * the hard state, the latest snapshot and the log.
+/* A raftkv server's durable state, as one SQLite file (the "table"): metadata
+ * about the server, the hard state, the latest snapshot and the log.
  *
- * Each row has a checksum, since SQLite has none for what it wrote to the file
- * itself. And the state counts the commits and knows which entries there are:
- * where a part of the write-ahead log is damaged, SQLite drops that and all
- * after it without a word, and the count tells that commits are missing. */
+ * Each row has a checksum, because SQLite has none for its main file. The state
+ * row counts the commits and has the log's bounds, because SQLite silently
+ * drops a damaged part of its write-ahead log and all that follows. */
 #ifndef SERVER_TABLE_H
 #define SERVER_TABLE_H
 
@@ -25,8 +24,8 @@
 #define PROBLEM_SIZE 512u
 
 struct table_metadata {
-    uint64_t cluster;  /* drawn when the cluster was founded */
-    uint64_t identity; /* drawn when the folder was made */
+    uint64_t cluster;  /* random id of the cluster */
+    uint64_t identity; /* random id of the data directory */
     raft_id id;        /* RAFT_NONE: it has not joined yet */
     char listen[64];   /* where it accepts connections */
     char address[64];  /* the address that it advertises */
@@ -37,7 +36,7 @@ struct table_metadata {
     char others[TABLE_MAX_OTHERS];
 };
 
-/* This changes with each commit. */
+/* The row that is rewritten with each commit. */
 struct table_state {
     struct raft_hard_state hard_state;
     uint64_t first_index; /* above last_index if there are no entries */
@@ -45,14 +44,15 @@ struct table_state {
     uint64_t commits;
 };
 
+/* The prepared SQL statements. */
 enum table_statement {
     TABLE_BEGIN,
     TABLE_COMMIT,
     TABLE_METADATA,
     TABLE_STATE,
     TABLE_SNAPSHOT,
-    TABLE_TRUNCATE,
-    TABLE_DROP,
+    TABLE_TRUNCATE, /* deletes the entries from an index on */
+    TABLE_DROP,     /* deletes the entries before an index */
     TABLE_ENTRY,
     TABLE_N_STATEMENTS,
 };
@@ -83,11 +83,11 @@ bool table_put_metadata(struct table *table,
 bool table_put_write(struct table *table, const struct raft_write *write);
 bool table_commit(struct table *table);
 
-/* Moves what was committed from the write-ahead log to its place. An error may
- * mean that something is not durable. */
+/* Copies the write-ahead log into the main file. An error may mean that
+ * something is not durable. */
 bool table_checkpoint(struct table *table);
 
-/* What a file holds. `image` points to the rest. */
+/* The loaded content of a file. `image` points into the fields after it. */
 struct table_content {
     uint64_t format; /* as it was read; TABLE_FORMAT is written */
     struct table_metadata metadata;
@@ -95,15 +95,15 @@ struct table_content {
     struct raft_image image;
     struct raft_entry *entries;
     struct buffer data; /* the data of all entries */
-    struct buffer meta;
+    struct buffer meta; /* the Raft library's metadata of the snapshot */
     struct buffer snapshot;
     uint64_t n_damaged; /* entries at the end of the log that are left out */
 };
 
-/* Also returns false if entries are damaged, but loads those before them. */
+/* Loads the file. If entries are damaged, loads those before, but fails. */
 bool table_load(struct table *table, struct table_content *content);
 
-/* Goes on after the last commit of a file that was opened to write. */
+/* Loads only `state`, so that writes continue after the last commit. */
 bool table_resume(struct table *table);
 void table_content_free(struct table_content *content);
 

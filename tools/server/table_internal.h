@@ -1,4 +1,4 @@
-/* The checksums that are written with a row, and compared when it is read. */
+/* The checksums of the rows in raftkv's SQLite file, one for each kind. */
 #ifndef SERVER_TABLE_INTERNAL_H
 #define SERVER_TABLE_INTERNAL_H
 

@@ -1,4 +1,4 @@
-/* Loads a file, and accepts only rows whose checksums are right. */
+/* Loads a server's Raft state from its SQLite file, and verifies checksums. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

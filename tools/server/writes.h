@@ -1,11 +1,10 @@
-/* Commands on their way into the log.
+/* Sends the write commands of raftkv's clients to the leader, in batches.
  *
- * A few lanes lead to the leader, each a session of the Raft library with one
- * batch in flight. Clients queue at a lane, each with a run of commands; the
- * next batch is made of the first runs that fit. A batch is sent again if the
- * leader changes or does not answer; its session ensures that it is applied
- * once. Each connection keeps to one lane, so a command that it has given up
- * waiting for is not applied after its later ones. */
+ * A lane is a Raft client session with one batch in flight. Clients queue at a
+ * lane, each with a run of consecutive commands; the next batch is made of the
+ * first runs that fit. A batch is sent again if the leader changes or does not
+ * answer; its session ensures that it is applied once. Each connection keeps to
+ * one lane, so a command that timed out is not applied after its later ones. */
 #ifndef SERVER_WRITES_H
 #define SERVER_WRITES_H
 
@@ -26,19 +25,18 @@ struct writes_run {
     uint32_t n_before; /* commands of others before it in its batch */
 };
 
+/* One session with the leader, and the clients that write through it. */
 struct writes_lane {
     struct queue waiting; /* clients whose runs are not sent yet */
     struct queue sent;    /* those that still wait for `batch`, in its order */
     struct buffer batch;  /* empty if none is in flight */
     uint64_t session;     /* 0: none yet */
     uint64_t sequence;    /* the number of `batch` in that session */
-    raft_id
-        leader;    /* where the batch, or the request for a session, was sent */
-    uint64_t term; /* the term in which it was sent last */
-    uint64_t retry_us; /* when it is sent again */
-    uint64_t moved_us; /* when a batch was last applied */
-    bool
-        skipped_entries; /* a snapshot has replaced entries since it was sent */
+    raft_id leader;       /* where the last request was sent */
+    uint64_t term;        /* the term in which it was sent last */
+    uint64_t retry_us;    /* when it is sent again */
+    uint64_t moved_us;    /* when a batch was last applied */
+    bool skipped_entries; /* a snapshot came since the batch began */
 };
 
 struct writes {

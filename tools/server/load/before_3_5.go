@@ -4,6 +4,7 @@ package main
 
 import "go.etcd.io/etcd/clientv3"
 
+// These aliases give load.go the etcd client of versions before 3.5.
 type etcdConfig = clientv3.Config
 type etcdConnection = clientv3.Client
 

@@ -1,5 +1,5 @@
-// Command load writes to a cluster as fast as its clients are answered, and prints how
-// fast that was, as a line of JSON. See ../benchmark.
+// Command load is a write benchmark for a raftkv (Redis protocol) or etcd cluster. It
+// prints the throughput and latencies as a line of JSON. See ../compare_etcd.
 //
 //	load redis|etcd SECONDS CLIENTS ADDRESS...
 package main
@@ -23,7 +23,7 @@ const (
 	keyCount  = 50000
 	valueSize = 100
 	timeout   = 5 * time.Second
-	warmUp    = time.Second
+	warmUp    = time.Second // not measured
 )
 
 // A client has one connection, and waits for each answer.
@@ -97,7 +97,7 @@ type write struct {
 	took time.Duration
 }
 
-// One client writes until the end. After an error it goes on with the next server.
+// runClient writes until end. After an error it goes on with the next server.
 func runClient(connect func(string) (client, error), addresses []string, number int,
 	end time.Time) (writes []write, errors int) {
 	chance := rand.New(rand.NewSource(int64(number)))
@@ -133,7 +133,7 @@ func runClient(connect func(string) (client, error), addresses []string, number 
 	return writes, errors
 }
 
-// What is printed. Times are in milliseconds.
+// A result is the JSON output. Times are in milliseconds.
 type result struct {
 	WritesPerSecond float64 `json:"writes_per_second"`
 	Median          float64 `json:"median_ms"`
