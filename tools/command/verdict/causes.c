@@ -65,13 +65,14 @@ static bool is_same_cause(const struct test_verdict *verdict,
             diagnosis_is_same_line(a, b, 1));
 }
 
-static bool fails(const struct test_finding *finding, enum sim_check check)
+static bool fails_check(const struct test_finding *finding,
+                        enum sim_check check)
 {
     return strcmp(finding->id.check, sim_check_name(check)) == 0;
 }
 
-static bool is_traced(const struct test_verdict *verdict,
-                      const struct test_finding *finding)
+static bool has_known_cause(const struct test_verdict *verdict,
+                            const struct test_finding *finding)
 {
     return finding->example.rule != NULL ||
            location_of(verdict, finding) != NULL;
@@ -86,10 +87,10 @@ static bool stalls_anyway(const struct test_finding *plain,
     bool is_behind = kind == SIM_STALL_FOLLOWER_BEHIND ||
                      kind == SIM_STALL_OLD_LEADER ||
                      kind == SIM_STALL_KEEPS_EXITING;
-    return fails(plain, SIM_CHECK_NOT_RECOVERED_IN_TIME) &&
-           (fails(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
-                                  : SIM_CHECK_MINORITY_NOT_TOLERATED) ||
-            (fails(hard, SIM_CHECK_CLIENTS_NOT_SERVED) &&
+    return fails_check(plain, SIM_CHECK_NOT_RECOVERED_IN_TIME) &&
+           (fails_check(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
+                                        : SIM_CHECK_MINORITY_NOT_TOLERATED) ||
+            (fails_check(hard, SIM_CHECK_CLIENTS_NOT_SERVED) &&
              kind != SIM_STALL_UNNAMED && kind == hard->example.run.stall)) &&
            !plain->is_allowed && !hard->is_allowed &&
            test_sum(plain->runs) >= test_sum(hard->runs);
@@ -103,16 +104,16 @@ representative_of(const struct test_verdict *verdict,
                   const struct test_finding *finding)
 {
     const struct test_finding *found = finding;
-    for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
-         i++) {
+    for (size_t i = 0;
+         i < verdict->n_findings && !has_known_cause(verdict, found); i++) {
         const struct test_finding *other = &verdict->findings[i];
         if (test_is_same_harm(other, finding) &&
-            (other < found || is_traced(verdict, other))) {
+            (other < found || has_known_cause(verdict, other))) {
             found = other;
         }
     }
-    for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
-         i++) {
+    for (size_t i = 0;
+         i < verdict->n_findings && !has_known_cause(verdict, found); i++) {
         if (stalls_anyway(&verdict->findings[i], found)) {
             return &verdict->findings[i];
         }

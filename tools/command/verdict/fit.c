@@ -11,10 +11,12 @@
 #define SAMPLE_SEEDS 8u
 
 /* Returns the features that the seeds of a valid text use on a cluster of a
- * size that suits the scenario. RUNS is among them if there is such a seed. */
-#define RUNS (UINT32_C(1) << 31)
+ * size that suits the scenario. SIZE_FITS is among them if there is such a
+ * seed. */
+#define SIZE_FITS (UINT32_C(1) << 31)
 
-static uint32_t sample(const char *text, const struct test_scenario *scenario)
+static uint32_t sample_features(const char *text,
+                                const struct test_scenario *scenario)
 {
     uint32_t features = 0;
     for (uint64_t seed = 1; seed <= SAMPLE_SEEDS; seed++) {
@@ -23,20 +25,20 @@ static uint32_t sample(const char *text, const struct test_scenario *scenario)
         if (drawn != NULL && drawn->nodes >= scenario->min_nodes &&
             (scenario->max_nodes == 0 || drawn->nodes <= scenario->max_nodes)) {
             features |=
-                RUNS | sim_scenario_asks(drawn) | sim_scenario_uses(drawn);
+                SIZE_FITS | sim_scenario_asks(drawn) | sim_scenario_uses(drawn);
         }
         sim_scenario_free(drawn);
     }
     return features;
 }
 
-static bool fit_text(const struct strvec *set, const char *text,
-                     const struct test_scenario *scenario)
+static bool settings_fit_text(const struct strvec *set, const char *text,
+                              const struct test_scenario *scenario)
 {
     char *changed = settings_try(set, text, strlen(text));
-    bool fits = changed != NULL &&
-                (sample(text, scenario) & ~sample(changed, scenario) &
-                 (scenario->needs | RUNS)) == 0;
+    bool fits = changed != NULL && (sample_features(text, scenario) &
+                                    ~sample_features(changed, scenario) &
+                                    (scenario->needs | SIZE_FITS)) == 0;
     free(changed);
     return fits;
 }
@@ -63,8 +65,8 @@ static bool sets_times(const char *setting)
 }
 
 /* One cycle has every kind of fault, and so every other key that can clash. */
-static bool fit_composed(const struct test_plan *plan,
-                         const struct test_scenario *scenario)
+static bool settings_fit_composed(const struct test_plan *plan,
+                                  const struct test_scenario *scenario)
 {
     uint64_t support = plan->target.compose_support;
     bool fits = true;
@@ -74,7 +76,7 @@ static bool fit_composed(const struct test_plan *plan,
     for (uint64_t seed = 1;
          fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
         struct composition composition = composition_new(support, seed);
-        fits = fit_text(plan->set, composition.scenario, scenario);
+        fits = settings_fit_text(plan->set, composition.scenario, scenario);
         free(composition.scenario);
     }
     return fits;
@@ -87,12 +89,13 @@ bool test_settings_fit(const struct test_plan *plan,
         return true;
     }
     if (test_topics[entry->topic].kind == TOPIC_COMPOSED) {
-        return fit_composed(plan, &entry->scenario);
+        return settings_fit_composed(plan, &entry->scenario);
     }
     char *path = test_plan_path(plan, entry->topic, entry->scenario.name);
     size_t size = 0;
     char *text = input_read(path, &size);
-    bool fits = text != NULL && fit_text(plan->set, text, &entry->scenario);
+    bool fits =
+        text != NULL && settings_fit_text(plan->set, text, &entry->scenario);
     free(text);
     free(path);
     return fits;

@@ -3,8 +3,8 @@
 
 #include "tools/command/verdict/verdict.h"
 
-static const char *mismatch(const struct test_verdict *verdict,
-                            const struct test_verdict *other)
+static const char *why_not_mergeable(const struct test_verdict *verdict,
+                                     const struct test_verdict *other)
 {
     const char *problem =
         field_rows_mismatch(test_verdict_fields, verdict, other);
@@ -32,7 +32,7 @@ static const char *mismatch(const struct test_verdict *verdict,
 bool test_verdict_merge(struct test_verdict *verdict,
                         struct test_verdict *other, const char *path)
 {
-    const char *problem = mismatch(verdict, other);
+    const char *problem = why_not_mergeable(verdict, other);
     if (problem != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", path, problem);
         return false;

@@ -42,8 +42,8 @@ struct test {
     const char *program; /* Name of this command, as it was typed. */
     const struct sim_node_type *type;
     /* Callback that shows the first failure while a long search goes on. With
-     * `explains`, no run is under way, so it may start workers. */
-    void (*preview)(struct test *test, bool explains);
+     * `may_explain`, no run is under way, so it may start workers. */
+    void (*preview)(struct test *test, bool may_explain);
     bool has_previewed;
     bool has_budget; /* Whether --time or --runs was given. */
     struct test_plan plan;

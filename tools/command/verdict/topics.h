@@ -13,7 +13,7 @@
 
 /* Scenarios of a higher rank come earlier among the required runs. */
 enum test_rank {
-    TEST_USUAL,
+    TEST_ORDINARY,
     TEST_COMPOSED, /* Each seed is another scenario (compose/compose.h). */
     TEST_EARLY,    /* Short, and reaches what no dense scenario does. */
     TEST_DENSE,    /* Finds the most for its steps, so gets the most seeds. */

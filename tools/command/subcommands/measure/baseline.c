@@ -23,12 +23,12 @@
 #include "tools/command/subcommands/measure/measure.h"
 
 /* The name heads several columns. */
-#define MAX_NAME 16u
+#define MAX_NAME_BYTES 16u
 
 /* In thousandths, estimates stay exact. */
 #define MAX_VALUE 9e12
 
-static bool refuse(const char *operand, const char *problem)
+static bool refuse_file(const char *operand, const char *problem)
 {
     char *plain = sim_strdup(problem);
     terminal_make_plain(plain, TERMINAL_ONE_LINE);
@@ -73,7 +73,8 @@ static void take_settings(const cJSON *settings, struct axes *axes,
     }
 }
 
-static bool take_axis(const cJSON *file, const char *operand, struct axes *axes)
+static bool axis_from_rows(const cJSON *file, const char *operand,
+                           struct axes *axes)
 {
     const cJSON *rows = json_member(file, "rows");
     const cJSON *first = json_member(rows->child, "settings");
@@ -89,15 +90,15 @@ static bool take_axis(const cJSON *file, const char *operand, struct axes *axes)
             take_settings(json_member(row, "settings"), axes, &problem);
         }
     }
-    bool good = problem.size == 0 || refuse(operand, problem.bytes);
+    bool good = problem.size == 0 || refuse_file(operand, problem.bytes);
     free(problem.bytes);
     return good;
 }
 
 /* --- its estimates -------------------------------------------------------- */
 
-static bool agrees(const struct axes *axes, const cJSON *own,
-                   const cJSON *other)
+static bool settings_agree(const struct axes *axes, const cJSON *own,
+                           const cJSON *other)
 {
     for (size_t i = 0; i < axes->count; i++) {
         const char *key = axes->columns[i].key;
@@ -119,7 +120,7 @@ static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
     for (const cJSON *other = rows->child; other != NULL; other = other->next) {
         bool is_same_node =
             strcmp(json_text_or_empty(other, "node"), row->request.node) == 0;
-        if (agrees(axes, own, other)) {
+        if (settings_agree(axes, own, other)) {
             found[is_same_node] = other;
             counts[is_same_node]++;
         }
@@ -141,15 +142,15 @@ static struct estimate read_estimate(const cJSON *object, const char *name)
                              (uint64_t)(number->valuedouble * 1000 + 0.5)};
 }
 
-static char *name_of(const cJSON *file, const char *operand)
+static char *baseline_name(const cJSON *file, const char *operand)
 {
     const char *name = json_text_or_empty(file, "name");
     size_t size = strlen(name);
     if (size == 0) {
         name = artifact_name(operand, &size);
     }
-    char *copy = size <= MAX_NAME ? sim_format("%.*s", (int)size, name)
-                                  : sim_strdup("beside");
+    char *copy = size <= MAX_NAME_BYTES ? sim_format("%.*s", (int)size, name)
+                                        : sim_strdup("beside");
     terminal_make_plain(copy, TERMINAL_ONE_LINE);
     return copy;
 }
@@ -172,12 +173,12 @@ static bool fill_rows(const cJSON *file, const char *operand,
             }
         }
     }
-    measurement->baseline_name = name_of(file, operand);
+    measurement->baseline_name = baseline_name(file, operand);
     measurement->baseline_source = source != NULL ? sim_strdup(source) : NULL;
-    return any ||
-           refuse(operand, "it has figures for none of these rows; vary the "
-                           "same keys with the same values, or leave --vary "
-                           "out to measure its rows");
+    return any || refuse_file(operand,
+                              "it has figures for none of these rows; vary the "
+                              "same keys with the same values, or leave --vary "
+                              "out to measure its rows");
 }
 
 enum exit_code baseline_prepare(struct measurement *measurement,
@@ -190,10 +191,12 @@ enum exit_code baseline_prepare(struct measurement *measurement,
     const cJSON *rows = json_member(file, "rows");
     enum exit_code code = EXIT_BAD_INPUT;
     if (file != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {
-        refuse(operand, "expected what 'raftsim measure --json' writes: an "
-                        "object of JSON with a list of \"rows\"");
-    } else if (file != NULL && (measurement->axes.count > 0 ||
-                                take_axis(file, operand, &measurement->axes))) {
+        refuse_file(operand,
+                    "expected what 'raftsim measure --json' writes: an "
+                    "object of JSON with a list of \"rows\"");
+    } else if (file != NULL &&
+               (measurement->axes.count > 0 ||
+                axis_from_rows(file, operand, &measurement->axes))) {
         code = measure_prepare(measurement);
     }
     if (code == EXIT_AS_EXPECTED && !fill_rows(file, operand, measurement)) {

@@ -16,12 +16,14 @@
 /* Each wait after a fault is kept until its row is done. */
 #define MAX_SEEDS 1000000u
 
-enum { CSV, JSON, HTML, N_OUTPUTS };
+enum { OUT_CSV, OUT_JSON, OUT_HTML, N_OUTPUTS };
 
 static char *(*const writers[N_OUTPUTS])(const struct measurement *) = {
-    [CSV] = measure_csv, [JSON] = measure_json, [HTML] = measure_page};
+    [OUT_CSV] = measure_csv,
+    [OUT_JSON] = measure_json,
+    [OUT_HTML] = measure_page};
 
-struct command {
+struct measure_state {
     struct measurement measurement;
     const char *baseline;
     const char *paths[N_OUTPUTS]; /* NULL: not wanted */
@@ -31,7 +33,7 @@ static const struct option_row options[] = {
     {.name = "vary",
      .value = "KEY=A,B,C",
      .type = &axes_vary,
-     .offset = offsetof(struct command, measurement.axes),
+     .offset = offsetof(struct measure_state, measurement.axes),
      .hint = HINT_KEY,
      .help = "Make a row for each of these values of KEY, written as for "
              "--set. For a key that takes a whole number, 3..7 is each of "
@@ -39,29 +41,29 @@ static const struct option_row options[] = {
     {.name = "with",
      .value = "KEY=A,B,C",
      .type = &axes_with,
-     .offset = offsetof(struct command, measurement.axes),
+     .offset = offsetof(struct measure_state, measurement.axes),
      .hint = HINT_KEY,
      .help = "Change KEY in step with the --vary before it: one value for each "
              "of that one's, and no further rows."},
     {.name = "seeds",
      .value = "A..B",
      .type = &option_seeds,
-     .offset = offsetof(struct command, measurement.seeds),
+     .offset = offsetof(struct measure_state, measurement.seeds),
      .preset = "1..100",
      .help = "Run each row with the seeds from A to B, both included."},
     {.name = "node",
      .value = "RAFT",
      .type = &option_list,
-     .offset = offsetof(struct command, measurement.nodes),
+     .offset = offsetof(struct measure_state, measurement.nodes),
      .hint = HINT_NODE,
      .help = "An implementation to measure, as for 'raftsim run'. Several "
              "stand side by side (default: 'builtin')."},
     {.group = run_request_rows,
-     .offset = offsetof(struct command, measurement.request)},
+     .offset = offsetof(struct measure_state, measurement.request)},
     {.name = "beside",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, baseline),
+     .offset = offsetof(struct measure_state, baseline),
      .hint = HINT_FILE,
      .help = "Show the figures of FILE beside the new ones: an earlier --json, "
              "or published figures in that form. Without --vary, measure the "
@@ -69,7 +71,7 @@ static const struct option_row options[] = {
     {.name = "csv",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, paths[CSV]),
+     .offset = offsetof(struct measure_state, paths[OUT_CSV]),
      .hint = HINT_FILE,
      .help = "Write the figures as CSV, a line for each row. Here and below, "
              "'-' is standard output; the text for people then goes to "
@@ -77,13 +79,13 @@ static const struct option_row options[] = {
     {.name = "json",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, paths[JSON]),
+     .offset = offsetof(struct measure_state, paths[OUT_JSON]),
      .hint = HINT_FILE,
      .help = "Write the figures as JSON, for programs and for --beside."},
     {.name = "html",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, paths[HTML]),
+     .offset = offsetof(struct measure_state, paths[OUT_HTML]),
      .hint = HINT_FILE,
      .help = "Write one page with plots of the distributions, and the command "
              "that shows the worst run of each row."},
@@ -91,24 +93,25 @@ static const struct option_row options[] = {
      .letter = 'f',
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, measurement.failures),
+     .offset = offsetof(struct measure_state, measurement.failures),
      .hint = HINT_DIRECTORY,
      .preset = "raftsim-failures",
      .help = "Save the first failure of each kind in each row in DIR."},
     {.name = "quiet",
      .letter = 'q',
      .type = &option_flag,
-     .offset = offsetof(struct command, measurement.request.quiet),
+     .offset = offsetof(struct measure_state, measurement.request.quiet),
      .help = "Print no progress."},
     {.group = jobs_option,
-     .offset = offsetof(struct command, measurement.plan.n_workers)},
-    {.group = plan_rows, .offset = offsetof(struct command, measurement.plan)},
+     .offset = offsetof(struct measure_state, measurement.plan.n_workers)},
+    {.group = plan_rows,
+     .offset = offsetof(struct measure_state, measurement.plan)},
     {0},
 };
 
 /* --- before the first run ------------------------------------------------- */
 
-static bool check(const struct command *command)
+static bool check_options(const struct measure_state *command)
 {
     const struct measurement *measurement = &command->measurement;
     const struct seeds *seeds = &measurement->seeds.range;
@@ -124,9 +127,9 @@ static bool check(const struct command *command)
                        "file first");
     }
     const struct output_file files[N_OUTPUTS] = {
-        {"--csv", command->paths[CSV], FILE_MEASURED_CSV},
-        {"--json", command->paths[JSON], FILE_MEASURED},
-        {"--html", command->paths[HTML], FILE_MEASURED_PAGE}};
+        {"--csv", command->paths[OUT_CSV], FILE_MEASURED_CSV},
+        {"--json", command->paths[OUT_JSON], FILE_MEASURED},
+        {"--html", command->paths[OUT_HTML], FILE_MEASURED_PAGE}};
     return output_check_all(files, N_OUTPUTS) &&
            artifact_check_folder(measurement->failures) &&
            driver_can_afford(measurement->plan.n_workers);
@@ -141,7 +144,7 @@ static void add_option(struct sim_text *line, const char *name,
 
 /* Returns the command with what decides the estimates: without -j and outputs.
  */
-static char *command_of(const struct command *command)
+static char *repeat_command(const struct measure_state *command)
 {
     const struct measurement *measurement = &command->measurement;
     struct sim_text line = {0};
@@ -174,7 +177,7 @@ static char *command_of(const struct command *command)
 
 /* --- the measurement ------------------------------------------------------ */
 
-static enum exit_code go(struct command *command)
+static enum exit_code run_and_report(struct measure_state *command)
 {
     struct measurement *measurement = &command->measurement;
     FILE *out = stdout;
@@ -190,7 +193,7 @@ static enum exit_code go(struct command *command)
                 output_put(command->paths[i], writers[i](measurement))) &&
                good;
     }
-    enum exit_code code = measure_code(measurement);
+    enum exit_code code = measure_exit_code(measurement);
     return measurement->end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED
            : !good && code < EXIT_BAD_INPUT       ? EXIT_BAD_INPUT
                                                   : code;
@@ -198,20 +201,20 @@ static enum exit_code go(struct command *command)
 
 static enum exit_code cmd_measure(const struct command_line *line)
 {
-    struct command *command = line->values;
+    struct measure_state *command = line->values;
     struct measurement *measurement = &command->measurement;
     char *self = self_path(line->program);
     measurement->program = line->program;
     measurement->operand = line->operands[0];
     measurement->path = shipped_find(measurement->operand);
     measurement->plan.executable = self;
-    measurement->command = command_of(command);
-    enum exit_code code = !check(command) ? EXIT_BAD_INPUT
+    measurement->command = repeat_command(command);
+    enum exit_code code = !check_options(command) ? EXIT_BAD_INPUT
                           : command->baseline != NULL
                               ? baseline_prepare(measurement, command->baseline)
                               : measure_prepare(measurement);
     if (code == EXIT_AS_EXPECTED) {
-        code = go(command);
+        code = run_and_report(command);
     }
     measure_clear(measurement);
     free(self);
@@ -227,7 +230,7 @@ const struct help_page help_measure = {
     .run = cmd_measure,
     .usage = "FILE",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct measure_state),
     .operands = OPERANDS_SCENARIOS,
     .needs = "exactly one scenario file",
     .needs_one = true,

@@ -11,7 +11,7 @@
 /* Returns whether a spreadsheet would take the text for a formula, or change it
  * into a date, a time or another number. A whole number and a percentage show
  * as they are written. */
-static bool needs_mark(const char *text)
+static bool needs_apostrophe(const char *text)
 {
     size_t digits = strspn(text, "0123456789");
     size_t decimal = strspn(text, "0123456789.");
@@ -27,11 +27,11 @@ static bool needs_mark(const char *text)
 }
 
 /* Appends a cell and its comma. The last comma goes when the line ends. */
-static void add_text(struct sim_text *csv, const char *text)
+static void add_cell(struct sim_text *csv, const char *text)
 {
     bool is_quoted = strpbrk(text, ",;\"\t\r\n") != NULL;
     sim_text_add(csv, "%s%s", is_quoted ? "\"" : "",
-                 needs_mark(text) ? "'" : "");
+                 needs_apostrophe(text) ? "'" : "");
     for (size_t size; *text != '\0'; text += size) {
         size = strcspn(text, "\"");
         size += text[size] == '"';
@@ -59,7 +59,7 @@ static void add_titles(struct sim_text *csv,
 {
     sim_text_put(csv, "scenario,node,");
     for (size_t i = 0; i < measurement->axes.count; i++) {
-        add_text(csv, measurement->axes.columns[i].key);
+        add_cell(csv, measurement->axes.columns[i].key);
     }
     sim_text_put(csv, "runs,failed,unrecovered,");
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
@@ -90,7 +90,7 @@ static void add_quantity(struct sim_text *csv,
     }
     sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",", summary->n_samples,
                  summary->n_censored);
-    add_text(csv, summary->n_samples > 0
+    add_cell(csv, summary->n_samples > 0
                       ? sim_phrase("%" PRIu64, summary->worst_seed).text
                       : "");
 }
@@ -99,10 +99,10 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
                     const struct row *row)
 {
     size_t main_quantity = measure_main_quantity(row);
-    add_text(csv, measurement->operand);
-    add_text(csv, row->request.node);
+    add_cell(csv, measurement->operand);
+    add_cell(csv, row->request.node);
     for (size_t i = 0; i < measurement->axes.count; i++) {
-        add_text(csv, axes_value(&measurement->axes, row->grid_index, i));
+        add_cell(csv, axes_value(&measurement->axes, row->grid_index, i));
     }
     sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",", row->n_runs,
                  row->n_failed, row->n_unrecovered);
@@ -112,10 +112,10 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
     if (main_quantity < QUANTITY_COUNT) {
         char *command = measure_command(
             measurement, row, row->summaries[main_quantity].worst_seed, true);
-        add_text(csv, command);
+        add_cell(csv, command);
         free(command);
     } else {
-        add_text(csv, "");
+        add_cell(csv, "");
     }
     end_line(csv);
 }

@@ -67,7 +67,7 @@ static const struct help_line exit_status[] = {
     {NULL, NULL},
 };
 
-static const struct help_line json[] = {
+static const struct help_line json_output[] = {
     {NULL, "--json writes one object with command, scenario, description, "
            "first_seed, last_seed, complete and rows. A row has:"},
     {"settings", "the value of each varied key; beside it are node and lacks"},
@@ -97,7 +97,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"vary", "make a row for each of these values"},
     {"node", "a Raft to measure; may be repeated"},
     {"seeds", "run each row with these seeds (default: 1..100)"},
@@ -107,8 +107,8 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section measure_help[] = {
-    {"DESCRIPTION", description}, {help_usual_options, usual},
-    {"FIGURES", estimates},       {"JSON OUTPUT", json},
+    {"DESCRIPTION", description}, {help_usual_options, common_options},
+    {"FIGURES", estimates},       {"JSON OUTPUT", json_output},
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},
 };

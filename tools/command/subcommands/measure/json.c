@@ -9,8 +9,8 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-static void put_taken(struct sim_json_writer *json, const char *name,
-                      char *text)
+static void put_and_free(struct sim_json_writer *json, const char *name,
+                         char *text)
 {
     sim_json_put_text(json, name, text);
     free(text);
@@ -46,8 +46,9 @@ static void put_quantity(struct sim_json_writer *json,
     put_estimates(json, summary->estimates);
     if (summary->n_samples > 0) {
         sim_json_put_seed(json, "worst_seed", summary->worst_seed);
-        put_taken(json, "worst_command",
-                  measure_command(measurement, row, summary->worst_seed, true));
+        put_and_free(
+            json, "worst_command",
+            measure_command(measurement, row, summary->worst_seed, true));
     }
     if (measurement->baseline_name != NULL) {
         sim_json_open_object(json, "beside");
@@ -69,8 +70,8 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_put_number(json, "runs", failure->count);
     sim_json_put_seed(json, "seed", failure->first.seed);
     sim_json_put_text(json, "problem", failure->first.problem);
-    put_taken(json, "repeat",
-              measure_command(measurement, row, failure->first.seed, false));
+    put_and_free(json, "repeat",
+                 measure_command(measurement, row, failure->first.seed, false));
     json_put_if_any(json, "saved", failure->first.saved);
     sim_json_close_object(json);
 }

@@ -54,21 +54,22 @@ const char *const statistic_names[STATISTIC_COUNT] = {
 /* --- rows ----------------------------------------------------------------- */
 
 char *measure_command(const struct measurement *measurement,
-                      const struct row *row, uint64_t seed, bool views)
+                      const struct row *row, uint64_t seed, bool prefers_viewer)
 {
     struct run_request single = run_request_single(&row->request, seed, false);
     return run_request_command(&single, measurement->program,
-                               views && cmd_view_lacks == NULL ? "view" : "run",
+                               prefers_viewer && cmd_view_lacks == NULL ? "view"
+                                                                        : "run",
                                measurement->operand);
 }
 
 struct strvec measure_keys(const struct measurement *measurement,
-                           const struct row *row, bool all)
+                           const struct row *row, bool all_columns)
 {
     const struct axes *axes = &measurement->axes;
     struct strvec keys = {0};
     for (size_t i = 0; i < axes->count; i++) {
-        if (all || axes->columns[i].is_distinguishing) {
+        if (all_columns || axes->columns[i].is_distinguishing) {
             strvec_add(&keys, "%s",
                        row != NULL ? axes_value(axes, row->grid_index, i)
                                    : axes->columns[i].key);

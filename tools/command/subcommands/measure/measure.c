@@ -248,7 +248,7 @@ void measure_run(struct measurement *measurement)
     free(items);
 }
 
-enum exit_code measure_code(const struct measurement *measurement)
+enum exit_code measure_exit_code(const struct measurement *measurement)
 {
     enum exit_code worst = EXIT_AS_EXPECTED;
     for (size_t i = 0; i < measurement->n_rows; i++) {

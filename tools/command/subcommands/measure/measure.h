@@ -86,21 +86,22 @@ enum exit_code baseline_prepare(struct measurement *measurement,
 void measure_run(struct measurement *measurement);
 
 /* Returns the worst exit code of all runs. */
-enum exit_code measure_code(const struct measurement *measurement);
+enum exit_code measure_exit_code(const struct measurement *measurement);
 
 void measure_clear(struct measurement *measurement);
 
 /* --- texts that the outputs share (labels.c) ------------------------------ */
 
 /* Returns the command that repeats a run of the row, to be freed: `run`, or
- * with `views` the viewer, if that is built in. */
+ * with `prefers_viewer` the viewer, if that is built in. */
 char *measure_command(const struct measurement *measurement,
-                      const struct row *row, uint64_t seed, bool views);
+                      const struct row *row, uint64_t seed,
+                      bool prefers_viewer);
 
 /* Returns the values that tell the row from the others, to be freed. With
- * `all`, it has every axis. If `row` is NULL, it returns their keys. */
+ * `all_columns`, it has every axis. If `row` is NULL, it returns their keys. */
 struct strvec measure_keys(const struct measurement *measurement,
-                           const struct row *row, bool all);
+                           const struct row *row, bool all_columns);
 
 /* Returns those values as one text, to be freed: "300ms, 5, etcd". */
 char *measure_label(const struct measurement *measurement,

@@ -27,8 +27,8 @@ static void put_text(struct page *page, const char *before, const char *text,
     html_add_text(&page->html, before, text, after);
 }
 
-static void put_taken(struct page *page, const char *before, char *text,
-                      const char *after)
+static void put_and_free(struct page *page, const char *before, char *text,
+                         const char *after)
 {
     put_text(page, before, text, after);
     free(text);
@@ -42,8 +42,8 @@ static void put_count(struct page *page, const char *before, uint64_t count,
 
 static void put_label(struct page *page, const struct row *row)
 {
-    put_taken(page, "<span class=\"label\">",
-              measure_label(page->measurement, row), "</span>");
+    put_and_free(page, "<span class=\"label\">",
+                 measure_label(page->measurement, row), "</span>");
 }
 
 /* Opens a tag with the classes that select the row's colour and curve. */
@@ -79,14 +79,14 @@ static void put_head(struct page *page)
     put(page, "</style>\n<header>\n");
     put_text(page, "<h1>", measurement->operand, "</h1>\n");
     put_text(page, "<p>", measurement->description, "</p>\n");
-    put_taken(page, "<p>Measured with ", measure_implementations(measurement),
-              ".</p>\n");
+    put_and_free(page, "<p>Measured with ",
+                 measure_implementations(measurement), ".</p>\n");
     put_text(page, "<code>", measurement->command, "</code>\n");
     if (measurement->end != DRIVER_DONE) {
         put(page, "<p class=\"alarm\">The measurement was cut short. These are "
                   "the runs so far.</p>\n");
     }
-    if (measure_code(measurement) != EXIT_AS_EXPECTED) {
+    if (measure_exit_code(measurement) != EXIT_AS_EXPECTED) {
         put(page, "<p class=\"alarm\">Some runs <a href=\"#failures\">failed"
                   "</a>. Their samples count as far as they came, unless their "
                   "process died or hung.</p>\n");
@@ -118,7 +118,7 @@ static void put_baseline_name(struct page *page, size_t quantity,
 }
 
 /* Returns the median, or the mean for a rare event, whose median is 0. */
-static enum statistic typical_of(size_t quantity)
+static enum statistic typical_statistic(size_t quantity)
 {
     return quantity == QUANTITY_NEEDLESS ? STATISTIC_MEAN : STATISTIC_MEDIAN;
 }
@@ -131,7 +131,7 @@ static void put_overview_row(struct page *page, const struct row *row)
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
         if (measure_has_samples(page->measurement, q)) {
             put(page, "<td class=\"first\">");
-            put_estimates(page, row, q, typical_of(q));
+            put_estimates(page, row, q, typical_statistic(q));
             put(page, "<td>");
             put_estimates(page, row, q, STATISTIC_P99);
         }
@@ -146,10 +146,11 @@ static void put_overview_row(struct page *page, const struct row *row)
 static void put_overview(struct page *page)
 {
     const struct measurement *measurement = page->measurement;
-    put_taken(page,
-              "<div class=\"overview\" tabindex=\"0\"><table>\n<thead><tr><th "
-              "rowspan=\"2\">",
-              measure_label(measurement, NULL), "");
+    put_and_free(
+        page,
+        "<div class=\"overview\" tabindex=\"0\"><table>\n<thead><tr><th "
+        "rowspan=\"2\">",
+        measure_label(measurement, NULL), "");
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
         if (measure_has_samples(measurement, q)) {
             sim_text_add(
@@ -165,7 +166,7 @@ static void put_overview(struct page *page)
         if (measure_has_samples(measurement, q)) {
             put(page, q == QUANTITY_NEEDLESS ? "<td class=\"first\">mean"
                                              : "<td class=\"first\">median");
-            put_baseline_name(page, q, typical_of(q));
+            put_baseline_name(page, q, typical_statistic(q));
             put(page, "<td>99%");
             put_baseline_name(page, q, STATISTIC_P99);
         }
@@ -191,7 +192,7 @@ static void put_notes(struct page *page)
     for (size_t i = 0; i < measurement->nodes.count; i++) {
         char *lacks = measure_missing_features(measurement, i);
         if (lacks != NULL) {
-            put_taken(page, "<p class=\"note\">", lacks, "</p>\n");
+            put_and_free(page, "<p class=\"note\">", lacks, "</p>\n");
         }
     }
 }
@@ -206,7 +207,7 @@ static void put_cell(struct page *page, const struct row *row, size_t quantity,
     put(page, "</span>");
 }
 
-static void widen(size_t *width, const char *text)
+static void widen_to_fit(size_t *width, const char *text)
 {
     *width = strlen(text) > *width ? strlen(text) : *width;
 }
@@ -220,11 +221,12 @@ static void open_rows(struct page *page, size_t quantity)
         const struct row *row = &page->measurement->rows[i];
         const struct estimate *estimates = row->summaries[quantity].estimates;
         char *label = measure_label(page->measurement, row);
-        widen(&widths[0], label);
-        widen(&widths[1], format_interval(estimates).text);
+        widen_to_fit(&widths[0], label);
+        widen_to_fit(&widths[1], format_interval(estimates).text);
         for (size_t k = 0; k < STATISTIC_COUNT; k++) {
-            widen(&widths[2], format_rounded(estimates[k]).text);
-            widen(&widths[2], format_rounded(row->baseline[quantity][k]).text);
+            widen_to_fit(&widths[2], format_rounded(estimates[k]).text);
+            widen_to_fit(&widths[2],
+                         format_rounded(row->baseline[quantity][k]).text);
         }
         free(label);
     }
@@ -262,7 +264,7 @@ static void put_row(struct page *page, const struct plot_axis *axis,
     }
     put_count(page, ", ", summary->n_censored, " of them censored; mean ");
     put_estimate(page, summary->estimates[STATISTIC_MEAN]);
-    put_taken(
+    put_and_free(
         page, ". The worst is in this run:</p><code>",
         measure_command(page->measurement, row, summary->worst_seed, true),
         "</code></details>\n");
@@ -316,8 +318,8 @@ static void put_quantity(struct page *page, size_t quantity)
         put(page, "</figure>\n");
     }
     open_rows(page, quantity);
-    put_taken(page, "<div class=\"line titles\"><span>",
-              measure_label(measurement, NULL), "</span>");
+    put_and_free(page, "<div class=\"line titles\"><span>",
+                 measure_label(measurement, NULL), "</span>");
     plot_add_labels(&page->html, &axis);
     put(page, "<span class=\"cell\">median</span><span class=\"cell\">95% "
               "interval</span>"
@@ -351,9 +353,10 @@ static void put_worst_runs(struct page *page)
                  quantities[main_quantity].brief, ": ");
         put_estimate(page, summary->estimates[STATISTIC_WORST]);
         put(page, main_quantity < SIM_SAMPLED_COUNT ? " ms</span>" : "</span>");
-        put_taken(page, "</p><code>",
-                  measure_command(measurement, row, summary->worst_seed, true),
-                  "</code></div>\n");
+        put_and_free(
+            page, "</p><code>",
+            measure_command(measurement, row, summary->worst_seed, true),
+            "</code></div>\n");
     }
     put(page, "</section>\n");
 }
@@ -372,7 +375,7 @@ static void put_failures(struct page *page)
             put_text(page, " <span class=\"bad\">",
                      sim_count(failure->count, "run").text, ", the first: ");
             put_text(page, "", failure->first.problem, "</span></p>");
-            put_taken(
+            put_and_free(
                 page, "<code>",
                 measure_command(measurement, row, failure->first.seed, false),
                 "</code></div>\n");
@@ -399,7 +402,7 @@ char *measure_page(const struct measurement *measurement)
     put(&page, "<main>\n");
     put_overview(&page);
     put_notes(&page);
-    if (measure_code(measurement) != EXIT_AS_EXPECTED) {
+    if (measure_exit_code(measurement) != EXIT_AS_EXPECTED) {
         put_failures(&page);
     }
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {

@@ -7,7 +7,7 @@
 #include "tools/command/subcommands/measure/measure.h"
 
 /* This many kinds of failures are printed, for all rows together. */
-#define MAX_FAILURES 10u
+#define MAX_SHOWN_FAILURES 10u
 
 static const struct column {
     enum statistic statistic;
@@ -21,7 +21,7 @@ static const struct column {
 
 #define N_COLUMNS (sizeof columns / sizeof *columns)
 
-static void print_plain(char *line, FILE *out)
+static void print_and_free(char *line, FILE *out)
 {
     terminal_make_plain(line, TERMINAL_ONE_LINE);
     fprintf(out, "%s\n", line);
@@ -157,7 +157,7 @@ static void print_notes(const struct measurement *measurement, FILE *out)
     for (size_t i = 0; i < measurement->nodes.count; i++) {
         char *lacks = measure_missing_features(measurement, i);
         if (lacks != NULL) {
-            print_plain(lacks, out);
+            print_and_free(lacks, out);
         }
     }
 }
@@ -182,10 +182,10 @@ static void print_worst(const struct measurement *measurement, FILE *out)
     }
     if (main_quantity < SIM_SAMPLED_COUNT) {
         fputs("To see the worst run: ", out);
-        print_plain(measure_command(measurement, worst,
-                                    worst->summaries[main_quantity].worst_seed,
-                                    true),
-                    out);
+        print_and_free(
+            measure_command(measurement, worst,
+                            worst->summaries[main_quantity].worst_seed, true),
+            out);
     }
 }
 
@@ -194,15 +194,15 @@ static void print_failure(const struct measurement *measurement,
                           const struct row_failure *failure, FILE *out)
 {
     char *label = measure_label(measurement, row);
-    print_plain(sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
-                           sim_count(failure->count, "run").text,
-                           failure->first.seed, failure->first.problem),
-                out);
+    print_and_free(sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
+                              sim_count(failure->count, "run").text,
+                              failure->first.seed, failure->first.problem),
+                   out);
     fputs("  To reproduce it: ", out);
-    print_plain(measure_command(measurement, row, failure->first.seed, false),
-                out);
+    print_and_free(
+        measure_command(measurement, row, failure->first.seed, false), out);
     if (failure->first.saved != NULL) {
-        print_plain(sim_format("  Saved in: %s", failure->first.saved), out);
+        print_and_free(sim_format("  Saved in: %s", failure->first.saved), out);
     }
     free(label);
 }
@@ -218,7 +218,7 @@ static size_t print_failures(const struct measurement *measurement,
             const struct row_failure *failure = &row->failures[k];
             if ((failure->first.id.type == FAILURE_EXPECTATION) ==
                     of_expectations &&
-                n_printed++ < MAX_FAILURES) {
+                n_printed++ < MAX_SHOWN_FAILURES) {
                 print_failure(measurement, row, failure, out);
             }
         }
@@ -226,7 +226,7 @@ static size_t print_failures(const struct measurement *measurement,
     return n_printed;
 }
 
-static void print_end(const struct measurement *measurement, FILE *out)
+static void print_outcome(const struct measurement *measurement, FILE *out)
 {
     uint64_t runs = 0;
     uint64_t failed = 0;
@@ -237,9 +237,9 @@ static void print_end(const struct measurement *measurement, FILE *out)
     fputs(failed > 0 ? "\n" : "", out);
     size_t grave = print_failures(measurement, false, 0, out);
     size_t all = print_failures(measurement, true, grave, out);
-    if (all > MAX_FAILURES) {
+    if (all > MAX_SHOWN_FAILURES) {
         fprintf(out, "... and %zu more, which --json and --html list\n",
-                all - MAX_FAILURES);
+                all - MAX_SHOWN_FAILURES);
     }
     if (all > grave) {
         fputs("To measure without the scenario's expectations, add --set "
@@ -266,9 +266,9 @@ static void print_end(const struct measurement *measurement, FILE *out)
 void measure_print(const struct measurement *measurement, FILE *out)
 {
     const struct seeds *seeds = &measurement->seeds.range;
-    print_plain(sim_format("%s, seeds %" PRIu64 "..%" PRIu64,
-                           measurement->operand, seeds->first, seeds->last),
-                out);
+    print_and_free(sim_format("%s, seeds %" PRIu64 "..%" PRIu64,
+                              measurement->operand, seeds->first, seeds->last),
+                   out);
     terminal_wrap(out, measurement->description, 2, terminal_width(out));
     fputc('\n', out);
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {
@@ -277,5 +277,5 @@ void measure_print(const struct measurement *measurement, FILE *out)
     print_runs(measurement, out);
     print_notes(measurement, out);
     print_worst(measurement, out);
-    print_end(measurement, out);
+    print_outcome(measurement, out);
 }

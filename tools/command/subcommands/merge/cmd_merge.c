@@ -8,20 +8,23 @@
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/subcommands/test/screen.h"
 
-struct command {
+struct option_values {
     struct report_files files;
     struct run_request request;
     bool verbose;
 };
 
 static const struct option_row options[] = {
-    {.group = report_files_rows, .offset = offsetof(struct command, files)},
-    {.group = report_lcov_rows, .offset = offsetof(struct command, files)},
-    {.group = run_request_rows, .offset = offsetof(struct command, request)},
+    {.group = report_files_rows,
+     .offset = offsetof(struct option_values, files)},
+    {.group = report_lcov_rows,
+     .offset = offsetof(struct option_values, files)},
+    {.group = run_request_rows,
+     .offset = offsetof(struct option_values, request)},
     {.name = "verbose",
      .letter = 'v',
      .type = &option_flag,
-     .offset = offsetof(struct command, verbose),
+     .offset = offsetof(struct option_values, verbose),
      .help = "For reports of tests, print all that 'raftsim test -v' prints."},
     {0},
 };
@@ -69,7 +72,7 @@ static enum exit_code print_report(const struct sweep_report *all,
 
 static enum exit_code print_verdict(struct test_verdict *all,
                                     const char *program,
-                                    const struct command *command)
+                                    const struct option_values *command)
 {
     FILE *out = report_files_out(&command->files);
     all->is_missing_shards = all->shards.count > 1;
@@ -125,7 +128,7 @@ static bool read_report(struct any_report *report, const char *path,
 /* Merges all reports or none, because a missing one would go unnoticed. */
 static enum exit_code cmd_merge(const struct command_line *line)
 {
-    struct command *command = line->values;
+    struct option_values *command = line->values;
     struct report_files *files = &command->files;
     struct any_report all = {.is_test = false};
     enum exit_code code = EXIT_BAD_INPUT;
@@ -167,7 +170,7 @@ const struct help_page help_merge = {
     .run = cmd_merge,
     .usage = "REPORT...",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_FILES,
     .needs = "reports that 'raftsim sweep --json' wrote",
     .sections = merge_page,

@@ -44,7 +44,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"json", "write the joined report"},
     {"junit", "write a report for CI"},
     {"verbose", "for tests, print every cause and topic"},
@@ -53,7 +53,7 @@ static const struct help_line usual[] = {
 
 const struct help_section merge_page[] = {
     {"DESCRIPTION", description},
-    {help_usual_options, usual},
+    {help_usual_options, common_options},
     {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},
     {NULL, NULL},

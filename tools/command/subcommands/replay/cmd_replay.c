@@ -20,7 +20,7 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/replay/debug.h"
 
-struct replaying {
+struct replayer {
     struct run_request request;
     const char *program;
     struct runner_options runner;
@@ -31,20 +31,20 @@ struct replaying {
 };
 
 static const struct option_row options[] = {
-    {.group = run_request_rows, .offset = offsetof(struct replaying, request)},
+    {.group = run_request_rows, .offset = offsetof(struct replayer, request)},
     {.name = "strict",
      .type = &option_flag,
-     .offset = offsetof(struct replaying, is_strict),
+     .offset = offsetof(struct replayer, is_strict),
      .help = "Exit with 1 if a failure is undecided, so that 0 means that all "
              "are fixed."},
     {.name = "debug",
      .type = &option_flag,
-     .offset = offsetof(struct replaying, debugs),
+     .offset = offsetof(struct replayer, debugs),
      .help = "Stop in the node's debugger, pdb or gdb, at the guilty step."},
     {.name = "step",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct replaying, stop.step),
+     .offset = offsetof(struct replayer, stop.step),
      .help = "With --debug, stop at the beginning of step N instead."},
     {0},
 };
@@ -60,9 +60,9 @@ static void print_failure(const struct replay *replay, const char *message)
 }
 
 /* `message` say how the run failed now; without a report, they are printed. */
-static void print_end(const struct replaying *replaying, const char *path,
-                      const struct artifact *artifact,
-                      const struct replay *replay, const char *message)
+static void print_result(const struct replayer *replaying, const char *path,
+                         const struct artifact *artifact,
+                         const struct replay *replay, const char *message)
 {
     char *implementation = report_implementation(&replaying->runner);
     fputs(replaying->is_brief ? "" : "\n", stdout);
@@ -78,7 +78,7 @@ static void print_end(const struct replaying *replaying, const char *path,
                  stdout);
 }
 
-static void print_report(const struct replaying *replaying, const char *path,
+static void print_report(const struct replayer *replaying, const char *path,
                          const struct artifact *artifact,
                          const struct replay *replay, struct report *report)
 {
@@ -90,14 +90,15 @@ static void print_report(const struct replaying *replaying, const char *path,
     if (!replaying->is_brief) {
         report_print(report, stdout);
     }
-    print_end(replaying, path, artifact, replay,
-              replay->differs ? "" : failure_message(&report->outcome->result));
+    print_result(replaying, path, artifact, replay,
+                 replay->differs ? ""
+                                 : failure_message(&report->outcome->result));
 }
 
 /* Searches if need be, saves what it finds beside the file at `path`, and
  * counts the result. */
-static void search_and_count(const struct replaying *replaying,
-                             const char *path, const struct artifact *artifact,
+static void search_and_count(const struct replayer *replaying, const char *path,
+                             const struct artifact *artifact,
                              struct replay *replay)
 {
     const struct option_number *runs = &replaying->request.search;
@@ -111,7 +112,7 @@ static void search_and_count(const struct replaying *replaying,
     replaying->counts[replay_state(replay)]++;
 }
 
-static enum exit_code replay_artifact(struct replaying *replaying,
+static enum exit_code replay_artifact(struct replayer *replaying,
                                       struct artifact *artifact,
                                       const char *path)
 {
@@ -174,7 +175,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
 
 struct replay_work {
     struct isolated_work base;
-    struct replaying *replaying;
+    struct replayer *replaying;
     struct artifact *artifact;
     const char *path;
 };
@@ -185,8 +186,9 @@ static enum exit_code run_in_child(struct isolated_work *self)
     return replay_artifact(work->replaying, work->artifact, work->path);
 }
 
-static enum exit_code replay_death(struct replaying *replaying,
-                                   struct artifact *artifact, const char *path)
+static enum exit_code replay_isolated(struct replayer *replaying,
+                                      struct artifact *artifact,
+                                      const char *path)
 {
     struct replay_work work = {{run_in_child}, replaying, artifact, path};
     struct replay replay = {.has_recording = false};
@@ -220,8 +222,8 @@ static enum exit_code replay_death(struct replaying *replaying,
             death_print(artifact, &replay.failure, implementation, stdout);
         }
         free(implementation);
-        print_end(replaying, path, artifact, &replay,
-                  death_describe(&death, message));
+        print_result(replaying, path, artifact, &replay,
+                     death_describe(&death, message));
     }
     return EXIT_BROKEN;
 }
@@ -229,7 +231,7 @@ static enum exit_code replay_death(struct replaying *replaying,
 /* --- one file ------------------------------------------------------------- */
 
 /* Says nothing of a fix, because the user may have changed the run. */
-static enum exit_code debug_artifact(struct replaying *replaying,
+static enum exit_code debug_artifact(struct replayer *replaying,
                                      struct artifact *artifact,
                                      const char *path)
 {
@@ -260,7 +262,7 @@ static enum exit_code debug_artifact(struct replaying *replaying,
 static enum exit_code replay_file(const struct command_line *line,
                                   const char *path)
 {
-    struct replaying *replaying = line->values;
+    struct replayer *replaying = line->values;
     struct run_request request = replaying->request;
     struct artifact artifact;
     enum exit_code code = EXIT_BAD_INPUT;
@@ -274,7 +276,7 @@ static enum exit_code replay_file(const struct command_line *line,
         code = debug_artifact(replaying, &artifact, path);
     } else if (code == EXIT_AS_EXPECTED) {
         code = isolation_is_needed_for(&artifact, &replaying->runner)
-                   ? replay_death(replaying, &artifact, path)
+                   ? replay_isolated(replaying, &artifact, path)
                    : replay_artifact(replaying, &artifact, path);
     }
     artifact_clear(&artifact);
@@ -299,8 +301,8 @@ static enum exit_code replay_file_in_child(struct isolated_work *self)
 
 /* Replays one of several files. It has a process of its own, because raftsim
  * exits when it refuses a node, as at the limit of memory. */
-static enum exit_code replay_file_apart(const struct command_line *line,
-                                        const char *path)
+static enum exit_code replay_file_isolated(const struct command_line *line,
+                                           const char *path)
 {
     struct file_work work = {{replay_file_in_child}, line, path};
     struct death death;
@@ -310,7 +312,7 @@ static enum exit_code replay_file_apart(const struct command_line *line,
 }
 
 /* Prints "3 saved failures: 1 still failing, 2 fixed". */
-static void print_sum(const struct replaying *replaying, uint64_t n_files)
+static void print_totals(const struct replayer *replaying, uint64_t n_files)
 {
     uint64_t n_left = n_files;
     fputs(sim_count(n_files, "saved failure").text, stdout);
@@ -328,7 +330,7 @@ static void print_sum(const struct replaying *replaying, uint64_t n_files)
 /* Returns false, after printing why, if a folder has no files. */
 static bool list_files(const struct command_line *line, struct strvec *files)
 {
-    struct replaying *replaying = line->values;
+    struct replayer *replaying = line->values;
     bool good = true;
     for (int i = 0; i < line->n_operands; i++) {
         const char *path = line->operands[i];
@@ -345,7 +347,7 @@ static bool list_files(const struct command_line *line, struct strvec *files)
 
 static enum exit_code replay_all(const struct command_line *line)
 {
-    struct replaying *replaying = line->values;
+    struct replayer *replaying = line->values;
     struct strvec files = {0};
     size_t shared = REPLAY_STATES * sizeof *replaying->counts;
     enum exit_code code =
@@ -358,13 +360,14 @@ static enum exit_code replay_all(const struct command_line *line)
             terminal_hang(stdout, TERMINAL_TITLE, files.items[i], 0, UINT_MAX);
             fflush(stdout);
         }
-        enum exit_code one = is_apart ? replay_file_apart(line, files.items[i])
-                                      : replay_file(line, files.items[i]);
+        enum exit_code one = is_apart
+                                 ? replay_file_isolated(line, files.items[i])
+                                 : replay_file(line, files.items[i]);
         code = one > code ? one : code;
         fputs(replaying->is_brief ? "\n" : "", stdout);
     }
     if (replaying->is_brief && files.count > 0) {
-        print_sum(replaying, files.count);
+        print_totals(replaying, files.count);
     }
     child_unshare(replaying->counts, shared);
     strvec_free(&files);
@@ -373,7 +376,7 @@ static enum exit_code replay_all(const struct command_line *line)
 
 static bool check_debug(const struct command_line *line)
 {
-    const struct replaying *replaying = line->values;
+    const struct replayer *replaying = line->values;
     const char *path = line->operands[0];
     if (!replaying->debugs) {
         return replaying->stop.step == 0 ||
@@ -392,7 +395,7 @@ static bool check_debug(const struct command_line *line)
 
 static enum exit_code cmd_replay(const struct command_line *line)
 {
-    struct replaying *replaying = line->values;
+    struct replayer *replaying = line->values;
     struct runner_options *runner = &replaying->runner;
     if (!check_debug(line)) {
         return EXIT_BAD_INPUT;
@@ -426,7 +429,7 @@ const struct help_page help_replay = {
     .run = cmd_replay,
     .usage = "FILE|FOLDER...",
     .options = options,
-    .size = sizeof(struct replaying),
+    .size = sizeof(struct replayer),
     .operands = OPERANDS_FILES,
     .needs = "a saved failure",
     .sections = replay_page,

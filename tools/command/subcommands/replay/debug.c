@@ -18,18 +18,18 @@
 
 /* --- the guilty step ------------------------------------------------------ */
 
-struct found {
+struct stop_result {
     uint64_t step;        /* 0 if no step is to blame. */
     uint64_t guilty_step; /* The one that 'explain' names, or 0. */
     bool has_passed;
 };
 
-struct finding {
+struct stop_search {
     struct isolated_work base;
     struct program_breakpoint *stop;
     struct artifact *artifact;
     struct runner_options options;
-    struct found *found; /* A child process shares it. */
+    struct stop_result *found; /* A child process shares it. */
 };
 
 /* Takes the statement that led to the failure. Returns its step, or 0 if there
@@ -63,7 +63,7 @@ static uint64_t step_to_blame(const struct runner_outcome *outcome)
 
 static enum exit_code find(struct isolated_work *self)
 {
-    struct finding *finding = (struct finding *)self;
+    struct stop_search *finding = (struct stop_search *)self;
     const struct sim_scenario *scenario = finding->artifact->scenario;
     struct runner_outcome outcome;
     struct sim_why_story narrative;
@@ -78,8 +78,9 @@ static enum exit_code find(struct isolated_work *self)
     diagnosis_clear(&diagnosis);
     struct failure failure;
     failure_of(&failure, &outcome.result, false);
-    *finding->found = (struct found){step > 0 ? step : step_to_blame(&outcome),
-                                     guilty_step, failure.type == FAILURE_NONE};
+    *finding->found =
+        (struct stop_result){step > 0 ? step : step_to_blame(&outcome),
+                             guilty_step, failure.type == FAILURE_NONE};
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -89,12 +90,12 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
                                 const struct runner_options *options,
                                 const char **problem)
 {
-    struct finding finding = {
+    struct stop_search finding = {
         {find},
         stop,
         artifact,
         {.simulation = options->simulation, .node = options->node},
-        child_share(sizeof(struct found))};
+        child_share(sizeof(struct stop_result))};
     struct death death;
     enum exit_code code = EXIT_AS_EXPECTED;
     artifact_prepare_replay(artifact, &finding.options.simulation);
@@ -117,7 +118,7 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
         fflush(stdout);
     }
     stop->step = finding.found->step;
-    child_unshare(finding.found, sizeof(struct found));
+    child_unshare(finding.found, sizeof(struct stop_result));
     return code;
 }
 

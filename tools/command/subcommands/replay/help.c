@@ -124,7 +124,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "the Raft to run; a saved failure names its own"},
     {"debug", "stop in pdb or gdb at the guilty step"},
     {"trace", "write every step to FILE; '-' prints them"},
@@ -134,7 +134,7 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section replay_page[] = {
-    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"DESCRIPTION", description}, {help_usual_options, common_options},
     {"RESULTS", results},         {"DEBUGGING", debugging},
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},

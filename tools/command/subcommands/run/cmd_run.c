@@ -14,7 +14,7 @@
 #include "tools/command/subcommands/run/run.h"
 
 /* The longest line of JSON that is written at once, in bytes. */
-#define LINE_ROOM (1u << 20)
+#define JSON_BUFFER_SIZE (1u << 20)
 
 /* --- the command line ----------------------------------------------------- */
 
@@ -52,7 +52,7 @@ static const struct option_row options[] = {
 };
 
 /* Returns why the options conflict, or NULL. */
-static const char *conflict(const struct run *run)
+static const char *option_conflict(const struct run *run)
 {
     const struct run_request *request = &run->request;
     bool is_partial = request->without != NULL || request->no_checks;
@@ -189,9 +189,9 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
 
 /* Adds the file that has just been run. If it failed, it may have the last
  * entry of the closing list. */
-static void add_case(struct junit_suite *suite,
-                     const struct failure_list *failures, const char *path,
-                     enum exit_code code)
+static void add_junit_case(struct junit_suite *suite,
+                           const struct failure_list *failures,
+                           const char *path, enum exit_code code)
 {
     struct junit_case one = {.name = path};
     const struct failure_list_entry *last =
@@ -229,11 +229,11 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     struct junit_suite suite = {.name = "run"};
     int good = 0;
     for (int i = 0;
-         i < count && !run->state->failed && code != EXIT_INTERRUPTED; i++) {
+         i < count && !run->state->io_failed && code != EXIT_INTERRUPTED; i++) {
         enum exit_code one = run_file(run, files, i);
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
-        add_case(&suite, run->failures, files[i], one);
+        add_junit_case(&suite, run->failures, files[i], one);
     }
     if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
@@ -253,7 +253,8 @@ static enum exit_code run_files(struct run *run, const char *const *files,
 }
 
 /* Runs the scenarios, at least one, and reports them in the order given. */
-static enum exit_code go(struct run *run, const char *const *files, int count)
+static enum exit_code load_and_run(struct run *run, const char *const *files,
+                                   int count)
 {
     struct runner_options *runner = &run->runner;
     runner->simulation = run_request_simulation(&run->request);
@@ -271,7 +272,7 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
         return code;
     }
     if (run->request.json) {
-        static char room[LINE_ROOM]; /* until the very end */
+        static char room[JSON_BUFFER_SIZE]; /* until the very end */
         setvbuf(stdout, room, _IOFBF, sizeof room);
     }
     /* With many seeds, the first failures are enough. */
@@ -292,13 +293,13 @@ static enum exit_code cmd_run(const struct command_line *line)
     struct strvec files = {0};
     run->program = line->program;
     run->many = run->request.seeds.given || run->request.until_failure;
-    if (conflict(run) != NULL) {
-        options_usage_error("run", conflict(run));
+    if (option_conflict(run) != NULL) {
+        options_usage_error("run", option_conflict(run));
         return EXIT_BAD_INPUT;
     }
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
-            ? go(run, files.items, (int)files.count)
+            ? load_and_run(run, files.items, (int)files.count)
             : EXIT_BAD_INPUT;
     duplicates_clear(&run->duplicates);
     free(run->origins.bytes);

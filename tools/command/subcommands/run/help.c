@@ -134,7 +134,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "the Raft to run (default: raftsim's own)"},
     {"seed", "use this seed instead of the scenario's own"},
     {"seeds", "run each of these seeds"},
@@ -145,7 +145,7 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section run_page[] = {
-    {"DESCRIPTION", description},   {help_usual_options, usual},
+    {"DESCRIPTION", description},   {help_usual_options, common_options},
     {"READS AND WAITS", waits},     {"JSON OUTPUT", json},
     {"EXIT STATUS", help_run_exit}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},         {NULL, NULL},

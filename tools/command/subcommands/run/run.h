@@ -21,8 +21,9 @@ struct run_state {
     const struct input_text *text;
     uint64_t seed;
     char draws[DRAWS_SIZE];
-    uint64_t done, good; /* Earlier runs, and those of them that passed. */
-    bool failed; /* The trace or standard output could not be written. */
+    uint64_t n_done,
+        n_passed;   /* Earlier runs, and those of them that passed. */
+    bool io_failed; /* The trace or standard output could not be written. */
 };
 
 struct run {
@@ -34,7 +35,7 @@ struct run {
     struct guide *guide; /* Guided search of the current file, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
     struct remark_counts
-        *counts; /* With `many`: remarks of the current file. */
+        *remarks; /* With `many`: remarks of the current file. */
     struct duplicates duplicates;
     struct failure_list *failures;
     struct run_state *state;

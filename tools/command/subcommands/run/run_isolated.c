@@ -31,7 +31,7 @@ static void print_death(struct run *run, const struct death *death,
         char *saved_path = artifact_save_unrecorded(
             run->request.failures, path, &made, seed, &run->runner,
             &death->failure, message, "");
-        run->state->failed = run->state->failed || saved_path == NULL;
+        run->state->io_failed = run->state->io_failed || saved_path == NULL;
         free(saved_path);
         free((char *)made.bytes);
     }
@@ -56,7 +56,7 @@ static void print_death(struct run *run, const struct death *death,
     } else {
         printf("%s, %s: %s", input_name(path), title, message);
         report_end_verdict(&run->runner, stdout);
-        if (run->request.failures != NULL && !run->state->failed) {
+        if (run->request.failures != NULL && !run->state->io_failed) {
             printf("The failure is saved in %s.\n", run->request.failures);
         }
         printf("To see the steps before it: %s --trace -\n", repeat);

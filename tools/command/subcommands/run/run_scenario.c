@@ -19,9 +19,9 @@
 
 /* --- the trace ------------------------------------------------------------ */
 
-static void complain(struct run *run, const char *file, int error)
+static void report_write_error(struct run *run, const char *file, int error)
 {
-    run->state->failed = true;
+    run->state->io_failed = true;
     output_print_error(file, error);
 }
 
@@ -31,20 +31,21 @@ bool run_open_trace(struct run *run)
         return true;
     }
     run->trace = output_open_trace(run->request.trace);
-    run->state->failed = run->state->failed || run->trace == NULL;
+    run->state->io_failed = run->state->io_failed || run->trace == NULL;
     return run->trace != NULL;
 }
 
 enum exit_code run_finish(struct run *run, enum exit_code code)
 {
     if (run->trace != NULL && run->trace != stdout && fclose(run->trace) != 0 &&
-        !run->state->failed) {
-        complain(run, run->request.trace, errno);
+        !run->state->io_failed) {
+        report_write_error(run, run->request.trace, errno);
     }
     if (!run->request.json) {
         failure_list_annotate(run->failures, stdout);
     }
-    return run->state->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
+    return run->state->io_failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT
+                                                          : code;
 }
 
 /* --- files that were shrunk with another node ----------------------------- */
@@ -97,7 +98,7 @@ static void print_report(struct run *run, const struct report *report,
         free(origin);
     }
     if (fflush(stdout) != 0) {
-        complain(run, "-", errno);
+        report_write_error(run, "-", errno);
     }
 }
 
@@ -131,7 +132,7 @@ static char *save_failure(struct run *run, const char *path,
     char *saved_path =
         artifact_save(run->request.failures, path, &made, &run->runner,
                       report->outcome, report->differs);
-    run->state->failed = run->state->failed || saved_path == NULL;
+    run->state->io_failed = run->state->io_failed || saved_path == NULL;
     free((char *)made.bytes);
     return saved_path;
 }
@@ -193,8 +194,8 @@ static void make_run(const struct run *run, struct report *report,
     }
 }
 
-static bool waive(const struct run *run, const struct report *report,
-                  struct sim_remarks *remarks)
+static bool apply_allow(const struct run *run, const struct report *report,
+                        struct sim_remarks *remarks)
 {
     struct failure failure;
     failure_of(&failure, &report->outcome->result, report->differs);
@@ -276,14 +277,14 @@ enum exit_code run_scenario(struct run *run, const char *path,
     report.samples = run->runner.samples;
     run->runner.samples = NULL;
     if (outcome.trace_error != 0) {
-        complain(run, run->request.trace, outcome.trace_error);
+        report_write_error(run, run->request.trace, outcome.trace_error);
         sim_remarks_clear(&remarks);
         sim_samples_clear(&samples);
         return EXIT_BAD_INPUT;
     }
-    report.is_allowed = waive(run, &report, &remarks);
-    if (run->counts != NULL) {
-        remark_counts_add_run(run->counts, &remarks, seed);
+    report.is_allowed = apply_allow(run, &report, &remarks);
+    if (run->remarks != NULL) {
+        remark_counts_add_run(run->remarks, &remarks, seed);
     }
     guide_learn(run->guide, &outcome.result);
     char *last_steps = rerun_failure(run, &report, &outcome);

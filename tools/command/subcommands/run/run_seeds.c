@@ -57,9 +57,10 @@ static void show_progress(struct seed_loop *loop)
     bool known =
         loop->run->request.seeds.given && last < UINT64_MAX / files - files;
     snprintf(text, sizeof text, "%" PRIu64 " runs, %s, %" PRIu64 " failed",
-             state->done, progress_bar_pace(&loop->run->bar, state->done).text,
-             state->done - state->good);
-    progress_bar_draw(&loop->run->bar, state->done,
+             state->n_done,
+             progress_bar_pace(&loop->run->bar, state->n_done).text,
+             state->n_done - state->n_passed);
+    progress_bar_draw(&loop->run->bar, state->n_done,
                       known ? (last + 1) * files : 0, text);
 }
 
@@ -85,7 +86,7 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
 }
 
 /* Gives a composed file the text of this seed. Returns whether that worked. */
-static bool follow_seed(struct seed_loop *loop, int i, uint64_t seed)
+static bool compose_for_seed(struct seed_loop *loop, int i, uint64_t seed)
 {
     return !loop->files[i].is_composed || read_file(loop, i, seed);
 }
@@ -105,14 +106,15 @@ static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
 
 /* Runs, without output, the earlier seeds that a guided run learns from, so
  * that it does not depend on where the seeds begin. */
-static void learn(struct seed_loop *loop)
+static void train_guide(struct seed_loop *loop)
 {
     struct run *run = loop->run;
     uint64_t seed = guide_first(&run->request, loop->seeds.first);
     for (; seed < loop->seeds.first; seed++) {
         for (int i = 0; i < loop->n_files && !runner_is_interrupted(); i++) {
-            struct sim_scenario *scenario =
-                follow_seed(loop, i, seed) ? begin_run(loop, i, seed) : NULL;
+            struct sim_scenario *scenario = compose_for_seed(loop, i, seed)
+                                                ? begin_run(loop, i, seed)
+                                                : NULL;
             struct runner_options options = {.simulation =
                                                  run->runner.simulation};
             struct runner_outcome outcome;
@@ -130,7 +132,7 @@ static void learn(struct seed_loop *loop)
 static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
 {
     struct run *run = loop->run;
-    if (!follow_seed(loop, i, seed)) {
+    if (!compose_for_seed(loop, i, seed)) {
         return EXIT_BAD_INPUT;
     }
     struct sim_scenario *scenario = begin_run(loop, i, seed);
@@ -144,27 +146,28 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
     enum exit_code code = EXIT_BAD_INPUT;
     if (without_apply(run->request.without, scenario, loop->files[i].path) &&
         run_open_trace(run)) {
-        run->counts = &loop->files[i].remarks;
+        run->remarks = &loop->files[i].remarks;
         if (seed == loop->seeds.first) {
             run_add_origin(run, loop->files[i].path, scenario);
         }
         code = run_scenario(run, loop->files[i].path, &loop->files[i].text,
                             scenario, seed);
-        run->state->done++;
+        run->state->n_done++;
         loop->n_double_checked +=
             run_request_is_twice(&run->request, seed) ? 1 : 0;
-        run->state->good += code == EXIT_AS_EXPECTED ? 1 : 0;
+        run->state->n_passed += code == EXIT_AS_EXPECTED ? 1 : 0;
         show_progress(loop);
     }
     sim_scenario_free(scenario);
     return code;
 }
 
-static bool goes_on(const struct run *run, enum exit_code code)
+static bool should_continue(const struct run *run, enum exit_code code)
 {
     bool has_failed = code == EXIT_UNEXPECTED || code == EXIT_BROKEN;
-    return !run->state->failed && (code == EXIT_AS_EXPECTED ||
-                                   (has_failed && !run->request.until_failure));
+    return !run->state->io_failed &&
+           (code == EXIT_AS_EXPECTED ||
+            (has_failed && !run->request.until_failure));
 }
 
 /* Runs all seeds, and returns the worst exit code. */
@@ -178,7 +181,7 @@ static enum exit_code run_all(struct seed_loop *loop)
             }
             enum exit_code code = run_one(loop, i, seed);
             worst = code > worst ? code : worst;
-            if (!goes_on(loop->run, code)) {
+            if (!should_continue(loop->run, code)) {
                 return worst;
             }
         }
@@ -192,12 +195,12 @@ static enum exit_code run_all(struct seed_loop *loop)
 static uint64_t runs_of(const struct seed_loop *loop, int i)
 {
     uint64_t n_files = (uint64_t)loop->n_files;
-    uint64_t done = loop->run->state->done;
+    uint64_t done = loop->run->state->n_done;
     return done / n_files + ((uint64_t)i < done % n_files);
 }
 
 /* Prints a line for each part that tested nothing, and returns their count. */
-static uint64_t print_idle(const struct seed_loop *loop, FILE *out)
+static uint64_t print_untested(const struct seed_loop *loop, FILE *out)
 {
     uint64_t idle = 0;
     for (int i = 0; i < loop->n_files; i++) {
@@ -228,8 +231,8 @@ static void print_total(const struct seed_loop *loop)
                                     input_name(loop->files[i].path), stdout);
     }
     run_print_origins(run);
-    printf("%" PRIu64 " of %s as expected", run->state->good,
-           sim_count(run->state->done, "run").text);
+    printf("%" PRIu64 " of %s as expected", run->state->n_passed,
+           sim_count(run->state->n_done, "run").text);
     report_end_verdict(&run->runner, stdout);
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
@@ -259,8 +262,8 @@ static enum exit_code print_end(const struct seed_loop *loop,
     const struct run *run = loop->run;
     FILE *out = run->request.json ? stderr : stdout;
     bool idle = (!run->request.json || run->request.strict) &&
-                print_idle(loop, out) > 0 && run->request.strict;
-    if (!run->request.json && run->state->done > 0) {
+                print_untested(loop, out) > 0 && run->request.strict;
+    if (!run->request.json && run->state->n_done > 0) {
         print_total(loop);
     } else if (run->request.json && run->request.failures != NULL) {
         duplicates_print_rest(&run->duplicates, run->request.max_alike, "saved",
@@ -285,10 +288,10 @@ static bool read_all(struct seed_loop *loop)
     return true;
 }
 
-static enum exit_code go(struct isolated_work *self)
+static enum exit_code run_loop(struct isolated_work *self)
 {
     struct seed_loop *loop = (struct seed_loop *)self;
-    learn(loop);
+    train_guide(loop);
     enum exit_code code = run_all(loop);
     progress_bar_clear(&loop->run->bar);
     return print_end(loop, code);
@@ -303,7 +306,7 @@ static void print_end_by_death(const struct run *run)
     fprintf(out,
             "%" PRIu64 " of %s as expected; later seeds were "
             "not run, which 'raftsim sweep' does",
-            state->good, sim_count(state->done + 1, "run").text);
+            state->n_passed, sim_count(state->n_done + 1, "run").text);
     report_end_verdict(&run->runner, out);
     if (!run->request.json && run->failures->count > 1) {
         printf("To reproduce the first failure: %s\n",
@@ -313,7 +316,7 @@ static void print_end_by_death(const struct run *run)
 
 enum exit_code run_seeds(struct run *run, const char *const *files, int count)
 {
-    struct seed_loop loop = {.base = {go}, .run = run, .n_files = count};
+    struct seed_loop loop = {.base = {run_loop}, .run = run, .n_files = count};
     enum exit_code code = EXIT_BAD_INPUT;
     loop.seeds =
         run->request.seeds.given
@@ -329,7 +332,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
     progress_bar_start(&run->bar);
     run->bar.wanted = run->bar.wanted && !run->request.quiet;
     runner_catch_interrupt();
-    *run->state = (struct run_state){.failed = false};
+    *run->state = (struct run_state){.io_failed = false};
     run_set_current(run, files[0], &loop.files[0].text, loop.seeds.first);
     if (read_all(&loop) && !run_isolated(run, &loop.base, &code)) {
         print_end_by_death(run);
@@ -368,7 +371,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
     enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
     duplicates_clear(&run.duplicates);
     free(run.origins.bytes);
-    return run.state->failed ? EXIT_BAD_INPUT : code;
+    return run.state->io_failed ? EXIT_BAD_INPUT : code;
 }
 
 enum exit_code run_batches(const struct run *run)

@@ -27,10 +27,10 @@
 #include "tools/command/shrink/tree.h"
 #include "tools/command/subcommands/shrink/control.h"
 
-#define USUAL_TIME_US UINT64_C(60000000)
+#define DEFAULT_TIME_US UINT64_C(60000000)
 #define REPORT_INTERVAL_US UINT64_C(200000)
 
-struct command {
+struct shrinker {
     struct shrink shrink; /* First, so that callbacks can find the command. */
     struct run_request request;
     const struct command_line *line;
@@ -48,11 +48,11 @@ struct command {
 };
 
 static const struct option_row options[] = {
-    {.group = run_request_rows, .offset = offsetof(struct command, request)},
+    {.group = run_request_rows, .offset = offsetof(struct shrinker, request)},
     {.name = "control",
      .value = "NODE|COMMAND",
      .type = &option_text,
-     .offset = offsetof(struct command, control),
+     .offset = offsetof(struct shrinker, control),
      .hint = HINT_NODE,
      .help = "A correct implementation, which has to pass the result: a node, "
              "as for --node, or another raftsim command (default: 'builtin', "
@@ -61,33 +61,33 @@ static const struct option_row options[] = {
      .letter = 'o',
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, output),
+     .offset = offsetof(struct shrinker, output),
      .hint = HINT_FILE,
      .help = "Write the scenario to FILE (default: standard output)."},
     {.group = jobs_option,
-     .offset = offsetof(struct command, shrink.oracle.workers)},
+     .offset = offsetof(struct shrinker, shrink.oracle.workers)},
     {.name = "time",
      .value = "DURATION",
      .type = &option_duration,
-     .offset = offsetof(struct command, limit_us),
+     .offset = offsetof(struct shrinker, limit_us),
      .help = "Stop after this time, with the smallest scenario found so far "
              "(default: 60s; with --runs, no limit)."},
     {.name = "runs",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, shrink.oracle.max_runs),
+     .offset = offsetof(struct shrinker, shrink.oracle.max_runs),
      .help = "Try no further change after N runs. Without --time, the result "
              "is the same for any -j and on any machine."},
     {.name = "json",
      .type = &option_flag,
-     .offset = offsetof(struct command, json),
+     .offset = offsetof(struct shrinker, json),
      .help = "With -o FILE, print one line of JSON that has \"smaller\", "
              "\"steps_before\", \"steps\" and \"out_of_time\"."},
     {0},
 };
 
 /* Ends a line on stderr with the implementation that ran. */
-static void end_line(const struct command *command)
+static void end_line(const struct shrinker *command)
 {
     implementation_end_line(
         command->request.node,
@@ -95,7 +95,7 @@ static void end_line(const struct command *command)
 }
 
 /* Returns whether the failure can be shrunk, and prints why if not. */
-static bool can_shrink(struct command *command, const char *path,
+static bool can_shrink(struct shrinker *command, const char *path,
                        const struct failure *failure)
 {
     struct shrink *shrink = &command->shrink;
@@ -113,14 +113,14 @@ static enum control_result run_control(const struct shrink *self,
                                        const cJSON *scenario, uint64_t first,
                                        uint64_t last)
 {
-    const struct command *command = (const struct command *)self;
+    const struct shrinker *command = (const struct shrinker *)self;
     return control_run(command->control, command->line->program, scenario,
                        first, last, &self->oracle);
 }
 
 static void show_progress(struct shrink *shrink)
 {
-    struct command *command = (struct command *)shrink;
+    struct shrinker *command = (struct shrinker *)shrink;
     char text[128];
     if (!progress_bar_due(&command->bar)) {
         return;
@@ -154,7 +154,7 @@ static void show_progress(struct shrink *shrink)
 /* Loads the node that was typed, or else `node`, which the file at `path`
  * names. The built-in library is the default control for any other node, and
  * has none itself. */
-static enum exit_code choose_node(struct command *command, const char *node,
+static enum exit_code choose_node(struct shrinker *command, const char *node,
                                   const char *path)
 {
     enum exit_code code =
@@ -168,14 +168,14 @@ static enum exit_code choose_node(struct command *command, const char *node,
 }
 
 /* Returns the name of the limit that has stopped the oracle. */
-static const char *limit_of(const struct oracle *oracle)
+static const char *limit_name(const struct oracle *oracle)
 {
     return oracle_is_out_of_runs(oracle) ? "runs" : "time";
 }
 
 /* Prints why the failure was not seen, and returns the exit code. */
-static enum exit_code print_not_seen(const struct command *command,
-                                     const char *path)
+static enum exit_code print_not_reproduced(const struct shrinker *command,
+                                           const char *path)
 {
     const struct oracle *oracle = &command->shrink.oracle;
     const char *file = input_name(path);
@@ -208,7 +208,7 @@ static enum exit_code print_not_seen(const struct command *command,
         fprintf(stderr,
                 "raftsim: %s: %s ran out before the failure was reproduced; "
                 "allow more with --%s\n",
-                file, limit_of(oracle), limit_of(oracle));
+                file, limit_name(oracle), limit_name(oracle));
         return EXIT_UNEXPECTED;
     }
     fprintf(stderr,
@@ -220,7 +220,7 @@ static enum exit_code print_not_seen(const struct command *command,
 }
 
 /* Runs a scenario's seed to find the failure that is to be shrunk. */
-static enum exit_code find_failure(struct command *command, const char *path,
+static enum exit_code find_failure(struct shrinker *command, const char *path,
                                    const char *text, size_t size)
 {
     const struct option_number *seed = &command->request.seed;
@@ -237,7 +237,7 @@ static enum exit_code find_failure(struct command *command, const char *path,
                                      command->seed, &failure);
     sim_scenario_free(scenario);
     if (!ended) {
-        return print_not_seen(command, path);
+        return print_not_reproduced(command, path);
     }
     if (!can_shrink(command, path, &failure)) {
         return EXIT_BAD_INPUT;
@@ -250,7 +250,7 @@ static enum exit_code find_failure(struct command *command, const char *path,
 
 /* A mistake in a program's file can look like a stall. Only the runner finds
  * that out, and candidates run without it. */
-static bool has_sound_file(struct command *command, const char *path)
+static bool check_program_file(struct shrinker *command, const char *path)
 {
     struct oracle *oracle = &command->shrink.oracle;
     const struct artifact *artifact = &command->artifact;
@@ -263,8 +263,9 @@ static bool has_sound_file(struct command *command, const char *path)
            failure.type != FAILURE_DIED || can_shrink(command, path, &failure);
 }
 
-static enum exit_code take_artifact(struct command *command, const char *path,
-                                    const struct input_text *text)
+static enum exit_code load_saved_failure(struct shrinker *command,
+                                         const char *path,
+                                         const struct input_text *text)
 {
     struct artifact *artifact = &command->artifact;
     if (!artifact_parse(path, text, artifact)) {
@@ -280,7 +281,7 @@ static enum exit_code take_artifact(struct command *command, const char *path,
     command->origin = origin_of_failure(
         command->request.node, command->shrink.oracle.node_type,
         command->line->program, "shrink", path, artifact);
-    if (!has_sound_file(command, path) ||
+    if (!check_program_file(command, path) ||
         !can_shrink(command, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }
@@ -293,7 +294,7 @@ static enum exit_code take_artifact(struct command *command, const char *path,
     return EXIT_AS_EXPECTED;
 }
 
-static enum exit_code read_input(struct command *command, const char *path)
+static enum exit_code read_input(struct shrinker *command, const char *path)
 {
     struct input_text text;
     char *bytes = input_read_any(path, &text.size);
@@ -313,14 +314,14 @@ static enum exit_code read_input(struct command *command, const char *path)
                                  : EXIT_BAD_INPUT;
         }
     } else if (run_request_fits_failure(&command->request, path)) {
-        code = take_artifact(command, path, &text);
+        code = load_saved_failure(command, path, &text);
     }
     free(bytes);
     return code;
 }
 
 /* Checks the output file before shrinking, which may take minutes. */
-static bool check_output(const struct command *command, const char *path)
+static bool check_output(const struct shrinker *command, const char *path)
 {
     if (output_is_stdout(command->output)) {
         return !command->json ||
@@ -336,7 +337,7 @@ static bool check_output(const struct command *command, const char *path)
     return output_check("-o", command->output, FILE_SHRUNK);
 }
 
-static bool write_output(const struct command *command)
+static bool write_output(const struct shrinker *command)
 {
     char *text = json_print(command->shrink.result.scenario);
     char *pretty = sim_json_pretty(text, strlen(text));
@@ -344,7 +345,7 @@ static bool write_output(const struct command *command)
     return output_put(command->output, pretty);
 }
 
-static void print_control(const struct command *command)
+static void print_control(const struct shrinker *command)
 {
     if (command->control == NULL) {
         fputs("  not run without the defect: to make sure that it passes "
@@ -360,7 +361,7 @@ static void print_control(const struct command *command)
     }
 }
 
-static void print_result(const struct command *command)
+static void print_result(const struct shrinker *command)
 {
     const struct shrink *shrink = &command->shrink;
     const struct repro *result = &shrink->result;
@@ -376,7 +377,7 @@ static void print_result(const struct command *command)
     if (result->form == SHRINK_ANY_SEED) {
         fputs("; any seed reproduces it\n", stderr);
     } else {
-        const char *limit = limit_of(&shrink->oracle);
+        const char *limit = limit_name(&shrink->oracle);
         struct sim_phrase why = sim_phrase(
             ", because the %s ran out (allow more with --%s)", limit, limit);
         fprintf(stderr,
@@ -390,7 +391,7 @@ static void print_result(const struct command *command)
             sim_seconds_cut(us, 1).text);
 }
 
-static void print_json(const struct command *command)
+static void print_json(const struct shrinker *command)
 {
     const struct shrink *shrink = &command->shrink;
     struct sim_json_writer json = {.text = NULL};
@@ -402,12 +403,12 @@ static void print_json(const struct command *command)
     json_print_line(&json, stdout);
 }
 
-static enum exit_code shrink_input(struct command *command, const char *path)
+static enum exit_code shrink_input(struct shrinker *command, const char *path)
 {
     struct shrink *shrink = &command->shrink;
     command->started_us = wall_clock_us();
     if (command->limit_us == 0 && shrink->oracle.max_runs == 0) {
-        command->limit_us = USUAL_TIME_US;
+        command->limit_us = DEFAULT_TIME_US;
     }
     shrink->oracle.deadline_us = command->limit_us > 0
                                      ? command->started_us + command->limit_us
@@ -427,7 +428,7 @@ static enum exit_code shrink_input(struct command *command, const char *path)
                               command->artifact.steps);
     progress_bar_clear(&command->bar);
     if (!is_seen) {
-        return print_not_seen(command, path);
+        return print_not_reproduced(command, path);
     }
     command->hit_limit = oracle_is_out_of_runs(&shrink->oracle) ||
                          wall_clock_us() >= shrink->oracle.deadline_us;
@@ -445,7 +446,7 @@ static enum exit_code shrink_input(struct command *command, const char *path)
 
 static enum exit_code cmd_shrink(const struct command_line *line)
 {
-    struct command *command = line->values;
+    struct shrinker *command = line->values;
     command->line = line;
     command->output = command->output != NULL ? command->output : "-";
     runner_catch_interrupt();
@@ -467,7 +468,7 @@ const struct help_page help_shrink = {
     .run = cmd_shrink,
     .usage = "FAILURE | FILE",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct shrinker),
     .operands = OPERANDS_SCENARIOS,
     .needs = "exactly one failure or scenario file",
     .needs_one = true,

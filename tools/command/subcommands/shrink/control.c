@@ -75,10 +75,11 @@ static enum control_result run_once(const struct oracle *oracle,
 }
 
 enum control_result control_run(const char *control, const char *program,
-                                const cJSON *scenario, uint64_t first,
-                                uint64_t last, const struct oracle *oracle)
+                                const cJSON *scenario, uint64_t first_seed,
+                                uint64_t last_seed, const struct oracle *oracle)
 {
-    struct sim_phrase seeds = sim_phrase("%" PRIu64 "..%" PRIu64, first, last);
+    struct sim_phrase seeds =
+        sim_phrase("%" PRIu64 "..%" PRIu64, first_seed, last_seed);
     char *self = is_node(control) ? self_path(program) : NULL;
     const char *argv[] = {
         self != NULL ? self : control,  "run",   "--seeds", seeds.text, "-",

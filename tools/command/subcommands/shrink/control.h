@@ -6,11 +6,13 @@
 
 #include "tools/command/shrink/shrink.h"
 
-/* Runs the scenario with the seeds from `first` to `last`. If `control` is
- * "builtin", the name of an adapter or a path that ends in ".so", it is a node
- * for this command, which was started as `program`; else it is a command. */
+/* Runs the scenario with the seeds from `first_seed` to `last_seed`. If
+ * `control` is "builtin", the name of an adapter or a path that ends in ".so",
+ * it is a node for this command, which was started as `program`; else it is a
+ * command. */
 enum control_result control_run(const char *control, const char *program,
-                                const struct cJSON *scenario, uint64_t first,
-                                uint64_t last, const struct oracle *oracle);
+                                const struct cJSON *scenario,
+                                uint64_t first_seed, uint64_t last_seed,
+                                const struct oracle *oracle);
 
 #endif

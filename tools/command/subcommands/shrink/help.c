@@ -77,7 +77,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "the Raft to run; a saved failure names its own"},
     {"seed", "use this seed instead of the scenario's own"},
     {"output", "write the scenario to FILE instead of printing it"},
@@ -87,7 +87,7 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section shrink_page[] = {
-    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"DESCRIPTION", description}, {help_usual_options, common_options},
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -16,7 +16,7 @@
 #include "tools/command/report/files.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
-struct command {
+struct option_values {
     struct sweep_options sweep;
     struct option_seeds seeds;
     struct option_number start;
@@ -32,7 +32,7 @@ static const struct option_row options[] = {
      .abbreviations = {"se"},
      .value = "A..B",
      .type = &option_seeds,
-     .offset = offsetof(struct command, seeds),
+     .offset = offsetof(struct option_values, seeds),
      .help = "Run the seeds from A to B, both included. With --start-from, "
              "both count from there: '--start-from 1000 --seeds 1..50' runs "
              "1000 to 1049."},
@@ -40,32 +40,32 @@ static const struct option_row options[] = {
      .letter = 't',
      .value = "TIME",
      .type = &option_duration,
-     .offset = offsetof(struct command, sweep.plan.time_us),
+     .offset = offsetof(struct option_values, sweep.plan.time_us),
      .help = "Start no further batch after TIME of wall-clock time: 500ms, "
              "1.5s, 5m or 1h. Without --seeds, run seeds without end, from 1 "
              "or --start-from."},
     {.group = jobs_option,
-     .offset = offsetof(struct command, sweep.plan.n_workers)},
+     .offset = offsetof(struct option_values, sweep.plan.n_workers)},
     {.name = "start-from",
      .value = "git|SEED",
      .type = &start_from_type,
-     .offset = offsetof(struct command, start),
+     .offset = offsetof(struct option_values, start),
      .choices = start_from_choices,
      .help = "Begin at this seed; 'git' derives it from the hash of the "
              "checked-out commit. Each commit tests different seeds, and "
              "always the same ones."},
     {.group = run_request_rows,
-     .offset = offsetof(struct command, sweep.request)},
-    {.group = plan_rows, .offset = offsetof(struct command, sweep.plan)},
+     .offset = offsetof(struct option_values, sweep.request)},
+    {.group = plan_rows, .offset = offsetof(struct option_values, sweep.plan)},
     {.name = "stop-after",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, sweep.stop_after),
+     .offset = offsetof(struct option_values, sweep.stop_after),
      .help = "Stop after the batch that contains the Nth failure."},
     {.name = "command",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, command),
+     .offset = offsetof(struct option_values, command),
      .hint = HINT_FILE,
      .help = "Command that the workers run instead of this one, such as a "
              "build with another Raft library or a wrapper script."},
@@ -73,22 +73,23 @@ static const struct option_row options[] = {
      .letter = 'f',
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, sweep.request.failures),
+     .offset = offsetof(struct option_values, sweep.request.failures),
      .hint = HINT_DIRECTORY,
      .help = "Save each failure in DIR as soon as it is found (default: "
              "raftsim-failures)."},
     {.name = "corpus",
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, corpus),
+     .offset = offsetof(struct option_values, corpus),
      .hint = HINT_DIRECTORY,
      .help = "Save failures in DIR instead of that of --failures, and replay "
              "those that are already there before the first seed."},
-    {.group = report_files_rows, .offset = offsetof(struct command, files)},
+    {.group = report_files_rows,
+     .offset = offsetof(struct option_values, files)},
     {.name = "html",
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, pages),
+     .offset = offsetof(struct option_values, pages),
      .hint = HINT_DIRECTORY,
      .help = "Leave a page for each saved failure in this directory, as "
              "'raftsim view' makes it."},
@@ -96,7 +97,7 @@ static const struct option_row options[] = {
 };
 
 /* Chooses the seeds, from --start-from if given. Returns false on an error. */
-static bool choose_seeds(struct command *command)
+static bool choose_seeds(struct option_values *command)
 {
     struct sweep_options *sweep = &command->sweep;
     if (!command->seeds.given && sweep->plan.time_us == 0) {
@@ -151,7 +152,8 @@ static bool check_scenarios(const struct sweep_options *sweep)
 }
 
 /* Returns false, after printing why, if the command line is not valid. */
-static bool prepare(struct command *command, const struct command_line *line)
+static bool prepare(struct option_values *command,
+                    const struct command_line *line)
 {
     struct run_request *request = &command->sweep.request;
     if (request->max_steps.given && request->max_steps.value == 0) {
@@ -267,7 +269,8 @@ static bool draw_failures(struct sweep *sweep, const char *pages)
     return good;
 }
 
-static enum exit_code run_sweep(const struct command *command, bool *failed)
+static enum exit_code run_sweep(const struct option_values *command,
+                                bool *failed)
 {
     struct sweep sweep;
     enum exit_code code = EXIT_BAD_INPUT;
@@ -301,7 +304,7 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
 
 static enum exit_code cmd_sweep(const struct command_line *line)
 {
-    struct command *command = line->values;
+    struct option_values *command = line->values;
     struct sweep_options *sweep = &command->sweep;
     /* The node is loaded here, so that not every worker prints its error. */
     enum exit_code code =
@@ -338,7 +341,7 @@ const struct help_page help_sweep = {
     .run = cmd_sweep,
     .usage = "FILE... --seeds A..B | --time TIME",
     .options = options,
-    .size = sizeof(struct command),
+    .size = sizeof(struct option_values),
     .operands = OPERANDS_SCENARIOS,
     .needs = "a scenario file, or a folder of them",
     .sections = sweep_page,

@@ -40,8 +40,8 @@ static bool may_replay(const struct sweep_options *options, const char *path,
     return may;
 }
 
-static bool read_one(const struct sweep_options *options,
-                     struct sweep_corpus_file *old)
+static bool read_corpus_file(const struct sweep_options *options,
+                             struct sweep_corpus_file *old)
 {
     struct artifact artifact;
     struct input_text text;
@@ -72,7 +72,7 @@ static bool read_one(const struct sweep_options *options,
     return good;
 }
 
-static void free_one(struct sweep_corpus_file *old)
+static void free_corpus_file(struct sweep_corpus_file *old)
 {
     free(old->name);
     free(old->path);
@@ -98,13 +98,13 @@ bool sweep__read_corpus(struct sweep *sweep)
         struct sweep_corpus_file old = {
             .name = sim_strdup(names.items[i]),
             .path = sim_format("%s/%s", folder, names.items[i])};
-        good = read_one(options, &old) && good;
+        good = read_corpus_file(options, &old) && good;
         if (good && failure_is_allowed(&old.failure, &options->request.allow)) {
             fprintf(options->out,
                     "corpus, %s: not replayed, because it is waived by "
                     "--allow\n",
                     old.name);
-            free_one(&old);
+            free_corpus_file(&old);
         } else {
             sweep->corpus[sweep->n_corpus++] = old;
         }
@@ -116,7 +116,7 @@ bool sweep__read_corpus(struct sweep *sweep)
 void sweep__free_corpus(struct sweep *sweep)
 {
     for (size_t i = 0; i < sweep->n_corpus; i++) {
-        free_one(&sweep->corpus[i]);
+        free_corpus_file(&sweep->corpus[i]);
     }
     free(sweep->corpus);
 }

@@ -54,7 +54,7 @@ static const struct help_line corpus[] = {
     {NULL, NULL},
 };
 
-static const struct help_line guided[] = {
+static const struct help_line guided_sweeps[] = {
     {NULL, "Before a run, a seed draws what the scenario leaves to it: each "
            "'one_of' and each 'chance' of a nemesis. With --guided, most runs "
            "take these draws from two of the best runs before them, a part of "
@@ -72,7 +72,7 @@ static const struct help_line guided[] = {
     {NULL, NULL},
 };
 
-static const struct help_line proof[] = {
+static const struct help_line clean_sweep_meaning[] = {
     {NULL,
      "If none of N seeds failed, then fewer than 3 in N seeds of this scenario "
      "fail, with 95% confidence (the rule of three); the totals say so. This "
@@ -132,7 +132,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "the Raft to run (default: raftsim's own)"},
     {"seeds", "run each of these seeds"},
     {"time", "run seeds for this long"},
@@ -144,10 +144,10 @@ static const struct help_line usual[] = {
 
 const struct help_section sweep_page[] = {
     {"DESCRIPTION", description},
-    {help_usual_options, usual},
+    {help_usual_options, common_options},
     {"CORPUS", corpus},
-    {"GUIDED SWEEPS", guided},
-    {"WHAT A CLEAN SWEEP PROVES", proof},
+    {"GUIDED SWEEPS", guided_sweeps},
+    {"WHAT A CLEAN SWEEP PROVES", clean_sweep_meaning},
     {"REPORTS", reports},
     {"EXIT STATUS", exit_status},
     {"ENVIRONMENT", environment},

@@ -43,15 +43,15 @@ const struct field sweep_report_fields[] = {
     {0},
 };
 
-static const char other_limits[] =
+static const char limits_mismatch[] =
     "its runs had other limits (--max-steps, --max-virtual-time) than those of "
     "the other reports";
 
 const struct field sweep_limit_fields[] = {
     {"steps", FIELD_NUMBER, AT(max_steps), FIELD_IF_SET | FIELD_CHECKED,
-     .unset = SIM_UNLIMITED, .mismatch = other_limits},
+     .unset = SIM_UNLIMITED, .mismatch = limits_mismatch},
     {"virtual_time_us", FIELD_NUMBER, AT(max_time_us),
-     FIELD_IF_SET | FIELD_CHECKED, .mismatch = other_limits},
+     FIELD_IF_SET | FIELD_CHECKED, .mismatch = limits_mismatch},
     {0},
 };
 
@@ -448,7 +448,8 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
 }
 
 /* Reads the report. Returns NULL, or why this command cannot read it. */
-static const char *refuse(struct sweep_report *report, const cJSON *object)
+static const char *check_and_read(struct sweep_report *report,
+                                  const cJSON *object)
 {
     const char *format = json_text(object, "format");
     const char *command = json_text(object, "raftsim");
@@ -480,7 +481,7 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
         return false;
     }
     json_make_plain(object);
-    const char *problem = refuse(report, object);
+    const char *problem = check_and_read(report, object);
     if (problem != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
     }

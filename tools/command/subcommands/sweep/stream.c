@@ -29,9 +29,9 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
     return true;
 }
 
-static struct sim_scenario *parse(const struct run_request *request,
-                                  const char *name, const char *bytes,
-                                  size_t size)
+static struct sim_scenario *edit_and_parse(const struct run_request *request,
+                                           const char *name, const char *bytes,
+                                           size_t size)
 {
     char *copy = memcpy(sim_calloc(size + 1, 1), bytes, size);
     copy = run_request_edit(request, name, copy, &size);
@@ -42,14 +42,14 @@ static struct sim_scenario *parse(const struct run_request *request,
 }
 
 /* Returns the path of the saved file, to be freed, or NULL if that failed. */
-static char *save(struct sweep_streams *streams, const char *name,
-                  const struct run_request *request)
+static char *save_stream(struct sweep_streams *streams, const char *name,
+                         const struct run_request *request)
 {
     const char *folder = request->failures;
     size_t size = 0;
     char *bytes = input_read(name, &size); /* Each reader edits it. */
     struct sim_scenario *scenario =
-        bytes != NULL ? parse(request, name, bytes, size) : NULL;
+        bytes != NULL ? edit_and_parse(request, name, bytes, size) : NULL;
     char *path = NULL;
     if (scenario != NULL && make_folder(streams, folder)) {
         path = sim_format("%s/stdin-%08" PRIx32, folder,
@@ -74,7 +74,7 @@ bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
         if (!scenario_files_is_stream(files->items[i])) {
             continue;
         }
-        char *path = save(streams, files->items[i], request);
+        char *path = save_stream(streams, files->items[i], request);
         if (path == NULL) {
             return false;
         }

@@ -13,27 +13,28 @@
 #define MAX_RANGES 4u
 
 /* With fewer runs, the bound would say nothing. */
-#define MIN_CLEAN 10u
+#define MIN_RUNS_FOR_BOUND 10u
 
 /* The rule of three: if none of N runs failed, fewer than 3 in N do. The exact
  * bound, 1 - 0.05^(1/N), is a little less for every N. */
 #define RULE_OF_THREE 3u
 
-/* Returns up to `most` ranges, to be freed: "1 to 50, 76 and 3 ranges more". */
-static char *ranges_text(const struct ranges *ranges, size_t most)
+/* Returns up to `max_shown` ranges, to be freed: "1 to 50, 76 and 3 ranges
+ * more". */
+static char *ranges_text(const struct ranges *ranges, size_t max_shown)
 {
     struct sim_text text = {0};
     sim_text_put(&text, "");
-    for (size_t i = 0; i < ranges->count && i < most; i++) {
+    for (size_t i = 0; i < ranges->count && i < max_shown; i++) {
         const struct seeds *seeds = &ranges->items[i];
         sim_text_add(&text, "%s%" PRIu64, i > 0 ? ", " : "", seeds->first);
         if (seeds->last > seeds->first) {
             sim_text_add(&text, " to %" PRIu64, seeds->last);
         }
     }
-    if (ranges->count > most) {
+    if (ranges->count > max_shown) {
         sim_text_add(&text, " and %s more",
-                     sim_count(ranges->count - most, "range").text);
+                     sim_count(ranges->count - max_shown, "range").text);
     }
     return text.bytes;
 }
@@ -45,7 +46,7 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
             failure->problem);
 }
 
-static void print_lacks(uint32_t lacks, FILE *out)
+static void print_missing_features(uint32_t lacks, FILE *out)
 {
     struct sim_text names = {0};
     features_add(&names, lacks);
@@ -70,14 +71,14 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
         fprintf(out, "%" PRIu64 " of %" PRIu64 " seeds as expected (%s)\n",
                 runs - scenario->n_failures, runs, seeds);
     }
-    if (scenario->n_failures == 0 && runs >= MIN_CLEAN && !guided &&
+    if (scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND && !guided &&
         remark_counts_allowed(&scenario->remarks) == 0) {
         fprintf(out,
                 "    clean: 95%% sure that fewer than %u in %" PRIu64
                 " seeds fail\n",
                 RULE_OF_THREE, runs);
     }
-    print_lacks(scenario->lacks, out);
+    print_missing_features(scenario->lacks, out);
     if (strict) {
         remark_counts_print(&scenario->remarks, runs, out);
     } else {
@@ -87,9 +88,9 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
 }
 
 /* Prints how many failures of each kind were not listed. */
-static void print_alike(const struct sweep_report *report,
-                        const struct sweep_summary *summary,
-                        struct duplicates *duplicates, FILE *out)
+static void print_unlisted(const struct sweep_report *report,
+                           const struct sweep_summary *summary,
+                           struct duplicates *duplicates, FILE *out)
 {
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
@@ -136,7 +137,7 @@ void sweep_print_summary(const struct sweep_report *report,
         remark_counts_print_allowed(&report->scenarios[i].remarks,
                                     report->scenarios[i].path, out);
     }
-    print_alike(report, summary, &duplicates, out);
+    print_unlisted(report, summary, &duplicates, out);
     print_origins(report, summary, out);
     implementation_print_guesses(&report->guesses, out);
     fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,

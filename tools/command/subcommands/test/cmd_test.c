@@ -23,7 +23,7 @@
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
 
-#define USUAL_TIME_US UINT64_C(60000000)
+#define DEFAULT_TIME_US UINT64_C(60000000)
 
 static const char *const runs_choices[] = {"required", NULL};
 
@@ -127,7 +127,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-static bool has_scenarios(const struct test *test)
+static bool check_shipped_scenarios(const struct test *test)
 {
     char *path = test_plan_path(&test->plan, 0, test_topics[0].scenarios->name);
     bool has = access(path, R_OK) == 0;
@@ -142,14 +142,15 @@ static bool has_scenarios(const struct test *test)
 }
 
 /* Returns false, after printing why, if the command line is not valid. */
-static bool check(const struct test *test, const struct command_line *line)
+static bool check_options(const struct test *test,
+                          const struct command_line *line)
 {
     if (line->n_operands > 0) {
         return options_usage_error(
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
     }
-    return has_scenarios(test) &&
+    return check_shipped_scenarios(test) &&
            artifact_check_folder(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
            (test->pages == NULL ||
@@ -209,7 +210,7 @@ static uint32_t hidden_properties(const struct sim_node_type *type)
     return hidden;
 }
 
-static void begin(struct test *test)
+static void init_test(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
     const char *node = test->request.node;
@@ -221,7 +222,7 @@ static void begin(struct test *test)
     }
     test->has_budget = test->time_us > 0 || test->budget.runs > 0;
     if (!test->has_budget) {
-        test->time_us = USUAL_TIME_US;
+        test->time_us = DEFAULT_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
     strvec_add_all(&verdict->substituted, program_substituted(test->type));
@@ -278,11 +279,11 @@ static bool is_explained_by_limit(const struct test *test)
            smoke_print_unstated_limit(test->type);
 }
 
-static enum exit_code go(struct test *test)
+static enum exit_code run_and_report(struct test *test)
 {
     const char *program = test->program;
     struct test_verdict *verdict = &test->verdict;
-    begin(test);
+    init_test(test);
     bool has_searched = test_search(test);
     progress_bar_clear(&test->bar);
     if (!has_searched || is_explained_by_limit(test)) {
@@ -335,12 +336,12 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->plan.folder = shipped_folder();
     test->plan.swarms = shipped_swarms();
     enum exit_code code = EXIT_BAD_INPUT;
-    if (check(test, line)) {
+    if (check_options(test, line)) {
         warn_of_missing_node(test);
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);
     }
     if (code == EXIT_AS_EXPECTED) {
-        code = go(test);
+        code = run_and_report(test);
     }
     test_clear(test);
     free(test->index_page);

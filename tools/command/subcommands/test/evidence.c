@@ -430,7 +430,7 @@ static void shrink_all(struct test *test)
     }
 }
 
-void test_preview(struct test *test, bool explains)
+void test_preview(struct test *test, bool may_explain)
 {
     const struct test_finding *first = test->verdict.findings;
     while (!test_finding_fails(&test->verdict, first)) {
@@ -443,7 +443,7 @@ void test_preview(struct test *test, bool explains)
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;
     /* A later run may become the example, so this file is not kept. */
-    if (explains && needs_explanation(test, &copy) &&
+    if (may_explain && needs_explanation(test, &copy) &&
         test_scratch_folder(test) != NULL && save(test, &copy, test->scratch)) {
         strvec_add(&test->scratch_files, "%s", example->run.saved);
         explain(test, &copy);

@@ -5,9 +5,9 @@
 
 #include "tools/command/verdict/test.h"
 
-/* Prints the first failure on stderr. With `explains`, workers find its source
- * first. It changes nothing in the verdict, and leaves no file. */
-void test_preview(struct test *test, bool explains);
+/* Prints the first failure on stderr. With `may_explain`, workers find its
+ * source first. It changes nothing in the verdict, and leaves no file. */
+void test_preview(struct test *test, bool may_explain);
 
 /* Saves and explains the examples, and groups them by cause. Returns false,
  * after printing why, if a file could not be written. */

@@ -117,7 +117,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_line usual[] = {
+static const struct help_line common_options[] = {
     {"node", "the Raft to test (default: raftsim's own)"},
     {"time", "search for this long (default: about a minute)"},
     {"runs", "make N runs, or only those that a pass needs"},
@@ -129,7 +129,7 @@ static const struct help_line usual[] = {
 
 const struct help_section test_page[] = {
     {"DESCRIPTION", description},
-    {help_usual_options, usual},
+    {help_usual_options, common_options},
     {"RESULTS", results},
     {"EXIT STATUS", exit_status},
     {"ENVIRONMENT", help_environment},

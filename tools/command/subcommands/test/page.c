@@ -11,7 +11,7 @@
 /* It holds page.css. */
 extern const char test_page_style[];
 
-static const char *const classes[] = {
+static const char *const css_classes[] = {
     [TERMINAL_PLAIN] = "plain", [TERMINAL_GOOD] = "good",
     [TERMINAL_BAD] = "bad",     [TERMINAL_CAUTION] = "caution",
     [TERMINAL_TITLE] = "plain",
@@ -19,8 +19,8 @@ static const char *const classes[] = {
 
 /* Appends the words between two tags unless there are none, and empties them.
  */
-static void take_text(struct sim_text *html, const char *before,
-                      struct sim_text *text, const char *after)
+static void flush_text(struct sim_text *html, const char *before,
+                       struct sim_text *text, const char *after)
 {
     if (text->size > 0) {
         html_add_text(html, before, text->bytes, after);
@@ -31,7 +31,7 @@ static void take_text(struct sim_text *html, const char *before,
 
 static void add_label(struct sim_text *html, const struct test_label *label)
 {
-    sim_text_add(html, "<b class=\"%s\">%s</b>", classes[label->style],
+    sim_text_add(html, "<b class=\"%s\">%s</b>", css_classes[label->style],
                  label->word);
 }
 
@@ -46,13 +46,13 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
                  label.word, test_page_style);
     sim_text_put(html, "<header>\n<h1>");
     add_label(html, &label);
-    take_text(html, "", &end.line, "</h1>\n");
+    flush_text(html, "", &end.line, "</h1>\n");
     html_add_text(html, "<p class=\"muted\">raftsim test (", whose, ")</p>\n");
-    take_text(html, "<p>", &end.above, "</p>\n");
+    flush_text(html, "<p>", &end.above, "</p>\n");
     test_add_shards(&text, verdict);
-    take_text(html, "<p>", &text, "</p>\n");
+    flush_text(html, "<p>", &text, "</p>\n");
     test_add_why_undecided(&text, verdict);
-    take_text(html, "<p>", &text, "</p>\n");
+    flush_text(html, "<p>", &text, "</p>\n");
     sim_text_put(html, "</header>\n");
     test_last_line_clear(&end);
     free(whose);
@@ -149,7 +149,7 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
     const struct test_label *label =
         &test_labels[cause->is_allowed ? TEST_ALLOWED : cause->result];
     sim_text_add(html, "<article class=\"%s\">\n<p class=\"muted\">[%zu] ",
-                 classes[label->style], test_cause_number(verdict, cause));
+                 css_classes[label->style], test_cause_number(verdict, cause));
     add_label(html, label);
     html_add_text(html, ": ", failure_check_name(&cause->id), "</p>\n");
     html_add_text(html, "<h2>", test_title_of(cause), "</h2>\n");
@@ -179,7 +179,7 @@ static void add_properties(struct sim_text *html,
                           sim_property_title((enum sim_property)i), "<td>");
             add_label(html, &test_property_labels[result]);
             test_add_count(&text, verdict->properties.evaluated[i], "time");
-            take_text(html, "<td>evaluated ", &text, "</tr>\n");
+            flush_text(html, "<td>evaluated ", &text, "</tr>\n");
         }
     }
     sim_text_put(html, "</table>\n");
@@ -195,14 +195,14 @@ static void add_topics(struct sim_text *html,
             sim_text_add(html, "<tr><th>%s<td>", test_topics[topic].name);
             add_label(html, &test_labels[test_topic_result(verdict, topic)]);
             test_add_topic(&text, verdict, topic);
-            take_text(html, "<td>", &text, "");
+            flush_text(html, "<td>", &text, "");
             html_add_text(html, "<td>", test_topics[topic].about, "</tr>\n");
         }
     }
     sim_text_put(html, "</table>\n");
     struct sim_text pairs = {0};
     test_add_pairs(&pairs, verdict);
-    take_text(html, "<p>", &pairs, "</p>\n");
+    flush_text(html, "<p>", &pairs, "</p>\n");
 }
 
 static void add_caveats(struct sim_text *html,
@@ -226,7 +226,7 @@ static void add_caveats(struct sim_text *html,
             html,
             "<details><summary>%s of Raft could not be checked</summary>\n",
             sim_count(n_rules_off, "rule").text);
-        take_text(html, "<p class=\"caveat\">", &rules, "</p></details>\n");
+        flush_text(html, "<p class=\"caveat\">", &rules, "</p></details>\n");
     }
     strvec_free(&caveats);
 }

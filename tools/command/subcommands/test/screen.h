@@ -41,11 +41,11 @@ void test_print_preview(const struct test_verdict *verdict,
 
 /* --- screen_properties.c -------------------------------------------------- */
 
-/* Appends sentences that name the properties that held: at most `most` of those
- * that were tested wholly, and as many of the others. */
+/* Appends sentences that name the properties that held: at most `max_names` of
+ * those that were tested wholly, and as many of the others. */
 void test_add_held_properties(struct sim_text *text,
                               const struct test_verdict *verdict,
-                              uint32_t most);
+                              uint32_t max_names);
 
 /* Prints the table of the properties that were evaluated, if there is any. */
 void test_print_properties(const struct test_verdict *verdict, FILE *out);
@@ -122,7 +122,7 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 
 /* Prints the share of the lines that have run, and perhaps where the others
  * are. Both this and the next add nothing for a node that reports no lines. */
-void test_print_line_coverage(const struct lines *lines, bool has_blocks,
+void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
                               FILE *out);
 
 /* Appends the page's section on them, with their text from the files. */
@@ -135,8 +135,10 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
 /* --- screen_caveats.c ----------------------------------------------------- */
 
 /* Returns paragraphs on what the runs leave open, however many they are. The
- * caller frees them. `has_rules` includes the list of rules that are off. */
-struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules);
+ * caller frees them. `lists_rules_off` includes the list of rules that are off.
+ */
+struct strvec test_caveats(const struct test_verdict *verdict,
+                           bool lists_rules_off);
 
 /* Prints the same in a few lines, with counts in place of names. */
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);

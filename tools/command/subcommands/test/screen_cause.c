@@ -71,7 +71,7 @@ char *test_repeat_command(const struct test_verdict *verdict,
     return command;
 }
 
-static void print_fact(const char *label, const char *value, FILE *out)
+static void print_labeled(const char *label, const char *value, FILE *out)
 {
     if (value != NULL) {
         fprintf(out, "%*s%-9s%s\n", INDENT, "", label, value);
@@ -83,7 +83,7 @@ static void print_command(const struct test_verdict *verdict,
                           const char *program, const char *command, FILE *out)
 {
     char *line = test_command_for(verdict, example, program, command);
-    print_fact(command, line, out);
+    print_labeled(command, line, out);
     free(line);
 }
 
@@ -97,7 +97,7 @@ static void print_size(const struct test_example *example, FILE *out)
             sim_format("%s; %s", sim_count(shrinking->steps, "step").text,
                        shrinking->is_out_of_time ? "shrinking was cut short"
                                                  : "no smaller run was found");
-        print_fact("size", size, out);
+        print_labeled("size", size, out);
         free(size);
     }
 }
@@ -121,17 +121,17 @@ static void print_files(const struct test_verdict *verdict,
                         FILE *out)
 {
     const struct test_example *example = &cause->example;
-    print_fact("faults", example->faults, out);
+    print_labeled("faults", example->faults, out);
     if (example->run.saved == NULL) {
         return;
     }
     char *repeat = test_repeat_command(verdict, cause, program);
-    print_fact("repeat", repeat, out);
+    print_labeled("repeat", repeat, out);
     free(repeat);
-    print_fact("saved", example->run.saved, out);
-    print_fact("shrunk", example->shrunk, out);
+    print_labeled("saved", example->run.saved, out);
+    print_labeled("shrunk", example->shrunk, out);
     print_size(example, out);
-    print_fact("page", example->page, out);
+    print_labeled("page", example->page, out);
     if (is_unexplainable(cause)) {
         print_command(verdict, example, program, "replay", out);
         return;

@@ -22,8 +22,8 @@ static void add_unchecked(struct sim_text *text,
     }
 }
 
-static void add_uninterpreted(struct sim_text *text,
-                              const struct test_verdict *verdict)
+static void add_unparsed_reads(struct sim_text *text,
+                               const struct test_verdict *verdict)
 {
     uint64_t count = test_sum(verdict->counts[RUN_COUNT_UNINTERPRETED]);
     if (count > 0) {
@@ -59,7 +59,7 @@ static void add_admin_requests(struct sim_text *text,
     }
 }
 
-static void take_caveat(struct strvec *caveats, struct sim_text *text)
+static void flush_caveat(struct strvec *caveats, struct sim_text *text)
 {
     if (text->size > 0) {
         strvec_add(caveats, "%s", text->bytes);
@@ -68,7 +68,8 @@ static void take_caveat(struct strvec *caveats, struct sim_text *text)
     *text = (struct sim_text){0};
 }
 
-struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
+struct strvec test_caveats(const struct test_verdict *verdict,
+                           bool lists_rules_off)
 {
     struct strvec caveats = {0};
     struct sim_text text = {0};
@@ -78,9 +79,9 @@ struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
     } else if (verdict->scope.claims_lead) {
         add_admin_requests(&text, verdict);
     }
-    take_caveat(&caveats, &text);
+    flush_caveat(&caveats, &text);
     scope_add_untested(&text, &verdict->scope);
-    take_caveat(&caveats, &text);
+    flush_caveat(&caveats, &text);
     if (verdict->cuts_commands) {
         strvec_add(&caveats,
                    "Large values were not tested, because the kit stops at "
@@ -90,13 +91,13 @@ struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
         strvec_add(&caveats, "Large values were not tested, because the "
                              "node states a lower limit.");
     }
-    add_uninterpreted(&text, verdict);
-    take_caveat(&caveats, &text);
+    add_unparsed_reads(&text, verdict);
+    flush_caveat(&caveats, &text);
     add_unchecked(&text, verdict);
-    take_caveat(&caveats, &text);
-    if (has_rules) {
+    flush_caveat(&caveats, &text);
+    if (lists_rules_off) {
         scope_add_rules_off(&text, &verdict->scope);
-        take_caveat(&caveats, &text);
+        flush_caveat(&caveats, &text);
     }
     add_settings(&text, verdict);
     const char *before =
@@ -104,7 +105,7 @@ struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
     for (size_t i = 0; i < verdict->left_out.count; i++, before = ", ") {
         sim_text_add(&text, "%s%s", before, verdict->left_out.items[i]);
     }
-    take_caveat(&caveats, &text);
+    flush_caveat(&caveats, &text);
     if (verdict->election_timeout_us > 0) {
         strvec_add(
             &caveats,
@@ -205,7 +206,7 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
         sim_text_put(&text, ". -v has the details.");
     }
     test_print_paragraph(&text, 0, out);
-    add_uninterpreted(&text, verdict);
+    add_unparsed_reads(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_settings(&text, verdict);
     test_print_paragraph(&text, 0, out);

@@ -7,21 +7,21 @@
 
 /* Appends the title of a property without its source in parentheses. */
 /* Appends the lead and "A, B and C." for the properties with this result, if
- * there are any. Beyond `most` names, it ends in "and 3 more". */
+ * there are any. Beyond `max_names` names, it ends in "and 3 more". */
 static void add_names(struct sim_text *text, const char *lead,
                       const struct test_verdict *verdict,
-                      enum test_property_result result, uint32_t most)
+                      enum test_property_result result, uint32_t max_names)
 {
     struct strvec names = {0};
     unsigned count = 0;
     for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if (test_property_result(verdict, i) == result && count++ < most) {
+        if (test_property_result(verdict, i) == result && count++ < max_names) {
             strvec_add(&names, "%s",
                        sim_property_heading((enum sim_property)i));
         }
     }
-    if (count > most) {
-        strvec_add(&names, "%u more", count - (unsigned)most);
+    if (count > max_names) {
+        strvec_add(&names, "%u more", count - (unsigned)max_names);
     }
     if (count > 0) {
         sim_text_put(text, lead);
@@ -32,11 +32,12 @@ static void add_names(struct sim_text *text, const char *lead,
 }
 
 void test_add_held_properties(struct sim_text *text,
-                              const struct test_verdict *verdict, uint32_t most)
+                              const struct test_verdict *verdict,
+                              uint32_t max_names)
 {
-    add_names(text, " These properties held: ", verdict, TEST_HELD, most);
+    add_names(text, " These properties held: ", verdict, TEST_HELD, max_names);
     add_names(text, " These held, but were tested only in part: ", verdict,
-              TEST_HELD_PARTLY, most);
+              TEST_HELD_PARTLY, max_names);
 }
 
 void test_print_properties(const struct test_verdict *verdict, FILE *out)

@@ -108,7 +108,8 @@ static void print_briefly(const struct screen *screen,
 /* --- a test that failed --------------------------------------------------- */
 
 /* Returns the first cause for which the test fails. There has to be one. */
-static const struct test_finding *worst_of(const struct test_verdict *verdict)
+static const struct test_finding *
+worst_cause(const struct test_verdict *verdict)
 {
     const struct test_finding *finding = verdict->findings;
     while (!test_is_cause(verdict, finding) ||
@@ -220,7 +221,7 @@ void test_print_preview(const struct test_verdict *verdict,
 }
 
 /* Names the Raft, if the last line has no room for that. */
-static void print_raft(const struct screen *screen, FILE *out)
+static void print_raft_name(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     if (screen->end.names_raft) {
@@ -241,9 +242,9 @@ static void print_raft(const struct screen *screen, FILE *out)
 static void print_failed(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
-    const struct test_finding *worst = worst_of(verdict);
+    const struct test_finding *worst = worst_cause(verdict);
     struct sim_text text = {0};
-    print_raft(screen, out);
+    print_raft_name(screen, out);
     implementation_print_guesses(&verdict->guesses, out);
     test_add_shards(&text, verdict);
     test_print_paragraph(&text, 0, out);
@@ -260,7 +261,7 @@ static void print_failed(const struct screen *screen, FILE *out)
 
 /* --- a test that did not fail --------------------------------------------- */
 
-static bool has_held(const struct test_verdict *verdict, uint32_t topic)
+static bool topic_held(const struct test_verdict *verdict, uint32_t topic)
 {
     enum test_result result = test_topic_result(verdict, topic);
     return test_topics[topic].kind != TOPIC_FOLLOW_UP &&
@@ -273,7 +274,7 @@ static void print_held(const struct test_verdict *verdict, bool has_all_names,
     struct sim_text text = {0};
     uint64_t count = 0;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        count += has_held(verdict, topic);
+        count += topic_held(verdict, topic);
     }
     if (count == 0) {
         return;
@@ -288,33 +289,34 @@ static void print_held(const struct test_verdict *verdict, bool has_all_names,
     test_print_paragraph(&text, 0, out);
 }
 
-/* Prints the first `most` causes, and counts the others. */
-static void print_harmless(const struct screen *screen, size_t most,
+/* Prints the first `max_shown` causes, and counts the others. */
+static void print_harmless(const struct screen *screen, size_t max_shown,
                            bool has_sentences, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     size_t count = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (test_is_cause(verdict, finding) && ++count <= most) {
+        if (test_is_cause(verdict, finding) && ++count <= max_shown) {
             print_briefly(screen, finding, has_sentences, out);
         }
     }
-    if (count > most) {
+    if (count > max_shown) {
         fprintf(
             out, "-v shows %s that did not fail the test.\n",
-            sim_count(count - most, most > 0 ? "more cause" : "cause").text);
+            sim_count(count - max_shown, max_shown > 0 ? "more cause" : "cause")
+                .text);
     }
 }
 
 /* With each step of `brevity`, first some names of properties are left out,
  * then the sentences of the causes, and then one more cause. */
-static void print_unfailed(const struct screen *screen, size_t brevity,
-                           FILE *out)
+static void print_not_failed(const struct screen *screen, size_t brevity,
+                             FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     struct sim_text text = {0};
-    print_raft(screen, out);
+    print_raft_name(screen, out);
     if (!screen->is_quiet) {
         print_harmless(screen,
                        verdict->n_findings - (brevity > 2 ? brevity - 2 : 0),
@@ -341,7 +343,7 @@ static size_t brevity_for(const struct screen *screen)
     for (; brevity < screen->verdict->n_findings + 2; brevity++) {
         struct output_capture capture;
         output_capture_begin(&capture);
-        print_unfailed(screen, brevity, capture.file);
+        print_not_failed(screen, brevity, capture.file);
         if (test_count_rows(&capture) <= PASS_ROWS) {
             break;
         }
@@ -366,10 +368,10 @@ void test_print_short_rest(const struct test_verdict *verdict,
     struct screen screen = {verdict, program, is_quiet,
                             test_last_line_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
-        print_others_shrunk(verdict, worst_of(verdict), out);
-        print_next(&screen, worst_of(verdict), out);
+        print_others_shrunk(verdict, worst_cause(verdict), out);
+        print_next(&screen, worst_cause(verdict), out);
     } else {
-        print_unfailed(&screen, brevity_for(&screen), out);
+        print_not_failed(&screen, brevity_for(&screen), out);
     }
     test_last_line_clear(&screen.end);
 }

@@ -5,7 +5,7 @@
 #include "tools/command/subcommands/test/screen.h"
 
 #define ALL SIZE_MAX
-#define LOCATIONS 8u
+#define N_LOCATIONS 8u
 
 /* What each cut keeps. The first that fits is taken. */
 static const struct cut {
@@ -58,18 +58,18 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
                             FILE *out)
 {
     struct diagnosis_statement *all = &diagnosis.statement;
-    struct diagnosis_location *locations[LOCATIONS] = {
+    struct diagnosis_location *locations[N_LOCATIONS] = {
         &all->location, &all->preemption,     &all->earlier, &all->decision,
         &all->reply,    &all->reply_decision, &all->write,   &all->read};
     size_t count = 0;
-    for (size_t i = 0; i < LOCATIONS; i++) {
+    for (size_t i = 0; i < N_LOCATIONS; i++) {
         if (locations[i]->text != NULL && ++count > cut->locations) {
             locations[i]->text = NULL;
         }
         cut_location(locations[i], cut);
     }
     diagnosis_print_statement(&diagnosis, out);
-    for (size_t i = 0; i < LOCATIONS; i++) {
+    for (size_t i = 0; i < N_LOCATIONS; i++) {
         free(locations[i]->frames);
     }
 }

@@ -28,13 +28,13 @@ static void add_total(struct sim_text *text, const struct lines *lines)
     }
 }
 
-void test_print_line_coverage(const struct lines *lines, bool has_blocks,
+void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
                               FILE *out)
 {
     struct sim_text text = {0};
     add_total(&text, lines);
     test_print_paragraph(&text, 0, out);
-    for (size_t i = 0; has_blocks && i < lines->count; i++) {
+    for (size_t i = 0; lists_unreached && i < lines->count; i++) {
         const struct lines_file *file = &lines->files[i];
         struct lines_block block = {0};
         while (lines_next_block(file, &block)) {

@@ -24,7 +24,7 @@ type lockedRand struct {
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer
 
-func drawFrom(source *rand.Rand) {
+func useRandomSource(source *rand.Rand) {
 	(*lockedRand)(globalRand).rand = source
 }
 

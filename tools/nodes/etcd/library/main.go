@@ -27,13 +27,13 @@ import (
 )
 
 var (
-	nodes  = map[C.uint64_t]*node{}
-	number C.uint64_t
+	nodes      = map[C.uint64_t]*node{}
+	lastNumber C.uint64_t
 )
 
 // crash ends the process after a panic as an assertion in C would. Go's own exit code 2
 // would look like wrong usage of the command.
-func crash() {
+func abortOnPanic() {
 	if problem := recover(); problem != nil {
 		fmt.Fprintf(os.Stderr, "panic: %v\n\n%s\npanic: %v\n", problem,
 			debug.Stack(), problem)
@@ -50,15 +50,15 @@ func must(err error) {
 //export EtcdCreate
 func EtcdCreate(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	image *C.struct_sim_image) {
-	defer crash()
-	number++
-	out.number = number
-	nodes[number] = newNode(out, options, image)
+	defer abortOnPanic()
+	lastNumber++
+	out.number = lastNumber
+	nodes[lastNumber] = newNode(out, options, image)
 }
 
 //export EtcdStep
 func EtcdStep(out *C.struct_etcd_adapter, input *C.struct_etcd_input) {
-	defer crash()
+	defer abortOnPanic()
 	nodes[out.number].step(input)
 }
 

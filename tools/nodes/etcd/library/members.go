@@ -20,7 +20,7 @@ type membership struct {
 
 func (n *node) isVoter() bool {
 	state := n.storage.members
-	return has(state.Voters, n.config.ID) || has(state.VotersOutgoing, n.config.ID)
+	return contains(state.Voters, n.config.ID) || contains(state.VotersOutgoing, n.config.ID)
 }
 
 func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
@@ -118,7 +118,7 @@ func (n *node) change(input *C.struct_etcd_input) {
 		n.reject(input, C.SIM_LATER)
 	case len(idsOf(&input.members.witnesses)) > 0, len(changes) == 0:
 		n.reject(input, C.SIM_NEVER_SO)
-	case n.catchUp && !n.areReady(changes), !n.proposeChange(transition, changes, wanted):
+	case n.catchUp && !n.areCaughtUp(changes), !n.proposeChange(transition, changes, wanted):
 		n.reject(input, C.SIM_LATER)
 	default:
 		n.accept(input)
@@ -166,14 +166,14 @@ func (n *node) isChanging() bool {
 
 func (n *node) difference(now, wanted *raftpb.ConfState) (changes []raftpb.ConfChangeSingle) {
 	for id := uint64(1); id <= uint64(n.nNodes); id++ {
-		votes, learns := has(now.Voters, id), has(now.Learners, id)
+		votes, learns := contains(now.Voters, id), contains(now.Learners, id)
 		change := raftpb.ConfChangeSingle{NodeID: id}
 		switch {
-		case has(wanted.Voters, id) && !votes:
+		case contains(wanted.Voters, id) && !votes:
 			change.Type = raftpb.ConfChangeAddNode
-		case has(wanted.Learners, id) && !learns:
+		case contains(wanted.Learners, id) && !learns:
 			change.Type = raftpb.ConfChangeAddLearnerNode
-		case !has(wanted.Voters, id) && !has(wanted.Learners, id) && (votes || learns):
+		case !contains(wanted.Voters, id) && !contains(wanted.Learners, id) && (votes || learns):
 			change.Type = raftpb.ConfChangeRemoveNode
 		default:
 			continue
@@ -187,7 +187,7 @@ func (n *node) difference(now, wanted *raftpb.ConfState) (changes []raftpb.ConfC
 func enterJoint(now, wanted *raftpb.ConfState) raftpb.ConfState {
 	joint := raftpb.ConfState{Voters: wanted.Voters, VotersOutgoing: now.Voters}
 	for _, id := range wanted.Learners {
-		if has(now.Voters, id) {
+		if contains(now.Voters, id) {
 			joint.LearnersNext = append(joint.LearnersNext, id)
 		} else {
 			joint.Learners = append(joint.Learners, id)
@@ -209,9 +209,9 @@ func (n *node) leaveJoint() {
 	})
 }
 
-// areReady reports whether all new voters are learners that have nine tenths of the log, as
+// areCaughtUp reports whether all new voters are learners that have nine tenths of the log, as
 // etcd requires.
-func (n *node) areReady(changes []raftpb.ConfChangeSingle) bool {
+func (n *node) areCaughtUp(changes []raftpb.ConfChangeSingle) bool {
 	last := n.lastIndex()
 	ready := true
 	for _, change := range changes {
@@ -226,7 +226,7 @@ func (n *node) areReady(changes []raftpb.ConfChangeSingle) bool {
 
 // --- sets --------------------------------------------------------------------
 
-func has(ids []uint64, id uint64) bool {
+func contains(ids []uint64, id uint64) bool {
 	for _, each := range ids {
 		if each == id {
 			return true

@@ -39,7 +39,7 @@ type node struct {
 
 	catchUp         bool
 	maxReads        int
-	reads           []read
+	reads           []pendingRead
 	nReads          uint64
 	snapshotsSentAt map[uint64]uint64 // the tick, by receiver
 }
@@ -153,19 +153,19 @@ func (n *node) start(commit uint64) {
 // entry twice.
 func (n *node) boot() {
 	var err error
-	drawFrom(n.random)
+	useRandomSource(n.random)
 	n.config.Storage = n.storage
 	n.config.Applied = uint64(n.out.view.last_applied)
 	n.raft, err = raft.NewRawNode(&n.config)
 	must(err)
 	n.ready = nil
 	n.out.view.role, n.out.view.leader = C.SIM_FOLLOWER, C.SIM_NONE
-	n.loseReads(n.raft.BasicStatus())
+	n.rejectStaleReads(n.raft.BasicStatus())
 }
 
 func (n *node) step(input *C.struct_etcd_input) {
 	now := uint64(input.now_us)
-	drawFrom(n.random)
+	useRandomSource(n.random)
 	switch input.kind {
 	case C.SIM_INPUT_START:
 		n.nextTickUs += now + 1

@@ -48,7 +48,7 @@ func (n *node) handleReadies() {
 // beginReady issues the Ready's write, and the messages that leave after it.
 func (n *node) beginReady() {
 	ready := n.ready
-	n.show()
+	n.showReady()
 	if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
 		n.write()
 		ready.awaitedWrite = uint64(n.answers.last_write)
@@ -192,11 +192,11 @@ func (n *node) apply(entry *raftpb.Entry) {
 
 // show shows the state that a Ready comes with. An application cannot know of later changes
 // before the next Ready.
-func (n *node) show() {
+func (n *node) showReady() {
 	view, ready := &n.out.view, n.ready
 	status := n.raft.BasicStatus()
 	n.ready.isSoleVoter = status.RaftState == raft.StateLeader && uint64(view.hard_state.term) != status.Term
-	n.loseReads(status)
+	n.rejectStaleReads(status)
 	view.hard_state.term = C.uint64_t(status.Term)
 	view.hard_state.vote = C.uint32_t(status.Vote)
 	view.leader = C.uint32_t(status.Lead)

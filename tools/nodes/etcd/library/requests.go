@@ -62,7 +62,7 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 
 // --- reads -------------------------------------------------------------------
 
-type read struct {
+type pendingRead struct {
 	context string
 	tag     C.uint64_t
 	status  raft.BasicStatus // when it was asked
@@ -83,7 +83,7 @@ func (n *node) read(input *C.struct_etcd_input) {
 	n.nReads++
 	binary.LittleEndian.PutUint64(context, n.config.ID)
 	binary.LittleEndian.PutUint64(context[8:], n.nReads)
-	n.reads = append(n.reads, read{string(context), input.tag, status, n.ticks})
+	n.reads = append(n.reads, pendingRead{string(context), input.tag, status, n.ticks})
 	n.raft.ReadIndex(context)
 }
 
@@ -97,7 +97,7 @@ func (n *node) completeRead(state raft.ReadState) {
 	}
 }
 
-func (n *node) rejectReads(isLost func(each *read) bool) {
+func (n *node) rejectReads(isLost func(each *pendingRead) bool) {
 	left := n.reads[:0]
 	for i := range n.reads {
 		if each := &n.reads[i]; isLost(each) {
@@ -109,12 +109,12 @@ func (n *node) rejectReads(isLost func(each *read) bool) {
 	n.reads = left
 }
 
-// loseReads rejects the reads that were sent to another leader.
-func (n *node) loseReads(now raft.BasicStatus) {
-	n.rejectReads(func(each *read) bool { return each.status.Term != now.Term || each.status.Lead != now.Lead })
+// rejectStaleReads rejects the reads that were sent to another leader.
+func (n *node) rejectStaleReads(now raft.BasicStatus) {
+	n.rejectReads(func(each *pendingRead) bool { return each.status.Term != now.Term || each.status.Lead != now.Lead })
 }
 
 // giveUpReads rejects the reads that have timed out, because the library does not retry.
 func (n *node) giveUpReads() {
-	n.rejectReads(func(each *read) bool { return n.ticks-each.tick >= uint64(n.config.ElectionTick) })
+	n.rejectReads(func(each *pendingRead) bool { return n.ticks-each.tick >= uint64(n.config.ElectionTick) })
 }

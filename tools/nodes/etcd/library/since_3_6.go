@@ -11,7 +11,7 @@ import (
 )
 
 // The library draws election timeouts from crypto/rand, which no seed reaches.
-func drawFrom(source *rand.Rand) { secure.Reader = source }
+func useRandomSource(source *rand.Rand) { secure.Reader = source }
 
 // A leader's own progress counts only entries that are durable, so this asks its log.
 func (n *node) lastIndex() uint64 {
