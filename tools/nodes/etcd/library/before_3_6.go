@@ -1,5 +1,7 @@
 //go:build !since_3_6
 
+// Adapts to etcd's Raft library before version 3.6; since_3_6.go is the counterpart.
+
 package main
 
 import (
@@ -18,8 +20,8 @@ type lockedRand struct {
 	rand *rand.Rand
 }
 
-// The library draws election time-outs from a variable of its own, which all
-// nodes share. It is given the generator of the node whose step it is.
+// globalRand is the generator from which the library draws election timeouts for all
+// nodes. useRandomSource points it to the generator of the node that takes a step.
 //
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer
@@ -28,6 +30,7 @@ func useRandomSource(source *rand.Rand) {
 	(*lockedRand)(globalRand).rand = source
 }
 
+// lastIndex returns the last log index of a leader.
 func (n *node) lastIndex() (last uint64) {
 	n.raft.WithProgress(func(id uint64, _ raft.ProgressType, progress tracker.Progress) {
 		if id == n.config.ID {

@@ -1,12 +1,12 @@
-// The half of the adapter that has etcd's library in it: see ../node.h. One
-// call is one input of one node; nothing goes on between two calls.
+// The Go half of the adapter that runs etcd's Raft library as a raftsim node (../node.h).
+// Each call from C passes one input to one node; nothing runs between two calls.
 //
-//	main.go      the calls, and what a panic becomes
+//	main.go      the functions that C calls
 //	node.go      a node's start and its inputs
 //	ready.go     what the library asks for: the disk, messages, entries to apply
 //	members.go   changes of the members
 //	requests.go  commands, reads and transfers
-//	snapshots.go snapshots, and the log that goes for them
+//	snapshots.go snapshots and log compaction
 //	*_3_6.go     what differs between versions of the library
 package main
 
@@ -28,10 +28,10 @@ import (
 
 var (
 	nodes      = map[C.uint64_t]*node{}
-	lastNumber C.uint64_t
+	lastNumber C.uint64_t // the latest key of nodes
 )
 
-// crash ends the process after a panic as an assertion in C would. Go's own exit code 2
+// abortOnPanic ends the process as a failed assertion in C would. Go's own exit code 2
 // would look like wrong usage of the command.
 func abortOnPanic() {
 	if problem := recover(); problem != nil {

@@ -1,3 +1,5 @@
+// Proposes and applies membership changes for a node of etcd's Raft library.
+
 package main
 
 // #include "tools/nodes/etcd/node.h"
@@ -12,7 +14,7 @@ import (
 	"go.etcd.io/etcd/raft/tracker"
 )
 
-// membership is the configuration from an entry on.
+// membership is a configuration, with the position of the entry that introduced it.
 type membership struct {
 	position C.struct_sim_position
 	state    raftpb.ConfState
@@ -30,6 +32,7 @@ func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
 	n.showMembers(state)
 }
 
+// showMembers publishes the members to raftsim's checks.
 func (n *node) showMembers(state raftpb.ConfState) {
 	members := &n.out.members
 	*members = C.struct_sim_configuration{}
@@ -60,7 +63,7 @@ func (n *node) membersAt(index uint64) *membership {
 	return &n.members[i]
 }
 
-// changeMembers applies a change.
+// changeMembers applies a committed configuration entry.
 func (n *node) changeMembers(entry *raftpb.Entry) {
 	if entry.Index > 1 {
 		n.setMembers(position(entry.Term, entry.Index), *n.raft.ApplyConfChange(changeOf(entry)))
@@ -92,7 +95,7 @@ func (n *node) addFirstMembers(members raftpb.ConfState) {
 	n.setMembers(position(1, 1), members)
 }
 
-// --- changes that are asked for ----------------------------------------------
+// --- requested changes -------------------------------------------------------
 
 // change proposes a joint configuration, or the first of several changes. The requester has
 // to ask again for the others.
@@ -139,6 +142,7 @@ func membersAfter(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.
 	return next
 }
 
+// proposeChange reports whether the library has appended the change.
 func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	changes []raftpb.ConfChangeSingle, members raftpb.ConfState) bool {
 	context, err := members.Marshal()
@@ -149,8 +153,7 @@ func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	return err == nil && !dropped
 }
 
-// pendingChange returns the index of the latest change that the library knows of.
-// Applications see that only later.
+// pendingChange returns the index of the latest change that the library has accepted.
 func (n *node) pendingChange() uint64 {
 	index := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("pendingConfIndex")
 	return index.Uint()

@@ -1,3 +1,5 @@
+// Starts a node of etcd's Raft library from its disk, and passes raftsim's inputs to it.
+
 package main
 
 // #include "tools/nodes/etcd/node.h"
@@ -16,8 +18,8 @@ const electionTicks = 10
 
 // node is one incarnation of a server.
 type node struct {
-	out     *C.struct_etcd_adapter // in C's memory
-	answers *C.struct_sim_answers
+	out     *C.struct_etcd_adapter // the state shared with C, in C's memory
+	answers *C.struct_sim_answers  // the outputs of a step
 	config  raft.Config
 	storage *disk
 	raft    *raft.RawNode
@@ -29,7 +31,7 @@ type node struct {
 	stepDownTick       uint64 // the tick when it steps down, after it was removed
 	nNodes             uint32
 
-	ready  *pendingReady // in progress, or nil
+	ready  *pendingReady // the Ready in progress, or nil
 	commit uint64        // the commit index that is written, or being written
 
 	// The configuration of each change, from the latest snapshot on.
@@ -37,10 +39,10 @@ type node struct {
 
 	snapshot *ownSnapshot // being written, or nil
 
-	catchUp         bool
+	catchUp         bool // whether learners must catch up before they vote
 	maxReads        int
 	reads           []pendingRead
-	nReads          uint64
+	nReads          uint64            // a counter for unique read contexts, from a random start
 	snapshotsSentAt map[uint64]uint64 // the tick, by receiver
 }
 
@@ -88,7 +90,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	return n
 }
 
-// load takes what is durable.
+// load fills the storage from the image of the disk.
 func (n *node) load(image *C.struct_sim_image) {
 	n.storage = &disk{MemoryStorage: raft.NewMemoryStorage()}
 	snapshot := &image.snapshot
@@ -137,7 +139,7 @@ func entriesOf(image *C.struct_sim_image) []raftpb.Entry {
 	return entries
 }
 
-// start begins with the commit index that is known, because that decides the members.
+// start boots the library with the stored commit index, which decides the members.
 func (n *node) start(commit uint64) {
 	last, _ := n.storage.LastIndex()
 	n.commit = max(n.commit, min(last, commit)) // the end of the log may be lost
@@ -221,7 +223,7 @@ func (n *node) tick() {
 	n.giveUpSnapshots()
 }
 
-// bytesOf returns a copy, because the library keeps what it is given.
+// bytesOf returns a copy of the input's bytes, because the library keeps them.
 func bytesOf(input *C.struct_etcd_input) []byte {
 	return C.GoBytes(unsafe.Pointer(input.bytes), C.int(input.size))
 }

@@ -1,3 +1,5 @@
+// Handles each Ready of etcd's Raft library: its writes, messages and entries to apply.
+
 package main
 
 // #include "tools/nodes/etcd/node.h"
@@ -10,8 +12,8 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// disk is what is durable, as the library reads it. Members are those of the
-// last entry that was applied: the library asks for them when it begins.
+// disk is the library's Storage, and holds only durable data. The members are those of
+// the last entry that was applied: the library asks for them when it starts.
 type disk struct {
 	*raft.MemoryStorage
 	members raftpb.ConfState
@@ -190,7 +192,7 @@ func (n *node) apply(entry *raftpb.Entry) {
 
 // --- what is shown -----------------------------------------------------------
 
-// show shows the state that a Ready comes with. An application cannot know of later changes
+// showReady publishes a Ready's state to raftsim. An application cannot know of later changes
 // before the next Ready.
 func (n *node) showReady() {
 	view, ready := &n.out.view, n.ready
@@ -214,7 +216,7 @@ func (n *node) showReady() {
 	}
 }
 
-// showDurable shows what an application learns when a Ready is durable. The library counts
+// showDurable publishes what an application learns when a Ready is durable. The library counts
 // a leader's own entries, and its own vote, before that.
 func (n *node) showDurable() {
 	view := &n.out.view

@@ -1,3 +1,5 @@
+// Passes proposals, reads and leadership transfers to etcd's Raft library.
+
 package main
 
 // #include "tools/nodes/etcd/node.h"
@@ -10,7 +12,7 @@ import (
 	"go.etcd.io/etcd/raft/tracker"
 )
 
-// leads reports whether the node leads, and has shown that.
+// leads reports whether the node is the leader, both in the library and for raftsim.
 func (n *node) leads() bool {
 	return n.out.view.role == C.SIM_LEADER && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
@@ -19,8 +21,8 @@ func (n *node) accept(input *C.struct_etcd_input) {
 	C.sim_answers_accept(n.answers, input.tag, position(n.raft.BasicStatus().Term, n.lastIndex()))
 }
 
-// reject names the leader only if it was heard lately, because a learner that was removed
-// never times out.
+// reject refuses a request. It names the leader only if it was heard lately, because a
+// learner that was removed never times out.
 func (n *node) reject(input *C.struct_etcd_input, reason uint32) {
 	leader := n.raft.BasicStatus().Lead
 	if leader == n.config.ID || n.ticks-n.leaderHeardTick > 2*uint64(n.config.ElectionTick) {
@@ -65,8 +67,8 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 type pendingRead struct {
 	context string
 	tag     C.uint64_t
-	status  raft.BasicStatus // when it was asked
-	tick    uint64
+	status  raft.BasicStatus // the status when the read was requested
+	tick    uint64           // the tick at that time
 }
 
 // read asks the leader for a read index. The answer comes with a Ready, or never.

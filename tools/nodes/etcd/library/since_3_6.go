@@ -1,5 +1,7 @@
 //go:build since_3_6
 
+// Adapts to etcd's Raft library from version 3.6 on; before_3_6.go is the counterpart.
+
 package main
 
 import (
@@ -10,10 +12,10 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// The library draws election timeouts from crypto/rand, which no seed reaches.
+// useRandomSource replaces crypto/rand, from which the library draws election timeouts.
 func useRandomSource(source *rand.Rand) { secure.Reader = source }
 
-// A leader's own progress counts only entries that are durable, so this asks its log.
+// lastIndex returns the last log index. A leader's own progress has only durable entries.
 func (n *node) lastIndex() uint64 {
 	log := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("raftLog").Elem()
 	unstable := log.FieldByName("unstable")

@@ -1,3 +1,5 @@
+// Takes, stores, sends and restores snapshots for a node of etcd's Raft library.
+
 package main
 
 // #include "tools/nodes/etcd/node.h"
@@ -15,9 +17,9 @@ import (
 // transport gives up after five seconds, with timeouts of one.
 const snapshotTimeouts = 5
 
-// The library keeps the members with a snapshot, and its data is up to the application.
-// Here it is the position of the members' entry, and the state machine's image. On the
-// disk, that position stands before the members instead.
+// positionSize is the size of a term and an index. A snapshot's Data has the position of
+// its configuration entry, then the state machine's image. On the disk, that position
+// precedes the members in the metadata instead.
 const positionSize = 16
 
 func positionIn(data []byte) C.struct_sim_position {
@@ -38,7 +40,7 @@ func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
 	return snapshot
 }
 
-// writeSnapshot also drops the log before an index, or all of it for 0.
+// writeSnapshot writes a snapshot, and drops the log before an index, or all of it for 0.
 func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 	members, err := snapshot.Metadata.ConfState.Marshal()
 	must(err)
@@ -51,7 +53,7 @@ func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 	n.out.view.snapshot = position(snapshot.Metadata.Term, snapshot.Metadata.Index)
 }
 
-// keepSnapshot takes a durable snapshot that covers more than is applied.
+// keepSnapshot installs a durable snapshot that is ahead of the state machine.
 func (n *node) keepSnapshot(snapshot raftpb.Snapshot) {
 	n.storage.ApplySnapshot(snapshot)
 	n.members = nil
@@ -96,11 +98,11 @@ func (n *node) currentSnapshot() raftpb.Snapshot {
 
 // --- the node's own snapshots ---------------------------------------------
 
-// ownSnapshot is on its way to the disk.
+// ownSnapshot is a snapshot that this node has taken, and that is not yet durable.
 type ownSnapshot struct {
 	raftpb.Snapshot
-	keepFrom     uint64
-	awaitedWrite uint64 // durable with this write
+	keepFrom     uint64 // the first log index to keep
+	awaitedWrite uint64 // the write that makes it durable
 }
 
 func (n *node) takeSnapshot(input *C.struct_etcd_input) {
