@@ -51,8 +51,6 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule)
     return is_named || attack->rules[0] == NULL;
 }
 
-/* --- grafting ------------------------------------------------------------- */
-
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
 static void substitute_nodes(cJSON *item, uint32_t offender, uint32_t rival)
 {

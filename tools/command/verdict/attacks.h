@@ -16,9 +16,9 @@
 
 struct test_attack {
     const char *name;
-    uint32_t new_cluster_nodes; /* Fewest nodes; 0 for an appended attack. */
-    uint32_t needs;             /* SIM_FEATURE_... of a new cluster. */
-    const char *rules[TEST_MAX_ATTACKED_RULES]; /* None means every rule. */
+    uint32_t new_cluster_nodes; /* Least cluster size; 0 if it is appended. */
+    uint32_t needs;             /* SIM_FEATURE_... that a new cluster needs. */
+    const char *rules[TEST_MAX_ATTACKED_RULES]; /* Its targets; empty: all. */
 };
 
 extern const struct test_attack test_attacks[];
@@ -26,11 +26,11 @@ extern const size_t test_n_attacks;
 
 bool test_attack_is_for(const struct test_attack *attack, const char *rule);
 
-/* Returns the text of a scenario whose run with this seed is the same as that
- * of `base` up to the violation, and then suffers the attack, to be freed. Both
- * texts are valid scenarios. `rival` counts the nodes but the one of the
- * violation, from 0; a single node is its own rival. Returns NULL if there are
- * not so many, or if the attack does not fit into the scenario. */
+/* Returns a scenario's text, to be freed, that runs as `base` does with this
+ * seed up to the violation, and then plays `attack`. Both texts are valid
+ * scenarios. `rival` picks the attack's node 2: an index from 0 into the nodes
+ * other than the violator, or 0 in a cluster of one. Returns NULL if `rival` is
+ * out of range, or if the attack does not fit into the scenario. */
 char *test_attack_append(const char *base, uint64_t seed,
                          const struct rule_violation *violation,
                          const char *attack, uint32_t rival);

@@ -1,6 +1,6 @@
-/* Groups the findings of a test by cause. Two have the same cause if the same
- * statement led to both; or else, where that is not known, the same broken
- * rule; or else the same harm. */
+/* Groups the findings (distinct failures) of `raftsim test` by cause. Two have
+ * the same cause if the same source statement led to both; or, where that is
+ * not known, the same broken rule; or else the same failed check. */
 #include <string.h>
 
 #include "sim/check/checks.h"

@@ -1,4 +1,4 @@
-/* Keeps the list of a verdict's findings, in which equal ones are joined. */
+/* Adds, joins, sorts and frees the findings (failures) of `raftsim test`. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,7 +37,7 @@ static int compare_examples(const struct test_example *a,
     return compare_numbers(a->run.seed, b->run.seed);
 }
 
-/* Two defects can do the same harm, so each first rule gets an explanation. */
+/* Compares the first broken rules too, because two defects can fail alike. */
 static bool is_same_finding(const struct test_finding *a,
                             const struct test_finding *b)
 {

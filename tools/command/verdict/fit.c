@@ -1,4 +1,4 @@
-/* Finds out whether the settings of --set fit a scenario of the test. */
+/* Checks whether the values of --set fit a scenario of `raftsim test`. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,7 +7,7 @@
 #include "tools/command/runner/settings.h"
 #include "tools/command/verdict/plan.h"
 
-/* The number of seeds that show what a scenario draws. */
+/* The number of seeds that are sampled to see what a scenario draws. */
 #define SAMPLE_SEEDS 8u
 
 /* Returns the features that the seeds of a valid text use on a cluster of a
@@ -64,7 +64,7 @@ static bool sets_times(const char *setting)
            strcmp(top, "nemeses") == 0;
 }
 
-/* One cycle has every kind of fault, and so every other key that can clash. */
+/* Checks one cycle of generated scenarios, which has every kind of fault. */
 static bool settings_fit_composed(const struct test_plan *plan,
                                   const struct test_scenario *scenario)
 {

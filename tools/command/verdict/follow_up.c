@@ -1,5 +1,5 @@
-/* Follows up on a broken rule about safety: plays the attacks of attacks.h
- * until one of them makes the node violate a property. */
+/* Attacks the runs of `raftsim test` that broke a safety rule without harm
+ * (attacks.h), until a property is violated. Also keeps the temporary files. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -12,13 +12,13 @@
 #include "tools/command/verdict/attacks.h"
 #include "tools/command/verdict/stage.h"
 
-/* At most this many nodes get the part of the rival. */
+/* The most nodes that are tried as node 2 of an appended attack. */
 #define MAX_RIVALS 4u
 
-#define NEW_CLUSTER_SEEDS 3u
+#define NEW_CLUSTER_SEEDS 3u /* Seeds of each attack on a new cluster. */
 
-/* This many runs that broke a rule are attacked, each of another scenario. The
- * runs of programs take too long for more than two. */
+/* The most runs per rule that are attacked, each of another scenario. A program
+ * (a node in a child process) is too slow for more than two. */
 #define MAX_ORIGINS 8u
 #define MAX_ORIGINS_OF_PROGRAM 2u
 
@@ -32,8 +32,7 @@ struct attack_origin {
 /* A rule that runs have broken. Only the first that a run breaks makes a
  * finding, but it must not hide a later one that does harm. */
 struct test_broken_rule {
-    /* The first rule that its first run broke, whose finding has the
-     * attacks. */
+    /* The rule whose finding records these attacks. */
     char finding[FAILURE_WHAT_SIZE];
     struct attack_origin origins[MAX_ORIGINS];
     uint32_t n_origins, n_attacked;

@@ -1,4 +1,4 @@
-/* Writes a verdict as JSON, and reads it back. */
+/* Writes the verdict of `raftsim test` as JSON, and reads it back. */
 #include <stdlib.h>
 #include <string.h>
 

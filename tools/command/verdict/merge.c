@@ -1,4 +1,4 @@
-/* Joins the verdicts of shards. */
+/* Joins the verdicts of the shards of `raftsim test`, for `raftsim merge`. */
 #include <string.h>
 
 #include "tools/command/verdict/verdict.h"

@@ -1,5 +1,5 @@
-/* How far the composed runs of a test have searched: which kinds of fault have
- * followed each other. A pair counts only if both faults took place. */
+/* Coverage of fault pairs in `raftsim test`: which kind of fault has followed
+ * which in its composed (generated) scenarios. Both must have taken place. */
 #ifndef TOOLS_TEST_PAIRS_H
 #define TOOLS_TEST_PAIRS_H
 
@@ -22,9 +22,10 @@ void test_pairs_add_run(struct test_pairs *pairs,
 
 void test_pairs_merge(struct test_pairs *pairs, const struct test_pairs *other);
 
+/* Returns the number of different ordered pairs that have occurred. */
 uint64_t test_pairs_reached(const struct test_pairs *pairs);
 
-/* Write and read the member "pairs" of a report, which older ones lack. */
+/* These write and read the member "pairs" of a report. It may be missing. */
 void test_pairs_put(struct sim_json_writer *json,
                     const struct test_pairs *pairs);
 struct test_pairs test_pairs_read(const cJSON *report);

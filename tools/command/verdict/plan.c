@@ -7,7 +7,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/program/program.h"
 
-/* A Raft that has not opted into these features lacks nothing. */
+/* Optional features, which are not reported as missing if a Raft lacks them. */
 #define OPT_INS ((uint32_t)SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
 
 /* A swarm may be about one of these features. If it draws another that the Raft

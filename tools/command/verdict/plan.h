@@ -13,11 +13,11 @@ struct test_target {
     struct scope scope;            /* What it hides from the checks. */
     uint64_t compose_support;      /* See compose_support(). */
     bool is_program;               /* Whether its nodes are processes. */
-    bool cuts_large_values;        /* Whether its kit would truncate them. */
-    bool permits_wipes; /* Whether a node may return with an empty disk. */
+    bool cuts_large_values; /* Whether its adapter truncates large values. */
+    bool permits_wipes;     /* Whether a node may return with an empty disk. */
 };
 
-/* One scenario of a topic, or a swarm. */
+/* One scenario of a topic (topics.h), or a swarm: a fully random scenario. */
 struct test_entry {
     struct test_scenario scenario; /* Its `needs` include the topic's. */
     uint32_t topic;
@@ -43,7 +43,7 @@ struct test_plan {
  * what it leaves out. */
 void test_plan_make(struct test_plan *plan, struct test_verdict *verdict);
 
-/* Returns why a scenario cannot be run, if there is a reason. */
+/* Returns why the entry cannot be run, or TEST_NOT_OMITTED. */
 enum test_omission test_plan_check(const struct test_plan *plan,
                                    const struct test_entry *entry);
 

@@ -1,6 +1,6 @@
-/* The test judges by what ext4, XFS and btrfs keep in a power failure. If a run
- * passed while it relied on that, it is made again with only what POSIX
- * promises. A failure of that second run is a deviation. */
+/* `raftsim test` simulates what ext4, XFS and btrfs keep in a power failure. A
+ * run that passed without syncing a folder is repeated with only what POSIX
+ * promises. If it then fails, that counts as a broken rule (a deviation). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +8,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/verdict/stage.h"
 
-#define TRIES_PER_FOLDER 3u
+#define TRIES_PER_FOLDER 3u /* Most runs that are repeated for one folder. */
 
 struct posix_stage {
     struct test_stage stage;

@@ -1,4 +1,4 @@
-/* The probe: does the node keep an election timeout of its own? */
+/* Measures the election timeout of a Raft that ignores the configured one. */
 #include "sim/node/traits.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/adapt.h"
@@ -10,7 +10,7 @@
 #define PROBE_NODES 5u
 #define PROBE_SEEDS 2u
 
-/* It runs with the usual timeout, and with one this many times longer. */
+/* The probe runs with the usual timeout, and with this multiple of it. */
 #define PROBE_FACTOR 4u
 
 /* A Raft that cannot elect these leaders would go on for minutes. The limit is
@@ -25,7 +25,7 @@ struct probe {
     uint64_t timeout_us[2];
 };
 
-/* Takes a probe's outcome. The topics explain a failure better. */
+/* Takes a probe's outcome. A failure ends the probe, and is not reported. */
 static bool take_probe(struct test_stage *self,
                        const struct test_source *source,
                        const struct outcome *outcome)

@@ -1,11 +1,11 @@
-/* Sentences on what a verdict leaves open, and why. The screen and all reports
- * use the same ones. */
+/* Sentences on why `raftsim test` left scenarios out, or reached no verdict.
+ * The screen and all reports use the same ones. */
 #ifndef TOOLS_TEST_REASONS_H
 #define TOOLS_TEST_REASONS_H
 
 #include "tools/command/verdict/verdict.h"
 
-/* Each omission has a name in reports, and a clause about a whole topic. */
+/* For each reason to omit scenarios: its name in JSON, and its wording. */
 extern const struct test_omission_text {
     const char *name, *clause;
 } test_omission_texts[TEST_OMISSIONS];
@@ -18,7 +18,7 @@ void test_add_why_untested(struct sim_text *text,
 void test_add_why_undecided(struct sim_text *text,
                             const struct test_verdict *verdict);
 
-/* Appends how many pairs of faults a whole test that has not failed reached. */
+/* Appends the coverage of fault pairs, except for a shard or a failed test. */
 void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict);
 
 #endif

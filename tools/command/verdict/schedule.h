@@ -1,6 +1,6 @@
-/* Turns a plan and a budget into the runs of one shard. The required runs come
- * first. Rounds follow, in which the scenarios take turns with further seeds.
- * Runs are dealt to the shards like cards, so all get about the same number. */
+/* Turns the plan and budget of `raftsim test` into the runs of one shard (one
+ * machine's share). Required runs come first, then rounds in which scenarios
+ * take turns with further seeds. Runs go to the shards round-robin. */
 #ifndef TOOLS_TEST_SCHEDULE_H
 #define TOOLS_TEST_SCHEDULE_H
 
@@ -32,8 +32,8 @@ struct test_schedule {
 struct test_schedule test_schedule_required(const struct test_plan *plan,
                                             struct test_budget budget);
 
-/* Returns the rounds; a slice may be empty. Seeds without a limit cannot be
- * dealt, so each shard then gets all slices, and has to skip batches. */
+/* Returns the runs after the required ones; a slice may be empty. Without a
+ * limit on runs, each shard gets all slices, and skips the others' batches. */
 struct test_schedule test_schedule_rounds(const struct test_plan *plan,
                                           struct test_budget budget);
 

@@ -1,4 +1,4 @@
-/* Searches for failures: makes the plan for the Raft, and runs its schedule. */
+/* The search of `raftsim test`: plans the runs for the Raft, and makes them. */
 #include <stdlib.h>
 
 #include "sim/faults/asks.h"

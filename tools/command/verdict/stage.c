@@ -10,7 +10,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 
-/* A run of a topic takes milliseconds, unless the nodes are programs. */
+/* A worker that is silent this long has hung, unless nodes are processes. */
 #define TOPIC_SILENCE_US UINT64_C(5000000)
 
 /* The time is divided into this many parts. The search leaves one of them, two

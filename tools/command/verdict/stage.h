@@ -1,12 +1,12 @@
-/* A stage is a set of runs that a test hands to its workers together, and that
- * the time may cut short. Outcomes come in the same order for any number of
- * workers (jobs/plan.h). This header also has what all kinds of stage share. */
+/* A stage is a set of runs that `raftsim test` gives to its worker processes
+ * together, and that the time limit may cut short. Outcomes come in the same
+ * order for any number of workers (jobs/plan.h). Helpers for stages follow. */
 #ifndef TOOLS_TEST_STAGE_H
 #define TOOLS_TEST_STAGE_H
 
 #include "tools/command/verdict/test.h"
 
-/* A caller that needs more context makes this its first member. */
+/* A stage. A callback that needs more context embeds it as the first member. */
 struct test_stage {
     struct plan plan;
     struct test *test;
@@ -30,14 +30,14 @@ struct test_stage {
 /* Returns a stage without runs. All of its runs are made by this shard. */
 struct test_stage test_stage_new(struct test *test, bool is_required);
 
-/* Adds `count` seeds from `first` on, as far as there are seeds; at least one.
- * The item is valid until the next call. */
+/* Adds runs with `count` seeds, at least one, from `first` up to at most
+ * UINT64_MAX. The returned item is valid until the next call. */
 struct plan_item *test_stage_add(struct test_stage *stage,
                                  struct test_source source, uint64_t first,
                                  uint64_t count);
 
 /* Runs the stage, unless the test or its time has ended, and frees it. Returns
- * whether it came to its own end. */
+ * false if the time ran out or the whole test has to end. */
 bool test_stage_run(struct test_stage *stage);
 
 /* Returns the item that runs a scenario, without its seeds. The path is to be
@@ -49,8 +49,8 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
-/* Notes the rules that a run has broken, for test_follow_up(). Its failure is a
- * deviation, and is in the verdict. */
+/* Notes the rules that a run has broken, for test_follow_up(). The run must
+ * already be in the verdict as a deviation (verdict.h). */
 void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome);
 
@@ -77,7 +77,8 @@ const char *test_write_scratch(struct test *test, const char *name,
  * a limit. */
 uint64_t test_left_us(const struct test *test);
 
-/* Returns the time that is kept for the evidence of the findings so far. */
+/* Returns the time to keep for saving, explaining and shrinking the findings so
+ * far, and with `for_follow_ups` also for their pending attacks. */
 uint64_t test_reserve_us(const struct test *test, bool for_follow_ups);
 
 #endif

@@ -6,12 +6,12 @@
 #include "tools/command/jobs/progress.h"
 #include "tools/command/verdict/schedule.h"
 
-#define TEST_MAX_UNSYNCED_RUNS 12u
+#define TEST_MAX_UNSYNCED_RUNS 12u /* Most runs for test_try_posix(). */
 
 /* Value of `budget.runs` that stands for the plan's number of required runs. */
 #define TEST_REQUIRED_RUNS UINT64_MAX
 
-/* The scenario of a run. Its texts are not owned, and outlive the search. */
+/* The scenario that a run uses. Its strings are borrowed for the search. */
 struct test_source {
     uint32_t topic;
     size_t entry;     /* Index into the plan; 0 for an attack. */
@@ -28,8 +28,8 @@ struct test_unsynced_run {
 
 struct test {
     /* The options. */
-    struct run_request request; /* With a node and a folder for failures. */
-    struct plan workers;        /* Their number and limits, and the shard. */
+    struct run_request request; /* Includes the node and failure folder. */
+    struct plan workers;        /* Worker count, limits and shard. */
     struct test_budget budget;
     uint64_t time_us;           /* Wall-clock limit, or 0. */
     struct option_number start; /* --start-from */
@@ -49,17 +49,17 @@ struct test {
     struct test_plan plan;
     char *scratch;                         /* Temporary folder, or NULL. */
     struct strvec scratch_files;           /* Paths of all files in it. */
-    struct test_broken_rule *broken_rules; /* See follow_up.c. */
+    struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];
     uint32_t n_unsynced_runs, n_unsynced_retried;
     struct progress progress;
-    struct progress_bar bar; /* Its start is that of the test's time. */
+    struct progress_bar bar; /* Its start time is also the test's. */
     enum driver_end end;     /* DRIVER_DONE while the test may go on. */
     struct test_verdict verdict;
 };
 
-/* Makes the plan, and its runs as far as the budget goes. Returns false, after
+/* Makes the plan, and runs it as far as the budget allows. Returns false, after
  * printing why, if --set allows no test (search.c). */
 bool test_search(struct test *test);
 
@@ -70,10 +70,10 @@ uint64_t test_find_timeout_us(struct test *test);
 /* Returns whether a run that broke a rule is still to be attacked. */
 bool test_has_attacks(const struct test *test);
 
-/* Makes these attacks (follow_up.c). */
+/* Runs the pending attacks (attacks.h, follow_up.c). */
 void test_follow_up(struct test *test);
 
-/* Repeats the unsynced runs with only what POSIX promises (posix.c). */
+/* Repeats `unsynced_runs` on a disk with only POSIX's guarantees (posix.c). */
 void test_try_posix(struct test *test);
 
 /* Frees what the test owns, and removes its temporary folder. */

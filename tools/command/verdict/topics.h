@@ -14,9 +14,9 @@
 /* Scenarios of a higher rank come earlier among the required runs. */
 enum test_rank {
     TEST_ORDINARY,
-    TEST_COMPOSED, /* Each seed is another scenario (compose/compose.h). */
-    TEST_EARLY,    /* Short, and reaches what no dense scenario does. */
-    TEST_DENSE,    /* Finds the most for its steps, so gets the most seeds. */
+    TEST_COMPOSED, /* Generated from the seed (compose/compose.h). */
+    TEST_EARLY,    /* Short, and covers what no dense scenario does. */
+    TEST_DENSE,    /* Finds most defects per step, so gets most seeds. */
     TEST_RANKS
 };
 
@@ -24,10 +24,10 @@ enum test_rank {
  * others only respond to clients. */
 enum test_visibility {
     TEST_ANY_NODE,
-    /* The scenario needs exact elections, harms only the state, or begins with
-     * a fault, before responses can show that the cluster works. */
+    /* Only for nodes that show their state: the scenario needs exact elections,
+     * harms only the state, or begins with a fault. */
     TEST_WITH_STATE,
-    TEST_WITHOUT_STATE,
+    TEST_WITHOUT_STATE, /* Only for nodes that hide their state. */
 };
 
 /* The shipped scenario test/NAME.json. In most of them, the seeds 1 to 3 draw
@@ -39,11 +39,11 @@ struct test_scenario {
     /* Number of seeds that a pass requires. The default is 1 for a fixed size,
      * 6 for a dense scenario, and otherwise 3. */
     uint32_t seeds;
-    /* Most of those seeds that composed runs replace, because they find the
+    /* The most of those seeds that composed runs replace, because they find the
      * same defects. A test without composed runs replaces none. */
     uint32_t replaced_seeds;
     bool is_unlimited;     /* Whether a long test keeps giving it new seeds. */
-    bool has_large_values; /* Values of TEST_LARGE_VALUE_BYTES. */
+    bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
     enum test_rank rank;
     enum test_visibility visibility;
 };
@@ -51,9 +51,9 @@ struct test_scenario {
 /* Where the runs of a topic come from. Most topics are scripted. */
 enum test_topic_kind {
     TOPIC_SCRIPTED,  /* Scenarios that were written for it. */
-    TOPIC_COMPOSED,  /* The composer. */
+    TOPIC_COMPOSED,  /* Scenarios that are generated from a seed. */
     TOPIC_FOLLOW_UP, /* Attacks on broken rules (attacks.h). */
-    TOPIC_SWARMS,    /* The shipped swarm*.json, which draw all at random. */
+    TOPIC_SWARMS,    /* The shipped swarm*.json: fully random scenarios. */
 };
 
 struct test_topic {
@@ -78,10 +78,10 @@ extern const uint32_t test_n_topics;
 /* Returns the first topic of a kind. */
 uint32_t test_topic_of(enum test_topic_kind kind);
 
-/* Returns what precedes the names of its scenarios: "test/" or "". */
+/* Returns the folder prefix of a topic's scenarios: "test/" or "". */
 const char *test_topic_folder(uint32_t topic);
 
-/* Returns how many of its seeds a pass requires. */
+/* Returns how many seeds of the scenario a pass requires. */
 uint32_t test_required_seeds(const struct test_scenario *scenario,
                              bool has_composed_runs);
 

@@ -247,7 +247,7 @@ bool test_verdict_is_undecided(const struct test_verdict *verdict)
     return test_why_undecided(verdict) != TEST_DECIDED;
 }
 
-/* Puts a defect of the Raft before a failure of its process. */
+/* A defect of the Raft takes precedence over a crash or hang of its process. */
 enum exit_code test_verdict_exit_code(const struct test_verdict *verdict)
 {
     enum exit_code code =

@@ -35,16 +35,16 @@ enum test_result {
     TEST_UNDECIDED,
     /* The node died, hung or broke the contract, or a run did not repeat. */
     TEST_BROKEN,
-    TEST_DISOBEYS, /* A setting was not obeyed. */
-    TEST_STALLS,
-    TEST_UNSAFE,
+    TEST_DISOBEYS, /* The node ignored a setting, such as pre-vote. */
+    TEST_STALLS,   /* The cluster made no progress. */
+    TEST_UNSAFE,   /* A safety property was violated. */
     TEST_RESULTS,
 };
 
 enum test_property_result {
     TEST_NOT_EVALUATED,
     TEST_HELD,
-    TEST_HELD_PARTLY, /* In some runs, raftsim stood in for the node. */
+    TEST_HELD_PARTLY, /* raftsim did part of the node's work. */
     TEST_VIOLATED,    /* Even if --allow waives the violation. */
     TEST_PROPERTY_RESULTS,
 };
@@ -69,7 +69,7 @@ struct test_example {
     struct diagnosis diagnosis;
     struct test_shrinking shrinking;
     const char *file; /* Scenario that an attack made, or NULL. Not owned. */
-    bool is_on_new_cluster; /* Whether it is that kind of attack. */
+    bool is_on_new_cluster; /* Whether it is an attack on a new cluster. */
 };
 
 /* A follow-up is the series of attacks on a deviation (attacks.h). */
@@ -104,9 +104,9 @@ enum test_omission {
     OMITTED_FOR_FEATURE,
     OMITTED_FOR_OWN_LEASES, /* No scenario can switch the node's leases. */
     OMITTED_FOR_CLUSTER_SIZE,
-    OMITTED_FOR_UPGRADE, /* The node has not opted into this, or the next. */
-    OMITTED_FOR_CORRUPTION,
-    OMITTED_FOR_SET,
+    OMITTED_FOR_UPGRADE,    /* The node has no version to upgrade to. */
+    OMITTED_FOR_CORRUPTION, /* The node does not detect corruption. */
+    OMITTED_FOR_SET,        /* --set does not fit it. */
     TEST_OMISSIONS
 };
 
@@ -131,17 +131,17 @@ struct test_verdict {
     uint32_t lacks;     /* SIM_FEATURE_... of topics that the node lacks. */
     uint32_t unchecked; /* A bit for each property that the node hides. */
     uint64_t election_timeout_us; /* Timeout that all was scaled to, or 0. */
-    bool cuts_commands; /* Whether its kit would truncate large values. */
+    bool cuts_commands; /* Whether its adapter truncates large values. */
     bool limits_values; /* Whether it declares a limit below large values. */
     bool rules;         /* Whether a deviation fails the test (--rules). */
     uint64_t settings;  /* Hash of the options that shards must share. */
     struct shards shards;
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
-    bool has_error;    /* Whether an error did, such as a mistake in a file. */
+    bool has_error;    /* Whether it was an error, such as a bad file. */
     uint64_t runs[TEST_MAX_TOPICS];
     struct property_counts properties; /* Sums over runs, without attacks. */
-    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
+    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS]; /* See run_counts.h. */
     uint64_t required[TEST_MAX_TOPICS]; /* Runs of all shards together. */
     uint64_t required_made;             /* Number of those that were made. */
     uint64_t digest;                    /* Sum of a hash of each run. */
@@ -157,14 +157,14 @@ extern const struct test_label {
     enum terminal_style style;
 } test_labels[TEST_RESULTS], test_property_labels[TEST_PROPERTY_RESULTS];
 
-/* Returns what a failure says of a Raft. */
+/* Classifies a failure, as TEST_UNSAFE or TEST_STALLS for example. */
 enum test_result test_result_of(const struct failure *failure);
 
 /* Records that the plan leaves a scenario out. */
 void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
                        const char *scenario, enum test_omission reason);
 
-/* Takes over a finding. If there is one like it already, they are joined. */
+/* Adds a finding, and takes ownership of it. Equal findings are joined. */
 void test_verdict_add(struct test_verdict *verdict,
                       struct test_finding finding);
 
@@ -211,21 +211,22 @@ static inline bool test_is_cause(const struct test_verdict *verdict,
 bool test_is_same_harm(const struct test_finding *a,
                        const struct test_finding *b);
 
-/* Returns the runs with the finding that count against a topic: see
- * `owned_checks`. */
+/* Returns how many of the finding's runs count against a topic. A check in a
+ * topic's `owned_checks` may count there although it failed in another. */
 uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 
-/* Returns a topic's runs that failed for this cause; 0 if it is not one. */
+/* Counts a topic's runs that failed for this cause; 0 if it is not a cause. */
 uint64_t test_cause_runs(const struct test_verdict *verdict,
                          const struct test_finding *cause, uint32_t topic);
 
+/* These return the worst result of a topic, and of a sim_property. */
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic);
 
 enum test_property_result
 test_property_result(const struct test_verdict *verdict, uint32_t property);
 
-/* Returns the sum of a number for each topic. */
+/* Returns the sum of an array that is indexed by topic. */
 uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);
 
 /* Returns how many runs were made, without those of follow-ups. */
@@ -238,8 +239,8 @@ uint64_t test_shard_runs(uint64_t runs, uint32_t shard, uint32_t shards);
 /* Returns how many required runs belong to the shards that are present. */
 uint64_t test_required_of_shards(const struct test_verdict *verdict);
 
-/* Returns whether it is a deviation with attacks still to be made. One that is
- * waived has them if its runs broke another rule as well. */
+/* Returns whether the finding is a deviation with attacks still to be made. A
+ * waived one has attacks only if its runs broke another rule as well. */
 bool test_awaits_follow_up(const struct test_finding *finding);
 
 /* Returns how many causes there are for which the test fails. */
@@ -269,8 +270,8 @@ enum exit_code test_verdict_exit_code(const struct test_verdict *verdict);
 /* Returns the report, to be freed. */
 char *test_verdict_json(const struct test_verdict *verdict);
 
-/* These rows describe the structs above. The line of 'shrink --json' has the
- * members of a shrinking too. */
+/* Tables that map the structs above to JSON keys. The output of `shrink --json`
+ * also has the keys of test_shrinking_fields. */
 extern const struct field test_verdict_fields[], test_shrinking_fields[],
     test_follow_up_fields[];
 

@@ -81,8 +81,6 @@ void axes_find_distinguishing(struct axes *axes)
     }
 }
 
-/* --- the options ---------------------------------------------------------- */
-
 /* Expands 3..7 to each number, for a key that takes one whole number. Returns
  * whether it did. */
 static bool add_numbers(struct axes_column *column, const char *value)

@@ -6,8 +6,8 @@
  *     {"settings": {"raft.election_timeout": ["150ms", "155ms"]},
  *      "to_leader_ms": {"median": 287}}]}
  *
- * One of its rows belongs to a row of the measurement if both agree in all keys
- * that both vary, and no other does; the node decides between several. */
+ * A measured row gets the one baseline row that agrees with it in all keys that
+ * both vary. A row of the same node is preferred. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,10 +22,10 @@
 #include "tools/command/runner/settings.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-/* The name heads several columns. */
+/* The baseline's name is short, because it heads several columns. */
 #define MAX_NAME_BYTES 16u
 
-/* In thousandths, estimates stay exact. */
+/* The largest estimate that is still exact in thousandths. */
 #define MAX_VALUE 9e12
 
 static bool refuse_file(const char *operand, const char *problem)
@@ -36,8 +36,6 @@ static bool refuse_file(const char *operand, const char *problem)
     free(plain);
     return false;
 }
-
-/* --- its rows as an axis -------------------------------------------------- */
 
 /* Returns whether an earlier row has the same settings, as rows that differ
  * only in their node do. */
@@ -94,8 +92,6 @@ static bool axis_from_rows(const cJSON *file, const char *operand,
     free(problem.bytes);
     return good;
 }
-
-/* --- its estimates -------------------------------------------------------- */
 
 static bool settings_agree(const struct axes *axes, const cJSON *own,
                            const cJSON *other)

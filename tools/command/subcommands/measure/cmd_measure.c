@@ -1,4 +1,4 @@
-/* The command `measure` collects statistics over a grid of settings. */
+/* The command `raftsim measure`: its options, and the files that it writes. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +13,7 @@
 #include "tools/command/process/pool.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-/* Each wait after a fault is kept until its row is done. */
+/* The limit on seeds. All samples of a row stay in memory until it is done. */
 #define MAX_SEEDS 1000000u
 
 enum { OUT_CSV, OUT_JSON, OUT_HTML, N_OUTPUTS };
@@ -109,8 +109,6 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* --- before the first run ------------------------------------------------- */
-
 static bool check_options(const struct measure_state *command)
 {
     const struct measurement *measurement = &command->measurement;
@@ -142,8 +140,7 @@ static void add_option(struct sim_text *line, const char *name,
     quoting_add(line, value);
 }
 
-/* Returns the command with what decides the estimates: without -j and outputs.
- */
+/* Returns the command that repeats the measurement, without -j and outputs. */
 static char *repeat_command(const struct measure_state *command)
 {
     const struct measurement *measurement = &command->measurement;
@@ -174,8 +171,6 @@ static char *repeat_command(const struct measure_state *command)
                  measurement->seeds.range.first, measurement->seeds.range.last);
     return line.bytes;
 }
-
-/* --- the measurement ------------------------------------------------------ */
 
 static enum exit_code run_and_report(struct measure_state *command)
 {

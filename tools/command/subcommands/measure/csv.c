@@ -1,4 +1,4 @@
-/* Writes a measurement as CSV (RFC 4180): a line of titles, then the rows. */
+/* Writes the results of `raftsim measure` as CSV (RFC 4180), a line per row. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

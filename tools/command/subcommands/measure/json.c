@@ -1,4 +1,4 @@
-/* A measurement as JSON. The names of its fields stay. */
+/* Writes the results of `raftsim measure` as JSON. Its keys are stable. */
 #include <stdlib.h>
 #include <string.h>
 

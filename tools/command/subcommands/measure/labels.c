@@ -51,8 +51,6 @@ const char *const statistic_names[STATISTIC_COUNT] = {
     [STATISTIC_MEAN] = "mean",
 };
 
-/* --- rows ----------------------------------------------------------------- */
-
 char *measure_command(const struct measurement *measurement,
                       const struct row *row, uint64_t seed, bool prefers_viewer)
 {

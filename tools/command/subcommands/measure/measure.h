@@ -1,6 +1,6 @@
-/* A measurement runs one scenario with the same seeds in each row of a grid of
- * settings, for each of some implementations. Nothing in it depends on the
- * number of workers, or on the clock. */
+/* `raftsim measure` runs one scenario with the same seeds in each row of a grid
+ * of settings, for each Raft under test, and computes statistics such as
+ * recovery times. They depend on neither the workers nor the wall clock. */
 #ifndef TOOLS_MEASURE_H
 #define TOOLS_MEASURE_H
 
@@ -10,26 +10,26 @@
 #include "tools/command/statistics/plot.h"
 #include "tools/command/subcommands/measure/axes.h"
 
-/* The quantities that are measured. The waits come first, as sim/run/samples.h
- * has them. Values are in thousandths of the unit. */
+/* The measured quantities. The waiting times of sim/run/samples.h take the
+ * first numbers. Values are in thousandths of the unit. */
 enum quantity {
-    QUANTITY_COMMITS = SIM_SAMPLED_COUNT,
-    QUANTITY_NEEDLESS,
+    QUANTITY_COMMITS = SIM_SAMPLED_COUNT, /* Commits per second. */
+    QUANTITY_NEEDLESS,                    /* Elections despite a good leader. */
     QUANTITY_COUNT,
 };
 
 struct quantity_text {
-    const char *name;  /* Name in JSON and CSV. */
-    const char *title; /* Heading for people. */
-    const char *brief; /* Short title for the head of a column. */
-    const char *meaning;
+    const char *name;    /* Name in JSON and CSV. */
+    const char *title;   /* Heading for people. */
+    const char *brief;   /* Short title for the head of a column. */
+    const char *meaning; /* Definition of the quantity. */
     const char *if_none; /* Why there may be no samples. */
     enum plot_unit unit;
 };
 
 extern const struct quantity_text quantities[QUANTITY_COUNT];
 
-/* JSON and CSV use these names. */
+/* The name of each statistic, such as "median", in JSON and CSV. */
 extern const char *const statistic_names[STATISTIC_COUNT];
 
 /* The runs of a row that failed in the same way. */
@@ -38,13 +38,15 @@ struct row_failure {
     uint64_t count;
 };
 
+/* One combination of settings and Raft, with the results of its runs. */
 struct row {
-    size_t grid_index;          /* Position in the grid of the axes. */
+    size_t grid_index;          /* Index of its settings in the grid. */
     struct run_request request; /* Its `set` is owned. */
     char *text;                 /* The scenario as it is run. */
     uint64_t n_runs, n_failed;
-    uint64_t n_unrecovered; /* Runs that ended in a wait after a fault. */
-    uint32_t lacks;         /* SIM_FEATURE_... that it would use, but lacks. */
+    /* Runs that ended before recovering from a fault. */
+    uint64_t n_unrecovered;
+    uint32_t lacks; /* SIM_FEATURE_... wanted, but not in the node. */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
     struct estimate baseline[QUANTITY_COUNT][STATISTIC_COUNT];
@@ -70,7 +72,7 @@ struct measurement {
     char *baseline_source;    /* Its citation, or NULL. */
     struct row *rows;         /* Rows by grid index, then by node. */
     size_t n_rows;
-    enum driver_end end;
+    enum driver_end end; /* Why the runs ended. */
 };
 
 /* Makes the rows, loads their nodes and reads their scenarios. Returns
@@ -78,8 +80,8 @@ struct measurement {
  * measurement in any case. */
 enum exit_code measure_prepare(struct measurement *measurement);
 
-/* Does the same, and reads the baseline of --beside. If nothing is varied, the
- * baseline's rows are measured. */
+/* Calls measure_prepare(), and reads the baseline: the earlier results that
+ * --beside names. If nothing is varied, the baseline's rows are measured. */
 enum exit_code baseline_prepare(struct measurement *measurement,
                                 const char *operand);
 
@@ -92,14 +94,14 @@ void measure_clear(struct measurement *measurement);
 
 /* --- texts that the outputs share (labels.c) ------------------------------ */
 
-/* Returns the command that repeats a run of the row, to be freed: `run`, or
- * with `prefers_viewer` the viewer, if that is built in. */
+/* Returns the command that repeats a run of the row, to be freed. It is `run`,
+ * or `view` if `prefers_viewer` is set and the viewer is built in. */
 char *measure_command(const struct measurement *measurement,
                       const struct row *row, uint64_t seed,
                       bool prefers_viewer);
 
-/* Returns the values that tell the row from the others, to be freed. With
- * `all_columns`, it has every axis. If `row` is NULL, it returns their keys. */
+/* Returns the row's values in the distinguishing columns, or in all, and its
+ * node if needed. For a NULL `row`, it returns their keys. The caller frees. */
 struct strvec measure_keys(const struct measurement *measurement,
                            const struct row *row, bool all_columns);
 
@@ -107,11 +109,11 @@ struct strvec measure_keys(const struct measurement *measurement,
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 
-/* Returns the names of all its implementations, to be freed. */
+/* Returns the names of the measured Rafts, joined by "and", to be freed. */
 char *measure_implementations(const struct measurement *measurement);
 
-/* Returns a sentence, to be freed, on the features that this one of `nodes`
- * lacks and the scenario would use, or NULL if there are none. */
+/* Returns a sentence, to be freed, on the features that nodes[node] lacks and
+ * the scenario would use, or NULL if there are none. */
 char *measure_missing_features(const struct measurement *measurement,
                                size_t node);
 

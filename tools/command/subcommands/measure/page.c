@@ -1,4 +1,4 @@
-/* Writes a measurement as one HTML page, which runs and loads nothing. */
+/* Writes the results of `raftsim measure` as one HTML page without scripts. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,7 +7,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-/* It holds page.css. */
+/* The text of page.css, which the build embeds. */
 extern const char measure_page_style[];
 
 struct page {
@@ -96,7 +96,7 @@ static void put_head(struct page *page)
 
 /* --- the overview --------------------------------------------------------- */
 
-/* Appends an estimate, with the one that stands beside it. */
+/* Appends an estimate, followed by the baseline's if there is one. */
 static void put_estimates(struct page *page, const struct row *row,
                           size_t quantity, enum statistic statistic)
 {

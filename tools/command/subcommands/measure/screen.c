@@ -1,4 +1,4 @@
-/* Prints a table for each quantity of a measurement, and one of its runs. */
+/* Prints the results of `raftsim measure` as tables, and then its failures. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -6,7 +6,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-/* This many kinds of failures are printed, for all rows together. */
+/* The most kinds of failure that are printed, for all rows together. */
 #define MAX_SHOWN_FAILURES 10u
 
 static const struct column {
@@ -27,8 +27,6 @@ static void print_and_free(char *line, FILE *out)
     fprintf(out, "%s\n", line);
     free(line);
 }
-
-/* --- the tables ----------------------------------------------------------- */
 
 static void add_keys(struct grid *grid, const struct measurement *measurement,
                      const struct row *row, bool all)
@@ -130,8 +128,6 @@ static void print_runs(const struct measurement *measurement, FILE *out)
     strvec_free(&heads);
 }
 
-/* --- below them ----------------------------------------------------------- */
-
 static void print_notes(const struct measurement *measurement, FILE *out)
 {
     bool has_bounds = false;
@@ -162,7 +158,7 @@ static void print_notes(const struct measurement *measurement, FILE *out)
     }
 }
 
-/* Prints the worst run of the worst row, in the first quantity that any has. */
+/* Prints the command that shows the run with the longest wait of all rows. */
 static void print_worst(const struct measurement *measurement, FILE *out)
 {
     const struct row *worst = &measurement->rows[0];

@@ -1,3 +1,4 @@
+/* The command `raftsim merge` joins the JSON reports of sweeps or of tests. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -29,8 +30,8 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Prints and writes the merged report, and returns the exit code. A missing
- * seed is not known to be as expected. */
+/* Prints and writes the merged report of sweeps, and returns the exit code. A
+ * missing seed counts as a failure. */
 static enum exit_code print_report(const struct sweep_report *all,
                                    const char *program,
                                    const struct report_files *files,
@@ -94,8 +95,8 @@ struct any_report {
     struct sweep_report sweep;
 };
 
-/* Reads a report only once, because it may be a pipe. The first decides the
- * kind of all, and so what the options may be. */
+/* Reads a report in one pass, because it may be a pipe. The first report
+ * decides whether tests or sweeps are merged. Returns false on an error. */
 static bool read_report(struct any_report *report, const char *path,
                         bool is_first, const struct report_files *files)
 {

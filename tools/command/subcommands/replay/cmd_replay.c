@@ -1,3 +1,5 @@
+/* The command `raftsim replay` runs saved failures (artifacts) again, and
+ * reports whether each still fails. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -27,7 +29,7 @@ struct replayer {
     bool is_strict, debugs;
     struct program_breakpoint stop;
     bool is_brief;    /* Only the state of each failure is printed. */
-    uint64_t *counts; /* Child processes share these counts by state. */
+    uint64_t *counts; /* Files per replay_state, in shared memory. */
 };
 
 static const struct option_row options[] = {
@@ -59,7 +61,7 @@ static void print_failure(const struct replay *replay, const char *message)
                   4, terminal_width(stdout));
 }
 
-/* `message` say how the run failed now; without a report, they are printed. */
+/* Prints the result of a replay. `message` describes its failure, if any. */
 static void print_result(const struct replayer *replaying, const char *path,
                          const struct artifact *artifact,
                          const struct replay *replay, const char *message)
@@ -95,8 +97,8 @@ static void print_report(const struct replayer *replaying, const char *path,
                                  : failure_message(&report->outcome->result));
 }
 
-/* Searches if need be, saves what it finds beside the file at `path`, and
- * counts the result. */
+/* Tries other seeds if the replay is not conclusive, saves a failure that they
+ * find beside the file at `path`, and counts the result. */
 static void search_and_count(const struct replayer *replaying, const char *path,
                              const struct artifact *artifact,
                              struct replay *replay)
@@ -230,7 +232,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
 
 /* --- one file ------------------------------------------------------------- */
 
-/* Says nothing of a fix, because the user may have changed the run. */
+/* Replays in a debugger. It reports no fix: the user may alter the run. */
 static enum exit_code debug_artifact(struct replayer *replaying,
                                      struct artifact *artifact,
                                      const char *path)

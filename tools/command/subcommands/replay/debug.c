@@ -29,7 +29,7 @@ struct stop_search {
     struct program_breakpoint *stop;
     struct artifact *artifact;
     struct runner_options options;
-    struct stop_result *found; /* A child process shares it. */
+    struct stop_result *found; /* In memory shared with a child process. */
 };
 
 /* Takes the statement that led to the failure. Returns its step, or 0 if there

@@ -1,3 +1,4 @@
+/* The command `raftsim run`: its options, and the loop over scenario files. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <stdio.h>
@@ -15,8 +16,6 @@
 
 /* The longest line of JSON that is written at once, in bytes. */
 #define JSON_BUFFER_SIZE (1u << 20)
-
-/* --- the command line ----------------------------------------------------- */
 
 static const char *const trace_formats[] = {
     [SIM_TRACE_STORY] = "story",
@@ -123,9 +122,7 @@ static bool check_files(const struct run *run, int n_files)
     return true;
 }
 
-/* --- the runs ------------------------------------------------------------- */
-
-/* Notes for the closing list a file that could not be run. */
+/* Adds a file that could not be run to the list of failures at the end. */
 static void note_bad_file(struct run *run, const char *path,
                           const char *problem)
 {
@@ -187,8 +184,8 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     return code;
 }
 
-/* Adds the file that has just been run. If it failed, it may have the last
- * entry of the closing list. */
+/* Adds a test case for the file that has just been run. If it failed, the last
+ * entry of `failures` may describe it. */
 static void add_junit_case(struct junit_suite *suite,
                            const struct failure_list *failures,
                            const char *path, enum exit_code code)

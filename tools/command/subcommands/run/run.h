@@ -1,5 +1,5 @@
-/* The state of the command `raftsim run`, and the functions that its files
- * share. */
+/* Internal interface of `raftsim run`, which runs scenario files with one seed
+ * or many, prints a report of each run, and saves the failures. */
 #ifndef TOOLS_RUN_H
 #define TOOLS_RUN_H
 
@@ -20,33 +20,29 @@ struct run_state {
     const char *path; /* Path of its scenario. */
     const struct input_text *text;
     uint64_t seed;
-    char draws[DRAWS_SIZE];
-    uint64_t n_done,
-        n_passed;   /* Earlier runs, and those of them that passed. */
-    bool io_failed; /* The trace or standard output could not be written. */
+    char draws[DRAWS_SIZE];    /* Its value of --draws, or "". */
+    uint64_t n_done, n_passed; /* Counts of the earlier runs. */
+    bool io_failed;            /* Whether some output could not be written. */
 };
 
 struct run {
-    const char *program;
+    const char *program;        /* raftsim's name, as typed. */
     struct run_request request; /* The options, with the current run's draws. */
     enum sim_trace_format trace_format;
-    const char *junit; /* Path of --junit, or NULL. */
-    bool many; /* With --seeds: only a line for each failure is printed. */
+    const char *junit;   /* Path of --junit, or NULL. */
+    bool many;           /* Whether --seeds or --until-failure was given. */
     struct guide *guide; /* Guided search of the current file, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
-    struct remark_counts
-        *remarks; /* With `many`: remarks of the current file. */
-    struct duplicates duplicates;
-    struct failure_list *failures;
+    struct remark_counts *remarks; /* The file's untested parts, or NULL. */
+    struct duplicates duplicates;  /* Counts of equal failures. */
+    struct failure_list *failures; /* Failures to list at the end. */
     struct run_state *state;
-    struct progress_bar bar; /* For many runs together, or for each. */
-    char *
-        first_repeat; /* With `many`: command that repeats the first failure. */
-    char *first_explain; /* Command that explains it, or NULL. */
-    bool repeat_reads_stream;
-    struct sim_text origins; /* Notes of origin.h, for the totals. */
-    struct strvec
-        guesses; /* Guesses about the node in all runs, for --junit. */
+    struct progress_bar bar;  /* For many runs together, or for each. */
+    char *first_repeat;       /* With `many`: command for the first failure. */
+    char *first_explain;      /* Command that explains it, or NULL. */
+    bool repeat_reads_stream; /* Whether both commands need the same input. */
+    struct sim_text origins;  /* See run_add_origin(). */
+    struct strvec guesses;    /* Assumptions about the node, for --junit. */
     struct runner_options runner;
 };
 
@@ -60,7 +56,8 @@ bool run_open_trace(struct run *run);
  * worst result was `code`. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
-/* Collects the scenario's note (origin.h), to be printed before the totals. */
+/* Collects a warning if the scenario was shrunk with another Raft or raftsim
+ * (origin.h). run_print_origins() prints these warnings before the totals. */
 void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
@@ -76,13 +73,13 @@ enum exit_code run_scenario(struct run *run, const char *path,
 
 /* --- run_isolated.c ------------------------------------------------------- */
 
-/* Notes the run that begins, with the draws of the request. */
+/* Records the run that begins in `run->state`. */
 void run_set_current(struct run *run, const char *path,
                      const struct input_text *text, uint64_t seed);
 
-/* Does work that makes runs, in a child process if a node might end it. Returns
- * false if one did. The run that was noted last, which there has to be, is then
- * saved, printed and listed as one more failure. */
+/* Calls `work`, in a child process if a node might end the process, and sets
+ * `*code`. Returns false if the child died. It then saves and reports the run
+ * of run_set_current(), which must have been called, as a failure. */
 bool run_isolated(struct run *run, struct isolated_work *work,
                   enum exit_code *code);
 
@@ -95,9 +92,8 @@ void run_print_short(struct run *run, const struct report *report);
  * seed or, if that is wanted, the first failure. */
 enum exit_code run_seeds(struct run *run, const char *const *files, int count);
 
-/* Works for a sweep: runs what standard input asks for until it ends, each time
- * as run_seeds() would in a process of its own. A request is "A..B FILE" with a
- * zero byte at its end. */
+/* Acts as a worker of `raftsim sweep`: calls run_seeds() for each request on
+ * standard input, "A..B FILE" with a closing NUL. Returns the worst code. */
 enum exit_code run_batches(const struct run *run);
 
 #endif

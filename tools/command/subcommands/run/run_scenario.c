@@ -1,6 +1,6 @@
+/* Makes one run of `raftsim run`, saves its failure and reports it. */
 #define _POSIX_C_SOURCE 200809L
 
-/* Makes one run of `raftsim run`, saves its failure and reports it. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -70,7 +70,7 @@ void run_print_origins(const struct run *run)
 
 /* --- the run -------------------------------------------------------------- */
 
-/* Prints the report. `surplus` says that there were enough of its kind. */
+/* Prints the report. With `surplus`, enough equal failures were printed. */
 static void print_report(struct run *run, const struct report *report,
                          bool surplus)
 {
@@ -102,7 +102,7 @@ static void print_report(struct run *run, const struct report *report,
     }
 }
 
-/* Returns whether there were enough failures of its kind without this one. */
+/* Counts a failure. Returns whether enough equal ones were reported before. */
 static bool is_surplus(struct run *run, const char *path,
                        const struct report *report)
 {
@@ -211,9 +211,9 @@ bool run_is_brief(const struct run *run)
     return run->request.json ? run->request.brief : run->many;
 }
 
-/* Runs a failure again, to see that it repeats and to find its obstacles.
- * Returns its last steps, to be freed. A stall of programs can take a minute,
- * so a brief report has only its beginning checked. */
+/* Repeats a failed run, to check that it is reproducible and to diagnose it.
+ * Returns its last steps, to be freed, or NULL. A stall of child processes can
+ * take a minute, so a brief report has only its beginning checked. */
 static char *rerun_failure(const struct run *run, struct report *report,
                            struct runner_outcome *outcome)
 {

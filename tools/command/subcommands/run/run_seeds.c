@@ -297,8 +297,8 @@ static enum exit_code run_loop(struct isolated_work *self)
     return print_end(loop, code);
 }
 
-/* Prints the end after a death. That ends the runs, because what was learnt and
- * counted is lost with their process. */
+/* Prints the totals after a node has killed the process of the runs. No seed
+ * follows, because the counts and the guide's state were lost with it. */
 static void print_end_by_death(const struct run *run)
 {
     const struct run_state *state = run->state;

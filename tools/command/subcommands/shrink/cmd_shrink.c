@@ -28,7 +28,7 @@
 #include "tools/command/subcommands/shrink/control.h"
 
 #define DEFAULT_TIME_US UINT64_C(60000000)
-#define REPORT_INTERVAL_US UINT64_C(200000)
+#define REPORT_INTERVAL_US UINT64_C(200000) /* Between progress lines. */
 
 struct shrinker {
     struct shrink shrink; /* First, so that callbacks can find the command. */
@@ -42,7 +42,7 @@ struct shrinker {
     bool json;                     /* Whether to print a summary as JSON. */
     bool hit_limit;                /* Whether the time or the runs ran out. */
     struct artifact artifact;      /* Saved failure; zeroed for a scenario. */
-    char *origin;                  /* Note from origin.h, or NULL. */
+    char *origin;                  /* Warning of origin.h, or NULL. */
     struct progress_bar bar;
     bool reports_progress; /* Whether lines of JSON replace the bar. */
 };
@@ -248,8 +248,8 @@ static enum exit_code find_failure(struct shrinker *command, const char *path,
     return EXIT_AS_EXPECTED;
 }
 
-/* A mistake in a program's file can look like a stall. Only the runner finds
- * that out, and candidates run without it. */
+/* Returns false, after printing why, if a saved stall is really a mistake in
+ * the file that describes the node. Shrinking itself would not notice that. */
 static bool check_program_file(struct shrinker *command, const char *path)
 {
     struct oracle *oracle = &command->shrink.oracle;

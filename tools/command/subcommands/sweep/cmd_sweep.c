@@ -1,3 +1,4 @@
+/* The command `raftsim sweep` runs many seeds in parallel worker processes. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,11 +21,11 @@ struct option_values {
     struct sweep_options sweep;
     struct option_seeds seeds;
     struct option_number start;
-    const char *corpus;  /* It is a directory, or NULL. */
-    const char *command; /* Workers run it, as typed; NULL means this one. */
+    const char *corpus;  /* Directory of --corpus, or NULL. */
+    const char *command; /* Executable of the workers; NULL means this one. */
     struct strvec scenarios;
     struct report_files files;
-    const char *pages; /* It is a directory, or NULL if no pages are made. */
+    const char *pages; /* Directory of --html, or NULL. */
 };
 
 static const struct option_row options[] = {
@@ -253,7 +254,7 @@ static void print_end(const struct sweep *sweep, FILE *out)
     }
 }
 
-/* Makes the pictures. Returns false, after printing why, if a page fails. */
+/* Makes web pages and a diagram of failures. Returns false if a page fails. */
 static bool draw_failures(struct sweep *sweep, const char *pages)
 {
     bool good = true;

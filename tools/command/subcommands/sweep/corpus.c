@@ -1,7 +1,6 @@
-/* Replays the failures that were kept, the corpus, before a sweep begins.
- *
- * Each has a worker of its own, which may crash or hang as with a seed. Their
- * results are printed in the order of their names. */
+/* Replays the corpus, a folder of saved failures, before a sweep runs its
+ * seeds. Each file gets its own worker process, because a replay may crash or
+ * hang. The results are printed in the order of the files' names. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,10 +25,8 @@ struct sweep_corpus_file {
     uint64_t seed;
 };
 
-/* --- reading it ----------------------------------------------------------- */
-
-/* Returns whether the file may be replayed. A sweep with a node of its own
- * replays all files on that one, and needs no consent. */
+/* Returns whether the user consents to run the node that the file names. A
+ * sweep with a node of its own replays all files on that one, unasked. */
 static bool may_replay(const struct sweep_options *options, const char *path,
                        const char *node)
 {
@@ -120,8 +117,6 @@ void sweep__free_corpus(struct sweep *sweep)
     }
     free(sweep->corpus);
 }
-
-/* --- replaying it --------------------------------------------------------- */
 
 struct replayer {
     struct plan plan;

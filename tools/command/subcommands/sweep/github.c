@@ -1,5 +1,5 @@
-/* Reports a sweep to GitHub's runner: annotations, which are lines that it
- * looks for, and a summary of the step, which is a file. */
+/* Reports a sweep (a run of many seeds) to GitHub Actions: as annotations on
+ * the output, and as a job summary in Markdown. */
 #include <inttypes.h>
 #include <stdlib.h>
 

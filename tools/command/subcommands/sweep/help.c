@@ -1,4 +1,4 @@
-/* This is the page 'raftsim help sweep', without its options. */
+/* The page 'raftsim help sweep', without its options. */
 #include "tools/command/cli/help.h"
 
 static const struct help_line description[] = {

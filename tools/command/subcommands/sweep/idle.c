@@ -1,4 +1,4 @@
-/* Reports what a sweep did not test: its runs' remarks, or a lack of runs. */
+/* Reports the scenarios that a sweep left untested, wholly or in part. */
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 

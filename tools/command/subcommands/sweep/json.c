@@ -1,4 +1,4 @@
-/* The report of a sweep as JSON, and read back. */
+/* Writes the report of `raftsim sweep` as JSON, and reads it back. */
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -55,7 +55,7 @@ const struct field sweep_limit_fields[] = {
     {0},
 };
 
-/* The scenario's path is printed after each misfit. */
+/* The scenario's path is printed after each `mismatch` text. */
 const struct field sweep_scenario_fields[] = {
     {"path", FIELD_TEXT, SCENARIO_AT(path), FIELD_REQUIRED,
      .mismatch =
@@ -93,8 +93,8 @@ static void put_shards(struct sim_json_writer *writer,
     shards_put(writer, &whole);
 }
 
-/* A run that died has neither steps nor a hash, and one that no longer fails
- * has no problem. */
+/* Writes a run's fields. A run that died has neither steps nor a hash, and one
+ * that no longer fails has no problem. */
 static void put_run(struct sim_json_writer *writer,
                     const struct failed_run *failure)
 {
@@ -164,7 +164,7 @@ static void put_remarks(struct sim_json_writer *writer,
     sim_json_close_list(writer);
 }
 
-/* The scenario's batches have `size` seeds. */
+/* Writes a scenario whose batches have `size` seeds. */
 static void put_scenario(struct sim_json_writer *writer,
                          const struct sweep_scenario *scenario, uint32_t size)
 {

@@ -1,4 +1,4 @@
-/* Pictures of the failures that a sweep has saved. */
+/* Makes web pages and a Mermaid diagram of the failures that a sweep saved. */
 #include <stdlib.h>
 
 #include "tools/command/jobs/subcommand.h"

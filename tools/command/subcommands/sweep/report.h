@@ -28,11 +28,11 @@ struct sweep_digest {
 };
 
 struct sweep_scenario {
-    char *path;               /* As the user gave it. */
+    char *path;               /* Path as the user gave it. */
     uint64_t hash;            /* Hash of the file's bytes. */
-    char *shrunk_with;        /* The file's key of that name, or NULL. */
-    uint32_t machine_version; /* Likewise, but not in reports. */
-    bool preempts;            /* Likewise, but not in reports. */
+    char *shrunk_with;        /* The Raft that it was shrunk with, or NULL. */
+    uint32_t machine_version; /* That key of a shrunk file; not in JSON. */
+    bool preempts;            /* Its /host/preempts; not in JSON either. */
     struct ranges done;       /* Seeds that were run. */
     uint32_t lacks;           /* SIM_FEATURE_... that its runs could not use. */
     struct failed_run *failures; /* Ordered by seed. */
@@ -43,27 +43,28 @@ struct sweep_scenario {
 };
 
 struct sweep_report {
-    struct ranges seeds;   /* Requested seeds; without end if `by_time`. */
-    bool by_time;          /* Whether only --time limited the seeds. */
-    struct shards shards;  /* Its `has` matters only with `by_time`. */
-    uint64_t max_steps;    /* SIM_UNLIMITED means no limit. */
-    uint64_t max_time_us;  /* Limit of virtual time, or 0. */
-    uint64_t double_check; /* Its multiples were run twice, unless 0. */
-    bool guided;           /* Whether runs learnt from each other. */
-    bool single;           /* Whether batches have one seed, as for programs. */
-    char *node;            /* Value of --node; never NULL. */
-    struct strvec substituted;  /* See report/implementation.h. */
-    struct strvec guesses;      /* See program_guesses(). */
+    struct ranges seeds;       /* Requested seeds; without end if `by_time`. */
+    bool by_time;              /* Whether only --time limited the seeds. */
+    struct shards shards;      /* `shards.has` matters only with `by_time`. */
+    uint64_t max_steps;        /* SIM_UNLIMITED means no limit. */
+    uint64_t max_time_us;      /* Limit of virtual time, or 0. */
+    uint64_t double_check;     /* Seeds divisible by this ran twice; 0: none. */
+    bool guided;               /* Whether runs learnt from each other. */
+    bool single;               /* Whether each batch has only one seed. */
+    char *node;                /* Value of --node; never NULL. */
+    struct strvec substituted; /* Libraries that the node's build replaced. */
+    struct strvec guesses;     /* Assumptions made about the node. */
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
     struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;
-    char *diagram; /* The first failure for Mermaid, or NULL. Not in reports. */
+    /* Mermaid diagram of the first failure, or NULL; not in JSON. */
+    char *diagram;
 };
 
-/* Returns how many seeds its batches have. */
+/* Returns the number of seeds in a batch, which is a worker's unit of work. */
 uint32_t sweep_report_batch(const struct sweep_report *report);
 
-/* Puts a failure, which it takes over, in its place by seed. */
+/* Inserts a failure in the order of seeds, and takes ownership of it. */
 void sweep_scenario_add(struct sweep_scenario *scenario,
                         struct failed_run failure);
 
@@ -71,21 +72,21 @@ void sweep_scenario_add(struct sweep_scenario *scenario,
 const struct failed_run *
 sweep_scenario_failure(const struct sweep_scenario *scenario, uint64_t seed);
 
-/* Puts a digest in its place, unless one is there. */
+/* Inserts a digest in the order of batches, unless its batch has one. */
 void sweep_scenario_digest(struct sweep_scenario *scenario,
                            struct sweep_digest digest);
 
 /* --- questions ------------------------------------------------------------ */
 
-/* These count all runs, those made twice, and those not as expected. */
+/* These count all runs, the runs that were made twice, and the failed runs. */
 uint64_t sweep_report_runs(const struct sweep_report *report);
 uint64_t sweep_report_twice(const struct sweep_report *report);
 uint64_t sweep_report_failed(const struct sweep_report *report);
 
-/* Returns whether it has all that was requested. */
+/* Returns whether the report has all requested shards and seeds. */
 bool sweep_report_is_complete(const struct sweep_report *report);
 
-/* Returns whether it has a shard (from 1), with all seeds unless by time. */
+/* Returns whether the report covers all of this shard, counted from 1. */
 bool sweep_report_has(const struct sweep_report *report, uint32_t shard);
 
 /* Adds to `missing` the seeds that were requested and not run. A report by time
@@ -106,11 +107,11 @@ void sweep_report_clear(struct sweep_report *report);
 
 /* --- as JSON (json.c) ----------------------------------------------------- */
 
-/* These rows describe a report, its object "limits", and a scenario. */
+/* Tables that map the JSON keys of a report, its "limits" and a scenario. */
 extern const struct field sweep_report_fields[], sweep_limit_fields[],
     sweep_scenario_fields[];
 
-/* Returns one line, to be freed. */
+/* Returns the report as one line of JSON, to be freed. */
 char *sweep_report_json(const struct sweep_report *report);
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if
@@ -155,23 +156,23 @@ void sweep_print_first(const struct sweep_report *report, FILE *out);
 bool sweep_scenario_is_idle(const struct sweep_report *report,
                             const struct sweep_scenario *scenario);
 
-/* Prints a line for each of these parts (idle.c). */
+/* Prints a line for each untested part or scenario (idle.c). */
 void sweep_print_idle(const struct sweep_report *report, FILE *out);
 
-/* Returns what --strict makes of the exit code `code`, and says so (idle.c). */
+/* Returns `code`, raised with a message if any scenario is idle (idle.c). */
 enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
                                       enum exit_code code, FILE *out);
 
 /* Prints which shards and seeds are missing, if any (summary.c). */
 void sweep_print_missing(const struct sweep_report *report, FILE *out);
 
-/* Returns JUnit's XML, to be freed, with a test case for each kept failure and
+/* Returns JUnit's XML, to be freed, with a test case for each corpus file and
  * each scenario. With `strict`, a scenario also fails if a part tested nothing.
  * An incomplete `merged` report has one more case, which fails (junit.c). */
 char *sweep_report_junit(const struct sweep_report *report, bool strict,
                          bool merged);
 
-/* Writes the files, and reports to GitHub if that runs the command. Returns
+/* Writes the JSON and JUnit files, and reports to GitHub Actions. Returns
  * false, after printing the reason, if a file cannot be written (json.c). */
 bool sweep_publish(const struct report_files *files,
                    const struct sweep_report *report);

@@ -1,4 +1,4 @@
-/* The summary of a sweep, for people. */
+/* Prints the summary of `raftsim sweep`: its totals, failures and gaps. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -12,15 +12,14 @@
 /* At most this many ranges are printed. */
 #define MAX_RANGES 4u
 
-/* With fewer runs, the bound would say nothing. */
+/* The fewest runs for which a bound on the failure rate is printed. */
 #define MIN_RUNS_FOR_BOUND 10u
 
 /* The rule of three: if none of N runs failed, fewer than 3 in N do. The exact
  * bound, 1 - 0.05^(1/N), is a little less for every N. */
 #define RULE_OF_THREE 3u
 
-/* Returns up to `max_shown` ranges, to be freed: "1 to 50, 76 and 3 ranges
- * more". */
+/* Returns a text such as "1 to 50, 76 and 3 ranges more", to be freed. */
 static char *ranges_text(const struct ranges *ranges, size_t max_shown)
 {
     struct sim_text text = {0};
@@ -104,7 +103,7 @@ static void print_unlisted(const struct sweep_report *report,
                           summary->saved ? "listed or saved" : "listed", out);
 }
 
-/* Prints the notes of origin.h. A shrunk file is one run, so it gets 'run'. */
+/* Warns of each scenario that was shrunk with another Raft or raftsim. */
 static void print_origins(const struct sweep_report *report,
                           const struct sweep_summary *summary, FILE *out)
 {
@@ -170,8 +169,6 @@ void sweep_print_first(const struct sweep_report *report, FILE *out)
         fprintf(out, "To reproduce the first failure: %s\n", first->repeat);
     }
 }
-
-/* --- what is not there ---------------------------------------------------- */
 
 static void print_shards(const struct sweep_report *report, FILE *out)
 {

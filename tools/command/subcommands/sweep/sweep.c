@@ -19,11 +19,9 @@ struct sweeper {
     struct plan plan;
     struct sweep *sweep;
     struct duplicates duplicates;
-    struct strvec before; /* These files were in the folder at first. */
+    struct strvec before; /* Files in the failure folder at the start. */
     bool cannot_save;
 };
-
-/* --- the files of failures ------------------------------------------------ */
 
 static void save(struct sweeper *sweeper, size_t item,
                  const struct outcome *outcome)
@@ -79,8 +77,6 @@ static char *keep_or_remove_file(struct sweeper *sweeper, size_t item,
     }
     return path;
 }
-
-/* --- a batch -------------------------------------------------------------- */
 
 /* Returns the command that repeats a run that failed, to be freed. */
 static char *repeat_of(const struct sweep_options *options, const char *path,

@@ -13,7 +13,7 @@
 #include "tools/command/subcommands/sweep/report.h"
 
 struct sweep_options {
-    struct run_request request; /* With a node and a folder for failures. */
+    struct run_request request; /* Includes the node and failure folder. */
     const struct sim_node_type *type; /* Type of that node. */
     struct plan plan;    /* The workers and their limits, without items. */
     const char *program; /* raftsim's name, as typed. */
@@ -34,7 +34,7 @@ struct sweep {
     size_t n_corpus;
     struct sweep_report report;
     struct input_text *texts; /* The scenarios as they were at the start. */
-    enum driver_end end;
+    enum driver_end end;      /* Why the sweep ended. */
 };
 
 /* Reads the scenarios. Returns false, after printing why, if one is not valid.
@@ -45,7 +45,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
  * terminal, and elsewhere prints a line on stderr now and then. */
 void sweep_run(struct sweep *sweep);
 
-/* Returns the file of the first saved failure that `fits`, or NULL. */
+/* Returns the path of the first saved failure that `fits` accepts, or NULL. */
 const char *sweep_first_saved(const struct sweep *sweep,
                               bool (*fits)(const struct failed_run *failure));
 
@@ -70,14 +70,14 @@ struct sweep_streams {
 bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
                         const struct run_request *request);
 
-/* Frees the struct, and removes what was made unless `keep` is set. */
+/* Frees `streams`. Without `keep`, it removes the files and a new `folder`. */
 void sweep_streams_end(struct sweep_streams *streams, const char *folder,
                        bool keep);
 
 /* --- inside the sweep ----------------------------------------------------- */
 
-/* Gives up the sweep, and says so, if a file has changed meanwhile and so was
- * swept in two versions (scenarios.c). */
+/* Sets `end` to DRIVER_GIVEN_UP, and prints an error, if a scenario file has
+ * changed during the sweep (scenarios.c). */
 void sweep__look_for_changes(struct sweep *sweep);
 
 /* Reads the corpus, if there is one. Returns false, after printing why, if it

@@ -1,3 +1,5 @@
+/* The command `raftsim test` runs the shipped scenarios on a Raft, and gives
+ * one verdict. The "floor" is the set of runs that a pass requires. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 /* The evidence of a test's findings. Workers make all of it, because each part
  * runs the node again, which may die or hang.
  *
- * Only rates and shrinking depend on the time that is left. Saving, explaining
- * and drawing take at most two runs each, and the verdict needs them. */
+ * Only shrinking and rates (how often other seeds fail alike) depend on the
+ * time left. Saving, explaining and drawing take at most two runs each. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -24,14 +24,14 @@
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
 
-/* Shrinking gets this much more time to write its result. */
+/* The time beyond its limit in which `shrink` may write its result. */
 #define GRACE_US UINT64_C(2000000)
 
 /* With a budget of time, shrinking one cause takes at most this long. */
 #define MAX_SHRINK_US UINT64_C(30000000)
 
-/* With a budget of runs alone, it gets so many runs, so that its result does
- * not depend on the machine. */
+/* With --runs alone, shrinking is limited to this many runs, so that its result
+ * does not depend on the machine. A program is a node in a process. */
 #define SHRINK_RUNS_OF_PROGRAM 400u
 #define SHRINK_RUNS_OF_LIBRARY 30000u
 
@@ -139,7 +139,8 @@ static bool shows_defect(const struct failed_run *run,
     return shows;
 }
 
-/* Counts no run after a gap, because those that fail end sooner. */
+/* Counts a run for the rate, but none after a missing seed: failing runs end
+ * sooner, and would bias it. */
 static void take_rate(struct plan *self, const struct plan_batch *batch,
                       struct driver *driver)
 {
@@ -197,8 +198,8 @@ static bool is_saved_cause(const struct test *test,
            test_is_cause(&test->verdict, finding);
 }
 
-/* With --time, the rates get half of what is left. A timeout that only the
- * probe has found rules them out, because a replay would miss its change. */
+/* Measures the rates, in half of the time left. None is measured if the test
+ * scaled its times to the node's own timeout, because a replay would not. */
 static void measure_rates(struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;

@@ -1,12 +1,12 @@
-/* The evidence for what a test has found: saved, explained and shrunk failures,
- * and their pages. */
+/* After `raftsim test` has searched, this module saves, explains and shrinks an
+ * example run of each failure that it found, and makes web pages of them. */
 #ifndef TOOLS_TEST_EVIDENCE_H
 #define TOOLS_TEST_EVIDENCE_H
 
 #include "tools/command/verdict/test.h"
 
-/* Prints the first failure on stderr. With `may_explain`, workers find its
- * source first. It changes nothing in the verdict, and leaves no file. */
+/* Prints the first failure on stderr during the search. With `may_explain`,
+ * workers first locate it in the source. It leaves no file and no result. */
 void test_preview(struct test *test, bool may_explain);
 
 /* Saves and explains the examples, and groups them by cause. Returns false,

@@ -1,4 +1,5 @@
-/* A verdict as JUnit's XML: a test case for each topic. */
+/* Writes the verdict of `raftsim test` as JUnit XML, with a test case for each
+ * topic, which is a group of scenarios. */
 #include <stdlib.h>
 
 #include "tools/command/report/junit.h"

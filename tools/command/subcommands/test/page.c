@@ -1,4 +1,4 @@
-/* A verdict as one HTML page, which links to the page of each cause. */
+/* Writes the verdict of `raftsim test` as one HTML page. */
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
 
-/* It holds page.css. */
+/* The text of page.css, which the build embeds. */
 extern const char test_page_style[];
 
 static const char *const css_classes[] = {
@@ -60,7 +60,7 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
 
 /* --- causes --------------------------------------------------------------- */
 
-/* A long line wraps below its own indentation. */
+/* The padding makes a long line wrap below its own indentation. */
 void test_add_source_line(struct sim_text *html, uint64_t line,
                           const char *text, const char *style)
 {

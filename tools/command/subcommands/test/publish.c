@@ -1,4 +1,4 @@
-/* Writes the reports of a verdict, and passes it to GitHub. */
+/* Writes the report files of `raftsim test`, and reports to GitHub Actions. */
 #include <stdlib.h>
 
 #include "tools/command/cli/github.h"

@@ -1,4 +1,4 @@
-/* The whole verdict for people, as -v and GitHub's summary have it. */
+/* Prints the full verdict of `raftsim test`, for -v and GitHub's summary. */
 #include "tools/command/subcommands/test/screen.h"
 
 #include <libgen.h>

@@ -1,5 +1,6 @@
 /* Prints the verdict of `raftsim test` for people. The web page and the reports
- * for CI use the same parts. `program` is raftsim's name, as it was typed. */
+ * for CI use the same parts. A cause is a group of failures with one defect, a
+ * topic is a group of scenarios, and `program` is raftsim's name, as typed. */
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 
@@ -23,12 +24,12 @@ size_t test_count_rows(struct output_capture *capture);
 
 /* --- screen_short.c ------------------------------------------------------- */
 
-/* Returns what the Raft did wrong if that is known, or else the harm. */
+/* Returns a cause's title: the Raft's mistake if known, else the failure. */
 const char *test_title_of(const struct test_finding *cause);
 
-/* These print the verdict for one screen, in two parts between which the
- * failures are shrunk. The first has the causes of a test that failed. With
- * `is_quiet`, they print only what keeps it from passing, and the last line. */
+/* These print the short verdict in two parts, before and after the failures are
+ * shrunk. The first has the causes of a failed test. With `is_quiet`, they
+ * print only what keeps the test from passing, and the last line. */
 void test_print_short_causes(const struct test_verdict *verdict,
                              const char *program, bool is_quiet, FILE *out);
 void test_print_short_rest(const struct test_verdict *verdict,
@@ -41,8 +42,8 @@ void test_print_preview(const struct test_verdict *verdict,
 
 /* --- screen_properties.c -------------------------------------------------- */
 
-/* Appends sentences that name the properties that held: at most `max_names` of
- * those that were tested wholly, and as many of the others. */
+/* Appends sentences that name the properties that held: up to `max_names` that
+ * were tested fully, and up to as many that were tested in part. */
 void test_add_held_properties(struct sim_text *text,
                               const struct test_verdict *verdict,
                               uint32_t max_names);
@@ -52,12 +53,13 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out);
 
 /* --- screen_source.c ------------------------------------------------------ */
 
-/* Prints the source behind a failure, if possible in at most `rows`. */
+/* Prints the source lines that led to a failure, cut to `rows` if possible. */
 void test_print_source(const struct diagnosis *diagnosis, size_t rows,
                        FILE *out);
 
 /* --- screen_end.c --------------------------------------------------------- */
 
+/* The closing line of the verdict, as test_last_line_of() builds it. */
 struct test_last_line {
     size_t width;     /* Columns that it may take. */
     const char *word; /* Its first word, such as "PASSED". */
@@ -79,8 +81,8 @@ void test_print_cause(const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program,
                       FILE *out);
 
-/* Returns whether the finding is a cause that broke a safety rule, and fails
- * the test only with --rules. */
+/* Returns whether the finding is a cause that broke a safety rule without harm,
+ * and does not fail the test because --rules is off. */
 bool test_is_warning(const struct test_verdict *verdict,
                      const struct test_finding *finding);
 
@@ -96,7 +98,7 @@ char *test_command_for(const struct test_verdict *verdict,
                        const struct test_example *example, const char *program,
                        const char *command);
 
-/* Returns that of `explain`, or of `replay` if there is nothing to explain. */
+/* Returns test_command_for() with `explain`, or `replay` if unexplainable. */
 char *test_next_command(const struct test_verdict *verdict,
                         const struct test_finding *cause, const char *program);
 
@@ -111,7 +113,7 @@ char *test_repeat_command(const struct test_verdict *verdict,
 
 void test_print_topics(const struct test_verdict *verdict, FILE *out);
 
-/* Returns whether the topic has a line. Those of missing features share one. */
+/* Returns whether the table of topics has a line for this one. */
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic);
 
 /* Appends a topic's runs and causes, or why it has no runs. */
@@ -120,23 +122,22 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 
 /* --- unreached.c and page.c ----------------------------------------------- */
 
-/* Prints the share of the lines that have run, and perhaps where the others
- * are. Both this and the next add nothing for a node that reports no lines. */
+/* Prints the Raft's line coverage, and with `lists_unreached` the lines that
+ * never ran. This and the next add nothing if the node reports no coverage. */
 void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
                               FILE *out);
 
-/* Appends the page's section on them, with their text from the files. */
+/* Appends an HTML section with the source of the lines that never ran. */
 void test_add_unreached(struct sim_text *html, const struct lines *lines);
 
-/* Appends a line of source, with this class of page.css unless it is NULL. */
+/* Appends a line of source as HTML. `style` is a class of page.css, or NULL. */
 void test_add_source_line(struct sim_text *html, uint64_t line,
                           const char *text, const char *style);
 
 /* --- screen_caveats.c ----------------------------------------------------- */
 
-/* Returns paragraphs on what the runs leave open, however many they are. The
- * caller frees them. `lists_rules_off` includes the list of rules that are off.
- */
+/* Returns paragraphs, to be freed, on what the test could not check with this
+ * node. With `lists_rules_off`, one lists the rules that are not checked. */
 struct strvec test_caveats(const struct test_verdict *verdict,
                            bool lists_rules_off);
 
@@ -153,7 +154,7 @@ void test_add_shards(struct sim_text *text, const struct test_verdict *verdict);
 bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program);
 
-/* Each returns a text that the caller frees. */
+/* These return the verdict as JUnit XML and as a web page, to be freed. */
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program);
 char *test_verdict_page(const struct test_verdict *verdict,

@@ -1,4 +1,4 @@
-/* Prints one cause of a verdict: what failed, why, and what to type next. */
+/* Prints one defect that `raftsim test` found, with its files and commands. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Prints what a verdict does not cover, and why it is undecided. */
+/* Describes what `raftsim test` could not check with the Raft under test. */
 #include <inttypes.h>
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
-/* The last line of a verdict. Scripts read its first word, so it is never
- * wrapped: a remark for which it has no room goes above it. */
+/* Builds and prints the last line of `raftsim test`. Scripts read its first
+ * word, so it is never wrapped: a note that does not fit goes above it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -55,7 +55,7 @@ static void add_waived(struct test_last_line *end,
                        const struct test_verdict *verdict)
 {
     size_t count = 0;
-    uint64_t cut_runs = 0; /* A waived check ended so many runs. */
+    uint64_t cut_runs = 0; /* Runs that a waived check ended. */
     struct sim_text rest = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];

@@ -1,11 +1,10 @@
-/* Says which properties held in a test, and how often each was evaluated. */
+/* Prints which properties held in `raftsim test`, and their evaluations. */
 #include <string.h>
 
 #include "sim/check/checks.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
 
-/* Appends the title of a property without its source in parentheses. */
 /* Appends the lead and "A, B and C." for the properties with this result, if
  * there are any. Beyond `max_names` names, it ends in "and 3 more". */
 static void add_names(struct sim_text *text, const char *lead,

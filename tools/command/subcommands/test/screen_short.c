@@ -1,5 +1,5 @@
-/* The verdict on one screen. A failed test ends with its worst cause, so that
- * this stays in sight. */
+/* Prints the short verdict of `raftsim test`, which fits on one screen. A
+ * failed test ends with its worst cause, so that this stays in sight. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,12 +10,12 @@
 
 #define INDENT 4u
 
-/* A terminal has 24 rows, and the prompt takes one. */
+/* Limits in rows. A terminal has 24, and the prompt takes one. */
 #define FAILURE_ROWS 23u
 #define PASS_ROWS 16u
 #define PREVIEW_SOURCE_ROWS 16u
 
-/* A pass that lacks room names the five properties of the paper's Figure 3. */
+/* With little room, a pass names only the properties of Raft's Figure 3. */
 #define FEW_PROPERTIES 5u
 
 struct screen {
@@ -168,7 +168,7 @@ static void print_next(const struct screen *screen,
     test_print_last_line(&screen->end, out);
 }
 
-/* Prints a cause with its source in so many rows, or without it in 0. */
+/* Prints a cause with `source_rows` rows of its source; 0 leaves that out. */
 static void print_fully(const struct screen *screen,
                         const struct test_finding *cause, size_t source_rows,
                         FILE *out)

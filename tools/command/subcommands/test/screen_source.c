@@ -1,4 +1,4 @@
-/* Prints as much of a cause's source as a number of lines has room for. */
+/* Prints the source code that led to a failure, cut to fit a number of rows. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -7,7 +7,7 @@
 #define ALL SIZE_MAX
 #define N_LOCATIONS 8u
 
-/* What each cut keeps. The first that fits is taken. */
+/* Limits on the excerpt, from loose to tight. The first that fits is used. */
 static const struct cut {
     size_t frames;         /* Stack frames of each location. */
     size_t context;        /* Lines on each side of a statement. */

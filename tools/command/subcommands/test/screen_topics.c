@@ -1,4 +1,4 @@
-/* Prints the table of topics, which has a line for the result of each. */
+/* Prints the result of each topic (group of scenarios) of `raftsim test`. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Shows how much of the Raft's own source has run, and the rest of it. */
+/* Prints the line coverage of the Raft under test, and the unreached lines. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -6,8 +6,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
 
-/* The condition that no run has met is usually within so many lines above a
- * block. */
+/* The most lines of context above an unreached block, to show its condition. */
 #define LINES_BEFORE 4u
 
 /* The share is rounded down, so that only all lines make 100%. */
