@@ -1,4 +1,4 @@
-// The check that runs depend only on their seed with this Go. It runs the node in ../probe.
+// Checks that runs are deterministic with the installed Go, by running the test node in ../probe repeatedly.
 
 package main
 
@@ -14,17 +14,17 @@ import (
 	"time"
 )
 
-// The steps of the probe, in which it collects garbage about 60 times.
+// probeSteps is the length of a run of the probe, in which it collects garbage about 60 times.
 const probeSteps = 4000
 
-// The probe takes half a second on an idle machine.
+// probeTimeout limits a run of the probe, which takes half a second on an idle machine.
 const probeTimeout = 2 * time.Minute
 
 // The replies to the probe's calls, by name. Any other call gives EPERM.
 var probeReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
 
-// probe returns the outputs of the program to an incarnation. With `disturbed`, it changes
-// everything that must not matter.
+// probe runs the probe program for some steps, and returns its outputs. With `disturbed`, it also changes the
+// environment and the program's name, which must not affect them.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	command := exec.Command(program)
 	command.Dir, command.Env = filepath.Dir(program), []string{}
@@ -66,6 +66,7 @@ func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	return outputs, nil
 }
 
+// compareProbes fails unless two runs with one seed are equal, and a run with another seed differs.
 func compareProbes(program string) error {
 	first, err := probe(program, 1, probeSteps, false)
 	if err != nil {

@@ -2,8 +2,9 @@ package main
 
 import "runtime"
 
-// An edit changes one place of Go's standard library. No line is added, so that
-// tracebacks match the installed source.
+// An edit is a patch to Go's standard library that makes a program deterministic, or hands control to
+// raftsim. Edits are applied through "go build -overlay". None adds a line, so tracebacks match the installed
+// source.
 type edit struct {
 	file         string
 	old          string // must be in the file exactly once
@@ -76,7 +77,7 @@ var edits = []edit{
 	{file: "sync/rwmutex.go", old: ") TryRLock() bool {",
 		new: ") TryRLock() (locked bool) { if simPeeks() { return true }; defer simTried(&rw.w, &locked);"},
 
-	// A traced step peeks at the state between statements, and asks who has run, and who has sent on a channel.
+	// Tracing reads the Raft's state between statements (a "peek"), and records switches and channel sends.
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) Lock() {", new: "@ if simPeeks() { return };"},
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) Unlock() {", new: "@ if simPeeks() { return };"},
 	{file: "sync/rwmutex.go", old: ") TryLock() bool {", new: "@ if simPeeks() { return true };"},

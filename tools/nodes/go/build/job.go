@@ -15,19 +15,20 @@ import (
 // debianLibraries is where Debian's golang-*-dev packages are.
 const debianLibraries = "/usr/share/gocode"
 
-// A job builds one folder. It writes nothing there.
+// A job builds the Go package in one folder as a node program for raftsim. It writes nothing into that
+// folder.
 type job struct {
 	tool     *toolchain
-	givenDir string // the folder that the user gave; dir may become another
-	dir      string
-	fields   []string
+	givenDir string   // the folder that the user gave; dir may become another
+	dir      string   // the folder in which Go runs
+	fields   []string // the values of --field
 
 	files      map[string][]byte // laid over the real ones, by absolute path; nil hides one
-	marked     map[string][]byte // laid over those: see marks.go
+	marked     map[string][]byte // the same files with tracing calls inserted (marks.go); laid over files
 	env, flags []string          // more for "go build"
 	symbols    []string          // NAME=VALUE for each string that the linker sets
-	target     string
-	tags       string // more of them, each after a comma
+	target     string            // the package or file that Go builds
+	tags       string            // further build tags, each after a comma
 
 	root, module string // the folder and name of its module, if that needs others
 	inGopath     bool   // see moveToGopath
@@ -36,11 +37,11 @@ type job struct {
 	// In a GOPATH: see modules.go.
 	required    map[string]requiredModule
 	roots       []string // the roots with links to the modules that are on this machine
-	substituted []string
+	substituted []string // a description of each library that replaces a missing module
 
 	home   string // its folder in the cache
-	output string
-	isNew  bool // whether this process has built the program
+	output string // the path of the built program
+	isNew  bool   // whether this process has built the program
 }
 
 // A listedPackage is what "go list" says of a package.
@@ -59,8 +60,7 @@ func (t *toolchain) newJob(dir string, fields []string) *job {
 		target: ".", home: home, output: filepath.Join(home, "node")}
 }
 
-// writeOverlay stores each file under the digest of its content, and returns the
-// path of the list that Go reads.
+// writeOverlay stores the overlay's files in the cache, and returns the path of the list for "go -overlay".
 func (j *job) writeOverlay() (string, error) {
 	all := map[string][]byte{}
 	for path, content := range j.tool.overlay {
@@ -143,7 +143,7 @@ func symlink(target, link string) error {
 	return os.Symlink(target, link)
 }
 
-// moveToGopath begins the job anew, in a link that has its module's name.
+// moveToGopath resets the job to build in a GOPATH, through a link that has the module's name.
 func (j *job) moveToGopath() error {
 	link := filepath.Join(j.home, "src", filepath.Clean("/"+j.module))
 	below, _ := filepath.Rel(j.root, j.dir)
@@ -167,8 +167,7 @@ func (j *job) checkVersion(module string, text []byte) error {
 	return nil
 }
 
-// withoutModule finds imports in each folder "src" above, in GOPATH and among
-// Debian's libraries.
+// withoutModule turns modules off. Imports are then found in any "src" above, GOPATH and Debian's libraries.
 func (j *job) withoutModule() {
 	var roots []string
 	for dir := j.dir; dir != "/"; dir = filepath.Dir(dir) {
@@ -230,6 +229,7 @@ func (j *job) prepare() error {
 	return nil
 }
 
+// generatedMain is the main package for a target that is a library.
 const generatedMain = `package main
 
 import (
@@ -240,6 +240,7 @@ import (
 func main() { raftsim.Fail("no init function of the package has called raftsim.Run") }
 `
 
+// lacksPackage matches Go's errors about a missing package.
 var lacksPackage = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
 
 func (j *job) compile() error {
@@ -265,9 +266,8 @@ func (j *job) compile() error {
 	return err
 }
 
-// digestOfFiles returns a digest of the state of all files directly in some folders, and of more
-// files. A file that has changed after `until` is left out, so that it counts as changed
-// later.
+// digestOfFiles hashes the names, sizes and times of the files, and of those directly in the folders. It
+// leaves out a file that changed after `until`, so that a later check sees it as changed.
 func digestOfFiles(folders, files []string, until time.Time) string {
 	var text strings.Builder
 	add := func(name, path string) {
@@ -288,11 +288,11 @@ func digestOfFiles(folders, files []string, until time.Time) string {
 	return digest(text.String())
 }
 
-// A stamp tells what a program was built from. Asking Go takes half a second, and
-// every worker of a sweep asks.
+// A stamp records the inputs of a built program, so that a worker can tell that it is current without running
+// Go.
 type stamp struct {
 	Folders, Files []string // the inputs, which need not exist
-	State          string
+	State          string   // their digestOfFiles
 	Substituted    []string
 }
 

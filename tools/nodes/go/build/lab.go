@@ -16,24 +16,24 @@ import (
 	"time"
 )
 
-// A lab is a solution of the Raft lab of MIT 6.5840 (6.824), of any year. The overlay turns
-// each of their layouts into one module, and takes the tester out.
+// A lab is the build of a student's solution of the Raft lab of MIT 6.5840 (6.824), of any year. Go's overlay
+// turns the year's folder layout into one module, and removes the course's tester.
 type lab struct {
 	*job
-	raft      []*source // the solution's package
-	folder    string    // that package's folder
-	top, name string    // the module's folder and name
-	labrpc    string    // the folder of labrpc
-	external  bool      // a package of another module is imported
-	visited   map[string]bool
-	minor     int // the minor version of Go that its go.mod asks for
+	raft      []*source       // the solution's package
+	folder    string          // that package's folder
+	top, name string          // the module's folder and name
+	labrpc    string          // the folder of labrpc
+	external  bool            // a package of another module is imported
+	visited   map[string]bool // the folders that are already in the overlay
+	minor     int             // the minor version of Go that its go.mod asks for
 }
 
 // labDepth is how far below the given folder a solution is looked for.
 const labDepth = 5
 
-// findLab returns the solution in the folder or below it, or nil. Of several, one
-// in the lab's own place is taken, and else one that is nearer than all others.
+// findLab returns the solution in or below the folder, or nil. It prefers the lab's usual path, then the
+// nearest.
 func (j *job) findLab() (*lab, error) {
 	own, _ := parseFolder(j.dir)
 	for _, s := range own {
@@ -64,8 +64,7 @@ func (j *job) findLab() (*lab, error) {
 	return j.labIn(found[0]), nil
 }
 
-// refuseOtherLab returns an error if the folder, which has no solution of the Raft lab, has
-// another package of the course.
+// refuseOtherLab returns an error if the folder has a package of the course other than the Raft.
 func (j *job) refuseOtherLab() error {
 	own, _ := parseFolder(j.dir)
 	for _, s := range own {
@@ -121,8 +120,7 @@ func isFolder(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// locate finds the module by the way in which labrpc is imported: as "labrpc",
-// as "../labrpc", or with the module's name before it.
+// locate sets the module's folder and name from the import path of labrpc, as the solution has spelled it.
 func (l *lab) locate(spelled string) {
 	l.top, l.name = filepath.Dir(l.folder), path.Dir(spelled)
 	for dir := l.top; dir != "/"; dir = filepath.Dir(dir) {
@@ -148,7 +146,7 @@ func (l *lab) pathOf(folder string) string {
 	return path.Join(l.name, below)
 }
 
-// folderOf returns "" for an import that is not of the lab's tree.
+// folderOf returns the folder of an imported package, or "" if that is outside the lab's tree.
 func (l *lab) folderOf(from *source, spelled string) string {
 	switch {
 	case path.Base(spelled) == "labrpc":
@@ -166,7 +164,7 @@ func (l *lab) folderOf(from *source, spelled string) string {
 	return ""
 }
 
-// add lays a package over its folder, and those of the tree that it imports.
+// add puts a package into the overlay, with all packages of the lab's tree that it imports.
 func (l *lab) add(sources []*source) error {
 	for _, s := range sources {
 		for _, spec := range s.usedImports() {
@@ -216,8 +214,8 @@ func (l *lab) replaceLabrpc(sources []*source) []*source {
 	return sources
 }
 
-// writeModule leaves out the requirements, which are the tester's, unless the
-// solution has some of its own.
+// writeModule puts a go.mod into the overlay. It keeps requirements only if the solution imports another
+// module.
 func (l *lab) writeModule() error {
 	file := filepath.Join(l.top, "go.mod")
 	text, _ := os.ReadFile(findModule(l.folder))
@@ -251,6 +249,7 @@ func (l *lab) writeModule() error {
 	return nil
 }
 
+// labMain is the main package that runs a solution.
 const labMain = `package main
 
 import (
@@ -261,8 +260,7 @@ import (
 func main() { lab.Main(solution.Make) }
 `
 
-// The space in the program for the result of its survey, which is then written
-// into its file. To link it again would take as long as the first time.
+// layoutBytes is the space reserved in the program for the survey's result, which saves linking it again.
 const layoutBytes = 1 << 14
 
 func (l *lab) build() error {
@@ -300,9 +298,9 @@ func (l *lab) build() error {
 	return replaceFile(l.output, bytes.ReplaceAll(program, []byte(padding), []byte(layout+padding[len(layout):])), 0o777)
 }
 
-// survey runs the program by itself, keeps a report of what it has found, and returns the layout.
-// A Raft that crashes or hangs there is built with what was found before, so that
-// a run can show how it fails.
+// survey runs the program without raftsim to learn which fields hold the Raft's state, and returns that
+// layout in base 64. If the Raft crashes or hangs, it returns what was found until then, so that a run can
+// show why.
 func (l *lab) survey() (layout string, err error) {
 	limit, cancel := context.WithTimeout(context.Background(), lockTimeout)
 	defer cancel()

@@ -1,3 +1,5 @@
+// Parses and edits Go source files, mainly to remove the course's tester from a solution of MIT's Raft lab.
+
 package main
 
 import (
@@ -17,15 +19,14 @@ import (
 // testerFolder has the lab's tester, and its Persister, since 2025.
 const testerFolder = "tester1"
 
-// A source is a file with edits that leave its lines where they are. Its Decls
-// are those that stay.
+// A source is a parsed file with pending edits, none of which moves a line.
 type source struct {
 	*ast.File
 	path        string
 	text        []byte
 	files       *token.FileSet
-	edits       map[ast.Node]string
-	hasRemovals bool // declarations were removed, so imports may be unused
+	edits       map[ast.Node]string // the new text of each replaced node
+	hasRemovals bool                // declarations were removed, so imports may be unused
 }
 
 // parseFolder returns the files of a package, also if there is an error.
@@ -102,7 +103,7 @@ func (s *source) importOf(base string) string {
 	return ""
 }
 
-// inspect visits what stays of a node.
+// inspect visits the syntax tree below root, without the nodes that were replaced.
 func (s *source) inspect(root ast.Node, visit func(ast.Node)) {
 	ast.Inspect(root, func(n ast.Node) bool {
 		_, gone := s.edits[n]
@@ -226,9 +227,8 @@ func isAnnotation(name string) bool {
 	return strings.Contains(name, "Annotat") || strings.HasPrefix(name, "COLOR_")
 }
 
-// isTester reports whether a file of the solution's package is the tester's: it
-// uses more of labrpc or of the tester's package than a Raft has a need for, or a
-// type of such a file.
+// isTester reports whether the file belongs to the course's tester: it uses more of labrpc or of the tester's
+// package than a Raft needs, or a type from one of the known tester files.
 func (s *source) isTester(testers []*source) bool {
 	for _, name := range append(s.namesUsedFromFolder("labrpc"), s.namesUsedFromFolder(testerFolder)...) {
 		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isAnnotation(name) {
@@ -264,8 +264,7 @@ func dropTester(sources []*source) {
 	keepOnly(testers, wanted)
 }
 
-// keepOfTester keeps what the solution uses of the tester's package. Functions
-// that annotate the tester's timeline then do nothing.
+// keepOfTester strips the tester's package to what the solution uses, and empties its annotation functions.
 func keepOfTester(tester, solution []*source) {
 	var wanted []string
 	for _, s := range solution {
@@ -286,8 +285,7 @@ func keepOfTester(tester, solution []*source) {
 	keepOnly(tester, wanted)
 }
 
-// sharedLoopVariable returns a place at which a variable of a loop can outlive its
-// turn: in a function literal, or as an address. It returns "" if there is none.
+// sharedLoopVariable returns a location where a closure or a pointer captures a loop variable, or "".
 func (s *source) sharedLoopVariable() (where string) {
 	loops := map[*ast.Object]token.Pos{}
 	declare := func(names ...ast.Expr) {

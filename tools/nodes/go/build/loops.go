@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// loopInserts returns the texts that let the loops of a file give way if they poll a
-// variable. Nothing preempts a goroutine, so such a loop would never end.
+// loopInserts returns the code to insert, by position, so that a file's loops yield if they poll a variable.
+// raftsim's build of Go has no preemption, so such a loop would otherwise never end.
 func (s *source) loopInserts() map[token.Pos]string {
 	starts, isTarget := map[ast.Stmt]*ast.LabeledStmt{}, map[string]bool{}
 	var loops []*ast.ForStmt

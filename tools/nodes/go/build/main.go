@@ -18,11 +18,10 @@ import (
 	"time"
 )
 
-// The first build with a Go takes some minutes on a loaded machine.
+// lockTimeout limits the wait for another build, which can take minutes on a loaded machine.
 const lockTimeout = 15 * time.Minute
 
-// build falls back on the libraries that are installed as source, if those that a
-// module needs are not downloaded: see modules.go.
+// build builds the program. If its modules are not downloaded, it tries installed libraries: see modules.go.
 func (j *job) build() error {
 	first := j.buildOnce()
 	if j.root == "" || !errors.As(first, new(goError)) || !j.lacksModules() {
@@ -86,8 +85,7 @@ func replaceFile(path string, content []byte, mode os.FileMode) error {
 	return os.Rename(temporary, path)
 }
 
-// checkOutput accepts a path that is missing, empty, not a regular file, or an earlier output,
-// as output_check() of the command does.
+// checkOutput returns an error if writing to the path would destroy a file that this tool has not built.
 func checkOutput(path string) error {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {

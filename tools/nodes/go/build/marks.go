@@ -8,18 +8,17 @@ import (
 	"strings"
 )
 
-// A marker surrounds each statement of a file that may change the Raft's state with calls of
-// package raftsim/tracing, which then knows the statement that has made a change. Outside a
-// traced step, a mark only tests a flag. A change by a statement without marks is either
-// that of a marked caller, or has no statement.
+// A marker instruments one source file. Around each statement that may change the Raft's state, it inserts
+// "marks": calls of package raftsim/tracing, which can then name the statement behind a change. Outside a
+// traced step, a mark only tests a flag. A change by unmarked code counts for a marked caller, if any.
 type marker struct {
 	*source
-	real          string        // the file's path without links
-	function      *ast.FuncDecl // nil outside of one
-	before, after map[token.Pos]string
+	real          string               // the file's path without links
+	function      *ast.FuncDecl        // nil outside of one
+	before, after map[token.Pos]string // the code to insert at each position
 
-	isOwn bool     // see sites.go
-	sites []string // each as a literal
+	isOwn bool     // whether the file is part of the Raft itself
+	sites []string // a Go literal for each site: see sites.go
 }
 
 // withMarks returns the inserts together with the marks.
@@ -63,6 +62,7 @@ func (s *source) withMarks(inserts map[token.Pos]string, isOwn bool) map[token.P
 	return all
 }
 
+// isGlue reports whether the file imports raftsim, and so only connects the Raft to the simulator.
 func (s *source) isGlue() bool {
 	for _, spec := range s.Imports {
 		if importPath(spec) == "raftsim" {
@@ -122,6 +122,7 @@ func (m *marker) changingHeader(statement ast.Stmt) (ast.Stmt, ast.Expr) {
 	return nil, nil
 }
 
+// markAfter returns the call that is inserted after a statement.
 func (m *marker) markAfter(statement ast.Stmt) string {
 	if assignment, is := statement.(*ast.AssignStmt); is {
 		for _, target := range assignment.Lhs {
@@ -163,8 +164,7 @@ func isPointer(parameter *ast.Field) bool {
 	return is
 }
 
-// mayChange reports whether it is a simple statement that sets more than a local variable, or
-// that calls something which may have no marks of its own.
+// mayChange reports whether a simple statement sets more than a local variable, or may call unmarked code.
 func (m *marker) mayChange(statement ast.Stmt) (may bool) {
 	var targets []ast.Expr
 	switch s := statement.(type) {
@@ -219,7 +219,7 @@ func (m *marker) markReturns(body *ast.BlockStmt, mark string) {
 	})
 }
 
-// markResults marks each return of a function that has a result. One bool is a decision.
+// markResults marks each return of a function with a result. A single bool result is traced as a decision.
 func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	mark := "ReturnsValue"
 	if count := function.Results.NumFields(); count == 0 {
@@ -230,8 +230,7 @@ func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	m.markReturns(body, mark)
 }
 
-// markHandler marks a function that has the form of an RPC handler: two parameters,
-// of which the second is a pointer, and at most one result.
+// markHandler marks a function that looks like an RPC handler: func(args, *reply), with at most one result.
 func (m *marker) markHandler(function *ast.FuncType, body *ast.BlockStmt) {
 	if function.Params.NumFields() != 2 || function.Results.NumFields() > 1 {
 		return

@@ -12,11 +12,10 @@ import (
 	"strings"
 )
 
-// A module that needs others which are not downloaded is built in a GOPATH. Each
-// module that is on this machine in the form that go.mod or go.work asks for is
-// linked into that. Any other is substituted by a library that is installed as
-// source, unless it is replaced, and the program declares the substitution. A Raft
-// library is what the user wants to test, so no other version from Debian stands in for it.
+// This file builds a module in a GOPATH if the modules that it requires are not downloaded. Each module that
+// is on this machine as go.mod or go.work asks for it is linked in. Any other, unless it is replaced, is
+// substituted by a library that is installed as source, and the program reports that to raftsim. A Raft
+// library is never substituted by another version from Debian, because it is the code under test.
 
 // A requiredModule is a module that the sources ask for.
 type requiredModule struct {
@@ -36,7 +35,7 @@ type moduleFile struct {
 	Use     []struct{ DiskPath string }
 }
 
-// newerDirectives choose no module, and an older Go may refuse them.
+// newerDirectives matches the lines of a go.mod that select no module, and that an older Go may refuse.
 var newerDirectives = regexp.MustCompile(`(?m)^[ \t]*(go|toolchain|godebug|tool|ignore)[ \t]+(\([^)]*\)|.*)`)
 
 // readModuleFile reads a go.mod if the kind is "mod", and a go.work if it is "work".
@@ -176,8 +175,7 @@ func (j *job) requiredPaths() (paths []string) {
 	return paths
 }
 
-// linkRequired gives each module that is on this machine its own root of GOPATH, because the
-// link to one module cannot contain the link to another.
+// linkRequired links each available module into a GOPATH root of its own, because links cannot be nested.
 func (j *job) linkRequired() error {
 	os.RemoveAll(filepath.Join(j.home, "modules"))
 	for i, path := range j.requiredPaths() {
@@ -223,8 +221,7 @@ func (j *job) lacksModules() bool {
 	return err != nil
 }
 
-// findSubstituted returns a text for each library that a build in a GOPATH takes
-// from elsewhere than the sources ask for. It fails if one of them is pinned.
+// findSubstituted describes each library that is not taken from where go.mod asks. It fails if one is pinned.
 func (j *job) findSubstituted() (texts []string, err error) {
 	all, err := j.list()
 	if err != nil {
@@ -316,7 +313,7 @@ func isRelease(debian, module string) bool {
 	return regexp.MustCompile(`^(\d+:)?` + number + `(\+(dfsg|ds)[^-]*)?-`).MatchString(debian)
 }
 
-// declareSubstituted lays a file over the package raftsim, from which the program declares them.
+// declareSubstituted adds a file to package raftsim that lists the substituted libraries for the simulator.
 func (j *job) declareSubstituted() (err error) {
 	if j.substituted, err = j.findSubstituted(); j.substituted != nil {
 		j.files[filepath.Join(j.tool.links, "src", "raftsim", "substituted.go")] = []byte(

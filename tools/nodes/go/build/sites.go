@@ -1,3 +1,5 @@
+// Generates each file's table of sites: the statements at which raftsim records line coverage or may preempt.
+
 package main
 
 import (
@@ -13,7 +15,8 @@ import (
 
 var isGeneratedOrTagged = regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.|^//go:build .*raftsim`)
 
-// isOwn reports whether the file is the Raft's own: not glue, not generated, and not the lab's.
+// isOwn reports whether the file is part of the Raft itself: not the adapter, generated, or from MIT's
+// course.
 func (s *source) isOwn() bool {
 	switch filepath.Base(filepath.Dir(s.path)) {
 	case "labgob", "labrpc", testerFolder:
@@ -60,8 +63,7 @@ func (m *marker) markSite(statement ast.Stmt) {
 	}
 }
 
-// uses tells whether a statement, without its blocks, has more than plain local variables, and
-// whether it uses a channel.
+// uses reports whether a statement, without its blocks, may touch shared data, and whether it uses a channel.
 func (m *marker) uses(statement ast.Stmt) (shares, usesChannel bool) {
 	ast.Inspect(statement, func(n ast.Node) bool {
 		switch n := n.(type) {
@@ -79,7 +81,7 @@ func (m *marker) uses(statement ast.Stmt) (shares, usesChannel bool) {
 	return shares, usesChannel
 }
 
-// A range without a value may be one over a channel.
+// mayLoopOverEvents reports whether a statement may be an event loop, such as a range over a channel.
 func mayLoopOverEvents(statement ast.Stmt) bool {
 	switch s := statement.(type) {
 	case *ast.ForStmt:

@@ -12,7 +12,8 @@ import (
 // So a tag such as raft.WithPreVote is set if an imported package of that name declares it.
 var declarationTag = regexp.MustCompile(`(?m)^//go:build (?:raftsim && )?((\w+)\.([A-Z]\w*))$`)
 
-// setDeclarationTags gets the result of list, and reports whether it has set a tag.
+// setDeclarationTags adds each such tag that applies, given the target's packages, and reports whether any
+// does.
 func (j *job) setDeclarationTags(all []listedPackage) bool {
 	for _, file := range all[len(all)-1].IgnoredGoFiles {
 		text, _ := os.ReadFile(filepath.Join(j.dir, file))

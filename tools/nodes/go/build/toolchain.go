@@ -12,10 +12,10 @@ import (
 	"strings"
 )
 
-// oldest is the first minor version of Go that has all that the library uses.
+// oldest is the oldest supported minor version of Go.
 const oldest = 19
 
-// toolchain is the installed Go, and what raftsim lays over it.
+// A toolchain is the installed Go, with the overlay: the files that raftsim changes in its standard library.
 type toolchain struct {
 	version   string // "go1.19.8"
 	minor     int
@@ -23,8 +23,8 @@ type toolchain struct {
 	links     string // the GOROOT of builds: see link
 	gopath    string
 	downloads string            // GOMODCACHE
-	sources   string            // tools/nodes/go
-	cache     string            // for this Go and this overlay
+	sources   string            // the folder tools/nodes/go
+	cache     string            // the cache folder for this Go and this overlay
 	overlay   map[string][]byte // the key is the path below GOROOT/src
 }
 
@@ -73,9 +73,8 @@ func findToolchain(sources, cache string) (*toolchain, error) {
 	return t, nil
 }
 
-// link makes a GOROOT of links to the real one, with folders for raftsim's
-// packages. In a module, Go looks past the overlay to see whether a package is a
-// standard one; and it takes no overlay for a Go that it has downloaded itself.
+// link makes a GOROOT of links to the real one, with folders for raftsim's packages. Go ignores the overlay
+// when it decides whether a package is standard, and in a GOROOT that it has downloaded itself.
 func (t *toolchain) link() error {
 	for name := range t.overlay {
 		if strings.HasPrefix(name, "raftsim/") {
@@ -98,6 +97,7 @@ func (t *toolchain) link() error {
 	return nil
 }
 
+// refuse returns the error for a Go that cannot be made deterministic.
 func (t *toolchain) refuse(reason interface{}) error {
 	return fmt.Errorf("%s in %s is refused, because raftsim cannot confirm that its runs are reproducible: %v\n"+
 		"Put another Go first on the PATH. Go 1.19, 1.22, 1.24 and 1.26 are known to work.", t.version, t.root, reason)

@@ -8,12 +8,11 @@ import (
 	"strings"
 )
 
-// The line "go" of a go.mod decides what a loop's variable means, and the defaults of
-// GODEBUG, such as whether a pattern of net/http may name its method. Without modules, Go
-// ignores that line, so this file passes on what it says.
+// The "go" line of a go.mod decides the scope of loop variables and the defaults of GODEBUG. A build without
+// modules ignores that line, so this file passes its effects on to the compiler and the linker.
 
 const (
-	assumedMinor    = 16 // of a go.mod without that line
+	assumedMinor    = 16 // the minor version of Go for a go.mod without that line
 	godebugMinor    = 21 // the first Go whose defaults depend on it
 	sharedLoopMinor = 21 // the last language with one variable for all turns of a loop
 )
@@ -33,7 +32,7 @@ func requestedMinor(text []byte) int {
 	return minor
 }
 
-// minorOf returns that version, but at least `least`, and at most this Go's.
+// minorOf returns the minor version that a go.mod asks for, but at least `least`, and at most this Go's.
 func (t *toolchain) minorOf(text []byte, least int) int {
 	if minor := requestedMinor(text); minor > t.minor {
 		return t.minor
@@ -67,8 +66,7 @@ func (j *job) keepVersions() error {
 	return err
 }
 
-// readMainModule returns the go.work or else the go.mod that rules the build. Without
-// either, it returns what "go run" assumes.
+// readMainModule returns the text of the build's go.work, or else its go.mod, or else what "go run" assumes.
 func (j *job) readMainModule() ([]byte, error) {
 	goMod := findModule(j.givenDir)
 	if j.root != "" {
@@ -86,7 +84,8 @@ func (j *job) readMainModule() ([]byte, error) {
 	return os.ReadFile(goMod)
 }
 
-// godebugDefaults asks Go about an empty program that has the settings of the real one.
+// godebugDefaults returns the program's default GODEBUG, by asking Go about an empty one with the same
+// settings.
 func (j *job) godebugDefaults(program listedPackage) (string, error) {
 	text, err := j.readMainModule()
 	if err != nil {

@@ -5,8 +5,8 @@ import (
 	"reflect"
 )
 
-// raftsim reads each byte of a message several times. With the names and types that JSON
-// and gob repeat, a run would take a quarter longer. So this encodes only the values.
+// This file encodes the RPCs of hashicorp/raft compactly: put appends the values of a struct's fields, and
+// get reads them back. With the names and types that JSON and gob repeat, a run would take a quarter longer.
 
 func encode(value interface{}) []byte { return put(nil, reflect.ValueOf(value)) }
 
@@ -40,7 +40,7 @@ func put(b []byte, v reflect.Value) []byte {
 	return b
 }
 
-// get returns what follows the value.
+// get decodes the start of b into v, and returns the remaining bytes.
 func get(b []byte, v reflect.Value) []byte {
 	if v.Kind() == reflect.Ptr {
 		v.Set(reflect.New(v.Type().Elem()))

@@ -8,12 +8,12 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// machine is the state machine. raftsim keeps the real one, so the state is only
-// the index up to which entries are applied.
+// machine is the raft.FSM of the hashicorp/raft adapter. raftsim keeps the real state machine, so the state,
+// and its snapshot (image), is only the index up to which entries are applied.
 type machine struct {
 	node    *raftsim.Node
 	given   uint64 // the last entry that the library has handed over
-	applied uint64 // with the empty entries after that
+	applied uint64 // given, advanced over the following entries without a command
 }
 
 func (m *machine) Apply(l *raft.Log) interface{} {
@@ -25,7 +25,7 @@ func (m *machine) Apply(l *raft.Log) interface{} {
 // StoreConfiguration lets the library take a snapshot that ends with a change.
 func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.given = index }
 
-// skipTo passes the entries without a command, up to what the library has applied.
+// skipTo advances applied over entries without a command, up to index, and returns it.
 func (m *machine) skipTo(index uint64, s *store) uint64 {
 	for m.applied < index && s.logs[m.applied+1] != nil && s.logs[m.applied+1].Type != raft.LogCommand {
 		m.applied++

@@ -20,7 +20,7 @@ var (
 	fastPath = flag.Bool("fast-heartbeats", true, "handle heartbeats beside the main loop, as NetworkTransport does")
 )
 
-// pre_vote.go changes these.
+// The features that raftsim may test, and a setter for pre-vote. pre_vote.go extends both.
 var (
 	features   = []string{"check_quorum", "snapshots", "members", "transfer"}
 	setPreVote = func(*raft.Config, bool) {}
@@ -29,7 +29,7 @@ var (
 // A change of members that the main loop does not take within this time is rejected.
 const changeTimeout = time.Millisecond
 
-// No step has more changes of leadership, so the library never waits to announce one.
+// The capacity of NotifyCh. No step has more changes of leadership, so the library never blocks on it.
 const noticesInStep = 16
 
 type server struct {
@@ -37,10 +37,10 @@ type server struct {
 	store     *store
 	machine   *machine
 	transport *transport
-	commit    reflect.Value // the library shows it only in Stats, which is slow
+	commit    reflect.Value // the library's private commitIndex; Stats has it too, but is slow
 
 	notices    chan bool // the library's NotifyCh
-	lastNotice bool      // the last of them
+	lastNotice bool      // the last value from it: whether the node leads
 }
 
 func must(err error) {
@@ -114,8 +114,8 @@ func (s *server) state() raftsim.State {
 
 func (s *server) leads() bool { return s.raft.State() == raft.Leader }
 
-// propose goes on until the library has announced the end of its leadership, as an
-// application does that follows NotifyCh.
+// propose applies a command, and returns false if it is rejected. Like an application that follows NotifyCh,
+// it keeps proposing until the library has announced the end of its leadership.
 func (s *server) propose(command string) bool {
 	if !s.leads() && !s.lastNotice {
 		return false

@@ -24,8 +24,8 @@ const (
 
 var errNotFound = errors.New("not found") // the library compares the text
 
-// store is the log store, the stable store and the snapshot store. As in BoltDB,
-// each write is atomic, has to wait for the one before, and blocks until it is
+// store is hashicorp/raft's log store, stable store and snapshot store, on raftsim's disk. As in BoltDB, each
+// write is atomic, has to wait for the one before (the channel writer is the lock), and blocks until it is
 // durable.
 type store struct {
 	node   *raftsim.Node

@@ -10,14 +10,14 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// transport makes each RPC a call on the simulated network. It has no pipelines.
+// transport is hashicorp/raft's Transport. Each RPC is a call on raftsim's network. It has no pipelines.
 type transport struct {
 	node      *raftsim.Node
 	store     *store
 	rpcs      chan raft.RPC
 	heartbeat func(raft.RPC)
 
-	preVoteTerm uint64 // the last one for which it has asked
+	preVoteTerm uint64 // the last term for which the node has asked for pre-votes
 }
 
 type install struct {

@@ -1,5 +1,5 @@
-// The probe is a node without a Raft. It sends digests of all that Go leaves to chance, so
-// its outputs change if any of that does not follow from the seed.
+// The probe is a test node without a Raft. It sends a digest of all that Go leaves to chance, such as the
+// order of maps and goroutines, so its outputs change if any of that does not follow from the seed.
 package main
 
 import (
@@ -86,8 +86,8 @@ func work(id int) {
 	}
 }
 
-// system fails unless calls reach the machine, whose replies are in build/confirm.go, and
-// its events wake the poller.
+// system fails unless system calls reach the simulator, which build/confirm.go plays here, and the
+// simulator's events wake Go's network poller.
 func system() {
 	if _, err := net.Listen("tcp4", ":0"); !errors.Is(err, syscall.EPERM) {
 		raftsim.Fail("sockets are not simulated")

@@ -1,3 +1,5 @@
+// Messages and RPCs between nodes, over raftsim's simulated network.
+
 package raftsim
 
 import (
@@ -9,17 +11,16 @@ import (
 	"raftsim/tracing"
 )
 
-// The most election timeouts that a round trip counts as. A trip that a pause has made
-// longer would keep a lost call waiting long after the pause.
+// longestTrip caps a measured round trip, in election timeouts, so that a pause does not inflate timeouts.
 const longestTrip = 4
 
-// calls are requests that wait for a reply.
+// calls is a node's state for the RPCs that it makes and serves.
 type calls struct {
-	count    uint64
+	count    uint64 // the calls made so far
 	waiting  map[uint64]*call
 	served   map[[2]uint64]bool // the key is the caller and the call's number
 	slowest  time.Duration      // the longest recent round trip, including late replies
-	exported reflect.Value
+	exported reflect.Value      // the value given to Export
 }
 
 type call struct {

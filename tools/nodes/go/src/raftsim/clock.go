@@ -7,20 +7,20 @@ import (
 
 const (
 	boot  = int64(time.Second) // the monotonic clock when the process starts
-	never = int64(1) << 62
+	never = int64(1) << 62     // an instant that is not reached
 
 	// The heap may grow by this, and by what is live, before it is collected.
 	garbageBytes = 4 << 20
 
-	// The day_us of a process that gets none, such as the one that declares.
+	// The default for clock.day, in microseconds since 1970.
 	usualDay = 1.6e15
 )
 
-// clock is the process's time, in nanoseconds. It stands still within a step, and only the
-// program's readings of it differ: see time_now in the runtime.
+// clock is the node's simulated clock and timers, in nanoseconds. It stands still within a step, which is the
+// handling of one input from raftsim. Only the program's readings differ: see time_now in the runtime.
 type clock struct {
-	now, wall int64 // the time of day is their sum
-	day       int64 // the last day_us
+	now, wall int64 // the monotonic time, and the offset from it to the time of day
+	day       int64 // raftsim's own offset to the time of day (day_us), in microseconds
 	timer     int64 // the runtime's next timer, when it was last idle
 	alarms    []*alarm
 
@@ -30,14 +30,14 @@ type clock struct {
 	deferredUntil int64 // the runtime's timers wait until then
 }
 
-// An alarm is a timer of this package. The runtime's timers stay in its heap when
-// they are stopped, so each timeout of a call would cost a step.
+// An alarm is a timer that closes rung at the instant at. Unlike the runtime's, it costs no step once
+// stopped.
 type alarm struct {
 	at   int64
 	rung chan struct{}
 }
 
-// begin adds some nanoseconds, because programs take those of the time of day as random.
+// begin sets the clock from the start input. It adds random nanoseconds, because programs seed from them.
 func (c *clock) begin(start *input) {
 	c.wall = start.Now*1000 - boot + int64(start.Seed%1000)
 	c.setDay(usualDay)
@@ -64,7 +64,7 @@ func (c *clock) noteWait(wait int64) {
 	}
 }
 
-// longerWait returns the longest wait in microseconds, or 0 if raftsim knows it.
+// longerWait returns the longest wait so far in microseconds, or 0 if that is already reported to raftsim.
 func (c *clock) longerWait() int64 {
 	if c.noteWait(longestTimer()); c.longest == c.reportedLongest {
 		return 0
@@ -73,7 +73,7 @@ func (c *clock) longerWait() int64 {
 	return c.reportedLongest/1000 + 1
 }
 
-// ring ends the waits for alarms, unless they are over.
+// ring fires the alarms now, unless they have already fired.
 func (c *clock) ring(alarms ...*alarm) {
 	for _, a := range alarms {
 		a.at = c.now
@@ -138,8 +138,8 @@ func (c *clock) deadline(isIdle bool) int64 {
 // shortestSleep returns the shortest sleep. A real one takes about a millisecond, too.
 func shortestSleep() int64 { return int64(theNode.ElectionMin/256) + 1 }
 
-// advance moves the clock, and runs the timers that were put off at their times,
-// because a Raft may count them. Later ones are overdue, as after a pause.
+// advance moves the clock to now. Deferred timers run at their own times; later ones fire late, as after a
+// pause.
 func (c *clock) advance(now int64) {
 	for {
 		next := c.timer
@@ -156,8 +156,7 @@ func (c *clock) advance(now int64) {
 	c.runUntilIdle()
 }
 
-// collect frees memory when a step begins, where it cannot change the order of goroutines,
-// and where the finalizer of a file may make a call.
+// collect runs the garbage collector if it is due. Between steps, that cannot change the order of goroutines.
 func (c *clock) collect() {
 	if now, live := heapBytes(); now > 2*live+garbageBytes {
 		runtime.GC()

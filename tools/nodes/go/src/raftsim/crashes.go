@@ -1,4 +1,5 @@
-// The ways in which an incarnation ends by itself: a panic, an exit or an impossible state.
+// Reports to the simulator that the node's process ends by itself: by a panic, an exit or an impossible
+// state.
 
 package raftsim
 
@@ -13,15 +14,15 @@ import (
 	"raftsim/tracing"
 )
 
-// end gives the last output of this process.
+// end sends raftsim a last output with one key, such as "crashed" or "error", and exits.
 func (s *step) end(key, text string) {
 	theNode.scheduler.mayDelay = false
 	s.pipe.send(map[string]string{key: text})
 	exit(2)
 }
 
-// failInvalid ends the run for something that no output can show, which is a finding. Unless
-// the same has worked before, raftsim first looks whether the adapter is wrong.
+// failInvalid ends the run because the Raft has done something impossible. Unless the same operation has
+// worked before (hasWorked), raftsim first checks whether the user's adapter is at fault.
 func failInvalid(hasWorked bool, format string, values ...interface{}) {
 	text := fmt.Sprintf(format, values...)
 	if hasWorked {
@@ -43,7 +44,7 @@ func findCaller(isWanted func(function string) bool) (frame runtime.Frame, found
 	return frame, found
 }
 
-// panicked leaves out a stack that has only raftsim's code, which says nothing about the Raft.
+// panicked reports an unrecovered panic. It prints the stack, unless that has only raftsim's code.
 func panicked(value interface{}) {
 	theNode.scheduler.mayDelay = false
 	fmt.Fprintf(os.Stderr, "panic: %v\n", value)
@@ -53,7 +54,8 @@ func panicked(value interface{}) {
 	crash(fmt.Sprintf("panic: %.160s", fmt.Sprint(value)))
 }
 
-// exited is called by os.Exit, and so by log.Fatal. In a first start, raftsim quotes the last line instead.
+// exited reports os.Exit as a crash, except in the node's first start, where raftsim quotes the last line
+// printed.
 func exited(code int) {
 	if theNode.scheduler.mayDelay = false; !theNode.step.starting || theNode.Life > 1 || isStandalone() && code != 0 {
 		crash(fmt.Sprint("exit: code ", code))
@@ -67,8 +69,7 @@ func isAssertion(function string) bool {
 		strings.Contains(name, "fatal") || name == "must"
 }
 
-// crash adds the innermost location in the program's own code, by which raftsim tells
-// crashes apart.
+// crash reports a crash with its innermost location in the program's own code, and exits.
 func crash(text string) {
 	tracing.Crashes(text, isAssertion)
 	if frame, found := findCaller(func(f string) bool { return !isStandard(f) && !isAssertion(f) }); found {

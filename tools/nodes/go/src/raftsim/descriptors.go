@@ -1,3 +1,5 @@
+// Translates the program's system calls on file descriptors to calls of the OS that raftsim simulates.
+
 package raftsim
 
 import (
@@ -8,7 +10,7 @@ import (
 )
 
 const (
-	// firstDescriptor is raftsim's 0 to the program. It is above those that the process really has.
+	// The program's descriptors are raftsim's plus this, so that they lie above the process's real ones.
 	firstDescriptor = 16
 
 	// A stream takes only what fits its buffer, so a call does not offer it more than this.
@@ -24,7 +26,7 @@ const (
 	pipeEnd
 )
 
-// A descriptor is what the kit knows of an open file, socket or pipe. Duplicates share it.
+// A descriptor is the local state of an open file, socket or pipe. Duplicates share it.
 type descriptor struct {
 	kind  kind
 	flags uintptr // of F_GETFL
@@ -34,10 +36,10 @@ type descriptor struct {
 
 	port      int // its own, if that is known
 	listens   bool
-	wantsPort bool // whether it was bound to port 0, and has no port yet
-	dialed    endpoint
-	caller    int // the node from which it was accepted
-	promise   *promise
+	wantsPort bool     // whether it was bound to port 0, and has no port yet
+	dialed    endpoint // the address that it has connected to
+	caller    int      // the node from which it was accepted
+	promise   *promise // not nil while a dial has reported success before its handshake
 }
 
 // open notes a new descriptor of raftsim's, and returns the program's.
@@ -63,6 +65,7 @@ func (k *kernel) pipe(ends *[2]int32, flags uintptr) (uintptr, errno) {
 
 type syscallHandler = func(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno)
 
+// withDescriptor looks up the descriptor in the first argument of system call `trap`, and calls handle.
 func (k *kernel) withDescriptor(handle syscallHandler, trap uintptr, a [6]uintptr) (uintptr, errno) {
 	if a[0] <= 2 {
 		return callStandardStream(trap, a)
@@ -205,7 +208,7 @@ func (k *kernel) askWhenReady(fd int, d *descriptor, flags uintptr, name string,
 	}
 }
 
-// read leaves a socket's sender in the reply.
+// read reads up to size bytes. For a socket, the sender's address remains to be read from k.reply.
 func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []byte, err errno) {
 	if d.kind == stream || d.kind == datagrams {
 		_, err = k.askWhenReady(fd, d, flags, "recv", fd, size, flags&syscall.MSG_PEEK)

@@ -1,4 +1,4 @@
-// Outgoing connections, also those that the program makes before its start has ended.
+// Outgoing connections on raftsim's simulated network, including those made while the node is still starting.
 
 package raftsim
 
@@ -22,8 +22,7 @@ func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 
 func isUnderWay(err errno) bool { return err == syscall.EINPROGRESS || err == syscall.EALREADY }
 
-// A promise is a dial that has reported success before its handshake. Nothing arrives
-// during the start, which therefore could not wait for a dial.
+// A promise is a dial that has reported success before its handshake, because nothing arrives during a start.
 type promise struct {
 	calls []func() // what the program has done with the connection since then
 }
@@ -46,8 +45,7 @@ func (k *kernel) promiseDials() (found bool) {
 	return found
 }
 
-// keepPromise dials until the peer listens, because it is too late for the program to see
-// a refusal and try again. To the program, the network is slow.
+// keepPromise redials until the peer listens, and then makes the calls that the program has queued.
 func (k *kernel) keepPromise(fd int, d *descriptor) {
 	for {
 		for !k.has(fd, writable) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Change is made by Set, Add or Delete, and given to Store.
+// A Change is one write to the node's simulated key-value disk. Set, Add and Delete make it, for Store.
 type Change struct {
 	Key    string  `json:"key"`
 	Set    *[]byte `json:"set,omitempty"`

@@ -2,13 +2,13 @@ package raftsim
 
 import "math/rand"
 
-// draws has the scheduler's random numbers. Each depends only on the incarnation, the step, its purpose
-// and the earlier draws for that purpose in that step. So an edit that takes one more lock, as
-// gob does in a call of persist, moves no timer and no later step.
+// draws has the goroutine scheduler's random generators, one for each kind of decision. A number depends only
+// on the seed, the step, the kind and its earlier draws in that step, so one more lock moves no later step.
 type draws struct {
 	incarnation, yield, delay, preemption, arrival, service, idle *rand.Rand
 }
 
+// newDraws seeds the generators. With hasOneStream, all share one, as older saved failures need.
 func newDraws(seed uint64, hasOneStream bool) draws {
 	shared, purpose := rand.New(rand.NewSource(int64(seed)+1)), uint64(0)
 	next := func() *rand.Rand {

@@ -1,4 +1,4 @@
-// System calls on paths and files, translated to calls of raftsim's machine.
+// Translates the program's system calls on paths and files to calls of the OS that raftsim simulates.
 
 package raftsim
 
@@ -11,11 +11,11 @@ import (
 )
 
 const (
-	firstFolder     = "/cwd" // where raftsim begins a relative path
-	atWorkingFolder = ^uintptr(99)
+	firstFolder     = "/cwd"       // where raftsim begins a relative path
+	atWorkingFolder = ^uintptr(99) // AT_FDCWD
 	blockBytes      = 4096
 
-	// These flags of open have raftsim's numbers.
+	// O_DIRECTORY and O_TMPFILE, as raftsim numbers them.
 	openDirectory, openNameless = 0o200000, 0o20000000
 )
 
@@ -85,8 +85,7 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	return 0, 0
 }
 
-// giveName renames or links a file. An open file follows a rename, because later writes to it
-// are traced under its name.
+// giveName renames or links a file. After a rename, open descriptors get the new name, for traces.
 func (k *kernel) giveName(call string, folder int, name []byte, a [6]uintptr) (uintptr, errno) {
 	toFolder, toName := k.resolvePath(a[2], a[3])
 	if _, err := k.ask(call, folder, name, toFolder, toName); err != 0 {

@@ -6,10 +6,9 @@ import (
 	"reflect"
 )
 
-// A gob begins with records that define its types, and a new encoder or decoder
-// spends ten times as long on those as on the value. So they are used again. That
-// is right only while the value is one record: an interface with a struct in it
-// puts further definitions into its middle, which a stream has only once.
+// A cache of gob encoders and decoders, because a new one spends ten times as long on type definitions as on
+// the value. One is reused only if the value is a single record: an interface that holds a struct puts
+// further definitions into the middle, which a stream has only once.
 var (
 	encoders = map[reflect.Type]*encoder{}
 	decoders = map[string]*decoder{} // the key is the definitions that it has read
@@ -18,7 +17,7 @@ var (
 type encoder struct {
 	*gob.Encoder
 	out   bytes.Buffer
-	types []byte
+	types []byte // the definitions that it has already written
 }
 
 type decoder struct {

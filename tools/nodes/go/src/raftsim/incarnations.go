@@ -6,12 +6,12 @@ import (
 	"unsafe"
 )
 
-// stopped is the exit code of an incarnation that raftsim has ended.
+// stopped is the exit code of an incarnation (a node from one start to its crash) that raftsim has ended.
 const stopped = 251
 
-// forkIncarnations returns once for each incarnation, in a copy of this process. That saves the start of
-// the runtime and of this package's imports. The process has one thread, and allocates nothing
-// between two copies, so all incarnations begin alike. It ends as its copy does, unless that was stopped.
+// forkIncarnations forks a child for each incarnation, and returns only in the children. That saves starting
+// the runtime again. The parent has one thread and allocates nothing between forks, so all children begin
+// alike. If a child exits with another code than stopped, so does the parent.
 func forkIncarnations(p *pipe) {
 	json.Unmarshal([]byte("{}"), new(input)) // encoding/json studies each type once
 	json.Marshal(new(output))

@@ -14,8 +14,8 @@ import (
 
 type errno = syscall.Errno
 
-// kernel translates the program's system calls to those of raftsim's machine, and
-// refuses the rest.
+// kernel handles the Go program's system calls in place of Linux. It passes those on files and sockets to the
+// OS that raftsim simulates (machine), answers a few itself, and refuses the rest.
 type kernel struct {
 	machine
 	random      *rand.Rand
@@ -43,8 +43,8 @@ func (k *kernel) boot(n *Node) {
 	setKernel(k.call, resolve)
 }
 
-// pointerAt converts an argument of a system call back to a pointer. The overlay keeps its target
-// alive, and gives a place on the stack, which can move, as its distance from the top.
+// pointerAt converts an argument of a system call back to a pointer. A negative one is an offset from the top
+// of the goroutine's stack, which can move: see ../syscall/raftsim.go.
 func pointerAt[T any](address uintptr) *T {
 	if int(address) < 0 {
 		address += stackTop()
@@ -69,12 +69,13 @@ func libraryCall() (name string) {
 	return name
 }
 
+// refuse ends the run because `what` is not simulated, and advises the user what to do instead.
 func refuse(what, instead string) (uintptr, errno) {
 	Fail("the program uses %s, which raftsim cannot simulate. %s", what, instead)
 	return 0, syscall.ENOSYS
 }
 
-// refuseCall names the call, and a number that tells what is asked of it.
+// refuseCall ends the run because a call is not simulated. It names the call and the offending argument.
 func refuseCall(meaning string, number uintptr) (uintptr, errno) {
 	return refuse(fmt.Sprintf("%s (%s %d)", libraryCall(), meaning, number), "Leave it out under the build tag raftsim")
 }
@@ -128,8 +129,7 @@ func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	return k.callProcess(trap, a)
 }
 
-// callProcess handles the calls that need no machine. The process is the only one, belongs
-// to root, and uses no processor time.
+// callProcess answers calls about the process, which is the only one, belongs to root, and uses no CPU time.
 func (k *kernel) callProcess(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	const openFiles = 1 << 20
 	switch pid := uintptr(2 + theNode.Seed%4000000); {

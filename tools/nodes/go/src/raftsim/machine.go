@@ -13,16 +13,16 @@ const (
 	writable = syscall.EPOLLOUT | syscall.EPOLLERR | syscall.EPOLLHUP
 )
 
-// machine makes the calls of raftsim's machine, which has the node's files and sockets.
-// Descriptors are raftsim's here, and so count from 0.
+// machine is the client of the OS that raftsim simulates for this node, with its files and sockets. Each call
+// is a line of JSON on the pipe to raftsim. Descriptors are raftsim's here, and so count from 0.
 type machine struct {
-	line  []byte
+	line  []byte     // the buffer for a call
 	reply lineReader // of the last call; valid until another goroutine runs
 
-	events  []int // of each socket and pipe
-	changed []int // the descriptors whose goroutines have not been woken yet
-	waiting []chan struct{}
-	tickets map[int]chan int
+	events  []int            // the poll(2) events of each descriptor
+	changed []int            // the descriptors whose goroutines have not been woken yet
+	waiting []chan struct{}  // a channel for each goroutine in await
+	tickets map[int]chan int // where the result of each pending disk call goes, by its number
 
 	stub *stubMachine // answers if there is no raftsim
 }
@@ -30,7 +30,7 @@ type machine struct {
 // lineReader is the part of a line that has not been read.
 type lineReader []byte
 
-// number returns 0 if none is left.
+// number consumes the next integer, and returns 0 if none is left.
 func (v *lineReader) number() (value int) {
 	rest := bytes.TrimLeft(*v, ",[]\n")
 	digits := bytes.TrimPrefix(rest, []byte("-"))
@@ -52,15 +52,15 @@ func (v *lineReader) between(opening, closing byte) lineReader {
 	return lineReader(rest[:size])
 }
 
-// data decodes the next string in its place.
+// data consumes the next string, and decodes its hexadecimal digits in place.
 func (v *lineReader) data() []byte {
 	digits := v.between('"', '"')
 	size, _ := hex.Decode(digits, digits)
 	return digits[:size]
 }
 
-// ask makes a call, whose arguments have the types int, uintptr and []byte. If the call
-// waits for the disk, other goroutines go on.
+// ask makes a call with arguments of type int, uintptr or []byte. Other goroutines run if it waits for the
+// disk.
 func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
 	if m.stub != nil {
 		m.reply = m.stub.respond(name, arguments)
@@ -101,6 +101,7 @@ func (m *machine) format(name string, arguments []interface{}) {
 	m.line = append(line, "]\n"...)
 }
 
+// takeEvents records a list of pairs of a descriptor and its poll(2) events.
 func (m *machine) takeEvents(ready lineReader) {
 	for len(ready) > 0 {
 		fd := ready.number()
@@ -122,7 +123,7 @@ func (m *machine) wake() {
 	m.changed = m.changed[:0]
 }
 
-// finish gives the calls that wait for the disk their results.
+// finish completes pending disk calls. The list has pairs of a ticket's number and a result.
 func (m *machine) finish(done []int) {
 	for ; len(done) > 0; done = done[2:] {
 		m.tickets[done[0]] <- done[1]
@@ -130,14 +131,14 @@ func (m *machine) finish(done []int) {
 	}
 }
 
-// await blocks until any descriptor has changed. Packages net and os wait in the
-// runtime's poller instead.
+// await blocks until any descriptor has changed. Packages net and os wait in the runtime's poller instead.
 func (m *machine) await() {
 	changed := make(chan struct{})
 	m.waiting = append(m.waiting, changed)
 	<-changed
 }
 
+// notify wakes all goroutines in await.
 func (m *machine) notify() {
 	for _, changed := range m.waiting {
 		close(changed)

@@ -18,9 +18,9 @@ const (
 // machine may. So a new goroutine, or a send after an unlock, can be overtaken by later
 // messages, and two goroutines can interleave statements that have no lock.
 //
-// As in PCT (Burckhardt et al., 2010), an incarnation has only a few of them. PCT draws their positions
-// from the length of the run, which is not known here. So the chance of a site falls with
-// its visits, and each doubling of those gets about as many preemptions.
+// As in PCT (Burckhardt et al., 2010), a node has only a few of them between restarts. PCT needs the length
+// of the run, which is unknown here. So the chance at a site (a statement that the build has instrumented)
+// falls with its visits, and each doubling of those gets about as many preemptions.
 //
 // A goroutine that loops over events or uses a channel may own the state without a lock. It
 // is preempted only while it has changed nothing since it woke or had a lock, so that raftsim does
@@ -28,14 +28,14 @@ const (
 // its glue may rely on this kit to run one call at a time.
 type preemptions struct {
 	until                 int64 // no preemption begins from then on
-	rarity                int   // in this incarnation, of preemptions at sites without a channel
+	rarity                int   // the factor by which preemptions are rarer at sites without a channel
 	shareUsedUntil        int64 // the preemptions so far have used up their share until then
-	serviceShareUsedUntil int64 // the same for those of the service
+	serviceShareUsedUntil int64 // the instant until which Late has used up its share
 
-	hasThreads bool
+	hasThreads bool                     // the Raft has started a goroutine
 	roles      map[uint64]goroutineRole // the key is the goroutine
 
-	switches       uint64 // as of the last site
+	switches       uint64 // the count of goroutine switches at the last site
 	isMidChange    bool   // the running goroutine may be in the middle of a change
 	isAfterMessage bool   // no site has run since a message: the network delays that
 	isActive       bool   // a goroutine is preempted
@@ -45,8 +45,8 @@ type preemptions struct {
 type goroutineRole uint8
 
 const (
-	mayOwnState goroutineRole = 1 + iota
-	readsState                // a call of Try, which reads the state for raftsim and must not get an old one
+	mayOwnState goroutineRole = 1 + iota // it loops over events or uses a channel
+	readsState                           // a call of Try, which reads the state for raftsim and must not get an old one
 )
 
 func (p *preemptions) begin(t *scheduler) {
@@ -54,6 +54,7 @@ func (p *preemptions) begin(t *scheduler) {
 	sites.BeforeStatement = func(s *sites.Site) { t.reachSite(s) }
 }
 
+// reachSite runs before each instrumented statement, and may preempt the goroutine there.
 func (t *scheduler) reachSite(s *sites.Site) {
 	p, isLocked := &t.preemptions, hasMutex()
 	tracing.Resumes()

@@ -1,3 +1,5 @@
+// The JSON lines that this process exchanges with the simulator, and the pipe that carries them.
+
 package raftsim
 
 import (
@@ -11,8 +13,8 @@ import (
 )
 
 const (
-	usualCommands   = 200
-	usualValueBytes = 64
+	usualCommands   = 200 // the default number of client commands in a run
+	usualValueBytes = 64  // the default limit on a client's value
 
 	// A command has a header of 32 bytes and a key of up to 8, and then at most two
 	// values: four digits for each byte of a value.
@@ -22,15 +24,15 @@ const (
 	minCommandDigits = 10
 )
 
-// input is a line from raftsim, in the protocol of programs: see tools/manual/protocol.md.
+// input is a line from raftsim, which begins a step: see tools/manual/protocol.md.
 type input struct {
 	Input string
 	Now   int64 `json:"now_us"`
-	Day   int64 `json:"day_us"` // 0: as before
+	Day   int64 `json:"day_us"` // the offset to the time of day; 0: unchanged
 	ID    uint64
 
-	ready    lineReader // valid until the next call
-	done     []int
+	ready    lineReader // pairs of a descriptor and its events; valid until the next call
+	done     []int      // pairs of a finished disk call's number and its result
 	from     int
 	packet   *packet
 	Command  string
@@ -85,7 +87,7 @@ type output struct {
 
 	Unfinished bool   `json:"unfinished,omitempty"`
 	SentTo     []int  `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
-	Preempted  string `json:"held,omitempty"`
+	Preempted  string `json:"held,omitempty"`    // where a goroutine was preempted
 
 	send []*packet
 }
@@ -107,7 +109,7 @@ type refusal struct {
 	Leader int    `json:"leader,omitempty"`
 }
 
-// clientCommand returns a command as raftsim gave it, or "" for one of the Raft's own.
+// clientCommand returns the text if it can be a client's command (hexadecimal), and otherwise "".
 func clientCommand(command string) string {
 	if len(command)%2 != 0 || strings.Trim(command, "0123456789abcdef") != "" {
 		return ""
@@ -176,8 +178,7 @@ func (o *Options) declaration() map[string]interface{} {
 	return map[string]interface{}{"declare": declared}
 }
 
-// pipe is the connection to raftsim. What it allocates depends on the lines only,
-// not on the pieces in which they arrive.
+// pipe is the connection to raftsim. Its allocations do not depend on the pieces in which lines arrive.
 type pipe struct {
 	out  uintptr
 	line []byte
@@ -198,8 +199,7 @@ func (p *pipe) open() {
 // exit ends the process. os.Exit would count as a crash of the Raft.
 func exit(code uintptr) { realCall(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
 
-// transfer reads or writes some bytes. The process ends with raftsim's end of the
-// pipe.
+// transfer makes one read or write, and returns its size. It exits if raftsim has closed the pipe.
 func transfer(trap, fd uintptr, b []byte) int {
 	for {
 		n, _, err := realCall(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)

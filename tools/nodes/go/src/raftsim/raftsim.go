@@ -86,7 +86,7 @@ type Raft struct {
 	// a Call, or nil for none.
 	Serve func(from int, m *Message) *Message
 
-	Snapshot func(index, keepFrom uint64) // asks for one of what is applied
+	Snapshot func(index, keepFrom uint64) // asks for a snapshot at index that keeps the log from keepFrom on
 	Read     func(lease bool) bool        // returns when the state machine may be read
 	Change   func(wanted Members) bool    // makes one step towards these members
 	Transfer func(to int) bool            // transfers the leadership; 0: to any node
@@ -94,14 +94,14 @@ type Raft struct {
 
 // State is what a Raft has in memory. Nodes and entries count from 1.
 type State struct {
-	Role   string // "follower", "pre-candidate", "candidate" or "leader"; or only
-	Leads  bool   // if Role is empty
+	Role   string // "follower", "pre-candidate", "candidate" or "leader"; may be empty
+	Leads  bool   // whether it is the leader; read only if Role is empty
 	Term   uint64
 	Vote   int // in Term; 0: none. If it can be an older vote, Options.Hides needs "vote"
 	Leader int // where to send clients; 0: unknown
 
 	Commit  uint64
-	Applied uint64 // unless Node.Applied reports each command
+	Applied uint64 // the last applied index; not needed if Node.Applied reports each command
 
 	Snapshot Position                 // the latest one
 	Last     uint64                   // the index at which the log ends
@@ -156,7 +156,7 @@ type Node struct {
 	Life  int    // the incarnation: 1 at the first start, 2 after a restart
 	Seed  uint64 // new in each incarnation; math/rand and crypto/rand follow it already
 
-	Members Members // the first ones of the cluster, in every incarnation
+	Members Members // the cluster's initial configuration, also after a restart
 
 	ElectionMin, ElectionMax, Heartbeat time.Duration
 	MaxEntries                          int // in one message
@@ -194,15 +194,13 @@ func Run(options Options, start func(n *Node) Raft) {
 	}
 }
 
-// Applied reports that the state machine got the command at this index. Entries
-// without a command may be left out.
+// Applied reports that the state machine got the command at this index. Other entries may be left out.
 func (n *Node) Applied(index uint64, command string) {
 	tracing.Applies(index)
 	n.step.output.Apply = append(n.step.output.Apply, applied{Index: index, Command: clientCommand(command)})
 }
 
-// Restored reports that the state machine was replaced by its state after the
-// entry at this index.
+// Restored reports that the state machine was replaced by a snapshot that ends at this index.
 func (n *Node) Restored(index uint64) {
 	tracing.Applies(index)
 	n.step.output.Apply = append(n.step.output.Apply, applied{Restore: &index})
@@ -231,7 +229,6 @@ func Fail(format string, values ...interface{}) {
 	theNode.step.end("error", fmt.Sprintf(format, values...))
 }
 
-// Print writes to the real standard output, from a program that was started with
-// the argument -raftsim-alone. That runs without raftsim, on the simulated clock,
-// and with files that stay empty.
+// Print writes to the real standard output. It is for a program that was started with -raftsim-alone, which
+// runs without the simulator, on the simulated clock, and with files that stay empty.
 func Print(text string) { theNode.step.pipe.write([]byte(text)) }

@@ -2,12 +2,12 @@ package raftsim
 
 import "reflect"
 
-// A step's cost must not grow with the log. So it compares this number of entries at the end, and
-// goes back as far as they differ. Only a wrong Raft changes an entry and keeps the later
-// ones; for that, each step compares as many others.
+// comparedEntries bounds the cost of finding changes in the log. Each step compares this many entries at the
+// end, going back while they differ, and as many earlier ones in rotation, which only a wrong Raft changes.
 const comparedEntries = 12
 
-// reported is what raftsim knows of the Raft.
+// reported is the Raft's state and log as last reported to the simulator, which is sent only the log's
+// changes.
 type reported struct {
 	state  State
 	log    []Entry // after state.Snapshot

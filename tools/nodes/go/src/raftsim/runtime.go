@@ -5,7 +5,7 @@ import (
 	_ "unsafe"
 )
 
-// The overlay defines these in the packages runtime and syscall.
+// raftsim builds programs with patched packages runtime and syscall, which define these functions.
 
 // awaitIdle returns when all other goroutines are blocked, with the time of the
 // runtime's next timer. Of several callers, the latest returns first.
@@ -23,8 +23,8 @@ func setClock(now, wall int64)
 //go:linkname setSeed
 func setSeed(seed uint64)
 
-// setHooks names what is called before a lock, a select or a Gosched, at a
-// panic that is not recovered, and at an exit; and where the runtime prints a stack.
+// setHooks registers the functions to call before a lock, select or Gosched, at an unrecovered panic, and at
+// an exit. The runtime prints stacks to outputFD.
 //
 //go:linkname setHooks
 func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), outputFD int)
@@ -39,7 +39,7 @@ func heldMutexes() int
 //go:linkname hasMutex
 func hasMutex() bool
 
-// replaceMain tells whether main has not begun yet, so that f runs instead.
+// replaceMain makes f run in place of main. It returns false if main has already begun.
 //
 //go:linkname replaceMain
 func replaceMain(f func()) bool
@@ -69,8 +69,7 @@ func heapBytes() (now, live uint64)
 //go:linkname isStandard
 func isStandard(function string) bool
 
-// setKernel names what handles all system calls but those of realCall, and what gives
-// the address of a host.
+// setKernel registers the handler of all system calls but those of realCall, and the resolver of host names.
 //
 //go:linkname setKernel
 func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno), resolve func(host string) [4]byte)

@@ -11,10 +11,10 @@ import (
 
 const (
 	maxSchedulingPoints = 100000  // more in one step mean that a goroutine polls
-	maxLoopIterations   = 1000000 // the same for the iterations of a loop that takes no lock
+	maxLoopIterations   = 1000000 // more iterations of a loop in one step mean that it polls
 	pollsPerStep        = 20      // the visits that a call site which polls gets in a step
 	delayShare          = 16      // delays take at most 1/16 of an incarnation
-	hotVisits           = 64      // the visits after which a call site does not become less likely
+	hotVisits           = 64      // the visits after which a delay at a call site gets no rarer
 )
 
 // scheduler decides where goroutines give way to others.
@@ -36,10 +36,10 @@ type scheduler struct {
 	nextDelayAt int64  // no delay at a lock begins before this
 	preemptions preemptions
 
-	count      int // the scheduling points in this step
-	step       int
-	hasPolling bool // some call site polls
-	polling    []*alarm
+	count      int      // the scheduling points in this step
+	step       int      // the number of calls of resetPolling
+	hasPolling bool     // some call site polls
+	polling    []*alarm // wake the goroutines that were stopped for polling
 	callSites  map[[3]uintptr]*callSite
 }
 
@@ -76,6 +76,7 @@ func (s *scheduler) currentCallSite() *callSite {
 	return p
 }
 
+// schedulingPoint is called by the runtime before a lock, select or Gosched. held counts the locked mutexes.
 func schedulingPoint(atLock bool, held int) {
 	s := &theNode.scheduler
 	if s.count++; s.hasPolling || s.count > maxSchedulingPoints {
@@ -99,18 +100,17 @@ func schedulingPoint(atLock bool, held int) {
 	}
 }
 
-// Loop counts the turns of a loop. The build command adds one to each loop of the program
-// that has no post statement.
+// Loop counts a loop's iterations, to detect polling. The build adds one to each loop without a post
+// statement.
 type Loop struct{ callSite }
 
-// Turn begins the loop's body. A loop that seems to poll still gets many turns in a step,
-// because it may only be long.
+// Turn begins an iteration. A loop that seems to poll still gets many in a step, because it may only be long.
 func (l *Loop) Turn() {
 	theNode.scheduler.throttlePolling(&l.callSite, maxLoopIterations, maxLoopIterations/100)
 }
 
-// throttlePolling lets a goroutine that polls wait for the next step, which it would
-// otherwise keep from coming. A call site polls if a step has come to it so often.
+// throttlePolling marks a call site as polling once a step visits it more than `often` times. From then on,
+// visits beyond `allowed` block until the next step, which could otherwise never come.
 func (s *scheduler) throttlePolling(p *callSite, often, allowed int) {
 	if p.step != s.step {
 		p.step, p.stepVisits = s.step, 0
@@ -143,7 +143,7 @@ func (s *scheduler) maybeDelay(p *callSite) {
 	}
 }
 
-// delay blocks the goroutine until a later step, and returns how long that took.
+// delay blocks the goroutine for at most `longest`, and returns the nanoseconds that have passed.
 func (s *scheduler) delay(longest time.Duration, odds int, usesChannel bool) int64 {
 	since := theNode.clock.now
 	s.delayed, s.odds = theNode.clock.alarm(longest), odds
@@ -169,9 +169,8 @@ func (s *scheduler) resetPolling() {
 	s.step++
 }
 
-// noteArrival is called before the clock is set for a message or a request. A delay may
-// end because of it, but in a step of its own: raftsim takes what a step does for
-// the reaction to its input.
+// noteArrival may end the current delay because a message or request arrives. The goroutine then resumes in a
+// step of its own, so that raftsim does not take its work for the reaction to that input.
 func (s *scheduler) noteArrival(now int64) {
 	if a := s.delayed; a != nil && (a.at <= now || s.draws.arrival.Intn(s.odds) == 0) {
 		a.at = now + 1

@@ -1,3 +1,5 @@
+// Passes requests of raftsim's clients to the server's key-value service: Raft.Put, Get, Append and Delete.
+
 package raftsim
 
 import (
@@ -10,20 +12,21 @@ import (
 // ErrRefused is for Put, Append and Delete, if the write can never take effect. raftsim checks that.
 var ErrRefused = errors.New("refused")
 
-// keyOfReads takes raftsim's own reads through the log, if there is only Put.
+// keyOfReads is the key that the default Propose writes. If a Raft has Put but no Propose, raftsim's clients
+// read by sending a command through the log, and that command is stored under this key.
 const keyOfReads = "reads"
 
-// result is what the Raft's service told a client.
+// A result is the outcome of one client request, as it is reported to raftsim.
 type result struct {
-	ID       uint64   `json:"id"`
-	Outcome  string   `json:"outcome"`
-	Values   []string `json:"values,omitempty"` // nil if the key has no value
-	Leader   int      `json:"leader,omitempty"`
-	Reason   string   `json:"reason,omitempty"`
-	Mismatch string   `json:"mismatch,omitempty"`
+	ID       uint64   `json:"id"`                 // the request's ID
+	Outcome  string   `json:"outcome"`            // "ok", "refused" or "unknown"
+	Values   []string `json:"values,omitempty"`   // Get's value, or "" in its place if it is malformed; nil if the key has none
+	Leader   int      `json:"leader,omitempty"`   // after a refusal, the node to ask instead; 0: unknown
+	Reason   string   `json:"reason,omitempty"`   // what the function returned, in words, for traces and errors
+	Mismatch string   `json:"mismatch,omitempty"` // advice that raftsim prints to the user if Get's value is malformed
 }
 
-// splitFeatures returns the features of the protocol, and the calls of the service.
+// splitFeatures divides Options.Features into Raft's features and the service's calls, in protocol names.
 func splitFeatures(names []string) (features, service []string) {
 	for _, name := range names {
 		if call := map[string]string{"put": "write", "get": "read", "append": "append", "delete": "delete"}[name]; call != "" {
@@ -35,6 +38,8 @@ func splitFeatures(names []string) (features, service []string) {
 	return features, service
 }
 
+// checkService fails unless the Raft has exactly the service functions that Options.Features names. It also
+// makes a Propose from Put if there is none.
 func (n *Node) checkService() {
 	r, features := &n.raft, n.options.Features
 	if (r.Put != nil) != contains(features, "put") || (r.Get != nil) != contains(features, "get") {
@@ -50,6 +55,7 @@ func (n *Node) checkService() {
 	}
 }
 
+// put runs a client's write, append or delete, and records the result. It blocks until the server answers.
 func (n *Node) put(in *input) {
 	switch in.Input {
 	case "append":
@@ -66,10 +72,11 @@ func (n *Node) get(in *input) {
 	n.addResult(in, "Get", value, err)
 }
 
+// addResult adds to the step's output what the Raft's function with this name has returned.
 func (n *Node) addResult(in *input, name, value string, err error) {
 	r := result{ID: in.ID, Outcome: "ok"}
 	if value != "" {
-		// Get returns the value alone, so anything around it is damage.
+		// Get must return the value with nothing around it, so any other text is reported as "".
 		r.Values, r.Reason = []string{clientCommand(value)}, fmt.Sprintf("Get returned %.200q", value)
 		r.Mismatch = `Return the value that Put was given, or "" if the server says that the key has none. ` +
 			"Return an error if the server refuses, fails or does not answer."

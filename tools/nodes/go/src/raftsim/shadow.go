@@ -8,23 +8,24 @@ import (
 	"raftsim/tracing"
 )
 
-// A shadow is a copy of the process that repeats one step, and traces it.
+// A shadow is a fork of the node's process that repeats one step (the handling of one input), and traces it.
 //
 // The process itself must not trace. The garbage of that would move its next collection, and
 // with it the order of goroutines, and a State may have effects or fail between two statements.
 // So it runs the step as ever, allocates nothing more, and passes each line from and to raftsim on to
 // the shadow. The shadow's report counts only if it would have written the same lines.
 type shadow struct {
-	exists, isSelf bool
-	process, fd    uintptr
+	exists, isSelf bool    // whether this process has a shadow, and whether it is one
+	process, fd    uintptr // the shadow's process ID, and the socket between the two
 
 	size   uint64 // precedes each part on the socket
 	buffer [1 << 12]byte
 }
 
+// tracingKey in an input asks for a trace of that step.
 var tracingKey = []byte(`,"watch":true`)
 
-// begin returns the input without that key. If it had the key, begin returns in the shadow too.
+// begin returns the input without tracingKey. If it had the key, begin forks the shadow, and returns in both.
 func (s *shadow) begin(line []byte, outputFD uintptr) []byte {
 	at := bytes.Index(line, tracingKey)
 	if at < 0 {
@@ -75,6 +76,7 @@ func (s *shadow) moveSize(trap uintptr) bool {
 	return s.move(trap, (*[8]byte)(unsafe.Pointer(&s.size))[:])
 }
 
+// pass sends the bytes, preceded by their size, to the other process.
 func (s *shadow) pass(b []byte) {
 	if s.size = uint64(len(b)); s.moveSize(syscall.SYS_SENDTO) {
 		s.move(syscall.SYS_SENDTO, b)
@@ -93,13 +95,14 @@ func (s *shadow) next() []byte {
 	return line
 }
 
+// compare ends the shadow unless the real process has written the same line.
 func (s *shadow) compare(line []byte) {
 	if !bytes.Equal(line, s.next()) {
 		exit(0)
 	}
 }
 
-// report ends the shadow.
+// report sends the trace to the real process if the shadow's output equals its output, and exits.
 func (s *shadow) report(output []byte) {
 	s.compare(output)
 	s.pass(tracing.End())
@@ -133,7 +136,7 @@ func (s *shadow) complete(output []byte, p *pipe) {
 	p.write(output)
 }
 
-// peek is State for a shadow.
+// peek reads the Raft's state between two statements, for the trace.
 func (n *Node) peek() tracing.State {
 	state := n.raft.State()
 	unlessHidden := func(name string, value int) int64 {

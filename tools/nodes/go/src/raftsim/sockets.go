@@ -1,3 +1,6 @@
+// Translates the program's system calls on TCP and UDP sockets to calls of the network that raftsim
+// simulates.
+
 package raftsim
 
 import (
@@ -17,8 +20,7 @@ const (
 // Address is where a node listens, by the default of Options.NodeOfPort.
 func (n *Node) Address(id int) string { return fmt.Sprint("127.0.0.1:", firstPort+id) }
 
-// An endpoint is an address as raftsim has it. The port tells the node, unless
-// Options.NodeOfHost knows the host.
+// An endpoint is an address as raftsim has it. The node is derived from the port, or by Options.NodeOfHost.
 type endpoint struct{ node, port int }
 
 func isNode(node int) bool { return node >= 1 && node <= theNode.Nodes }
@@ -47,7 +49,7 @@ type address [8]byte
 
 func (a *address) port() int { return int(binary.BigEndian.Uint16(a[2:])) }
 
-// endpoint has the node 0 if the address belongs to none.
+// endpoint converts the address. The result's node is 0 if the address belongs to none.
 func (a *address) endpoint() (e endpoint) {
 	if a == nil {
 		return e
@@ -77,7 +79,7 @@ func (v *lineReader) endpoint() endpoint { return endpoint{v.number(), v.number(
 
 func refuseUnixSockets() (uintptr, errno) { return refuse("Unix sockets", "Use TCP or net.Pipe") }
 
-// socket is that of a Linux without IPv6 and multipath TCP.
+// socket creates a socket, as a Linux without IPv6 and multipath TCP would.
 func (k *kernel) socket(family, flags, protocol uintptr) (uintptr, errno) {
 	const typeMask, multipath = 0xf, 262
 	d := &descriptor{kind: kind(flags & typeMask), flags: syscall.O_RDWR | flags&syscall.SOCK_NONBLOCK}
@@ -165,6 +167,7 @@ func checkFlags(flags uintptr) uintptr {
 	return flags
 }
 
+// choosePort binds a socket that has asked for port 0 to the node's first free port.
 func (k *kernel) choosePort(fd int, d *descriptor) {
 	for port := firstPort + theNode.ID; d.wantsPort && port < firstFreePort; port += 100 {
 		_, err := k.ask("bind", fd, port)
@@ -172,7 +175,7 @@ func (k *kernel) choosePort(fd int, d *descriptor) {
 	}
 }
 
-// peer also notes the socket's own port.
+// peer returns the socket's remote address, and stores its own port in d.
 func (k *kernel) peer(fd int, d *descriptor) endpoint {
 	k.ask("names", fd)
 	if d.port = k.reply.number(); d.promise != nil {

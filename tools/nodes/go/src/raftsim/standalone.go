@@ -7,11 +7,11 @@ import (
 	"syscall"
 )
 
-// isStandalone tells whether the process runs without raftsim: see Print.
+// isStandalone reports whether the program runs without the simulator, as when the build inspects a Raft.
 func isStandalone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
 
-// stubMachine takes the machine's place in such a process, so that a Raft can open its debug
-// log. It knows which paths were created. All files stay empty, and all sockets silent.
+// stubMachine answers system calls in such a process in place of raftsim's simulated OS, so that a Raft can
+// open its debug log. It knows which paths were created. All files stay empty, and all sockets silent.
 type stubMachine struct {
 	modes       map[string]int
 	descriptors int

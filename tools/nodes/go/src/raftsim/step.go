@@ -1,3 +1,6 @@
+// The node's main loop. A step reads one input from the simulator, runs the Raft until all its goroutines are
+// blocked, and sends one output with the Raft's state and messages.
+
 package raftsim
 
 import (
@@ -15,19 +18,19 @@ import (
 const (
 	startLimit = time.Minute // how long start may sleep
 
-	// In a trial run or a shadow, goroutines that never block are noticed after one to
-	// two such periods of processor time.
+	// The period of CPU time after which a standalone or tracing process checks for a goroutine that never
+	// blocks.
 	tickSeconds = 2
 )
 
 // theNode is the node of this process. The runtime's hooks have no other way to it.
 var theNode Node
 
-// step is the exchange with raftsim.
+// step is the state of the main loop.
 type step struct {
 	pipe     pipe
-	start    *input
-	offset   int64 // the process's clock minus raftsim's
+	start    *input // the first input, with the node's settings
+	offset   int64  // the process's clock minus raftsim's
 	output   output
 	reported reported
 	number   uint64
@@ -38,7 +41,7 @@ type step struct {
 
 	// What the adapter has done correctly in this incarnation: see failInvalid.
 	hasReportedState, hasReportedEntry, hasSent bool
-	readsEntries                                bool
+	readsEntries                                bool // whether State.Entry may be running
 }
 
 // init runs before the program's packages are initialized, because they may read
@@ -72,7 +75,7 @@ func init() {
 	<-started
 }
 
-// startTicks limits the steps of a process that is not raftsim's node: see simTick in the runtime.
+// startTicks starts a CPU timer that ends the process if a step hangs: see simTick in the runtime.
 func startTicks() {
 	tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
 	const virtual = 1
@@ -94,8 +97,8 @@ func (n *Node) configure(in *input) {
 	}
 }
 
-// detectBlocking wakes only if the main goroutine is blocked too. Before Run, that means
-// that time has to pass.
+// detectBlocking runs when even the main goroutine is blocked. During the start it skips time; later it
+// fails.
 func (n *Node) detectBlocking(limit int64) {
 	complaint := "the program is blocked, and has not called raftsim.Run"
 	if limit == never {
@@ -109,8 +112,7 @@ func (n *Node) detectBlocking(limit int64) {
 	}
 }
 
-// skipTime lets a start that is blocked go on: its dials return, or else the clock moves to the
-// next timer, while raftsim's stands still.
+// skipTime unblocks a start: its dials return, or else only the node's clock moves to the next timer.
 func (n *Node) skipTime(limit int64, complaint string) {
 	if n.kernel.promiseDials() {
 		return
@@ -215,9 +217,8 @@ func (n *Node) handle(in *input) {
 	}
 }
 
-// deliver hands an input to the Raft. For a request that is accepted or rejected
-// in its step, the result will tell which. One that is still under way then counts
-// as accepted: its client waits until it sees the outcome, or times out.
+// deliver hands an input to the Raft. For a command, change or transfer, it returns where to read whether the
+// Raft has accepted it, and otherwise nil. A request that is still under way counts as accepted.
 func (n *Node) deliver(in *input) *bool {
 	var request func() bool
 	switch in.Input {
@@ -301,7 +302,7 @@ func (n *Node) readStateWhilePreempted() {
 	}
 }
 
-// observe completes the output.
+// observe adds the Raft's state and its next deadline to the step's output.
 func (n *Node) observe(isTimer bool) {
 	s, before := &n.step, n.step.reported.state
 	if n.scheduler.preemptions.isActive {

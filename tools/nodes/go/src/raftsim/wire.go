@@ -8,9 +8,8 @@ import (
 	"strconv"
 )
 
-// Nearly all lines carry packets, and encoding/json would take a third of a step
-// for them. raftsim passes a message on as it was sent. So a message has the keys
-// that raftsim reads, and under the last one the whole packet for its receiver.
+// This file encodes messages, and parses frequent inputs, without encoding/json, which would take a third of
+// a step. A message has the keys that raftsim reads, and then under packetKey the whole packet in base 64.
 const packetKey = `,"packet":"`
 
 // A packet is a message on raftsim's network.
@@ -35,12 +34,13 @@ func (p *packet) reportedTerm() uint64 {
 	return p.Term
 }
 
-// wire writes or reads the fields that it is shown, so one list serves both.
+// wire encodes fields to b, or with reads decodes them from b, so that one list of fields serves both.
 type wire struct {
 	b     []byte
 	reads bool
 }
 
+// counts encodes or decodes varints. The next methods do the same for other types.
 func (w *wire) counts(fields ...*uint64) {
 	for _, field := range fields {
 		if w.reads {
@@ -154,7 +154,7 @@ func numberIn(line []byte, key string) int {
 	return rest.number()
 }
 
-// textIn ends at a quote.
+// textIn returns the text between the key and the next quote.
 func textIn(line []byte, key string) []byte {
 	text := after(line, key)
 	return text[:bytes.IndexByte(text, '"')]

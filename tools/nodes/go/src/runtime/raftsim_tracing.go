@@ -1,7 +1,7 @@
 //go:build faketime
 
-// What package raftsim/tracing needs of the runtime. The functions with its names are
-// explained in its runtime.go, and one in that of package raftsim.
+// The runtime's support for raftsim's tracing: which goroutine holds each mutex, which sent on a channel, and
+// "peeks", in which the Raft's state is read without side effects. See also raftsim/tracing/runtime.go.
 
 package runtime
 
@@ -19,16 +19,16 @@ var simTracing struct {
 	locks  [64]simHeldLock // the oldest first
 	nLocks int
 
-	switches uint64
+	switches uint64 // how often a goroutine was scheduled
 	peeks    bool
 	random   simRandom // from before the peek
-	read     int64
+	read     int64     // sim.read from before the peek
 
-	channel unsafe.Pointer
-	sender  []uintptr
+	channel unsafe.Pointer // the channel whose senders are recorded
+	sender  []uintptr      // the stack of its last sender
 }
 
-// SimPeeks, SimTaken and SimReleased are for package sync.
+// SimPeeks reports whether a peek is under way. SimTaken and SimReleased keep the list of held locks.
 func SimPeeks() bool { return simTracing.peeks }
 
 func SimTaken(lock unsafe.Pointer) {

@@ -1,8 +1,7 @@
 //go:build faketime
 
-// This file replaces the runtime's own for the playground. With the edits in
-// build/edits.go, it gives package raftsim control of the clock, the scheduler
-// and the poller. The process has one thread, so nothing here is locked.
+// Replaces the runtime's fake clock for the playground. With build/edits.go, it gives the simulator's package
+// raftsim control of the clock, the scheduler and the poller. There is one thread, so nothing is locked.
 
 package runtime
 
@@ -14,23 +13,23 @@ var faketime int64 = 1e9
 var simStartup = [16]byte{1, 2, 3, 4, 5, 6, 7, 8, 9}
 
 var sim struct {
-	wall    int64 // the time of day is faketime plus this
-	read    int64 // the program's last reading of the monotonic clock
-	longest int64 // of the program's timers so far
-	waiters gList // in simAwaitIdle; the last one wakes first
-	polled  []*pollDesc
-	held    int // mutexes that are locked or waited for
+	wall    int64       // the time of day is faketime plus this
+	read    int64       // the program's last reading of the monotonic clock
+	longest int64       // the duration of the program's longest timer so far
+	waiters gList       // in simAwaitIdle; the last one wakes first
+	polled  []*pollDesc // the poller's entry for each descriptor
+	held    int         // mutexes that are locked or waited for
 
-	turn     func(atLock bool, held int)
+	turn     func(atLock bool, held int) // this and the next two: the hooks of raftsim.setHooks
 	panics   func(value any)
 	exits    func(code int)
-	main     func()
+	main     func() // runs in place of main.main, unless it is nil
 	inMain   bool
-	outputFD uintptr // the descriptor
+	outputFD uintptr // the pipe to raftsim
 
 	showsStack bool // the runtime prints to that descriptor
 
-	idleCount, idleCountAtTick uint64
+	idleCount, idleCountAtTick uint64 // calls of simAwaitIdle: so far, and at the last simTick
 }
 
 //go:nosplit
@@ -63,7 +62,7 @@ func SimWait(ns int64) int64 {
 	return ns + 2000
 }
 
-// SimStack is for package syscall.
+// SimStack returns the bounds of the running goroutine's stack.
 //
 //go:nosplit
 func SimStack() (low, high uintptr) { return getg().stack.lo, getg().stack.hi }
@@ -76,8 +75,8 @@ func write(fd uintptr, p unsafe.Pointer, n int32) int32 {
 	return write1(fd, p, n)
 }
 
-// simIdle is called by the scheduler when it has nothing to run. It returns a
-// goroutine to wake, or whether to look again.
+// simIdle is called when the scheduler has nothing to run. It returns a goroutine to wake, or true to look
+// again.
 func simIdle() (*g, bool) {
 	if timeSleepUntil() <= faketime {
 		return nil, true
@@ -102,7 +101,7 @@ func simTurn(atLock bool) {
 	}
 }
 
-// SimLock and SimHeld are for package sync.
+// SimLock is called by package sync before it locks a mutex. SimHeld adjusts the count of held mutexes.
 func SimLock(lock unsafe.Pointer) {
 	simTurn(true)
 	sim.held++
@@ -126,6 +125,7 @@ func simExit(code int) {
 	}
 }
 
+// simMain returns the function to run as main: the replacement if there is one, or else the program's own.
 func simMain(own func()) func() {
 	sim.inMain = true
 	if sim.main != nil {
@@ -156,17 +156,19 @@ func simTick() {
 		`If it polls a variable, the loop needs a lock, a select or a sleep"}` + "\n")
 }
 
-// simBypass stops the calls that golang.org/x/sys makes without package syscall.
+// simBypass ends the process with an error, because golang.org/x/sys is about to bypass package syscall.
 func simBypass() {
 	simEnd(`{"error":"the program uses unix.Sync or unix.Exit, which raftsim cannot simulate. ` +
 		`Use those of package syscall"}` + "\n")
 }
 
+// simEnd writes a last line to raftsim, and exits.
 func simEnd(output string) {
 	write1(sim.outputFD, stringStructOf(&output).str, int32(len(output)))
 	exit(2)
 }
 
+// simPollOpen registers the poller's entry for a descriptor, or removes it if pd is nil.
 func simPollOpen(fd uintptr, pd *pollDesc) {
 	for uintptr(len(sim.polled)) <= fd {
 		sim.polled = append(sim.polled, nil)

@@ -7,7 +7,9 @@ import (
 	"unsafe"
 )
 
-// A RWMutex has the address of its Mutex w, which its writers lock.
+// These hooks tell raftsim's runtime that a mutex is wanted (simLock), taken, tried or released. While
+// tracing reads the Raft's state (simPeeks), mutexes do nothing. A RWMutex is identified by its inner Mutex
+// w.
 
 func simPeeks() bool     { return runtime.SimPeeks() }
 func simLock(m *Mutex)   { runtime.SimLock(unsafe.Pointer(m)) }

@@ -1,8 +1,8 @@
 //go:build faketime
 
-// System calls go to package raftsim, once that is initialized. A stack can move
-// while raftsim handles a call. So arguments escape to the heap, and those of
-// golang.org/x/sys, which do not, are given by their distance from the stack's top.
+// Redirects system calls to the simulator's package raftsim, once that is initialized. A stack can move
+// during a call, so arguments escape to the heap, or else (golang.org/x/sys) are passed as offsets from its
+// top.
 
 package syscall
 
@@ -11,9 +11,9 @@ import (
 	"unsafe"
 )
 
-var simKernel func(trap uintptr, a [6]uintptr) (uintptr, Errno)
+var simKernel func(trap uintptr, a [6]uintptr) (uintptr, Errno) // handles each call; nil: use the real kernel
 
-// SimResolve is for package net.
+// SimResolve returns the simulated IPv4 address of a host, for package net.
 var SimResolve func(host string) [4]byte
 
 //go:linkname simSetKernel raftsim.setKernel

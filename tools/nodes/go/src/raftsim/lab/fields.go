@@ -1,3 +1,5 @@
+// Finds by reflection which fields of an unknown Raft hold known values, such as its term, and reads them.
+
 package lab
 
 import (
@@ -10,7 +12,7 @@ import (
 type field struct {
 	Name string // such as "log.entries"
 	Path []int  // numbers of fields; in a slice, 0 is its first element
-	Add  int64  // added to a value, it gives raftsim's numbering, or 0 for a flag's "yes"
+	Add  int64  // the offset to raftsim's numbering; for a flag, the negative of its "yes" value
 
 	isBool bool // known in the survey only
 }
@@ -23,8 +25,7 @@ func dereference(v reflect.Value) reflect.Value {
 	return v
 }
 
-// in returns the field's value in v. That is the zero Value if the field is unknown, or if
-// v does not have it now.
+// in returns the field's value in v, or the zero Value if the field is unknown or v does not have it now.
 func (p *field) in(v reflect.Value) reflect.Value {
 	if p == nil {
 		return reflect.Value{}
@@ -59,8 +60,7 @@ func scalar(v reflect.Value) (int64, bool) {
 	return 0, v.Kind() == reflect.Bool
 }
 
-// number returns the field's value in raftsim's numbering. It returns 0 if the field is
-// missing or negative, which stands for "none".
+// number returns the field's value in raftsim's numbering, or 0 if the field is missing or negative.
 func (p *field) number(v reflect.Value) uint64 {
 	if n, ok := scalar(p.in(v)); ok && n+p.Add > 0 {
 		return uint64(n + p.Add)
@@ -77,6 +77,7 @@ func (p *field) set(v reflect.Value, number uint64) {
 	}
 }
 
+// yes reports whether a flag has its "yes" value in v.
 func (p *field) yes(v reflect.Value) bool {
 	n, ok := scalar(p.in(v))
 	return ok && n+p.Add == 0
@@ -223,7 +224,7 @@ func (s *samples) additions(p field, isFlag bool) []int64 {
 	return all
 }
 
-// steadyFlags returns the bools that are the same in every "yes".
+// steadyFlags returns the bool fields that have one value in all samples whose fact is true.
 func (s *samples) steadyFlags() (steady []field) {
 	for _, p := range s.fields {
 		if values := s.additions(p, true); p.isBool && len(values) == 1 {

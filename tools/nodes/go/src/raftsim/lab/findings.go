@@ -1,3 +1,5 @@
+// Evaluates the survey: a trial run that shows which fields of a solution of MIT's Raft lab hold what.
+
 package lab
 
 import (
@@ -8,13 +10,13 @@ import (
 	"strings"
 )
 
-// meaning is something that a field can hold.
+// A meaning is a part of Raft's state or RPCs that a field can hold, such as the commit index.
 type meaning struct {
 	option       string  // its name in --field
 	what         string  // its name in a note
 	usual        string  // a pattern of the usual names of such a field
 	minAgreement float64 // the least agreement; it is below 1 because the Raft may be wrong
-	isFlag       bool
+	isFlag       bool    // it is a yes or no, not a number
 }
 
 func (m *meaning) isUsualName(name string) bool {
@@ -133,7 +135,7 @@ func (f *findings) find(m *meaning, method string) *field {
 	return best
 }
 
-// need returns what find does. If that is nil, it adds a note that names the loss.
+// need is like find, but if no field is found, it adds a note with the consequence (loss) for the user.
 func (f *findings) need(m *meaning, method, loss string) *field {
 	found := f.find(m, method)
 	if found == nil {
@@ -143,12 +145,12 @@ func (f *findings) need(m *meaning, method, loss string) *field {
 	return found
 }
 
-// noteLengths takes a new Raft, whose log has only its placeholders.
+// noteLengths records the lengths of the slices in a new Raft, whose log has only dummy entries.
 func (f *findings) noteLengths(raft reflect.Value) {
 	walk(raft, func(at field, _ reflect.Value) { f.lengths[at.Name] = at.length(raft) })
 }
 
-// findLog takes a leader that has commands. Its log is the slice with most of them.
+// findLog takes as the log the slice of a leader that holds the most commands.
 func (f *findings) findLog(raft reflect.Value) {
 	most := 0
 	for _, each := range commandSlices(raft) {
@@ -165,7 +167,7 @@ func (f *findings) findLog(raft reflect.Value) {
 	}
 }
 
-// sampleSnapshot takes a Raft, and the snapshot that it has saved.
+// sampleSnapshot records the Raft's fields together with the index and term of its saved snapshot.
 func (f *findings) sampleSnapshot(raft reflect.Value, saved snapshotMark) {
 	f.sample(snapshotIndex, "", raft, saved.index)
 	if saved.index > 0 { // before that, the term may be anything
@@ -221,8 +223,7 @@ func (f *findings) findMethods() {
 	}
 }
 
-// guessedFields returns a sentence on those of the Raft's own fields that only their values
-// speak for, and neither their names nor the user. It is empty if there are none.
+// guessedFields returns a sentence that lists the fields recognised only by their values, or "".
 func (f *findings) guessedFields() string {
 	var guesses []string
 	for i, p := range []*field{f.Log, f.End, f.Vote, f.Commit, f.Snapshot} {

@@ -9,8 +9,8 @@ import (
 	"raftsim"
 )
 
-// layout is what the survey has found out about a Raft. A field that it has not found is
-// nil.
+// A layout says which fields hold the state of a solution of MIT's Raft lab. A trial run (the survey) finds
+// them by their values. A field that it has not found is nil.
 type layout struct {
 	Timeout      [2]time.Duration // the shortest and the longest election timeout
 	TermAdd      int              // 1 if terms begin at -1
@@ -27,8 +27,8 @@ type layout struct {
 	VotesOnce    bool    // the Raft grants a vote only as it enters a term, so it need not store it
 	AsksLocked   bool    // a candidate holds its lock while it asks for votes
 	Methods      map[string]*method
-	PreVotes     map[string]bool // the shapes of pre-votes
-	Guesses      []string        // the notes of the build, for each verdict
+	PreVotes     map[string]bool // the shapeOf each kind of pre-vote request
+	Guesses      []string        // the survey's caveats, which raftsim prints with its verdict
 }
 
 // method is an RPC whose meaning is known.
@@ -51,8 +51,7 @@ func (m *method) grants(reply reflect.Value) bool {
 	return m.Granted.yes(reply)
 }
 
-// shapeOf returns the name of a call with its flags. That tells a pre-vote from a vote,
-// also where one method serves both.
+// shapeOf returns a call's name with its flags, which tells a pre-vote from a vote even in one method.
 func shapeOf(name string, args reflect.Value) string {
 	if args = dereference(args); args.Kind() == reflect.Struct {
 		for i := 0; i < args.NumField(); i++ {
@@ -65,12 +64,13 @@ func shapeOf(name string, args reflect.Value) string {
 	return name
 }
 
+// namesKind reports whether a field's name suggests that it holds the type of a message.
 func namesKind(field string) bool {
 	return strings.HasSuffix(field, "Type") || strings.HasSuffix(field, "Kind")
 }
 
-// request returns the message for a call. If its meaning is not certain, it has the kind
-// "other", which promises nothing.
+// request returns the message for a call. If its meaning is uncertain, its kind is "other", which is not
+// checked.
 func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	m := &raftsim.Message{Kind: "other", Label: name, Body: encode(args)}
 	known, v := l.Methods[name], reflect.ValueOf(args)

@@ -22,8 +22,7 @@ import (
 	"raftsim/tracing"
 )
 
-// surveyed is the layout, as parts of JSON in base 64 with "." between them, filled up with
-// "_". The build sets it.
+// surveyed is the layout, as parts of JSON in base 64, joined by "." and padded with "_". The build sets it.
 var surveyed string
 
 // Main runs the node, or the survey. Its argument is the solution's function Make.
@@ -80,20 +79,20 @@ type node struct {
 	ledTerm         uint64 // the last term in which it has sent entries or heartbeats
 	leaderKnownTerm uint64 // the last term whose leader it has heard, or GetState has shown it to be
 	leads           bool
-	getStateSince   time.Time // the start of a call of GetState that has not returned
-	getStateSteps   int       // the steps since that start
-	voteFieldTerm   uint64    // the last term in which its field had a vote
-	unlocked        chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
-	hasJustVoted    bool      // whether it has voted in this step
-	commit          uint64
+	getStateSince   time.Time         // the start of a call of GetState that has not returned
+	getStateSteps   int               // the steps since that start
+	voteFieldTerm   uint64            // the last term in which its field had a vote
+	unlocked        chan bool         // closed a step after a candidate has released its lock; nil if it does not hold it
+	hasJustVoted    bool              // whether it has voted in this step
+	commit          uint64            // the commit index that is reported to raftsim
 	terms           map[uint64]uint64 // the term at the last index of each snapshot that it was given
 	delivered       map[uint64]string // the command at each index that the service has got
 
-	kit, storedKit kitState
+	kit, storedKit kitState // in memory, and as last stored
 	stored         [][]byte // what the disk has of the persister
 }
 
-// kitState is what the kit itself keeps across incarnations.
+// kitState is what this adapter, not the solution, stores across restarts.
 type kitState struct {
 	// The vote that it has acted on, by a grant or by leading. Its own field may
 	// hold something else without harm, such as the leader of the term.
@@ -103,6 +102,7 @@ type kitState struct {
 	Snapshot raftsim.Position
 }
 
+// begin loads the stored state, starts the solution, and returns the functions that raftsim calls.
 func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	n.sim, n.random = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
 	n.load()
@@ -192,7 +192,7 @@ func (n *node) shownVote() int {
 	return 0
 }
 
-// A solution saves its whole log each time. Only blocks that differ are stored.
+// The persister's data is stored in blocks of this size, and only those that have changed are written.
 const blockBytes = 256
 
 func blockKey(field, at int) string { return fmt.Sprint(field, "/", at/blockBytes) }
@@ -243,13 +243,11 @@ func (n *node) store() {
 	n.sim.Store(changes...)
 }
 
-// withoutOwnVote marks a request for votes whose sender does not hold its own: its
-// campaign is over, or it counts that vote without storing it. The request then
-// promises nothing, but its reply does.
+// withoutOwnVote marks a vote request whose sender has not stored a vote for itself. Only its reply is
+// checked.
 const withoutOwnVote = "without its own vote"
 
-// call implements labrpc's Call. A call without a reply returns false, sometimes soon and
-// sometimes only after the next election.
+// call implements labrpc's Call. Without a reply it returns false, soon or only after the next election.
 func (n *node) call(to int, method string, args, reply interface{}) bool {
 	m := n.request(method, args)
 	switch {
@@ -289,7 +287,7 @@ func (n *node) awaitUnlock() {
 	}
 }
 
-// noteUnlock lets those messages through in a later step, if GetState has returned.
+// noteUnlock releases the messages in awaitUnlock in a later step, if GetState has returned.
 func (n *node) noteUnlock() {
 	if over := n.unlocked; over != nil && n.getStateSince.IsZero() {
 		n.unlocked = nil
@@ -376,9 +374,9 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	return r
 }
 
-// acknowledgedIndex returns the last index that a successful reply acknowledges. That need not be
-// the request's last: a leader can ignore the replies to heartbeats, or use an index in the
-// reply.
+// acknowledgedIndex returns the last index that a successful reply acknowledges. That need not be the
+// request's last: a leader can ignore the replies to heartbeats, or use an index in the reply (the field
+// own).
 func (n *node) acknowledgedIndex(m *raftsim.Message, own *field, reply reflect.Value) uint64 {
 	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
 	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {

@@ -1,3 +1,5 @@
+// Calls a solution of MIT's Raft lab by reflection, because the lab's interface differs from year to year.
+
 package lab
 
 import (
@@ -94,8 +96,7 @@ func (s *server) whenMade() api {
 	return s.api
 }
 
-// fits tells whether the Raft has a method that takes these values. Its parameters
-// may have types of the solution's own.
+// fits reports whether the Raft has a method of this name that takes these values.
 func (s *server) fits(name string, values ...interface{}) bool {
 	method := reflect.ValueOf(s.whenMade()).MethodByName(name)
 	fits := method.IsValid() && method.Type().NumIn() == len(values)
@@ -113,8 +114,7 @@ func (s *server) invoke(name string, values ...interface{}) []reflect.Value {
 	return reflect.ValueOf(s.whenMade()).MethodByName(name).Call(arguments)
 }
 
-// hasCondInstall reports whether the Raft has the method of 2021 and 2022 by which the
-// service installs a snapshot.
+// hasCondInstall reports whether the Raft has CondInstallSnapshot, as in the labs of 2021 and 2022.
 func (s *server) hasCondInstall() bool {
 	return s.fits(condInstall, 0, 0, []byte{}) && s.raft.MethodByName(condInstall).Type().NumOut() == 1
 }
@@ -125,8 +125,7 @@ func (s *server) callCondInstall(d delivery) bool {
 	return s.invoke(condInstall, d.term, d.index, d.snapshot)[0].Bool()
 }
 
-// snapshotMismatch returns how the Raft differs from the interface for snapshots that the
-// labs have since 2021, or "" if it does not.
+// snapshotMismatch returns how the Raft differs from the labs' snapshot interface (since 2021), or "".
 func (s *server) snapshotMismatch() string {
 	if !s.fits("Snapshot", 0, []byte{}) {
 		return "there is no Snapshot(int, []byte)"
@@ -145,8 +144,7 @@ func (s *server) snapshotMismatch() string {
 // takeSnapshot calls Snapshot. Like the lab's tester, it ignores any result.
 func (s *server) takeSnapshot(index int, snapshot []byte) { s.invoke("Snapshot", index, snapshot) }
 
-// saved returns the persister's slices of bytes. Unlike its methods, they are the same in
-// all years of the lab.
+// saved returns the persister's byte slices, which unlike its methods are the same in all years of the lab.
 func (s *server) saved() (fields []*[]byte) {
 	for disk, i := s.disk.Elem(), 0; i < disk.NumField(); i++ {
 		if field := disk.Field(i); field.Type() == reflect.TypeOf([]byte(nil)) {
@@ -212,8 +210,7 @@ func deliveryOf(message reflect.Value) delivery {
 	}
 }
 
-// command is the type of all values that Start is given. That tells them from what a Raft
-// puts into entries of its own.
+// command is the type of all values given to Start, which tells them from a Raft's own entries.
 type command string
 
 func init() { gob.RegisterName("c", command("")) }

@@ -8,20 +8,19 @@ import (
 	"raftsim/tracing"
 )
 
-// service reads applyCh and takes snapshots, in one goroutine as the lab's tester does. It
-// uses the indexes that the Raft delivers. Those are the log's, unless the Raft hides its
-// own entries from the service.
+// service plays the application above a solution of MIT's Raft lab: it reads applyCh and takes snapshots, in
+// one goroutine as the lab's tester does. Delivered indexes are the log's, unless the Raft hides its no-ops.
 type service struct {
 	*node
 	snapshotRequests chan bool // asks for a snapshot
 	resume           chan bool // ends a pause
 	deadlockHint     string    // for the report of a deadlock
 
-	received *tracing.Item // of the last delivery, in a traced step
+	received *tracing.Item // the trace item of the last delivery, in a traced step
 
-	number         int // the delivered index of the last entry
-	snapshotNumber int // the delivered index of the last snapshot
-	restored       int
+	number         int          // the delivered index of the last entry
+	snapshotNumber int          // the delivered index of the last snapshot
+	restored       int          // the delivered index of the last snapshot that was installed
 	pending        []event      // the deliveries of this step
 	applied        snapshotMark // the last entry that was reported to raftsim
 	upcoming       snapshotMark // the entry after that, if it was seen to hold a command
@@ -29,6 +28,7 @@ type service struct {
 	hidden map[uint64]bool // the results of isHidden, for entries that a snapshot has replaced
 }
 
+// An event is a delivery that is not yet reported to raftsim. For a snapshot, restores is its position.
 type event struct {
 	delivery
 	restores  snapshotMark
@@ -151,8 +151,7 @@ func (s *service) isHidden(log *log, index uint64) bool {
 	return !given && !isCommand && index <= log.snapshot
 }
 
-// noteHidden is called before a leader's snapshot may replace the log. Deliveries from that
-// log may still be on their way.
+// noteHidden remembers which unapplied entries are hidden, before a leader's snapshot may replace the log.
 func (s *service) noteHidden() {
 	log := s.logOf(s.raft)
 	for index := s.applied.index + 1; index <= log.last; index++ {

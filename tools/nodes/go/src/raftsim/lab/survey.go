@@ -12,23 +12,24 @@ import (
 )
 
 const (
-	surveySize  = 5
-	surveyWait  = 20 * time.Second // for an election; the lab allows 5
-	lostEntries = 8                // how many a leader takes while it is cut off
-	timeoutUnit = 50 * time.Millisecond
+	surveySize  = 5                     // the servers in the cluster
+	surveyWait  = 20 * time.Second      // for an election; the lab allows 5
+	lostEntries = 8                     // how many a leader takes while it is cut off
+	timeoutUnit = 50 * time.Millisecond // measured election timeouts are rounded to this
 
+	// The consequence that the user is warned of if the log is not found.
 	withoutLogLoss = "only terms, leaders and what is applied are checked"
 )
 
-// survey runs a cluster within this process, as the lab's tester does, and notes which
-// fields hold the values that it knows. In each round a leader is elected, takes commands
-// and is cut off; it lags behind in the next one.
+// A survey is a trial run of a solution of MIT's Raft lab: a cluster within this process, which shows which
+// fields hold known values. In each round a leader is elected, takes commands, is cut off, and so lags
+// behind.
 type survey struct {
 	findings
 	members []*member
 	leader  *member // the leader of the last round
 	rounds  int
-	timeout []time.Duration
+	timeout []time.Duration // the election timeouts that were measured
 
 	// A command whose index in the log is known. Start may count otherwise.
 	anchor      string
@@ -36,26 +37,26 @@ type survey struct {
 	commands    int
 	lastCommand string // a command that cuts off each server that receives it
 
-	knowsLog           bool            // logOf can be trusted
-	campaigns          map[string]bool // shapes of calls before the first leader
-	sent               map[string]bool
-	oldExchanges       map[string]*exchange
-	voteRequest        *exchange // any request for a vote
-	installed, refused bool      // what CondInstallSnapshot has answered
+	knowsLog           bool                 // logOf can be trusted
+	campaigns          map[string]bool      // shapes of calls before the first leader
+	sent               map[string]bool      // the requests seen so far
+	oldExchanges       map[string]*exchange // a request of each kind, to deliver again in a later term
+	voteRequest        *exchange            // any request for a vote
+	installed, refused bool                 // what CondInstallSnapshot has answered
 }
 
 type member struct {
 	*server
 	id                    int
-	isCutOff, slow        bool
+	isCutOff, slow        bool // whether it is partitioned, and whether its applyCh is left unread
 	term                  uint64
 	leads                 bool
 	applied               int
 	heardAt, campaignedAt time.Time // when it last got a request, and when it first made a call after that
 }
 
-// returnsSoon runs f, and reports whether it has returned after a moment. A Raft may hold its lock
-// for long.
+// returnsSoon runs f, which may block on the Raft's lock, and reports whether it returns within a
+// millisecond.
 func returnsSoon(f func()) bool {
 	done := make(chan bool, 1)
 	go func() { f(); done <- true }()
@@ -67,6 +68,7 @@ func returnsSoon(f func()) bool {
 	}
 }
 
+// refresh reads a member's term and role, and returns false if it has not started or GetState is blocked.
 func (s *survey) refresh(m *member) bool {
 	returned := m.api != nil && returnsSoon(func() {
 		term, leads := m.GetState()
@@ -124,8 +126,7 @@ func (s *survey) serve(m *member) {
 	}
 }
 
-// begin starts the servers, all cut off. If their terms stay as they are, their requests
-// are pre-votes.
+// begin starts the servers, all cut off. If their terms stay as they are, their requests are pre-votes.
 func (s *survey) begin(create interface{}) {
 	for id := 1; id <= surveySize; id++ {
 		s.members = append(s.members, &member{server: newServer(create), id: id, isCutOff: true})
@@ -166,8 +167,8 @@ func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 	return all
 }
 
-// elect connects all servers but the last leader, and waits for a new one. It returns the
-// followers, or nil if none is elected.
+// elect connects all servers but the last leader, and returns the followers of the new one, or nil if none
+// wins.
 func (s *survey) elect() (followers []*member) {
 	for _, m := range s.members {
 		m.isCutOff = m == s.leader
@@ -249,7 +250,7 @@ func (s *survey) endsWith(command string) bool {
 	return next == log.Len() || commandOf(s.Command.in(log.Index(next))) != "" || log.Index(next).IsZero()
 }
 
-// round reports whether a leader was elected.
+// round runs one round, with a snapshot if compacts is set, and reports whether a leader was elected.
 func (s *survey) round(compacts bool) bool {
 	followers := s.elect()
 	if followers == nil {
@@ -279,8 +280,7 @@ func (s *survey) runRounds(rounds int, compacts bool) {
 	}
 }
 
-// leaveUncommitted gives all servers an entry that is not committed. Otherwise a last index
-// could not be told from a commit index.
+// leaveUncommitted gives all servers an uncommitted entry, so that last index and commit index differ.
 func (s *survey) leaveUncommitted(committed snapshotMark) {
 	s.commands++
 	s.lastCommand = fmt.Sprint("command ", s.commands)
@@ -292,8 +292,7 @@ func (s *survey) leaveUncommitted(committed snapshotMark) {
 	s.lastCommand = ""
 }
 
-// compact asks each server that has applied the entry, which is before the anchor, for a
-// snapshot.
+// compact makes each server that has applied beyond the entry take a snapshot up to it.
 func (s *survey) compact(at snapshotMark) {
 	s.await(time.Second, func() bool { return s.leader.applied > at.number })
 	before := s.position(s.anchor)
@@ -442,8 +441,7 @@ func (s *survey) leavesLeftovers() bool {
 	return true
 }
 
-// withoutLog notes why no log is checked. It returns an error if the user has named one
-// that was not found.
+// withoutLog notes why no log is checked. It returns an error if the user has named one that was not found.
 func (s *survey) withoutLog() error {
 	found, name := s.Log != nil, s.given[theLog]
 	s.Log, s.Commit = nil, nil
@@ -461,8 +459,7 @@ func (s *survey) withoutLog() error {
 	return nil
 }
 
-// report prints what is known for the build command, which takes the last report.
-// The loss is what follows if the Raft crashes before the next one.
+// report prints the findings so far for the build command. The loss says what goes unchecked if none follows.
 func (s *survey) report(loss string) {
 	if all := s.timeout; all != nil {
 		sort.Slice(all, func(a, b int) bool { return all[a] < all[b] })

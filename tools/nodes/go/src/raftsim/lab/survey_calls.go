@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// exchange is a request in a survey, with what its sender's state says of it.
+// An exchange is an RPC in the survey: the trial run that learns which fields of a solution of MIT's Raft lab
+// hold what. Its values come from the sender's state, and are compared with the request's fields.
 type exchange struct {
 	from, to       *member
 	method         string
@@ -74,6 +75,7 @@ func hasSlice(args reflect.Value) (has bool) {
 	return has
 }
 
+// studyRequest classifies a request by its sender's state, and samples its fields.
 func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 	log, carried := s.logOf(x.from.raft), commandSlices(args)
 	_, hasSnapshot := markIn(x.body)
@@ -128,8 +130,7 @@ func (s *survey) deliverLocked(x *exchange) reflect.Value {
 	return reply
 }
 
-// fits reports whether a receiver with this log may accept the request: the entries
-// continue its log, or the candidate's log is at least as up-to-date.
+// fits reports whether a receiver with this log may accept the entries, or vote for the candidate.
 func (x *exchange) fits(log log) bool {
 	if x.kind != "vote" {
 		return log.continues(x.index, x.logTerm)
@@ -164,7 +165,7 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 	return reply
 }
 
-// studyReply learns from a reply where the paper leaves the receiver no choice.
+// studyReply samples a reply's fields in the cases in which Raft's rules dictate the answer.
 func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64, fits bool) {
 	to := x.to
 	_, _, flag := meaningsOf(x.kind)

@@ -1,9 +1,7 @@
-// Package sites has the statements of the program's own packages. The build marks each of them
-// (see build/sites.go), so that the kit can tell which lines have run, and can hold a goroutine
-// up before one. It is not meant to be called by a Raft's own files.
+// Package sites lists the statements of the program under test. The build instruments each (build/sites.go),
+// so that raftsim can record line coverage and preempt goroutines. A Raft's own files do not call it.
 //
-// Nothing here allocates in an incarnation, because that would move the next collection, and with it
-// the order of goroutines.
+// Nothing here allocates during a run, because that would move a collection, and so reorder goroutines.
 package sites
 
 import (
@@ -24,7 +22,7 @@ type Site struct {
 	MayLoop         bool // possibly a loop over events
 
 	Visits uint8 // the times that it could have been preempted
-	state  uint8
+	state  uint8 // unseen, hasRun or isReported (to raftsim, as having run)
 }
 
 const (
@@ -48,7 +46,7 @@ var (
 	BeforeStatement func(*Site)
 )
 
-// Add is called once by each file of the Raft.
+// Add registers a file. It returns true, so that a variable's initializer can call it.
 func Add(f *File) bool {
 	files, f.next = f, files
 	return true
@@ -97,7 +95,7 @@ func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
 	return text
 }
 
-// Code returns all lines of the Raft, or nil.
+// Code returns the lines of all the Raft's statements as a JSON list by file, or nil if there are none.
 func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { return true }) }
 
 var buffer [1 << 18]byte

@@ -1,8 +1,9 @@
 package tracing
 
-// A log is a copy of the Raft's.
+// A log is a copy of the Raft's log. Tracing compares copies to find the statement that appended or
+// truncated.
 type log struct {
-	snapshot uint64
+	snapshot uint64 // the index before the first entry
 	entries  []slot
 }
 
@@ -21,7 +22,7 @@ func (l *log) at(index uint64) slot {
 	return l.entries[index-l.snapshot-1]
 }
 
-// readLog returns seen.log if the log is still the same, or cannot be read.
+// readLog returns a copy of the log, or lastLook.log if the log is unchanged or cannot be read.
 func readLog(s *State) *log {
 	l := lastLook.log
 	if s.Entry == nil || s.Last-s.Snapshot > maxReads {

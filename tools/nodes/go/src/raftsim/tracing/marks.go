@@ -2,8 +2,8 @@ package tracing
 
 import "unsafe"
 
-// The build puts calls of these functions into the program's source: see build/marks.go.
-// Those with a result can be part of a condition.
+// The build inserts calls of these functions ("marks") into the Raft's source, so that a trace can name the
+// statement behind each change: see build/marks.go. Those that return 0 can be part of a condition.
 
 // Before precedes a statement that may change the state.
 func Before() {
@@ -59,7 +59,7 @@ func ReturnsValue(line int) {
 // Locked follows a call of Lock, in all steps. The location has the line, the function and the file.
 func Locked(location string) { setLockLocation(location) }
 
-// A handler is a goroutine's call of such a function from outside the Raft.
+// A handler is a goroutine's call of an RPC handler from outside the Raft.
 type handler struct {
 	reply uintptr // 0 if the call began in an earlier step
 	stack []frame // the last statement that has set the reply, or else the return
@@ -70,7 +70,7 @@ var handlers map[uint64]*handler // the key is the goroutine
 // address does not let the pointer escape, which would move its target to the heap.
 func address(pointer interface{}) uintptr { return (*[2]uintptr)(unsafe.Pointer(&pointer))[1] }
 
-// These stay out of the marks, which are then small enough to be inlined themselves.
+// mark attributes the latest changes to the line. It is not inlined, so that its callers can be.
 //
 //go:noinline
 func mark(line int, pointer interface{}) {
@@ -93,7 +93,7 @@ func serves(reply interface{}) {
 	})
 }
 
-// A step that asks more often is in a loop, and its beginning tells enough.
+// maxDecisions is the number of trace items after which returns of a bool are no longer recorded.
 const maxDecisions = 1000
 
 //go:noinline
@@ -109,10 +109,10 @@ func returnsBool(line int) {
 // results has each goroutine's last return, apart from those of the calls in it.
 var results map[uint64][]frame
 
-// A step that returns more often is in a loop, and its responses have no statement.
+// maxReturns is the number of returns in a step after which responses are not attributed to a statement.
 const maxReturns = 1 << 16
 
-var nReturns int
+var nReturns int // the returns in this step so far
 
 //go:noinline
 func returnsValue(line int) {

@@ -2,7 +2,7 @@ package tracing
 
 import "unsafe"
 
-// The overlay defines these in package runtime.
+// What tracing needs of Go's runtime. raftsim's patched package runtime defines these functions.
 
 // Goroutine returns the number of the running goroutine. It is not 0, and never reused.
 //
@@ -14,28 +14,30 @@ func Goroutine() uint64
 //go:linkname Switches
 func Switches() uint64
 
-// setPeeking begins or ends a peek. In it, mutexes do nothing, and a use of a channel that
-// could block or wake a goroutine panics. Its end resets the clock and the runtime's random numbers.
+// setPeeking begins or ends a peek: a reading of the Raft's state without effects. Mutexes then do nothing,
+// and a use of a channel that could block or wake a goroutine panics. Its end restores the clock and random
+// numbers.
 //
 //go:linkname setPeeking
 func setPeeking(peeks bool)
 
-// setChannel names the channel of lastSender, which has no buffer.
+// setChannel selects the unbuffered channel that lastSender is about. The buffer will hold the sender's
+// stack.
 //
 //go:linkname setChannel
 func setChannel(channel unsafe.Pointer, buffer []uintptr)
 
-// lastSender returns the calls of the goroutine that has last sent on it, at that moment.
+// lastSender returns the stack that the last sender on that channel had when it sent.
 //
 //go:linkname lastSender
 func lastSender() []uintptr
 
-// setLockLocation adds a text to the mutex that the goroutine has just locked.
+// setLockLocation records the source location at which the goroutine has just locked a mutex.
 //
 //go:linkname setLockLocation
 func setLockLocation(location string)
 
-// holder returns the goroutine that has held a mutex longest, or 0, and that text.
+// holder returns the goroutine that has held a mutex longest, or 0, and where it locked it.
 //
 //go:linkname holder
 func holder(lock uintptr) (goroutine uint64, location string)

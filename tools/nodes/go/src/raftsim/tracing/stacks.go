@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// maxCalls is how many calls of a goroutine are read, those of libraries included.
+// This file reduces a goroutine's stack to the frames of the Raft under test. It reads maxCalls frames at
+// most.
 const maxCalls = 64
 
 type frame struct {
@@ -23,8 +24,8 @@ type file struct {
 
 var files []file
 
-// File is called once by each marked file, with its path for the compiler and the one
-// without links. It is glue if it imports raftsim.
+// File registers an instrumented file, by its path for the compiler and its path without links. It is glue
+// (the user's adapter, not the Raft) if it imports raftsim. The result is always true.
 func File(compiled, real string, isGlue bool) bool {
 	files = append(files, file{compiled, real, isGlue})
 	return true
@@ -70,7 +71,7 @@ func frameOf(call runtime.Frame) (frame, bool) {
 		isLibrary && strings.Contains(strings.ToLower(importPath), "raft")
 }
 
-// isStandard goes by the file, because an inlined function literal is named after its caller.
+// isStandard reports whether a source file is in the standard library or in raftsim's packages.
 func isStandard(file string) bool {
 	_, own, _, _ := runtime.Caller(0)
 	return strings.HasPrefix(file, strings.TrimSuffix(own, "raftsim/tracing/stacks.go"))

@@ -1,9 +1,9 @@
 package tracing
 
-// Unknown is a number of State that cannot be read.
+// Unknown is the value of a field of State that cannot be read.
 const Unknown = -1
 
-// State is what the Raft has in memory between two statements.
+// State is what the Raft has in memory between two statements. Tracing compares it before and after each.
 type State struct {
 	Term, Vote, Role, Commit, Applied int64
 
@@ -20,13 +20,13 @@ type Entry struct {
 // Peek reads the state, once the Raft has started. It may take the Raft's locks, and may panic in the middle of a change.
 var Peek func() State
 
-// The most entries and states that a step may read. Later changes in it have no statement.
+// maxReads is the number of entries that tracing may read in a step. Later changes are not attributed.
 const maxReads = 1 << 21
 
 // The cost of reading a state, in entries.
 const readsOfState = 32
 
-// noStatement is the line of a look at changes that no marked statement has made.
+// noStatement is passed to look as the line if no instrumented statement has made the changes.
 const noStatement = 0
 
 // lastLook is the result of the last look.

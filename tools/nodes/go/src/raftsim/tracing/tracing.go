@@ -1,9 +1,7 @@
-// Package tracing tells which statements of the Raft's source have changed its state in a step,
-// which have sent its messages, and where its goroutines wait. It makes the list "watched"
-// of the protocol of programs, and is not meant to be called by a Raft's own files.
+// Package tracing records which statements of the Raft have changed its state or sent messages while it
+// handled one input (a step), and where its goroutines wait. A Raft's own files do not call it.
 //
-// It works only in a copy of the process that ends with the step: see ../shadow.go. In any
-// other process, most of its functions return at once.
+// It is active only in a fork of the process (see ../shadow.go). Elsewhere, most functions return at once.
 package tracing
 
 import (
@@ -16,11 +14,11 @@ import (
 
 // An Item is something that a statement did.
 type Item struct {
-	What    string  `json:"what"`
-	Value   int64   `json:"value"`
-	Message *int    `json:"message,omitempty"`
-	Text    string  `json:"text,omitempty"`
-	To      string  `json:"to,omitempty"`
+	What    string  `json:"what"`              // the action, such as "term", "send" or "write"
+	Value   int64   `json:"value"`             // the new value, the index or the receiver
+	Message *int    `json:"message,omitempty"` // the position of a sent message in the output
+	Text    string  `json:"text,omitempty"`    // a file's name, or a description
+	To      string  `json:"to,omitempty"`      // a file's new name
 	Stack   []frame `json:"stack"`
 
 	log *log // in place of What: the statement has left this log
@@ -28,7 +26,7 @@ type Item struct {
 
 var (
 	isTracing  bool // the step is traced, and no peek is under way
-	peeking    bool
+	peeking    bool // tracing is reading the Raft's state
 	items      []*Item
 	nResponses int64
 	applyCh    unsafe.Pointer
@@ -53,7 +51,7 @@ func add(item Item) *Item {
 	return &item
 }
 
-// Begin starts to trace.
+// Begin starts to trace the step.
 func Begin() {
 	isTracing = true
 	withoutEffects(func() {
@@ -66,7 +64,7 @@ func Begin() {
 	})
 }
 
-// End returns the list as JSON, or nil if a peek has not ended.
+// End returns the step's items as JSON, or nil if it is called while the state is being read.
 func End() (list []byte) {
 	withoutEffects(func() {
 		known := []*Item{}
@@ -117,7 +115,7 @@ func Preempted(usesChannel bool) string {
 	return ""
 }
 
-// Resumes is called by a goroutine that may have been preempted.
+// Resumes records the last preemption in the trace, if the running goroutine is the one that was preempted.
 func Resumes() {
 	if isTracing && lastPreemption.goroutine == Goroutine() {
 		lastPreemption.goroutine = 0
@@ -129,7 +127,7 @@ func notePreemption() {
 	add(Item{What: "held", Stack: stackOf(lastPreemption.calls[:lastPreemption.count])})
 }
 
-// ForgetPreemption says that the last preemption is long over.
+// ForgetPreemption keeps the last preemption out of later traces.
 func ForgetPreemption() { lastPreemption.count = 0 }
 
 // Responds notes that the goroutine's Put or Get has succeeded.

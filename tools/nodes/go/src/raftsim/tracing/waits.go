@@ -1,3 +1,5 @@
+// Describes, for a trace, where the Raft's goroutines are blocked and which of them holds a contended lock.
+
 package tracing
 
 import (
@@ -17,7 +19,7 @@ type reason struct {
 	value        int64 // 1: by design, no input ends the wait
 }
 
-// Of several, the first counts. The runtime's count only if the Raft calls them itself.
+// The first match counts. Functions of the runtime match only if the Raft calls them directly.
 var reasons = []reason{
 	{"raftsim.(*scheduler).", "is about to go on", 0},
 	{"raftsim.(*Node).call", "waits for a reply", 0},
@@ -49,6 +51,7 @@ func reasonOf(callees []string) reason {
 	return reason{text: "waits in a call"}
 }
 
+// A thread is a goroutine with the Raft's code on its stack. lock is the last mutex that it has asked for.
 type thread struct {
 	id        uint64
 	isBlocked bool
@@ -86,7 +89,7 @@ func waits() (all []*Item) {
 	return all
 }
 
-// holderOf returns an item without a stack if the holder is not known.
+// holderOf describes the holder of the waiter's lock. The item has no stack if the holder is not known.
 func holderOf(waiter thread, threads []thread) *Item {
 	id, location := holder(waiter.lock)
 	item := &Item{What: "holds"}
