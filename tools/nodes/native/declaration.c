@@ -42,7 +42,8 @@ static void hash_file(struct sim_hash *hash, const char *path)
     close(file);
 }
 
-/* Adds a command's program and files, and returns the program's name. */
+/* Hashes a command line's executable and files, and returns the former's
+ * name. */
 static const char *hash_command(struct sim_hash *hash, const char *command)
 {
     char **arguments = template_arguments(command);

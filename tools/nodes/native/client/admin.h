@@ -1,15 +1,16 @@
-/* Makes a server without glue take a snapshot, transfer its leadership or
- * change its members, by the requests under "admin" in the settings. */
+/* Makes the server under test take a snapshot, transfer leadership or change
+ * members, by the requests under "admin" in its JSON settings. This is for a
+ * server without glue (code added to it for raftsim). */
 #ifndef NATIVE_ADMIN_H
 #define NATIVE_ADMIN_H
 
 #include <cjson/cJSON.h>
 
-/* Returns NULL unless this incarnation starts with the command of "join". Fails
- * if it should also run the new version. */
+/* Returns the command line "join" if the node starts after being added again,
+ * or else NULL. Ends the run with an error if the node is also upgraded. */
 const char *admin_join_command(void);
 
-/* Accepts or rejects the input "snapshot", "transfer" or "change". */
+/* Begins or rejects raftsim's input "snapshot", "transfer" or "change". */
 void admin_take_request(const cJSON *input, const char *kind);
 
 /* Adds the outcomes of the finished requests to the step's output. */

@@ -1,5 +1,5 @@
-/* The server's clients are threads of the kit on the server's own node.
- * They pass on raftsim's writes and reads, in the protocol of the settings.
+/* The clients of the server under test: threads in the server's own process
+ * that send it raftsim's writes and reads, as its JSON settings describe.
  *
  * With "pipelines", about every second request follows another on its
  * connection without waiting for the reply.
@@ -25,10 +25,9 @@ bool clients_take_input(const cJSON *input, const char *kind);
 /* Adds the results of the finished calls to the step's output. */
 void clients_report(void);
 
-/* Sends the node `to` a request of the settings, from a thread of the kit, and
- * adds the reply or an error to `reply`. Only an admin request has `about`,
- * which gives its {node} and {found}; it also gets an {id}, and its "refused"
- * counts. */
+/* Sends the request `form` to node `to`, waits, and adds the reply or an error
+ * to `reply`. `about` is NULL except for an admin request: it gives
+ * {node} and {found}, and turns on {id} and the patterns in "refused". */
 enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
                              const struct placeholders *about,
                              struct sim_text *reply);

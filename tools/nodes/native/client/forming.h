@@ -1,23 +1,24 @@
-/* Prepares the disks of a server whose nodes have to join its cluster.
+/* Forms the initial cluster of a server whose nodes must join one by one.
  *
- * raftsim's runs begin with all nodes as members. So a run of its own, without
- * faults, first lets the nodes join one by one, and keeps their disks in the
- * cache. Each other run then begins with those. */
+ * raftsim's runs begin with all nodes as members. So a separate run, without
+ * faults, first lets the nodes join, and saves their disks in the cache. Every
+ * other run then begins with those disks. */
 #ifndef NATIVE_FORMING_H
 #define NATIVE_FORMING_H
 
 #include "tools/nodes/native/linux/bytes.h"
 
-/* Returns the real folder with the disks of a formed cluster of this
- * incarnation's size, to be freed. Forms it if need be. `fingerprint` names the
- * program. */
+/* Returns the host's folder with the disks of a formed cluster of this size, to
+ * be freed. Forms the cluster if it is not cached. `fingerprint` identifies the
+ * server's executable. */
 char *forming_disks(const char *fingerprint);
 
-/* Copies this node's files from that folder to its disk, in a thread. */
+/* Copies this node's files from that folder to its disk. Call it in a
+ * thread. */
 void forming_restore(const char *folder);
 
-/* For the first thread of the run that forms the cluster: waits for this node's
- * turn, and returns its command. */
+/* In the run that forms the cluster, waits until this node may join, and
+ * returns the command line that starts its server. */
 const char *forming_take_turn(void);
 
 #endif

@@ -1,5 +1,5 @@
-/* Matches the shell patterns of the settings, which may have a marker such as
- * {term}, whose text is wanted. */
+/* Matches a server's output against the shell patterns in its JSON settings. A
+ * pattern may have a marker such as {term}, which captures text. */
 #ifndef NATIVE_PATTERNS_H
 #define NATIVE_PATTERNS_H
 

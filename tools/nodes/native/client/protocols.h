@@ -1,5 +1,5 @@
-/* The protocols that the kit's clients speak. Each turns a reply into one text,
- * which the patterns of the settings are matched against. */
+/* The wire protocols in which raftsim's clients talk to a server. Each turns a
+ * reply into one text, to be matched against patterns in the JSON settings. */
 #ifndef NATIVE_PROTOCOLS_H
 #define NATIVE_PROTOCOLS_H
 
@@ -15,12 +15,13 @@ struct request {
 struct protocol {
     bool keeps_connections; /* A connection can take a further request. */
 
-    /* Defaults for the keys of these names in the settings, or NULL. */
+    /* Defaults, or NULL, for the settings' port, pattern of a refusal, and each
+     * call's request and pattern of success. */
     const char *port, *refused;
     const char *requests[SIM_SERVER_CALLS], *oks[SIM_SERVER_CALLS];
-    const char *missing[4]; /* Alternative patterns, ended by NULL. */
+    const char *missing[4]; /* Patterns for "no such key", ended by NULL. */
 
-    /* Adds the bytes that are sent. */
+    /* Appends the encoded request to `bytes`. */
     void (*put_request)(struct sim_text *bytes, const struct request *request);
 
     /* If `received` begins with a whole reply, adds its text and returns its

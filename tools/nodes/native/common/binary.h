@@ -1,5 +1,5 @@
-/* The binary parts of the protocol "raw": numbers and bytes in a request, and
- * replies that are framed by a length. */
+/* Support for servers with a binary client protocol ("raw" in the settings):
+ * numbers and bytes in request templates, and replies framed by a length. */
 #ifndef NATIVE_BINARY_H
 #define NATIVE_BINARY_H
 
@@ -8,13 +8,13 @@
 /* Returns whether `name` of this `size` is a placeholder such as be32. */
 bool binary_has_placeholder(const char *name, size_t size);
 
-/* Adds what that placeholder makes of its text, or fails if it does not fit. */
+/* Appends `text` as that placeholder encodes it. Ends the run if it cannot. */
 void binary_add(const char *name, size_t size, const char *text,
                 struct sim_text *result);
 
 /* If the bytes begin with a whole frame, adds it to `text` and returns its
- * size. Otherwise returns 0. The text has no length, and has "%XX" for '%' and
- * for each byte that is not printable. */
+ * size. Otherwise returns 0. The text omits the length field, and has "%XX" for
+ * '%' and for each byte that is not printable. */
 size_t binary_take_frame(const struct sim_server_frame *frame,
                          const char *bytes, size_t size, struct sim_text *text);
 

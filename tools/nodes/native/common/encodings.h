@@ -1,4 +1,4 @@
-/* The encodings in which a request or a reply can hold a text. */
+/* Encodings such as hex and base64, for a server's requests and replies. */
 #ifndef NATIVE_ENCODINGS_H
 #define NATIVE_ENCODINGS_H
 
@@ -18,16 +18,16 @@ const struct encoding *encoding_named(const char *name, size_t size);
 void encoding_add(const struct encoding *encoding, struct sim_text *result,
                   const char *text, size_t size);
 
-/* Adds what each run of digits in the text stands for, after a space. */
+/* Decodes each run of digits in `text`, and appends it after a space. */
 void encoding_add_decoded(const struct encoding *encoding,
                           struct sim_text *result, const char *text);
 
-/* The server gets each command or value as a word like "cmd00ffx", so that it
- * can be found in any text. */
+/* The server gets each Raft command or value as a word like "cmd00ffx", so that
+ * it can be found in any text. */
 #define COMMAND_BEGINNING "cmd"
 #define COMMAND_END "x"
 
-/* Returns the digits of a text's first command and their count, or NULL. */
+/* Returns the hex digits of the first such word, or NULL, and sets `size`. */
 const char *command_find(const char *text, size_t *size);
 
 #endif

@@ -1,5 +1,5 @@
-/* What raftsim has said of this incarnation: one node, from a start to its next
- * crash. The kit forks a process for each. */
+/* Facts about the current incarnation: one node of the cluster, from a start of
+ * its server to the next crash. Each incarnation runs in its own process. */
 #ifndef NATIVE_INCARNATION_H
 #define NATIVE_INCARNATION_H
 
@@ -11,10 +11,10 @@ struct incarnation {
     uint32_t members;    /* Members at the start, as bits 1 << node. */
     uint64_t started_ns; /* Time of the start, by the monotonic clock. */
     bool is_first;       /* The node has not run before. */
-    bool is_removed;     /* The node may be no member, and so may exit. */
-    bool is_upgraded;    /* It runs the command of the new version. */
-    bool is_setup;       /* It runs the command that sets the disk up. */
-    bool has_exited;     /* The program has exited, and awaits its restart. */
+    bool is_removed;     /* The node may have been removed, so it may exit. */
+    bool is_upgraded;    /* It runs the new version of the server. */
+    bool is_setup;       /* It only prepares the disk for the server. */
+    bool has_exited;     /* The server has exited, and awaits its restart. */
 };
 
 extern struct incarnation incarnation;

@@ -1,12 +1,12 @@
-/* Reads the members of an input, the JSON object with which raftsim begins a
- * step (tools/manual/protocol.md). */
+/* Reads the fields of an input: the JSON object with which raftsim gives a node
+ * one event to handle (tools/manual/protocol.md). */
 #ifndef NATIVE_INPUT_H
 #define NATIVE_INPUT_H
 
 #include <cjson/cJSON.h>
 #include <stdint.h>
 
-/* These return NULL or 0 if there is no such member. `input` may be NULL. */
+/* These return NULL or 0 if there is no such key. `input` may be NULL. */
 static inline const cJSON *input_member(const cJSON *input, const char *key)
 {
     return cJSON_GetObjectItemCaseSensitive(input, key);

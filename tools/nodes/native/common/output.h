@@ -1,4 +1,5 @@
-/* The output of a step: the JSON object that the kit assembles for raftsim. */
+/* Builds the output: the JSON object with which a node that runs a native
+ * server answers each event (step) from raftsim. */
 #ifndef NATIVE_OUTPUT_H
 #define NATIVE_OUTPUT_H
 
@@ -7,9 +8,9 @@
 /* Returns the output, an object that is open for more members. */
 struct sim_json_writer *output_object(void);
 
-/* Adds that the user's file may be wrong `about` "commands", "writes", "reads"
- * or "snapshots". raftsim tries that part in a run without faults, and prints
- * the text only if it fails there too. The first suspicion of a step counts. */
+/* Reports that the user's settings may be wrong `about` "commands", "writes",
+ * "reads" or "snapshots". raftsim prints the text only if that part also fails
+ * in a run without faults. Only the first call in a step counts. */
 __attribute__((format(printf, 2, 3))) void
 output_suspect(const char *about, const char *format, ...);
 

@@ -1,4 +1,4 @@
-/* The settings: the JSON file of `--node`, which says how the server runs. */
+/* The user's JSON file (`--node`), which says how to run the native server. */
 #ifndef NATIVE_SETTINGS_H
 #define NATIVE_SETTINGS_H
 
@@ -8,11 +8,11 @@
 
 extern struct sim_server_file settings;
 
-/* Where this process has its settings from. */
+/* The origin of the settings. */
 struct settings_source {
     const char *path; /* Absolute path of the file. */
     const char *text; /* Content of the file. */
-    /* Folder for the disks, in a run that only forms the cluster; or NULL. */
+    /* Where to save the disks, if this run only forms the cluster; or NULL. */
     const char *formed_into;
 };
 

@@ -1,11 +1,11 @@
-/* The standard streams of the program. The end of what it prints is kept, to
- * explain why a run failed. */
+/* The standard streams of the server under test. The end of what it prints is
+ * kept, to explain why a run failed. */
 #ifndef NATIVE_CONSOLE_H
 #define NATIVE_CONSOLE_H
 
 #include "tools/nodes/native/debug/stacks.h"
 
-/* Takes bytes that the current thread prints to one of the two streams. */
+/* Receives the bytes that the current thread prints to stdout or stderr. */
 typedef void console_listener(const void *stream, const char *data,
                               size_t size);
 
@@ -15,7 +15,7 @@ void console_begin(console_listener *listener);
 /* Returns the last line, or "". It is valid until the next call. */
 const char *console_last_line(void);
 
-/* Returns the line with which the first thread has panicked, or NULL. */
+/* Returns the line that reported the earliest panic, or NULL. */
 const char *console_first_panic(void);
 
 /* Returns the stack of the latest panic in Rust, or an empty one. */
@@ -31,11 +31,11 @@ bool console_shows_crash(void);
  * text is valid until the next call. */
 const char *console_panic(void);
 
-/* Returns the beginning of the stacks that Go has printed for a crash, or "".
- */
+/* Returns the start of the stacks that Go has printed for a crash, or "". */
 const char *console_traceback(void);
 
-/* Prints the end of the output for raftsim, which names a crash by it. */
+/* Copies the end of the output to stderr, where raftsim reads why it
+ * crashed. */
 void console_forward(void);
 
 #endif

@@ -1,14 +1,15 @@
-/* Reports to raftsim why and where the program has crashed or hangs. */
+/* Reports to raftsim why and where the server under test has crashed or
+ * hangs. */
 #ifndef NATIVE_CRASH_H
 #define NATIVE_CRASH_H
 
 #include <stdint.h>
 
-/* Ends this process as the signal would have ended the program. `fault` is the
- * address of the instruction that has faulted, or 0. */
+/* Reports the server's fatal signal, and ends the process with it. `fault` is
+ * the address of the instruction that has faulted, or 0. */
 _Noreturn void crash_by_signal(int signal, uintptr_t fault);
 
-/* Reports an exit that the settings do not allow. */
+/* Reports an unexpected exit of the server. It may return. */
 void crash_by_exit(int code);
 
 /* Prints where the current thread is, and ends this process. */

@@ -1,4 +1,4 @@
-/* The stacks of the program's threads, and their locations in its source.
+/* The call stacks of the server under test, and their source locations.
  *
  * libdw unwinds them, and addr2line names the locations. Both are used only
  * after a failure. Without the first, a stack has one frame; without the
@@ -35,11 +35,11 @@ struct object {
     uintptr_t from, end, bias;
 };
 
-/* Returns the program and its libraries, as they were at the first call. */
+/* Returns the server's executable and libraries, as of the first call. */
 const struct object *stacks_objects(void);
 
-/* Returns the stack of a thread that is in the kit. If the thread handles a
- * signal, this is where the signal came. */
+/* Returns the stack of a thread that has entered raftsim's code. If the thread
+ * handles a signal, this is where the signal came. */
 struct call_stack stacks_of(const struct thread *thread);
 
 /* Returns the locations in the user's source, without system libraries. */
@@ -48,7 +48,7 @@ struct locations stacks_locate(const struct call_stack *stack);
 /* Returns whether one of the innermost functions has the text in its name. */
 bool stacks_is_in(const struct call_stack *stack, const char *text);
 
-/* Returns the locations in a traceback that Go has printed, and cuts it up. */
+/* Returns the locations in a traceback of Go. It modifies the text. */
 struct locations stacks_read_go(char *traceback);
 
 /* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current

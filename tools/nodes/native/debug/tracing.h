@@ -1,6 +1,6 @@
-/* When raftsim replays a failure, it asks for a trace of some steps. Their
- * outputs then have the program's last lines, where its threads wait, and where
- * it ends. */
+/* When raftsim replays a failure, it asks for details of some steps (events).
+ * This adds them to the step's output: the last lines that the server has
+ * printed, where its threads wait, and where it crashes. */
 #ifndef NATIVE_TRACING_H
 #define NATIVE_TRACING_H
 
@@ -15,13 +15,13 @@ void tracing_take_input(const cJSON *input);
 /* Notes a "send" to the node `to`, or a "write" or "read" of a file. */
 void tracing_note_io(const char *what, uint32_t to, const char *path);
 
-/* Adds "watched" to the output if this step is traced. */
+/* Adds those details, under the key "watched", if this step is traced. */
 void tracing_report(struct sim_json_writer *output);
 
-/* Returns where the program comes to its end in the current thread. */
+/* Returns where the server crashes or exits, or where its panic began. */
 struct locations tracing_end_locations(bool is_by_panic);
 
-/* If this step is traced, reports that the program ends, and ends this
+/* If this step is traced, reports that the server ends, and ends this
  * process. `action` follows "node 1", as in "exits with code 3". */
 void tracing_end(const char *action, bool is_by_panic);
 

@@ -1,30 +1,30 @@
-/* The connection to the glue: the user's code in the server that shows the
- * Raft's state and proposes commands. tools/manual/native.md has the lines that
- * it reads. */
+/* The connection to the glue: code that the user adds to the server under test,
+ * which shows the Raft's state and proposes commands. tools/manual/native.md
+ * describes the lines that they exchange. */
 #ifndef NATIVE_GLUE_H
 #define NATIVE_GLUE_H
 
 #include "tools/nodes/native/linux/descriptors.h"
 
-/* The hook for connect(): takes a socket that connects to the glue's port. */
+/* The hook for connect(). Returns true if it takes the socket as the glue's. */
 bool glue_connect(struct description *socket, uint16_t port);
 
 bool glue_is_connected(void);
 
-/* Sends a line of any length. Fails if the glue would cut it. */
+/* Sends the glue a line. Ends the run if the glue would truncate it. */
 __attribute__((format(printf, 1, 2))) void glue_send(const char *format, ...);
 
-/* Asks for the state, with the entries from an index on. Returns the reply,
- * without its last line, and valid until the next call; or NULL if the glue is
- * blocked. Other threads run only if the glue has none of its own. Fails if the
- * entries show that the Raft cuts commands. */
+/* Asks for the state and the entries from an index on. Returns the reply
+ * without its end marker, valid until the next call, or NULL if the glue is
+ * blocked. Other threads run only if the glue has no thread of its own. Ends
+ * the run if the entries show that the Raft truncates commands. */
 char *glue_ask(uint64_t from);
 
-/* Lets the scheduler look at the state after a thread has sent something, if
- * that is possible without running any other. */
+/* Has the state read after a thread has sent a message, if that is possible
+ * without running another thread of the server. */
 void glue_note_send(void);
 
-/* Ends the run with a finding, because the state cannot be read. */
+/* Ends the run as a failure of the Raft, because its state cannot be read. */
 __attribute__((format(printf, 1, 2))) _Noreturn void
 glue_end_invalid(const char *format, ...);
 

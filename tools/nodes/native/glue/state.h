@@ -1,5 +1,5 @@
-/* Puts the changes of the Raft's state and log into the step's output. raftsim
- * decides what a half-made change means. */
+/* Reports to raftsim how a native server's Raft state and log have changed. It
+ * reads them from the glue: code that the user adds to the server for this. */
 #ifndef NATIVE_STATE_H
 #define NATIVE_STATE_H
 
@@ -19,8 +19,8 @@ bool state_has_changed(void);
 
 bool state_leads(void); /* as of the last poll */
 
-/* Gives the glue a command in hexadecimal, and suspects the glue if no command
- * ever appears in the log. */
+/* Proposes a Raft command, given in hexadecimal. If no command ever appears in
+ * the log, raftsim is told that the glue may be wrong. */
 void state_propose(const char *digits);
 
 /* Rejects the input "change" or "transfer", or passes it on to the glue. */

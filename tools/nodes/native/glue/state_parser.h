@@ -1,4 +1,5 @@
-/* Reads the lines in which the glue shows the state and the log of its Raft. */
+/* Parses a server's Raft state and log from the lines that its glue (code that
+ * the user adds to the server for raftsim) sends. */
 #ifndef NATIVE_STATE_PARSER_H
 #define NATIVE_STATE_PARSER_H
 
@@ -21,14 +22,14 @@ struct entry {
 };
 
 struct log {
-    uint64_t snapshot, snapshot_term; /* Its last index and term, or 0. */
+    uint64_t snapshot, snapshot_term; /* Its last entry, or 0. */
     uint64_t first;                   /* Index of the first entry. */
     struct entry *entries;
     size_t count, capacity;
 };
 
-/* Reads the state, and the log from an index on. Returns false if the glue is
- * blocked or not ready.  */
+/* Asks the glue for the state, and for the log from an index on. Returns false
+ * if the glue is blocked or not ready. */
 bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log);
 
 void log_cut(struct log *log, size_t count); /* Keeps `count` entries. */
