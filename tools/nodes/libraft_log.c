@@ -1,5 +1,5 @@
-/* The end of libraft's log that is not applied yet. libraft gives the state
- * machine only the payload of commands, but the simulator needs each entry. */
+/* Keeps a copy of the entries of libraft's log that are not yet applied,
+ * because libraft applies only commands, but raftsim needs each entry. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,7 +1,7 @@
-/* What differs between libraft 0.15 and 0.22, beyond the names in libraft.h.
+/* The parts of raftsim's adapter for libraft that differ between 0.15 and 0.22.
  *
- * 0.22 has another interface, raft_step(). Programs go on using the one of
- * 0.15, which is now a layer on top of it: so does this adapter. */
+ * 0.22 has a new interface, raft_step(), and keeps that of 0.15 as a layer on
+ * top of it. The adapter uses the old interface with both versions. */
 #include <stddef.h>
 
 #include "tools/nodes/libraft.h"

@@ -1,6 +1,6 @@
 /* etcd's Raft library as a node. The adapter has two halves:
  *
- *   node.c      the node's table, which raftsim loads
+ *   node.c      the sim_node_type that raftsim loads
  *   wire.c      decodes messages and members for the checks and the trace
  *   library/    the library and what an application does around it, in Go: a
  *               shared object of its own
@@ -16,20 +16,21 @@
 
 extern const struct sim_node_type raftsim_node_type;
 
-/* What both halves know of a node. The half in Go fills in all but `base`. */
+/* A node's state, shared by C and Go. Go fills in `answers`, `view`, `members`
+ * and `number`. */
 struct etcd_adapter {
     struct sim_node base;
     struct sim_answers answers;
     struct sim_view view;
     struct sim_configuration members;
-    uint64_t number; /* identifies it to the half in Go */
-    /* What it has applied, for the snapshots that it sends. */
+    uint64_t number; /* the node's handle in the Go half */
+    /* The state machine, kept for the snapshots that the node sends. */
     const struct sim_state_machine_functions *functions;
     struct sim_state_machine *machine;
 };
 
-/* struct sim_input without its union, which Go cannot read. What a kind does
- * not have is 0. */
+/* struct sim_input without its union, which Go cannot read. Fields that the
+ * kind does not use are 0. */
 struct etcd_input {
     enum sim_input_kind kind;
     uint64_t now_us;
@@ -43,7 +44,7 @@ struct etcd_input {
     const struct sim_configuration *members;
 };
 
-/* --- answers for the half in Go, without structs that point to its memory - */
+/* --- for Go, which cannot pass structs with pointers: report to raftsim --- */
 
 static inline void etcd_append(struct sim_answers *answers, uint64_t term,
                                enum sim_entry_kind kind, const uint8_t *data,
@@ -64,7 +65,7 @@ static inline void etcd_apply(struct etcd_adapter *node, uint64_t term,
     node->functions->apply(node->machine, index, &entry);
 }
 
-/* With `drop_before` 0, the snapshot replaces the whole log. */
+/* Reports a stored snapshot. With `drop_before` 0, it replaces the log. */
 static inline void etcd_snapshot(struct sim_answers *answers, uint64_t term,
                                  uint64_t index, const uint8_t *meta,
                                  size_t meta_size, const uint8_t *image,
@@ -87,6 +88,7 @@ static inline void etcd_restore(struct etcd_adapter *node, uint64_t term,
     node->functions->restore(node->machine, image, size);
 }
 
+/* An image is the serialized state machine. */
 static inline size_t etcd_image_size(const struct etcd_adapter *node)
 {
     return node->functions->image_size(node->machine);
@@ -97,6 +99,7 @@ static inline void etcd_image(const struct etcd_adapter *node, uint8_t *bytes)
     node->functions->image(node->machine, bytes);
 }
 
+/* Sends a message once the write numbered `after_write` is durable. */
 static inline void etcd_send(struct sim_answers *answers, uint32_t to,
                              uint64_t after_write, const uint8_t *bytes,
                              size_t size)

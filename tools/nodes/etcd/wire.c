@@ -1,5 +1,5 @@
-/* The encoding of etcd's library: protocol buffers, with the field numbers of
- * raft/raftpb/raft.proto. */
+/* Decodes the messages and membership changes of etcd's Raft for raftsim's
+ * checks and traces. They are protocol buffers: see raft/raftpb/raft.proto. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -58,7 +58,7 @@ static struct reader reader_of(const uint8_t *bytes, size_t size)
     return (struct reader){bytes, size == 0 ? bytes : bytes + size};
 }
 
-/* Adds to `size` what a number takes, and writes it unless `bytes` is NULL. */
+/* Writes a varint at `*size` unless `bytes` is NULL, and advances `*size`. */
 static void write_number(uint8_t *bytes, size_t *size, uint64_t number)
 {
     do {
@@ -98,8 +98,8 @@ static bool read_members(const uint8_t *bytes, size_t size,
     return reader.at == reader.end;
 }
 
-/* A change has only the difference, so its proposer puts the resulting members
- * into its context. */
+/* A change holds only the difference, so its proposer puts the resulting
+ * members into its context field, from which this reads them. */
 bool etcd_configuration(const uint8_t *payload, size_t size,
                         struct sim_configuration *members)
 {
@@ -115,7 +115,7 @@ bool etcd_configuration(const uint8_t *payload, size_t size,
     return false;
 }
 
-/* The position of their entry stands before the members. */
+/* `meta` has the position of the configuration's entry, then the members. */
 bool etcd_snapshot_configuration(const uint8_t *meta, size_t size,
                                  struct sim_configuration *members)
 {
