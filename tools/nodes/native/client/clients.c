@@ -450,13 +450,13 @@ static uint64_t new_id(void)
 }
 
 enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
-                             const struct placeholders *about,
+                             const struct placeholders *admin_values,
                              struct sim_text *reply)
 {
     struct request request = {form, .values.node = machine.node};
     enum delivery delivery = NOT_SENT;
-    if (about != NULL) {
-        request.values = *about;
+    if (admin_values != NULL) {
+        request.values = *admin_values;
         request.values.id = new_id();
     }
     long error = make_request(to, request, NULL, reply, &delivery);
@@ -464,7 +464,7 @@ enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
         sim_text_put(reply, strerror((int)-error));
         return delivery == NOT_SENT ? SIM_OUTCOME_REFUSED : SIM_OUTCOME_UNKNOWN;
     }
-    if (about != NULL && is_refusal(form, reply)) {
+    if (admin_values != NULL && is_refusal(form, reply)) {
         return SIM_OUTCOME_REFUSED;
     }
     return matches(or_default(form->ok, protocol()->oks[SIM_SERVER_WRITE]),

@@ -26,10 +26,10 @@ bool clients_take_input(const cJSON *input, const char *kind);
 void clients_report(void);
 
 /* Sends the request `form` to node `to`, waits, and adds the reply or an error
- * to `reply`. `about` is NULL except for an admin request: it gives
+ * to `reply`. `admin_values` is NULL except for an admin request: it gives
  * {node} and {found}, and turns on {id} and the patterns in "refused". */
 enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
-                             const struct placeholders *about,
+                             const struct placeholders *admin_values,
                              struct sim_text *reply);
 
 #endif

@@ -24,9 +24,9 @@ void settings_read(const char *path);
 /* Returns the longest election timeout. */
 uint64_t settings_longest_timeout_ns(void);
 
-static inline const char *or_default(const char *text, const char *usual)
+static inline const char *or_default(const char *text, const char *fallback)
 {
-    return text != NULL ? text : usual;
+    return text != NULL ? text : fallback;
 }
 
 #endif
