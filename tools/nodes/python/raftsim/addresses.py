@@ -10,7 +10,7 @@ Address = tuple[str, int]
 
 LOOPBACK = "127.0.0.1"
 LOCAL_NAMES = ("", "localhost", "0.0.0.0", "::", "::1")
-NUMERIC = re.compile(r"\d+(\.\d+){3}|.*:.*")
+IP_ADDRESS = re.compile(r"\d+(\.\d+){3}|.*:.*")
 
 
 class Addresses:
@@ -34,7 +34,7 @@ class Addresses:
             problems.mistake(f"address({node}) returned {address!r}. Return a host and a "
                              f'port, such as ("127.0.0.1", {9000 + node}).')
         host, port = address
-        if not NUMERIC.fullmatch(host):
+        if not IP_ADDRESS.fullmatch(host):
             self.ips.setdefault(host, f"10.99.0.{node}")
         other = self.routes.setdefault((self.ip(host), port), node)
         if other != node:
@@ -45,7 +45,7 @@ class Addresses:
         name = host.decode() if isinstance(host, bytes) else host or ""
         if name in self.ips:
             return self.ips[name]
-        if NUMERIC.fullmatch(name):
+        if IP_ADDRESS.fullmatch(name):
             return name
         self.unknown[name] = None
         raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")

@@ -53,14 +53,14 @@ def enter(loop: str, limit: int) -> Callable[[], None]:
     return turn
 
 
-def parts_of(*trees: ast.AST) -> set[str]:
+def variables_read(*trees: ast.AST) -> set[str]:
     """Returns the variables that are read, such as 'at' and 'self.applied'."""
     return {ast.unparse(node) for tree in trees for node in ast.walk(tree)
             if isinstance(node, (ast.Name, ast.Attribute))
             and isinstance(node.ctx, ast.Load)}
 
 
-def is_working(loop: ast.While) -> bool:
+def advances_to_end(loop: ast.While) -> bool:
     """Returns whether each turn advances a variable that can end the loop, as in
     'at += 1', 'entry = entry.next' and 'stack.pop()'."""
     tests, advanced = [loop.test], set()
@@ -73,18 +73,18 @@ def is_working(loop: ast.While) -> bool:
         elif isinstance(statement, (ast.Assign, ast.Expr)):
             for node in ast.walk(statement):
                 if isinstance(getattr(node, "ctx", None), ast.Store):
-                    advanced |= {ast.unparse(node)} & parts_of(statement.value)
+                    advanced |= {ast.unparse(node)} & variables_read(statement.value)
                 elif isinstance(node, ast.Attribute) and node.attr in ("pop", "popleft"):
                     advanced.add(ast.unparse(node.value))
-    return bool(advanced & parts_of(*tests))
+    return bool(advanced & variables_read(*tests))
 
 
-class Counters(ast.NodeTransformer):
+class CounterInserter(ast.NodeTransformer):
     def __init__(self, path: str) -> None:
         self.path = path
 
     def visit_While(self, loop: ast.While) -> list[ast.stmt]:
-        limit = WORKING_TURNS if is_working(loop) else BUSY_TURNS
+        limit = WORKING_TURNS if advances_to_end(loop) else BUSY_TURNS
         self.generic_visit(loop)
         counter, name = f"{ENTER}_{loop.lineno}", f"{self.path}:{loop.lineno}"
         setup, count = marks.parse_at(
@@ -103,7 +103,7 @@ def compile_counted(source: bytes, path: str) -> CodeType:
     tree = ast.parse(source, path)
     marks.insert(tree, source, path)
     if not is_library(path):
-        tree = Counters(path).visit(tree)
+        tree = CounterInserter(path).visit(tree)
     code: CodeType = compile(tree, path, "exec", dont_inherit=True)
     return code
 

@@ -28,7 +28,7 @@ FAILURE_POLLS = 20
 FLOOD_DATAGRAMS = 10_000
 
 
-def repeatable(data: bytes) -> bytes:
+def zero_addresses(data: bytes) -> bytes:
     """Replies quote errors, and those quote '<Peer object at 0x7f12a8>', which differs
     between processes. Zeros keep the length."""
     if b" at 0x" in data:
@@ -139,7 +139,7 @@ class Channel(Description):
         name, node = ("send", to[0]) if to else ("write", self.node)
         seconds, n_sent = self.timeout_for(POLLOUT, waits), 0
         data = first_chunk(data) if seconds == 0 else bytes(memoryview(data))
-        data = repeatable(data) if node else data
+        data = zero_addresses(data) if node else data
         table.in_use.append(number)
         while True:
             chunk = data[n_sent:n_sent + CHUNK_SIZE]

@@ -69,11 +69,11 @@ def sleep(length: float) -> None:
         scheduler.block((), scheduler.after(length))
 
 
-def of_now(function: Callable[[float], Any]) -> Any:
+def default_to_now(function: Callable[[float], Any]) -> Any:
     return staticmethod(lambda when=None: function(seconds() if when is None else when))
 
 
-class AnyDatetime(type):
+class DatetimeMetaclass(type):
     """Modules in C still make instances of the original class."""
 
     def __instancecheck__(cls, instance: object) -> bool:
@@ -81,7 +81,7 @@ class AnyDatetime(type):
         return type.__instancecheck__(base, instance)
 
 
-class Datetime(datetime.datetime, metaclass=AnyDatetime):
+class Datetime(datetime.datetime, metaclass=DatetimeMetaclass):
     __slots__ = ()
 
     @classmethod
@@ -111,8 +111,8 @@ def install() -> None:
     strftime, asctime, fixed = time.strftime, time.asctime, staticmethod
     replace(time, time=fixed(seconds), time_ns=fixed(time_ns), sleep=fixed(sleep),
             clock_gettime=clock_gettime,
-            clock_gettime_ns=clock_gettime_ns, localtime=of_now(time.localtime),
-            gmtime=of_now(time.gmtime), ctime=of_now(time.ctime),
+            clock_gettime_ns=clock_gettime_ns, localtime=default_to_now(time.localtime),
+            gmtime=default_to_now(time.gmtime), ctime=default_to_now(time.ctime),
             asctime=lambda when=None: asctime(when or time.localtime()),
             strftime=lambda form, when=None: strftime(form, when or time.localtime()))
     for name in "monotonic", "perf_counter", "process_time", "thread_time":

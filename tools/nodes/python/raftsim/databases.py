@@ -24,7 +24,7 @@ from .vfs import layer
 FIRST_RETRY_US, LONGEST_RETRY_US = 1000, 100_000
 
 # These have had no effect if they find the database locked.
-REPEATABLE = "execute", "executemany", "executescript", "commit"
+RETRYABLE_METHODS = "execute", "executemany", "executescript", "commit"
 
 
 class Disk:
@@ -61,7 +61,7 @@ class Disk:
 disk = Disk()
 
 
-def own_thread() -> int | None:
+def raft_thread_id() -> int | None:
     """Returns None in state() and propose(), whose threads the Raft has not chosen."""
     target = getattr(threading.current_thread(), "_target", None)
     is_kit = str(getattr(target, "__module__", "")).startswith(f"{__package__}.")
@@ -70,11 +70,11 @@ def own_thread() -> int | None:
 
 def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
     maker = connection.raftsim_thread
-    if maker not in (None, scheduler.current.number) and own_thread():
+    if maker not in (None, scheduler.current.number) and raft_thread_id():
         raise sqlite3.ProgrammingError(
             "SQLite objects created in a thread can only be used in that same thread. "
             f"The object was created in thread id {maker} and this is thread id "
-            f"{own_thread()}.")
+            f"{raft_thread_id()}.")
     waited_us = 0
     while True:
         layer.slept_us, n_calls = 0, len(layer.calls)
@@ -84,7 +84,7 @@ def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
             left_us = layer.slept_us - waited_us
             if (getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY
                     or left_us <= 0 or scheduler.current is scheduler.observer
-                    or name not in REPEATABLE
+                    or name not in RETRYABLE_METHODS
                     or name == "executescript" and len(layer.calls) > n_calls):
                 raise
         finally:
@@ -97,7 +97,7 @@ def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
         waited_us += retry_us
 
 
-def waiting(base: type, name: str) -> Callable[..., Any]:
+def wrap_method(base: type, name: str) -> Callable[..., Any]:
     method = getattr(base, name)
 
     def call(self: Any, *arguments: Any, **options: Any) -> Any:
@@ -126,7 +126,7 @@ class Connection(RealConnection):
             os.fspath(database), timeout=timeout, detect_types=detect_types, uri=uri,
             isolation_level=isolation_level, check_same_thread=False,
             cached_statements=cached_statements, **options))
-        self.raftsim_thread = own_thread() if check_same_thread else None
+        self.raftsim_thread = raft_thread_id() if check_same_thread else None
 
     def __del__(self) -> None:
         with suppress(sqlite3.Error):
@@ -182,10 +182,10 @@ def install() -> None:
     with closing(RealConnection(":memory:")) as first:
         vfs.install(first)
     for name in "commit", "rollback", "close":
-        setattr(Connection, name, waiting(RealConnection, name))
+        setattr(Connection, name, wrap_method(RealConnection, name))
     for name in ("execute", "executemany", "executescript", "fetchone", "fetchmany",
                  "fetchall", "__next__", "close"):
-        setattr(Cursor, name, waiting(RealCursor, name))
+        setattr(Cursor, name, wrap_method(RealCursor, name))
 
     def connect(*arguments: Any, **options: Any) -> Any:
         factory = arguments[5] if len(arguments) > 5 else options.get("factory")

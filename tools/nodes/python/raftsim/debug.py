@@ -25,7 +25,7 @@ class Terminal(io.StringIO):
         return str(pipe.read_line()[0])
 
 
-def is_users(frame: FrameType) -> bool:
+def is_user_frame(frame: FrameType) -> bool:
     return not is_library(frame.f_code.co_filename)
 
 
@@ -46,7 +46,7 @@ class Debugger(pdb.Pdb):
     def resume(self) -> None:
         """A thread begins or goes on. Without a reason to stop, it is not traced."""
         if self.stoplineno != -1 or self.breaks:
-            for frame in filter(is_users, walk_up(sys._getframe())):
+            for frame in filter(is_user_frame, walk_up(sys._getframe())):
                 frame.f_trace = self.trace_dispatch
             sys.settrace(self.trace_dispatch)
 
@@ -58,7 +58,7 @@ class Debugger(pdb.Pdb):
 
     def trace_dispatch(self, frame: FrameType, event: str, arg: Any) -> Any:
         task = scheduler.current
-        if task is scheduler.observer or not is_users(frame):
+        if task is scheduler.observer or not is_user_frame(frame):
             return None
         if self.stop is not None:
             if event != "line" or not self.is_at_stop(frame, self.stop):
@@ -75,8 +75,8 @@ class Debugger(pdb.Pdb):
 
     def get_stack(self, f: FrameType | None, t: Any) -> tuple[Any, int]:
         stack, current = super().get_stack(f, t)
-        above = [entry for entry in stack[:current + 1] if is_users(entry[0])]
-        below = [entry for entry in stack[current + 1:] if is_users(entry[0])]
+        above = [entry for entry in stack[:current + 1] if is_user_frame(entry[0])]
+        below = [entry for entry in stack[current + 1:] if is_user_frame(entry[0])]
         return above + below, len(above) - 1
 
     def set_quit(self) -> None:

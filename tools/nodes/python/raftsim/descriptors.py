@@ -143,7 +143,7 @@ def set_blocking(number: int, blocks: bool) -> None:
     description.flags |= 0 if blocks else os.O_NONBLOCK
 
 
-def control(number: int, command: int, argument: Any = 0) -> Any:
+def fcntl_command(number: int, command: int, argument: Any = 0) -> Any:
     description = table.open[number]
     if command == fcntl.F_GETFL:
         return description.flags
@@ -185,5 +185,5 @@ def install() -> None:
         "set_inheritable": lambda number, inheritable: None}
     for name, simulated in calls.items():
         redirect(os, name, simulated)
-    redirect(fcntl, "fcntl", control)
+    redirect(fcntl, "fcntl", fcntl_command)
     redirect(fcntl, "ioctl", ioctl)

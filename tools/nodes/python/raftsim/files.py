@@ -17,7 +17,7 @@ from .patching import replace
 from .paths import OWN_FOLDER, NamedFile, absolute, is_folder, paths, with_inode
 from .scheduler import scheduler
 
-DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")
+NULL_DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")
 MODE_FLAGS = {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "a": os.O_CREAT | os.O_APPEND,
               "x": os.O_CREAT | os.O_EXCL}
 
@@ -36,7 +36,7 @@ class OpenFile(NamedFile):
 
 def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> int:
     full = absolute(path, dir_fd)
-    if full in DEVICES:
+    if full in NULL_DEVICES:
         return real_open(os.devnull, os.O_RDWR)
     if flags & os.O_TMPFILE == os.O_TMPFILE:
         number = os_open(OWN_FOLDER + "/unnamed", os.O_RDWR | os.O_CREAT)
@@ -70,7 +70,7 @@ class FileIO(io.RawIOBase):
     """What io.FileIO is, for any descriptor."""
 
     number, closefd = -1, False
-    is_at: int | None = None  # saves the calls with which new buffers ask for that
+    known_offset: int | None = None  # saves the calls with which new buffers ask for that
 
     def __init__(self, file: Any, mode: str = "r", closefd: bool = True,
                  opener: Callable[[Any, int], int] | None = None) -> None:
@@ -124,8 +124,8 @@ class FileIO(io.RawIOBase):
         return None
 
     def seek(self, offset: int, whence: int = 0) -> int:
-        if self.is_at is not None:
-            return self.is_at
+        if self.known_offset is not None:
+            return self.known_offset
         return os.lseek(self.fileno(), offset, whence)
 
     def truncate(self, size: int | None = None) -> int:
@@ -159,13 +159,13 @@ def open_file(file: Any, mode: str = "r", buffering: int = -1,
     layer = (layers.BufferedRandom if "+" in mode else
              layers.BufferedReader if "r" in mode else layers.BufferedWriter)
     is_new = opener is None and not isinstance(file, int) and "a" not in mode
-    raw.is_at = 0 if is_new or not raw.seekable() else raw.tell()
+    raw.known_offset = 0 if is_new or not raw.seekable() else raw.tell()
     stream = layer(raw, buffering if buffering > 1 else io.DEFAULT_BUFFER_SIZE)
     if "b" not in mode:
         stream = layers.TextIOWrapper(stream, encoding or "utf-8", errors, newline,
                                       buffering == 1)
         stream.mode = mode
-    raw.is_at = None
+    raw.known_offset = None
     return stream
 
 

@@ -33,14 +33,14 @@ from .threads import threads
 from .tracing import Tracer
 
 # The longest that start-up may sleep: this time plus these election timeouts.
-START_US = 60_000_000
-START_TIMEOUTS = 10
+MAX_START_US = 60_000_000
+MAX_START_TIMEOUTS = 10
 
 # The election timeouts after which a node that reaches no other has wrong addresses.
 UNREACHED_TIMEOUTS = 3
 
 # Finalizers close sockets, so garbage is collected at times that each run repeats.
-COLLECT_STEPS = 200
+STEPS_PER_GC = 200
 
 # After QUIET_STEPS in which a follower only read its clock, it gets just QUIET_TICKS
 # steps in an election timeout, or in the range from which it draws that.
@@ -175,8 +175,8 @@ class Incarnation:
         if scheduler.spinning:
             scheduler.spinning.notify()
         self.n_steps += 1
-        if self.n_steps % COLLECT_STEPS == 0:
-            gc.collect(2 if self.n_steps % (25 * COLLECT_STEPS) == 0 else 0)
+        if self.n_steps % STEPS_PER_GC == 0:
+            gc.collect(2 if self.n_steps % (25 * STEPS_PER_GC) == 0 else 0)
 
     def finish_step(self) -> None:
         output = self.output
@@ -255,7 +255,7 @@ class Incarnation:
         except Exception as raised:
             error = raised
         timer = scheduler.next_timer()
-        limit_us = self.born_us + START_US + START_TIMEOUTS * self.longest_us
+        limit_us = self.born_us + MAX_START_US + MAX_START_TIMEOUTS * self.longest_us
         if state is None or not (traffic.ports or traffic.has_sent):
             if timer is not None and timer[0] <= limit_us:
                 scheduler.advance(timer[0])

@@ -167,7 +167,7 @@ def without_reloader(run_simple: Callable[..., None]) -> Callable[..., None]:
         *arguments, **{**options, "use_reloader": False, "use_debugger": False})
 
 
-class Adjuster:
+class AdjustingFinder:
     """Stands in sys.meta_path."""
 
     @staticmethod
@@ -191,7 +191,7 @@ def wait_for_ever(*arguments: Any) -> Any:
     scheduler.block((), None)
 
 
-class Keyboard(io.RawIOBase):
+class SilentStdin(io.RawIOBase):
     """Its descriptor is made on demand, because few Rafts ask for it."""
 
     number = 0
@@ -208,11 +208,11 @@ class Keyboard(io.RawIOBase):
 def install() -> None:
     for name in [name for name in ADJUSTMENTS if name in sys.modules]:
         ADJUSTMENTS.pop(name)(sys.modules[name])
-    finder: Any = Adjuster
+    finder: Any = AdjustingFinder
     sys.meta_path.insert(0, finder)
     # No key is ever pressed, and no signal comes.
     builtins.input = signal.pause = wait_for_ever
-    sys.stdin = io.TextIOWrapper(io.BufferedReader(Keyboard()))
+    sys.stdin = io.TextIOWrapper(io.BufferedReader(SilentStdin()))
     # These differ between machines.
     for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
         del os.environ[name]

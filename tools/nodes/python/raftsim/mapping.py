@@ -23,7 +23,7 @@ from .paths import NamedFile, paths
 real_memfd_create = getattr(os, "memfd_create", None)
 
 
-class Copy:
+class FileCopy:
     """What all maps of a file share."""
 
     def __init__(self) -> None:
@@ -70,7 +70,7 @@ class Copy:
         return near
 
 
-copies: dict[int, Copy] = {}  # by the file's inode
+copies: dict[int, FileCopy] = {}  # by the file's inode
 
 
 def write_back() -> None:
@@ -110,7 +110,7 @@ def with_write_back(name: str) -> Callable[..., Any]:
 
 
 class Map(real_mmap):
-    copy: Copy | None = None  # if its changes reach the file
+    copy: FileCopy | None = None  # if its changes reach the file
     offset = 0
 
     def __new__(cls, fileno: int, length: int, flags: int = mmap.MAP_SHARED,
@@ -129,7 +129,7 @@ class Map(real_mmap):
             raise error(errno.EACCES)
         copy = copies.get(found.st_ino)
         if copy is None:
-            copy = Copy()
+            copy = FileCopy()
             copy.number = open_again(fileno - FIRST, opened)
             copy.load(found.st_size, 0, found.st_size)
             copies[found.st_ino], machine.write_back = copy, write_back

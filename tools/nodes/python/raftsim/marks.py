@@ -22,17 +22,17 @@ from .pipe import Json
 ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
 
 # An installed package is a Raft if one of its first files has one of these, and a vote.
-KEYWORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
+RAFT_WORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
 MAX_FILES = 200
 
-GENERATED = "_pb2.py", "_pb2_grpc.py"
+GENERATED_SUFFIXES = "_pb2.py", "_pb2_grpc.py"
 
 # The flags of a statement. CPython can switch threads right before one that
 # begins a function or follows a 'with'. One that uses an attribute or a global variable
 # may share that with other threads.
 CAN_SWITCH, SHARES = 1, 2
 
-FUNCTIONS = ast.FunctionDef, ast.AsyncFunctionDef
+FUNCTION_NODES = ast.FunctionDef, ast.AsyncFunctionDef
 
 
 @functools.cache
@@ -40,7 +40,7 @@ def looks_like_raft(package: str) -> bool:
     for path in sources_at(package)[:MAX_FILES]:
         with suppress(OSError), FileIO(path) as file:
             source = file.readall()
-            if any(word in source for word in KEYWORDS) and b"vote" in source.lower():
+            if any(word in source for word in RAFT_WORDS) and b"vote" in source.lower():
                 return True
     return False
 
@@ -54,7 +54,7 @@ def is_installed_raft(path: str) -> bool:
 
 @functools.cache
 def is_own(path: str, function: str) -> bool:
-    return not path.endswith(GENERATED) and (
+    return not path.endswith(GENERATED_SUFFIXES) and (
         is_installed_raft(path) if is_library(path) else is_raft(path, function))
 
 
@@ -68,7 +68,7 @@ def has_no_code(statement: ast.stmt) -> bool:
             and isinstance(statement.value, ast.Constant))
 
 
-def shares(statement: ast.stmt, variables: set[str]) -> bool:
+def may_share(statement: ast.stmt, variables: set[str]) -> bool:
     """Looks at what the statement does itself, without its body and its methods."""
     parts = [part for part in ast.iter_child_nodes(statement)
              if isinstance(part, ast.expr)]
@@ -105,7 +105,7 @@ class Marker:
 
     def mark(self, statement: ast.stmt, can_switch: bool) -> ast.stmt:
         """Returns 'if NAME[line]: REACH(NAME, line, flags)'."""
-        flags = CAN_SWITCH * can_switch | SHARES * shares(statement, self.variables)
+        flags = CAN_SWITCH * can_switch | SHARES * may_share(statement, self.variables)
         at: Any = {"lineno": statement.lineno, "col_offset": statement.col_offset,
                    "end_lineno": statement.lineno, "end_col_offset": statement.col_offset}
         load = ast.Load()
@@ -118,13 +118,13 @@ class Marker:
 
     def visit(self, node: Any, prefix: str, is_marked: bool) -> None:
         """Marks what the node contains. Qualified names in it begin with `prefix`."""
-        if isinstance(node, FUNCTIONS):
+        if isinstance(node, FUNCTION_NODES):
             is_marked = is_own(self.path, prefix + node.name)
             prefix += f"{node.name}.<locals>."
         elif isinstance(node, ast.ClassDef):
             prefix, is_marked = f"{prefix}{node.name}.", False
         for field in "body", "handlers", "cases", "orelse", "finalbody":
-            marked, can_switch = [], isinstance(node, FUNCTIONS)
+            marked, can_switch = [], isinstance(node, FUNCTION_NODES)
             for inner in getattr(node, field, ()):
                 if isinstance(inner, ast.Global):
                     self.variables.update(inner.names)

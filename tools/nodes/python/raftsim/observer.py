@@ -21,8 +21,8 @@ from .scheduler import scheduler
 # digits at once.
 COMMAND = re.compile("cmd((?:[0-9a-f]{64})*(?:[0-9a-f]{2}){0,31})x")
 
-NO_VOTES = "None", "-1", "0", "", "False", "null"
-STATE = "return role, term, vote, log, number_of_committed_entries"
+NO_VOTE_TEXTS = "None", "-1", "0", "", "False", "null"
+STATE_USAGE = "return role, term, vote, log, number_of_committed_entries"
 
 
 def token_of(command: str) -> str:
@@ -79,7 +79,7 @@ class Observer:
         self.compacts = defines(type(node), "snapshot")
         self.has_members = False  # whether the class has that feature
         self.routes = dict(addresses.routes)  # as address() has given them
-        self.votes: dict[str, int | None] = dict.fromkeys(NO_VOTES, 0)
+        self.votes: dict[str, int | None] = dict.fromkeys(NO_VOTE_TEXTS, 0)
         self.votes.update((str(node.node_id(other)), other) for other in node.nodes)
         # The state that was last reported to raftsim.
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
@@ -342,7 +342,7 @@ class Observer:
         """Takes what state() has returned, and puts changes of the log in the output."""
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             self.refuse(self.is_untried("state"), f"state() returned {state!r:.80}",
-                        f"Write: {STATE}")
+                        f"Write: {STATE_USAGE}")
         role, term, name, log, commit = state
         role, vote = self.role_of(role), self.vote_of(name)
         if type(term) is not int or term < 0:

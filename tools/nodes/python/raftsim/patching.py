@@ -24,7 +24,7 @@ def replace(owner: object, **replacements: Any) -> None:
             setattr(owner, name, new)
 
 
-def current(value: Any) -> Any:
+def replacement_of(value: Any) -> Any:
     while id(value) in _replaced:  # it may have been replaced twice
         value = _replaced[id(value)][1]
     return value
@@ -47,11 +47,11 @@ def rebind() -> None:
             names = vars(module)
             for key, value in list(names.items()):
                 if id(value) in _replaced:
-                    names[key] = current(value)
+                    names[key] = replacement_of(value)
     for thing in gc.get_objects():
         if type(thing) is FunctionType and thing.__defaults__:
             if not str(thing.__module__).startswith(f"{__package__}."):
-                thing.__defaults__ = tuple(map(current, thing.__defaults__))
+                thing.__defaults__ = tuple(map(replacement_of, thing.__defaults__))
 
 
 @functools.cache

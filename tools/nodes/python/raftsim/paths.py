@@ -361,7 +361,7 @@ def pathconf(path: Any, name: Any) -> int:
     return real_pathconf("/", name)
 
 
-def without_effect(path: Any, *values: Any, dir_fd: Any = None, **options: Any) -> None:
+def ignore_change(path: Any, *values: Any, dir_fd: Any = None, **options: Any) -> None:
     """Owners, permissions and given times are not kept."""
     stat_path(path, dir_fd=dir_fd)
 
@@ -375,4 +375,4 @@ def install() -> None:
             DirEntry=DirEntry, statvfs=statvfs, fstatvfs=statvfs, pathconf=pathconf,
             fpathconf=pathconf, listxattr=lambda path=".", **_: stat_path(path) and [])
     for name in "chmod", "fchmod", "lchmod", "chown", "fchown", "lchown", "utime":
-        replace(os, **{name: without_effect})
+        replace(os, **{name: ignore_change})

@@ -20,7 +20,7 @@ from .refusals import refusal
 from .scheduler import Signal, scheduler
 
 ALWAYS = POLLERR | POLLHUP | POLLNVAL
-USUAL = POLLIN | POLLPRI | POLLOUT
+DEFAULT_EVENTS = POLLIN | POLLPRI | POLLOUT
 
 
 def events_of(number: int) -> int:
@@ -55,7 +55,7 @@ class Poll:
     def __init__(self) -> None:
         self.wanted: dict[int, int] = {}
 
-    def register(self, file: Any, eventmask: int = USUAL) -> None:
+    def register(self, file: Any, eventmask: int = DEFAULT_EVENTS) -> None:
         self.wanted[number_of(file)] = eventmask | ALWAYS
 
     def modify(self, file: Any, eventmask: int) -> None:
@@ -112,7 +112,7 @@ class Epoll:
             self.interests[number] = Interest(machine.readiness[number], mask | ALWAYS)
             self.changed.notify()
 
-    def register(self, fd: Any, eventmask: int = USUAL) -> None:
+    def register(self, fd: Any, eventmask: int = DEFAULT_EVENTS) -> None:
         self.control(fd, True, eventmask)
 
     def modify(self, fd: Any, eventmask: int) -> None:

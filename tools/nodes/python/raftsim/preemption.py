@@ -27,7 +27,7 @@ from .scheduler import Task, scheduler
 
 # Each incarnation draws the share of its lines that may pause. A small one suits a large
 # Raft.
-SHARES = (0.1, 0.5, 1.0, 1.0)
+LINE_SHARES = (0.1, 0.5, 1.0, 1.0)
 
 # A line that shares nothing is drawn less often: a little if it begins a thread or
 # follows an unlock, because its send can then be late.
@@ -43,7 +43,7 @@ PAUSED_SHARE = 0.25
 MAX_PREEMPTED = 3
 
 # Once these calls are specialised, CPython does not look for another thread after them.
-UNCHECKED = "len", "isinstance", "append"
+NO_SWITCH_CALLS = "len", "isinstance", "append"
 
 # The Raft's source does not call these files. The kit has put those calls in.
 INSERTED = busy_loops.__file__, randomness.__file__, marks.__file__
@@ -90,7 +90,7 @@ class Preemptor:
     def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
         self.observer, self.until_us = observer, until_us
         self.rng = random.Random(seed)
-        self.share = self.rng.choice(SHARES)
+        self.share = self.rng.choice(LINE_SHARES)
         self.visits: Counter[tuple[str, int]] = Counter()
         self.stable_state: Any = None  # the last one without a half-made change
         self.threads: set[Task] = set()  # up to two of the Raft's own
@@ -174,7 +174,7 @@ class Preemptor:
                 sys.setprofile(None)
         else:
             is_there = (event == "c_return" and is_own(frame)
-                        and argument.__name__ not in UNCHECKED)
+                        and argument.__name__ not in NO_SWITCH_CALLS)
         if is_there:
             sys.setprofile(None)
             self.preempt()

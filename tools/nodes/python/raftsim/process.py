@@ -26,7 +26,7 @@ class Process:
 process = Process()
 
 
-def end(*arguments: Any) -> NoReturn:
+def report_exit(*arguments: Any) -> NoReturn:
     """Reports a crash, with the exception that is being handled if there is one."""
     if (handled := sys.exc_info()[1]) is not None:
         problems.crashed(handled)
@@ -38,7 +38,7 @@ def kill(pid: int, signal: int) -> None:
     if abs(pid) not in (0, PARENT_ID, process.id):
         raise error(errno.ESRCH)
     if signal:
-        end()
+        report_exit()
 
 
 def group_of(pid: int) -> int:
@@ -49,4 +49,4 @@ def group_of(pid: int) -> int:
 def install() -> None:
     replace(os, getpid=lambda: process.id, getpgrp=lambda: process.id,
             getppid=lambda: PARENT_ID, getpgid=group_of, getsid=group_of,
-            kill=kill, killpg=kill, _exit=end, abort=end)
+            kill=kill, killpg=kill, _exit=report_exit, abort=report_exit)

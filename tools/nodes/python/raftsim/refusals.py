@@ -20,7 +20,7 @@ PROCESSES = ("Start one node in start(), and not a launcher. If the node itself 
 STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite3."
 
 # The functions of os that have no translation, and the advice for each.
-FUNCTIONS = {
+REFUSED_FUNCTIONS = {
     "symlink": "In start(), replace it by os.link() or shutil.copy().",
     **dict.fromkeys(("mkfifo", "eventfd_read", "eventfd_write"),
                     "In start(), replace it by code that uses os.pipe()."),
@@ -84,7 +84,7 @@ def system(command: Any) -> int:
 
 def install() -> None:
     sys.addaudithook(audit)
-    for name, advice in FUNCTIONS.items():
+    for name, advice in REFUSED_FUNCTIONS.items():
         replace(os, **{name: refusal(f"os.{name}()", advice)})
     replace(__import__("_posixshmem"), shm_open=refusal("Shared memory", PROCESSES))
     replace(os, fork=child_process, forkpty=child_process, system=system)

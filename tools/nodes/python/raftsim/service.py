@@ -20,7 +20,7 @@ ADVICE = ("Return the value that write() was given, or \"\" if the server says t
           "answer.")
 
 
-def failure(name: str, error: BaseException) -> Json:
+def result_of_error(name: str, error: BaseException) -> Json:
     return {"outcome": "refused" if isinstance(error, Refused) else "unknown",
             "reason": f"{name}() raised {problems.describe(error)}"}
 
@@ -28,7 +28,7 @@ def failure(name: str, error: BaseException) -> Json:
 def result_of_write(returned: Any, error: BaseException | None,
                     name: str = "write") -> Json:
     if error is not None:
-        return failure(name, error)
+        return result_of_error(name, error)
     if returned is True:
         return {"outcome": "ok"}
     if returned is not None and returned is not False:
@@ -44,7 +44,7 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
     if isinstance(error, KeyError) and error.args == (key,):
         return {"outcome": "ok"}
     if error is not None:
-        return failure("read", error)
+        return result_of_error("read", error)
     text = returned.decode("latin-1") if isinstance(returned, bytes) else returned
     if has_lists and isinstance(returned, list):
         text = repr(returned) if returned else ""

@@ -19,7 +19,7 @@ TRANSPORT = ("In your file, replace the functions that send and receive by ones 
 LOOP = "Use the event loop of asyncio, or threads."
 
 # The name and the advice for each module.
-MODULES = {
+REFUSED_MODULES = {
     "zmq": ("ZeroMQ", TRANSPORT), "pynng": ("nng", TRANSPORT),
     "mpi4py": ("MPI", TRANSPORT), "lmdb": ("LMDB", STORAGE),
     "plyvel": ("LevelDB", STORAGE), "leveldb": ("LevelDB", STORAGE),
@@ -68,7 +68,7 @@ class Importer:
     def find_spec(self, name: str, *more: Any, **options: Any) -> ModuleSpec | None:
         if name in HIDDEN:
             raise ImportError("%s cannot be simulated. %s" % HIDDEN[name], name=name)
-        if name.partition(".")[0] not in ("grpc", *MODULES):
+        if name.partition(".")[0] not in ("grpc", *REFUSED_MODULES):
             return None
         loader: Any = self
         return ModuleSpec(name, loader, is_package=True)
@@ -84,7 +84,7 @@ class Importer:
             own = ".grpc.aio" if "aio" in inner else ".grpc"
             sys.modules[module.__name__] = importlib.import_module(own, __package__)
         else:
-            vars(module)["__getattr__"] = refused_names(*MODULES[top])
+            vars(module)["__getattr__"] = refused_names(*REFUSED_MODULES[top])
 
 
 def install() -> None:

@@ -29,10 +29,10 @@ from .scheduler import scheduler
 
 ROLES = "follower", "pre-candidate", "candidate", "leader"
 
-ACCESSES = {"read": "read", "pread": "read", "write": "write", "pwrite": "write",
-            "store": "write", "fsync": "sync"}
+FILE_ACCESSES = {"read": "read", "pread": "read", "write": "write", "pwrite": "write",
+                 "store": "write", "fsync": "sync"}
 
-UNREACHABLE = errno.EHOSTUNREACH, errno.ENETUNREACH
+UNREACHABLE_ERRNOS = errno.EHOSTUNREACH, errno.ENETUNREACH
 
 # Loops and coroutines raise these in the ordinary course of things, as they do
 # CancelledError. That is known by its name, because importing asyncio takes long.
@@ -56,7 +56,7 @@ def is_network_error(error: BaseException) -> bool:
     cause: BaseException | None = error
     while cause is not None:
         if (isinstance(cause, (ConnectionError, TimeoutError, EOFError))
-                or isinstance(cause, OSError) and cause.errno in UNREACHABLE
+                or isinstance(cause, OSError) and cause.errno in UNREACHABLE_ERRNOS
                 or type(cause).__name__.endswith("RpcError")):
             return True
         cause = cause.__context__ if is_library_class(type(cause)) else None
@@ -75,7 +75,7 @@ def lines_of_with(code: CodeType) -> set[int | None]:
             for each in dis.get_instructions(code) if each.opname == "WITH_EXCEPT_START"}
 
 
-def operation_of(frame: FrameType) -> str:
+def current_opname(frame: FrameType) -> str:
     return dis.opname[frame.f_code.co_code[frame.f_lasti]]
 
 
@@ -133,9 +133,9 @@ class Tracer:
         if call[0] in ("rename", "link") and result >= 0:
             old, new = (os.fsdecode(bytes.fromhex(str(name))) for name in call[2::2])
             item = {"what": call[0], "text": old, "to": new}
-        elif (call[0] in ACCESSES
+        elif (call[0] in FILE_ACCESSES
               and isinstance(file := table.open.get(int(call[1])), NamedFile)):
-            item = {"what": ACCESSES[str(call[0])], "text": paths.short(file.path)}
+            item = {"what": FILE_ACCESSES[str(call[0])], "text": paths.short(file.path)}
         else:
             return
         self.note_changes()
@@ -217,7 +217,7 @@ class Tracer:
         stack = raft_stack(frame)
         if frame.f_lineno in lines_of_with(code):
             stack[0] = code, line
-        if operation_of(frame).startswith("RETURN_"):
+        if current_opname(frame).startswith("RETURN_"):
             self.returns[id(scheduler.current)] = stack, (
                 caller is not None and caller.f_code.co_filename == GLUE
                 and not is_raft_frame(caller))
@@ -242,7 +242,7 @@ class Tracer:
     def follow_exception(self, frame: FrameType, event: str) -> None:
         """It was caught if its frame goes on after the handler, or returns a value."""
         error_id, item = self.raised[id(frame)]
-        operation = operation_of(frame)
+        operation = current_opname(frame)
         # At the exit of a `with`, the line begins before the handler has the exception.
         if operation == ("YIELD_VALUE" if event == "return" else "PUSH_EXC_INFO"):
             return

@@ -14,7 +14,7 @@ from .threads import Lock, QuietLock
 BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__
 
 # The kit's own reasons to hold a thread up, which say nothing about the Raft.
-PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
+PAUSING_CODE = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
 # The number of threads at one location that is pointed out as a possible leak.
 MANY_THREADS = 500
@@ -30,7 +30,7 @@ def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
     return found
 
 
-def inside_call(frame: FrameType) -> list[FrameType]:
+def library_frames(frame: FrameType) -> list[FrameType]:
     """Returns the frames below the Raft's innermost one, innermost first."""
     frames: list[FrameType] = []
     for each in walk_up(frame):
@@ -65,12 +65,12 @@ def holder_of(lock: Lock, task: Task, blocked: dict[Task, FrameType]) -> list[Js
     return []
 
 
-def of_threads() -> list[Json]:
+def thread_waits() -> list[Json]:
     items: list[Json] = []
     blocked = blocked_frames(sys._current_frames().values())
     for task in sorted(blocked, key=lambda task: task.number):
-        frames = inside_call(blocked[task])
-        if not frames or any(frame.f_code in PAUSES for frame in frames):
+        frames = library_frames(blocked[task])
+        if not frames or any(frame.f_code in PAUSING_CODE for frame in frames):
             continue
         lock = lock_of(frames)
         items.append({"what": "wait", "value": int(lock is not None),
@@ -85,7 +85,7 @@ def of_threads() -> list[Json]:
     return items
 
 
-def of_coroutines() -> list[Json]:
+def coroutine_waits() -> list[Json]:
     """Each of the Raft's coroutines that no other of them awaits begins a stack."""
     own = [thing for thing in gc.get_objects() if type(thing) is CoroutineType
            and thing.cr_suspended and thing.cr_frame and is_raft_frame(thing.cr_frame)]
@@ -105,4 +105,4 @@ def of_coroutines() -> list[Json]:
 
 
 def report() -> list[Json]:
-    return of_threads() + (of_coroutines() if "asyncio" in sys.modules else [])
+    return thread_waits() + (coroutine_waits() if "asyncio" in sys.modules else [])

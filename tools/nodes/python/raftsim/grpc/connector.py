@@ -14,9 +14,9 @@ from .wire import ChannelConnectivity as State
 from .wire import Link, StatusCode
 
 # gRPC's defaults, in milliseconds. The minimum limits the time of one attempt.
-DEFAULTS = {"grpc.initial_reconnect_backoff_ms": 1000,
-            "grpc.min_reconnect_backoff_ms": 20_000,
-            "grpc.max_reconnect_backoff_ms": 120_000}
+RECONNECT_DEFAULTS = {"grpc.initial_reconnect_backoff_ms": 1000,
+                      "grpc.min_reconnect_backoff_ms": 20_000,
+                      "grpc.max_reconnect_backoff_ms": 120_000}
 BACKOFF_FACTOR = 1.6
 BACKOFF_JITTER = 0.2
 
@@ -52,7 +52,7 @@ class Exchange:
         self.deadline = None if timeout is None else wire.now() + timeout
         self.ended = Signal()
         self.on_end: Callable[[], object] = lambda: None
-        self.number = 0
+        self.call_id = 0
         self.body = wire.convert(method.serializer, request)
 
     def time_remaining(self) -> float | None:
@@ -60,7 +60,7 @@ class Exchange:
 
     def request(self) -> bytes:
         seconds = self.time_remaining()
-        return wire.frame(self.method.name, self.number, seconds and round(seconds, 6),
+        return wire.frame(self.method.name, self.call_id, seconds and round(seconds, 6),
                           self.metadata, body=self.body)
 
     def take_reply(self, header: list[Any], body: bytes) -> None:
@@ -81,7 +81,7 @@ class Exchange:
     def end(self, code: Any, details: str) -> None:
         if self.code is None:
             self.code, self.details = code, details
-            self.connector.exchanges.pop(self.number, None)
+            self.connector.exchanges.pop(self.call_id, None)
             self.ended.notify()
             self.on_end()
 
@@ -91,8 +91,8 @@ class Exchange:
             return False
         link, self.is_cancelled = self.connector.link, code is StatusCode.CANCELLED
         self.end(code, details)
-        if link is not None and self.number:
-            link.send(wire.frame(None, self.number, None, []))
+        if link is not None and self.call_id:
+            link.send(wire.frame(None, self.call_id, None, []))
         return True
 
     def cancel(self) -> bool:
@@ -124,7 +124,7 @@ class Connector:
     """A channel's connection. Its thread must not keep a dropped channel alive."""
 
     def __init__(self, target: str, options: Any) -> None:
-        self.target, self.options = target, DEFAULTS | dict(options or ())
+        self.target, self.options = target, RECONNECT_DEFAULTS | dict(options or ())
         self.state = State.IDLE
         self.changed = Signal()
         self.socket: socket.socket | None = None  # while it connects
@@ -145,8 +145,8 @@ class Connector:
         elif self.state is State.TRANSIENT_FAILURE and not exchange.waits_for_ready:
             exchange.end(StatusCode.UNAVAILABLE, self.failure)
         else:
-            exchange.number = self.n_exchanges = self.n_exchanges + 1
-            self.exchanges[exchange.number] = exchange
+            exchange.call_id = self.n_exchanges = self.n_exchanges + 1
+            self.exchanges[exchange.call_id] = exchange
             self.leave_idle()
             if self.link is not None:
                 self.link.send(exchange.request())
@@ -271,8 +271,8 @@ class BaseChannel:
                     response_deserializer: Any = None, *_: Any, **__: Any) -> "Method":
         return self._method(self, method, request_serializer, response_deserializer)
 
-    def unary_stream(self, *arguments: Any, **options: Any) -> "Streaming":
-        return Streaming()
+    def unary_stream(self, *arguments: Any, **options: Any) -> "RefusedStreamingMethod":
+        return RefusedStreamingMethod()
 
     stream_unary = stream_stream = unary_stream
 
@@ -285,5 +285,5 @@ class Method:
         self.serializer, self.deserializer = serializer, parser
 
 
-class Streaming:
+class RefusedStreamingMethod:
     __call__ = future = with_call = wire.refuse_streaming

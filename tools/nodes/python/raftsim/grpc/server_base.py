@@ -63,7 +63,7 @@ class ServicerContext:
     def __init__(self, server: "BaseServer", link: Link, peer: str, header: list[Any],
                  body: bytes) -> None:
         self._server, self._link, self._peer, self._body = server, link, peer, body
-        method, self._number, timeout, metadata = header
+        method, self._call_id, timeout, metadata = header
         self._call = HandlerCallDetails(method, wire.unpack(metadata))
         self._deadline = wire.now() + (2.0**63 if timeout is None else timeout)
         self._has_deadline = timeout is not None
@@ -182,14 +182,14 @@ class ServicerContext:
         if self.is_active():
             self._has_ended = True
             text = details.decode() if isinstance(details, bytes) else str(details)
-            self._link.send(wire.frame(code.name, self._number, text,
+            self._link.send(wire.frame(code.name, self._call_id, text,
                                        self._initial_metadata, self._trailing_metadata,
                                        body=body))
         self._end()
 
     def _end(self, is_cancelled: bool = False) -> None:
         self._has_ended = True
-        if self._server._contexts.get(self._link, {}).pop(self._number, None):
+        if self._server._contexts.get(self._link, {}).pop(self._call_id, None):
             self._server._changed.notify()
             if is_cancelled:
                 self._is_cancelled = True
@@ -207,12 +207,12 @@ class PingPolicy:
         self.strikes = 0
 
     def allows(self, link: Link, calls: Sized) -> bool:
-        least_ms = self.options["grpc.http2.min_ping_interval_without_data_ms"]
+        min_interval_ms = self.options["grpc.http2.min_ping_interval_without_data_ms"]
         if not (calls or self.options.get("grpc.keepalive_permit_without_calls")):
-            least_ms = IDLE_PING_INTERVAL_MS
+            min_interval_ms = IDLE_PING_INTERVAL_MS
         if link.pings_taken == 0:
             self.strikes = 0
-        elif wire.now() < self.last_at + least_ms / 1000:
+        elif wire.now() < self.last_at + min_interval_ms / 1000:
             self.strikes += 1
         link.pings_taken += 1
         self.last_at = wire.now()
@@ -228,7 +228,7 @@ class BaseServer:
                  xds: bool = False) -> None:
         self._pool, self._handlers = thread_pool, list(handlers or ())
         self._interceptors, self._options = list(interceptors or ()), dict(options or ())
-        self._most_calls, self._n_calls = maximum_concurrent_rpcs, 0
+        self._max_calls, self._n_calls = maximum_concurrent_rpcs, 0
         self._listeners: list[socket.socket] = []
         self._contexts: dict[Link, dict[int, ServicerContext]] = {}  # of open calls
         self._changed = Signal()
@@ -313,7 +313,7 @@ class BaseServer:
             elif too_large := (wire.too_large(self._options, body, is_sent=False)
                                or wire.metadata_too_large(self._options, header[3])):
                 context._reply(StatusCode.RESOURCE_EXHAUSTED, too_large)
-            elif self._most_calls is not None and self._n_calls >= self._most_calls:
+            elif self._max_calls is not None and self._n_calls >= self._max_calls:
                 context._reply(StatusCode.RESOURCE_EXHAUSTED,
                                "Concurrent RPC limit exceeded!")
             else:

@@ -45,14 +45,14 @@ CODE_NAMES = ("OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND
 STATE_NAMES = "IDLE CONNECTING READY TRANSIENT_FAILURE SHUTDOWN"
 
 
-def numbered(kind: str, names: str) -> Any:
+def make_grpc_enum(kind: str, names: str) -> Any:
     make: Any = enum.Enum
     return make(kind, {name: (number, name.lower().replace("_", " "))
                        for number, name in enumerate(names.split())}, module="grpc")
 
 
-StatusCode = numbered("StatusCode", CODE_NAMES)
-ChannelConnectivity = numbered("ChannelConnectivity", STATE_NAMES)
+StatusCode = make_grpc_enum("StatusCode", CODE_NAMES)
+ChannelConnectivity = make_grpc_enum("ChannelConnectivity", STATE_NAMES)
 
 Metadatum = collections.namedtuple("Metadatum", "key value")
 Options = dict[str, Any]
@@ -136,8 +136,8 @@ def too_large(options: Options, body: bytes, is_sent: bool) -> str:
 
 def metadata_too_large(options: Options, pairs: Iterable[tuple[str, str]]) -> str:
     """Does the same for metadata that is received."""
-    usual = max(MAX_METADATA_SIZE, options.get("grpc.max_metadata_size", 0) * 5 // 4)
-    limit = options.get("grpc.absolute_max_metadata_size", usual)
+    default = max(MAX_METADATA_SIZE, options.get("grpc.max_metadata_size", 0) * 5 // 4)
+    limit = options.get("grpc.absolute_max_metadata_size", default)
     size = sum(len(key) + len(text) + METADATUM_OVERHEAD for key, text in pairs)
     if size > limit:
         return f"received metadata size exceeds hard limit ({size} vs. {limit})"
@@ -214,11 +214,11 @@ class Link:
     def ping(self, options: Options) -> None:
         """Beyond its limit, gRPC holds pings back for a time that depends on its
         version. Here they are sent, but a server does not count them as too many."""
-        most = options.get("grpc.http2.max_pings_without_data", MAX_PINGS_WITHOUT_DATA)
+        limit = options.get("grpc.http2.max_pings_without_data", MAX_PINGS_WITHOUT_DATA)
         timeout_ms = options.get("grpc.keepalive_timeout_ms", KEEPALIVE_TIMEOUT_MS)
         self.pings_sent += 1
         self.awaits_pong = True
-        self.send_control(frame("PING", None, most == 0 or self.pings_sent <= most))
+        self.send_control(frame("PING", None, limit == 0 or self.pings_sent <= limit))
         if not scheduler.wait(lambda: self.is_ending or not self.awaits_pong,
                               (self.changed,), timeout_ms / 1000):
             self.end()

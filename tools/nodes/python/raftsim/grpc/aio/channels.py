@@ -85,7 +85,7 @@ def resolve(future: Any) -> None:
             lambda: future.done() or future.set_result(None))
 
 
-async def in_background(wait: Callable[[], object]) -> None:
+async def run_in_thread(wait: Callable[[], object]) -> None:
     """Runs a function that blocks. The loop's executor belongs to the Raft."""
     def run() -> None:
         wait()
@@ -239,7 +239,7 @@ class Channel(BaseChannel):
         connector = self._connector
         if grace and connector.exchanges:
             with suppress(TimeoutError):
-                await asyncio.wait_for(in_background(lambda: [
+                await asyncio.wait_for(run_in_thread(lambda: [
                     each.wait() for each in list(connector.exchanges.values())]), grace)
         connector.enter(State.SHUTDOWN)
         for exchange in list(connector.exchanges.values()):
@@ -259,7 +259,7 @@ class Channel(BaseChannel):
         return state
 
     async def wait_for_state_change(self, last_observed_state: Any) -> None:
-        await in_background(functools.partial(self._connector.wait_for_change,
+        await run_in_thread(functools.partial(self._connector.wait_for_change,
                                               last_observed_state))
 
     async def channel_ready(self) -> None:
