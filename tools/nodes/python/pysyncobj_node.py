@@ -1,4 +1,4 @@
-"""PySyncObj, unmodified, with its own thread, TCP transport and journal."""
+"""Runs PySyncObj under raftsim, unmodified, with its own thread, TCP and journal."""
 
 import raftsim
 
@@ -21,14 +21,14 @@ class PySyncObj(raftsim.Node):
         return f"127.0.0.1:{9000 + node}"
 
     def start(self) -> None:
-        """It compacts only when raftsim asks."""
+        """Starts the server, set to compact its log only when raftsim asks."""
         settings = SyncObjConf(journalFile="journal", fullDumpFile="dump", useFork=False,
                                connectionRetryTime=0.5,
                                logCompactionMinEntries=10**9, logCompactionMinTime=10**9)
         self.raft = Store(self.node_id(self.me), map(self.node_id, self.peers), settings)
 
     def state(self) -> Any:
-        """Its log begins with a placeholder, which counts as committed."""
+        """Leaves out the log's first entry, a placeholder that counts as committed."""
         raft = self.raft
         return (("follower", "candidate", "leader")[raft._SyncObj__raftState],
                 raft._getTerm(), raft._SyncObj__votedForNodeId,

@@ -1,4 +1,4 @@
-"""Which node a host and a port lead to. There is no other name service."""
+"""Simulated name service: maps host names to IP addresses, and addresses to nodes."""
 
 import re
 import socket
@@ -9,18 +9,18 @@ from . import problems
 Address = tuple[str, int]
 
 LOOPBACK = "127.0.0.1"
-LOCAL_NAMES = ("", "localhost", "0.0.0.0", "::", "::1")
+LOCAL_NAMES = ("", "localhost", "0.0.0.0", "::", "::1")  # these resolve to LOOPBACK
 IP_ADDRESS = re.compile(r"\d+(\.\d+){3}|.*:.*")
 
 
 class Addresses:
     def __init__(self) -> None:
-        self.me = 0
-        self.given: dict[int, list[Address]] = {}  # as address() has returned them
+        self.me = 0  # this node's number
+        self.given: dict[int, list[Address]] = {}  # by node, from Node.address()
         self.ips = dict.fromkeys(LOCAL_NAMES, LOOPBACK)
         self.ips["<broadcast>"] = "255.255.255.255"
         self.routes: dict[Address, int] = {}
-        self.unknown: dict[str, None] = {}  # what the Raft has asked for in vain
+        self.unknown: dict[str, None] = {}  # the names and addresses that led nowhere
 
     def begin(self, me: int, given: dict[int, Any]) -> None:
         self.me = me
@@ -67,4 +67,4 @@ class Addresses:
         return self.me if address[0] == LOOPBACK or self.me in at_host else 0
 
 
-addresses = Addresses()
+addresses = Addresses()  # this node's view of the cluster

@@ -1,4 +1,4 @@
-"""Hands changes of the members and transfers to change() and transfer()."""
+"""Passes membership changes and leadership transfers to the user's subclass of Node."""
 
 import reprlib
 from typing import Any
@@ -10,6 +10,7 @@ from .pipe import Json
 
 
 def members_in(event: Json) -> Members:
+    """Returns the configuration in an input from raftsim."""
     members = event["members"]
     return Members(members["voters"], members["learners"], members.get("old_voters", []))
 
@@ -17,7 +18,7 @@ def members_in(event: Json) -> Members:
 class AdminRequests:
     def __init__(self, observer: Observer) -> None:
         self.observer = observer
-        self.pending: list[tuple[str, Any]] = []
+        self.pending: list[tuple[str, Any]] = []  # each running method, with its argument
 
     def take(self, event: Json, output: Json) -> None:
         """Takes the input "change" or "transfer". A call that outlasts its step counts as

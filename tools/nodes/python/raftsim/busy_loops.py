@@ -1,9 +1,8 @@
-"""Lets time pass in busy loops, such as 'while not self.is_leader: pass'.
+"""Lets simulated time pass in busy loops, such as 'while not self.is_leader: pass'.
 
-Such a loop calls nothing that could be replaced. So each 'while' of the user's files
-is compiled with a counter, and one that turns very often without blocking waits for
-the next event. The files do not change, and their bytecode has a cache of its own.
-They get the marks of marks.py here too, and an installed Raft gets only those.
+Each 'while' of the user's files is compiled with a counter, and a loop that turns very
+often without blocking waits for the next event. The same import hook inserts the coverage
+probes of marks.py, also in an installed Raft. The source files do not change.
 """
 
 import ast
@@ -22,20 +21,20 @@ from . import bytecode, marks
 from .patching import is_library
 from .scheduler import scheduler
 
-# The turns after which a loop counts as busy, if it works towards its own end and if it
-# does not; and the turns that it gets from then on.
+# The iterations after which a loop counts as busy, if it advances towards its own end and
+# if it does not; and the iterations that it then gets between two waits.
 WORKING_TURNS = 3_000_000
 BUSY_TURNS = 30_000
 TURNS_PER_TICK = 20
 
-ENTER = "_raftsim_loop"
-CACHE_TAG = "raftsim4"  # takes another number when the kit puts in other code
+ENTER = "_raftsim_loop"  # the name under which instrumented code calls enter()
+CACHE_TAG = "raftsim4"  # in names of cached bytecode; changes with the inserted code
 
-_busy_loops: set[str] = set()
+_busy_loops: set[str] = set()  # "path:line" of each loop that was found busy
 
 
 def enter(loop: str, limit: int) -> Callable[[], None]:
-    """Returns the counter for one execution of a loop."""
+    """Returns the function that one execution of a loop calls in each iteration."""
     turns, wakes = 0, -1
     if loop in _busy_loops:
         limit = TURNS_PER_TICK
@@ -100,6 +99,7 @@ def compile_file(path: str) -> CodeType:
 
 
 def compile_counted(source: bytes, path: str) -> CodeType:
+    """Compiles with coverage probes and, outside libraries, with loop counters."""
     tree = ast.parse(source, path)
     marks.insert(tree, source, path)
     if not is_library(path):

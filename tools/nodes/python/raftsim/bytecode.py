@@ -1,15 +1,14 @@
-"""Keeps the kit's bytecode in the user's cache, if it cannot be kept beside the source.
+"""Caches this package's bytecode in ~/.cache if it cannot be kept beside the source.
 
-That is so in a folder that cannot be written, and with PYTHONDONTWRITEBYTECODE, which
-many containers set. Each process would otherwise compile the kit anew, and the modules
-of Python that it imports. Import this module first, and call end_imports() last.
+In a read-only folder, or with PYTHONDONTWRITEBYTECODE, each process would otherwise
+compile it anew. Import this module first, and call end_imports() last.
 """
 
 import os
 import sys
 from typing import Any
 
-KIT = os.path.dirname(__file__)
+KIT = os.path.dirname(__file__)  # the folder of this package
 
 _importer: Any = sys.modules["_frozen_importlib_external"]
 _default_path = _importer.cache_from_source
@@ -17,7 +16,7 @@ _home = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")
 _dont_write = sys.dont_write_bytecode
 
 
-def in_cache(cached: str) -> str:
+def in_cache(cached: str) -> str:  # moves a bytecode file's path into the user's cache
     return os.path.join(_home, "raftsim", "python", cached.lstrip(os.sep))
 
 
@@ -30,7 +29,7 @@ def cache_from_source(path: str, *more: Any, **options: Any) -> Any:
 
 
 def end_imports() -> None:
-    """The user's own files are treated as the user has asked."""
+    """Restores the user's setting for writing bytecode, after this package's imports."""
     sys.dont_write_bytecode = _dont_write
 
 

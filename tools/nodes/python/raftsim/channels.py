@@ -1,4 +1,4 @@
-"""Reads and writes that wait, on sockets and pipes. raftsim's own calls never do."""
+"""Blocking reads and writes on simulated sockets and pipes, built on raftsim's calls."""
 
 import errno
 import os
@@ -16,42 +16,40 @@ from .scheduler import scheduler
 
 OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
 
-AGAIN, ENDED = -errno.EAGAIN, POLLERR | POLLHUP
+AGAIN, ENDED = -errno.EAGAIN, POLLERR | POLLHUP  # a call's result; poll() events
 
-# No buffer takes more, and so a call need not carry more.
+# The most bytes in one call to raftsim. No simulated buffer takes more.
 CHUNK_SIZE = 640_000
 
-# A loop whose calls fail, or read nothing, is a busy one. Each counts as these polls.
+# The polls that a failed or empty call counts as, towards detecting a busy loop.
 FAILURE_POLLS = 20
 
-# No buffer holds up a thread that sends datagrams, so this many in a row are a flood.
+# Sending this many datagrams without waiting is reported as a finding.
 FLOOD_DATAGRAMS = 10_000
 
 
 def zero_addresses(data: bytes) -> bytes:
-    """Replies quote errors, and those quote '<Peer object at 0x7f12a8>', which differs
-    between processes. Zeros keep the length."""
+    """Zeroes memory addresses as in '<Peer object at 0x7f12a8>', so that runs repeat."""
     if b" at 0x" in data:
         return OBJECT_ADDRESS.sub(lambda found: b"0" * len(found[0]), data)
     return data
 
 
 def first_chunk(data: Any) -> bytes:
-    """A caller that does not wait comes again with all the rest, so copying that each
-    time would be quadratic. No view is kept, because the caller may resize its buffer."""
+    """Copies at most CHUNK_SIZE bytes, so that repeated partial sends stay linear."""
     view = memoryview(data)
     return bytes(view[:CHUNK_SIZE] if view.ndim else view)
 
 
 class Traffic:
-    """What incarnation.py needs to know of the Raft's use of the network."""
+    """A record of the Raft's use of the network, which incarnation.py reads."""
 
     def __init__(self) -> None:
         self.sent_to: set[int] = set()  # the nodes that it has written to in this step
         self.after_write: Callable[[int], None] = lambda node: None
-        self.ports: list[int] = []  # at which it has listened
-        self.has_sent = False  # or connected, to another node
-        self.has_heard = False  # at a port
+        self.ports: list[int] = []  # the ports at which it has listened
+        self.has_sent = False  # whether it has sent or connected to another node
+        self.has_heard = False  # whether it has accepted a connection or got a datagram
         self.sender: object = None  # the task of the last datagram, and its wakes
         self.n_datagrams = 0
 
@@ -98,6 +96,7 @@ def retry(number: int, call: Call, event: int, seconds: float | None) -> list[An
 
 
 def await_event(number: int, event: int, seconds: float | None) -> bool:
+    """Waits for a poll() event or a hang-up. Returns False after a timeout."""
     state, mask = machine.readiness[number], event | ENDED
     if state.events & mask:
         return True

@@ -1,4 +1,4 @@
-"""The modules time and datetime, on the node's clock."""
+"""Replaces the clocks of the modules time and datetime by the node's simulated clock."""
 
 import datetime
 import gc
@@ -10,11 +10,11 @@ from typing import Any
 from .patching import replace
 from .scheduler import scheduler
 
-# Small, because asyncio adds a nanosecond to it.
+# The monotonic clock's offset. It is small, so that asyncio can add a nanosecond to it.
 UPTIME_US = 1_000_000_000
 
-# Two readings differ by this much, which is more than the error of time.time()'s float.
-# So a sleep or a timeout is also seen to end after its deadline.
+# The time that reading a clock takes. It exceeds the error of time.time()'s float, so a
+# sleep or a timeout is seen to end after its deadline.
 READING_US = 1
 
 # Linux's slack of timers makes sleep(0) take this long.
@@ -22,7 +22,7 @@ YIELD_US = 50
 
 
 class WallClock:
-    day_us = 1_700_000_000_000_000  # for imports, until raftsim has given the node's
+    day_us = 1_700_000_000_000_000  # the time of day at simulated time 0; raftsim sets it
 
     def read_us(self) -> int:
         return self.day_us + scheduler.now_us
@@ -46,7 +46,7 @@ def time_ns() -> int:
     return wall.read_us() * 1000
 
 
-def seconds() -> float:
+def seconds() -> float:  # replaces time.time()
     scheduler.spend(READING_US)
     return wall.read_us() / 1e6
 
@@ -70,11 +70,12 @@ def sleep(length: float) -> None:
 
 
 def default_to_now(function: Callable[[float], Any]) -> Any:
+    """Wraps a function such as time.gmtime(), to default to the simulated time."""
     return staticmethod(lambda when=None: function(seconds() if when is None else when))
 
 
 class DatetimeMetaclass(type):
-    """Modules in C still make instances of the original class."""
+    """Makes isinstance() accept the original datetime, which C modules still create."""
 
     def __instancecheck__(cls, instance: object) -> bool:
         base = cls.__mro__[1] if cls is Datetime else cls

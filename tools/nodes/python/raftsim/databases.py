@@ -1,7 +1,7 @@
-"""The module sqlite3, on the node's files. It is imported only if that one is.
+"""Replaces the connections and cursors of sqlite3, so that they use simulated files.
 
-The real SQLite runs on vfs.py. Each method waits here, outside SQLite's mutexes, for
-the disk and for the locks of other connections.
+The real SQLite runs on vfs.py, which queues its file operations. Each method then waits
+here, outside SQLite's mutexes, for the disk and for locks of other connections.
 """
 
 import errno
@@ -21,20 +21,19 @@ from .scheduler import scheduler
 from .threads import QuietLock
 from .vfs import layer
 
-FIRST_RETRY_US, LONGEST_RETRY_US = 1000, 100_000
+FIRST_RETRY_US, LONGEST_RETRY_US = 1000, 100_000  # pauses between retries
 
-# These have had no effect if they find the database locked.
+# These methods can be retried, because they have no effect on a locked database.
 RETRYABLE_METHODS = "execute", "executemany", "executescript", "commit"
 
 
-class Disk:
+class Disk:  # carries out the file operations that vfs.py has queued
     def __init__(self) -> None:
         self.lock = QuietLock()
         self.errno: int | None = None
 
     def catch_up(self) -> None:
-        """Makes SQLite's calls. After an error, SQLite has gone on as if there had been
-        none, so no later call is made, and no later statement succeeds."""
+        """Runs the queue. It stops for good at an error, which SQLite has not seen."""
         if scheduler.current in (scheduler.observer, self.lock.owner):
             return
         if layer.calls:
@@ -62,13 +61,14 @@ disk = Disk()
 
 
 def raft_thread_id() -> int | None:
-    """Returns None in state() and propose(), whose threads the Raft has not chosen."""
+    """Returns the current thread's id, or None in state(), propose() and the like."""
     target = getattr(threading.current_thread(), "_target", None)
     is_kit = str(getattr(target, "__module__", "")).startswith(f"{__package__}.")
     return None if is_kit else scheduler.current.number or None
 
 
 def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
+    """Calls `method`, retries it while the database is locked, and waits for the disk."""
     maker = connection.raftsim_thread
     if maker not in (None, scheduler.current.number) and raft_thread_id():
         raise sqlite3.ProgrammingError(
@@ -98,6 +98,7 @@ def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
 
 
 def wrap_method(base: type, name: str) -> Callable[..., Any]:
+    """Returns the method `name` of sqlite3's class `base`, wrapped in run()."""
     method = getattr(base, name)
 
     def call(self: Any, *arguments: Any, **options: Any) -> Any:
@@ -110,7 +111,7 @@ def wrap_method(base: type, name: str) -> Callable[..., Any]:
 
 
 class Cursor(RealCursor):
-    pass
+    """Replaces sqlite3.Cursor. install() adds its methods, each wrapped in run()."""
 
 
 class Connection(RealConnection):

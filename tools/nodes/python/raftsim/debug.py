@@ -16,7 +16,7 @@ from .scheduler import scheduler
 
 
 class Terminal(io.StringIO):
-    """Keeps what is printed until a line is asked for."""
+    """pdb's input and output. Printed text is sent to raftsim when pdb reads a line."""
 
     def readline(self, size: int | None = -1, /) -> str:  # type: ignore[override]
         pipe.write_line(["debugger", self.getvalue().encode(errors="replace").decode()])
@@ -34,7 +34,7 @@ def refuse_to_block(*arguments: object) -> NoReturn:
 
 
 class Debugger(pdb.Pdb):
-    """Stops at the statement, or if `stop` is empty, at the Raft's next line."""
+    """Stops at the function and line in `stop`, or if it is empty, at the Raft's next."""
 
     def __init__(self, stop: Json) -> None:
         terminal = Terminal()

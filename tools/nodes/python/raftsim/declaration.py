@@ -1,4 +1,4 @@
-"""Checks the user's class, and says what raftsim needs to know of it."""
+"""Checks the user's subclass of Node, and builds its declaration of itself to raftsim."""
 
 import ast
 import functools
@@ -12,14 +12,14 @@ from . import problems
 from .node import Node, defines
 from .pipe import Json, pipe
 
-# Many short runs find more than a few long ones. Only the runs about size exceed these.
+# Limits for runs that do not test size, because many short runs find more than long ones.
 USUAL_COMMANDS = 200
 USUAL_VALUE_BYTES = 64
 
 # raftsim's shortest commands have five bytes, and a token has two digits for each.
 MIN_COMMAND_LENGTH = 14
 
-METHODS = {
+METHODS = {  # for error messages: the signature and the purpose of each method of Node
     "start": "(self): start the server of node self.me, as your main program does",
     "state": "(self): return role, term, vote, log, number_of_committed_entries",
     "entry": "(self, entry): return the term and the command of an element of the log",
@@ -36,7 +36,7 @@ METHODS = {
 OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
             "compact": (0, "snapshot")}
 
-# A file may have a helper with one of these names, so the parameters have to match too.
+# Further client calls, with the parameters that distinguish them from a user's helper.
 OPTIONAL_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 
@@ -53,6 +53,7 @@ def is_helper(method: Any, classes: tuple[type, ...]) -> bool:
 
 
 def optional_calls(kind: type[Node]) -> list[str]:
+    """Returns the names of OPTIONAL_CALLS that the class defines, if it has read()."""
     return [name for name, parameters in OPTIONAL_CALLS.items()
             if defines(kind, "read")
             and inspect.isfunction(method := getattr(kind, name, None))
@@ -60,6 +61,7 @@ def optional_calls(kind: type[Node]) -> list[str]:
 
 
 def calls_of(kind: type[Node]) -> list[str]:
+    """Returns the client calls that raftsim is to test, such as "write" and "read"."""
     return [name for name in ("write", "read") if defines(kind, name)] + [
         name for name in optional_calls(kind)
         if not is_helper(getattr(kind, name), kind.__mro__)]
@@ -71,8 +73,7 @@ FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
 
 
 def features_of(kind: type[Node]) -> list[str]:
-    """A class may use the name for something else. Only with change() or transfer()
-    is a list of other words taken for a mistake."""
+    """Returns the checked items of Node.features, or [] if it has another purpose."""
     given: Any = kind.features
     names = [given] if isinstance(given, str) else given
     is_list = isinstance(names, (tuple, list, set, frozenset))
@@ -89,7 +90,7 @@ def features_of(kind: type[Node]) -> list[str]:
     return known
 
 
-def timeouts_us(kind: type[Node]) -> list[int]:
+def timeouts_us(kind: type[Node]) -> list[int]:  # the shortest and longest for elections
     timeouts: Any = getattr(kind, "election_timeout", None)
     if not (isinstance(timeouts, (tuple, list)) and len(timeouts) == 2
             and all(isinstance(seconds, (int, float)) for seconds in timeouts)
@@ -102,6 +103,7 @@ def timeouts_us(kind: type[Node]) -> list[int]:
 
 
 def command_limit(kind: type[Node]) -> Json:
+    """Returns the declaration's key for Node.max_command_length, or {} for no limit."""
     length: Any = kind.max_command_length
     if length is None:
         return {}
@@ -131,7 +133,7 @@ def check_methods(kind: type[Node]) -> None:
                 f"{kind.__name__} lacks a method. Write 'def {name}{METHODS[name]}'.")
 
 
-def declare(kind: Any) -> Json:
+def declare(kind: Any) -> Json:  # checks the class, and returns the declaration
     if not (isinstance(kind, type) and issubclass(kind, Node)):
         problems.mistake("run() takes a class that is derived from raftsim.Node, and not "
                          "an object: write 'raftsim.run(MyNode)'.")

@@ -1,6 +1,6 @@
-"""Simulated file descriptors, and the calls of os and fcntl that take any of them.
+"""Simulated file descriptors, and replacements for the os and fcntl calls on them.
 
-The Raft's number for a descriptor is raftsim's plus FIRST.
+The Raft sees raftsim's descriptor plus FIRST. A parameter `number` is raftsim's.
 """
 
 import errno
@@ -15,14 +15,14 @@ from . import problems
 from .machine import error, machine
 from .patching import replace
 
-# Above all real ones.
+# The lowest simulated descriptor that the Raft sees. It is above all real ones.
 FIRST = 10_000
 
-SETTABLE_FLAGS = os.O_NONBLOCK | os.O_APPEND
+SETTABLE_FLAGS = os.O_NONBLOCK | os.O_APPEND  # the flags that F_SETFL can change
 
 
 class Description:
-    """What the duplicates of a descriptor share. This one is a file's."""
+    """An open file description, which duplicates share. Pipes and sockets subclass it."""
 
     def __init__(self, flags: int) -> None:
         self.flags = flags & (os.O_ACCMODE | os.O_SYNC | SETTABLE_FLAGS)
@@ -44,7 +44,7 @@ class Table:
         self.in_use: list[int] = []
 
     def add(self, number: int, description: Description) -> int:
-        """Returns the Raft's number."""
+        """Registers a descriptor, and returns the number that the Raft sees."""
         self.open[number] = description
         return number + FIRST
 
@@ -66,11 +66,11 @@ class Table:
                 machine.close(number)
 
 
-table = Table()
+table = Table()  # the node's only descriptor table
 
 
 def number_of(file: Any) -> int:
-    """Returns the Raft's number."""
+    """Returns the descriptor that the Raft sees, for an int or a file object."""
     number: int = file if isinstance(file, int) else file.fileno()
     return number
 
@@ -91,7 +91,7 @@ def redirect(module: object, name: str, simulated: Callable[..., Any]) -> None:
 
 
 def status(mode: int, inode: int, size: int, time_us: int, links: int) -> os.stat_result:
-    """Takes the values of the call 'stat'."""
+    """Builds an os.stat_result from the values of raftsim's call 'stat'."""
     times = [time_us // 10**6] * 3 + [time_us / 1e6] * 3 + [time_us * 1000] * 3
     fields: Any = (mode, inode, 0, links, 0, 0, size, *times, 4096, -(-size // 512), 0)
     return os.stat_result(fields)
@@ -126,7 +126,7 @@ def dup(number: int) -> int:
 
 
 def dup2(number: int, fd2: int, inheritable: bool = True) -> int:
-    """A server that sends its output to a file still prints to raftsim."""
+    """Ignores the targets 0 to 2, so that a server's output still goes to raftsim."""
     wanted = fd2 - FIRST
     if fd2 in (0, 1, 2) or wanted == number:
         return fd2

@@ -1,4 +1,4 @@
-"""open(), and the calls of os and fcntl that take the descriptor of a file."""
+"""Replaces open(), and the os and fcntl calls on open files, by simulated ones."""
 
 import builtins
 import errno
@@ -17,17 +17,17 @@ from .patching import replace
 from .paths import OWN_FOLDER, NamedFile, absolute, is_folder, paths, with_inode
 from .scheduler import scheduler
 
-NULL_DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")
+NULL_DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")  # opened as /dev/null
 MODE_FLAGS = {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "a": os.O_CREAT | os.O_APPEND,
               "x": os.O_CREAT | os.O_EXCL}
 
-# These have the same numbers on all common processors, and O_DIRECTORY does not.
+# The flags whose numbers are the same on all common processors, unlike O_DIRECTORY's.
 SAME_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_EXCL | os.O_TRUNC | os.O_APPEND | os.O_SYNC
 
-READ_SIZE = 1 << 20
+READ_SIZE = 1 << 20  # the most bytes in one read of readall() or copy_range()
 
 
-class OpenFile(NamedFile):
+class OpenFile(NamedFile):  # an open file whose writes show in its memory maps
     def write(self, number: int, data: Any) -> int:
         size = super().write(number, data)
         mapping.show_change(number, -1, size)
@@ -67,10 +67,10 @@ def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> 
 
 
 class FileIO(io.RawIOBase):
-    """What io.FileIO is, for any descriptor."""
+    """Replaces io.FileIO, for both simulated and real descriptors."""
 
     number, closefd = -1, False
-    known_offset: int | None = None  # saves the calls with which new buffers ask for that
+    known_offset: int | None = None  # seek() returns it while open() sets up buffers
 
     def __init__(self, file: Any, mode: str = "r", closefd: bool = True,
                  opener: Callable[[Any, int], int] | None = None) -> None:
@@ -186,7 +186,7 @@ def pwritev(number: int, buffers: Any, offset: int, flags: int = 0) -> int:
     return size
 
 
-def resize(call: str, number: int, size: int) -> None:
+def resize(call: str, number: int, size: int) -> None:  # `call`: "truncate" or "allocate"
     machine.call(call, number, size)
     mapping.show_change(number, 0, 0)
 
@@ -206,7 +206,7 @@ def sync() -> None:
         machine.call("sync")
 
 
-def status_of(number: int) -> os.stat_result:
+def status_of(number: int) -> os.stat_result:  # replaces os.fstat()
     opened, found = table.open[number], fstat(number)
     return with_inode(found, opened.path) if isinstance(opened, NamedFile) else found
 
@@ -222,7 +222,7 @@ def copy_range(src: int, dst: int, count: int, offset_src: int | None = None,
 
 
 def flock(file: Any, operation: int) -> None:
-    """A lock on a real file would be seen by the other nodes."""
+    """Locks a simulated file. Ignores a real one, whose lock other nodes would see."""
     while (number := number_of(file) - FIRST) >= 0:
         try:
             machine.call("flock", number, operation & ~fcntl.LOCK_NB)
@@ -234,12 +234,12 @@ def flock(file: Any, operation: int) -> None:
 
 
 def lockf(file: Any, *arguments: Any) -> None:
-    """Such a lock keeps out only other processes, and there are none."""
+    """Only checks the descriptor, because such a lock excludes only other processes."""
     os.fstat(number_of(file))
 
 
 def closerange(low: int, high: int) -> None:
-    """Spares the real descriptors, because the kit talks to raftsim through them."""
+    """Closes only simulated descriptors, because real ones connect to raftsim."""
     for number in [number for number in table.open if low <= number + FIRST < high]:
         table.close(number)
 

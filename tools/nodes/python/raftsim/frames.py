@@ -1,4 +1,4 @@
-"""Tells the frames of the user's Raft from those of libraries and of the user's Node."""
+"""Finds the stack frames of the Raft under test, and formats them as JSON for raftsim."""
 
 import functools
 import os
@@ -13,18 +13,18 @@ from .pipe import Json
 # The glue file, which has the user's subclass of Node, as tracebacks name it.
 GLUE = getattr(sys.modules["__main__"], "__file__", "")
 
-# The Raft may change its folder, and os.getcwd() is the simulated one.
+# The real working folder at start-up. Later, os.getcwd() gives the simulated one.
 FOLDER = os.getcwd()
 
-# The user's file may hold the Raft too. Functions whose names begin so only serve the
-# kit.
+# Prefixes of the functions in the glue file that are not part of the Raft.
 glue_names = ["<module>"]
 
-Location = tuple[CodeType, int]
+Location = tuple[CodeType, int]  # a function's code and a line number
 
 
 @functools.cache
 def is_raft(path: str, name: str) -> bool:
+    """Returns whether the function `name` in `path` is neither a library's nor glue."""
     return not is_library(path) and not (path == GLUE
                                          and name.startswith(tuple(glue_names)))
 
@@ -51,7 +51,7 @@ def walk_up(frame: FrameType | None) -> Iterator[FrameType]:
         frame = frame.f_back
 
 
-def raft_stack(frame: FrameType | None) -> list[Location]:
+def raft_stack(frame: FrameType | None) -> list[Location]:  # innermost frame first
     return [(f.f_code, f.f_lineno) for f in walk_up(frame) if is_raft_frame(f)]
 
 
@@ -62,6 +62,7 @@ def json_of(stack: Iterable[Location]) -> list[Json]:
 
 
 def exception_item(what: str, error: BaseException, stack: Iterable[Location]) -> Json:
+    """Returns the trace item for an exception. `what` is "raise" or "catch"."""
     try:
         text = f"{type(error).__name__}: {str(error)[:120]}".removesuffix(": ")
     except Exception:  # in the user's __str__()

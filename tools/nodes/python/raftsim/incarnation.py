@@ -36,27 +36,27 @@ from .tracing import Tracer
 MAX_START_US = 60_000_000
 MAX_START_TIMEOUTS = 10
 
-# The election timeouts after which a node that reaches no other has wrong addresses.
+# The election timeouts after which a node must listen on the port that address() gives.
 UNREACHED_TIMEOUTS = 3
 
-# Finalizers close sockets, so garbage is collected at times that each run repeats.
+# Garbage is collected at fixed steps, because finalizers close sockets.
 STEPS_PER_GC = 200
 
-# After QUIET_STEPS in which a follower only read its clock, it gets just QUIET_TICKS
-# steps in an election timeout, or in the range from which it draws that.
+# After QUIET_STEPS steps with only timers and no send, a node that is not the leader gets
+# only QUIET_TICKS steps per election timeout, or per range of that if it is less.
 QUIET_STEPS = 2
 QUIET_TICKS = 10
 
-NEVER_US = 10**13
+NEVER_US = 10**13  # a duration longer than any run
 
 
 def begin_debugger(stop: Json) -> None:
-    """Imports pdb only now, because it takes longer than many runs."""
+    """Starts pdb, to stop at `stop`. It is imported late, because that is slow."""
     from .debug import Debugger
     scheduler.on_resume = Debugger(stop).resume
 
 
-class Incarnation:
+class Incarnation:  # runs the user's Node, and answers each input with one output
     def __init__(self, kind: type[Node], start: Json) -> None:
         self.event: Json | None = None  # an input whose turn has yet to come
         self.output: Json = {}

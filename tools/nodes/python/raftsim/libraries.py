@@ -1,4 +1,4 @@
-"""Adjusts the modules that stand on the replaced layer, each when it is imported."""
+"""Patches libraries such as logging and asyncio on import, to work under simulation."""
 
 import builtins
 import importlib.util
@@ -25,8 +25,7 @@ event_loops: list[Any] = []
 
 
 def adjust_logging(logging: Any) -> None:
-    """Logging changes no run: it takes no time, no turns at locks, and no room on the
-    disk."""
+    """Keeps logging from changing a run: it uses no time, lock switches or disk space."""
     logging.time = types.SimpleNamespace(**vars(time))
     logging.time.time = lambda: wall.read_us() / 1e6
     logging.time.time_ns = lambda: wall.read_us() * 1000
@@ -36,11 +35,12 @@ def adjust_logging(logging: Any) -> None:
 
 
 def adjust_rotation(handlers: Any) -> None:
+    """Turns off the rotation of log files."""
     handlers.BaseRotatingHandler.emit = handlers.logging.FileHandler.emit
 
 
 def adjust_asyncio(asyncio: Any) -> None:
-    """The classes in C hash by address, and sets of futures are everywhere."""
+    """Gives futures repeatable hashes, and tracks loops, timers and lost exceptions."""
     set_exception = asyncio.Future.set_exception
 
     def set_and_note(future: Any, error: Any) -> None:
@@ -99,7 +99,7 @@ def adjust_asyncio(asyncio: Any) -> None:
 
 
 def adjust_futures(base: Any) -> None:
-    """wait() and as_completed() sort by id() and keep sets."""
+    """Gives futures repeatable hashes and ids, by which wait() and others order them."""
     base.Future.__hash__ = base.id = serial_hash
 
 
@@ -123,7 +123,7 @@ def adjust_sqlite(sqlite3: Any) -> None:
 
 
 def adjust_psutil(psutil: Any) -> None:
-    """It would look for the node's process in the real /proc."""
+    """Refuses psutil.Process() for the node itself, which would read the real /proc."""
     begin = psutil.Process.__init__
 
     def begin_unless_own(process: Any, pid: int | None = None) -> None:
@@ -168,7 +168,7 @@ def without_reloader(run_simple: Callable[..., None]) -> Callable[..., None]:
 
 
 class AdjustingFinder:
-    """Stands in sys.meta_path."""
+    """An import hook that applies a module's function in ADJUSTMENTS after it has run."""
 
     @staticmethod
     def find_spec(name: str, path: Any = None, target: Any = None) -> Any:
@@ -192,7 +192,7 @@ def wait_for_ever(*arguments: Any) -> Any:
 
 
 class SilentStdin(io.RawIOBase):
-    """Its descriptor is made on demand, because few Rafts ask for it."""
+    """Standard input on which nothing ever arrives. Its descriptor is made on demand."""
 
     number = 0
     readinto = wait_for_ever

@@ -1,4 +1,4 @@
-"""The system calls of the simulated machine, which raftsim carries out."""
+"""Sends system calls on sockets and files to raftsim, which simulates the machine."""
 
 import errno
 import os
@@ -10,17 +10,17 @@ from . import problems
 from .pipe import Json, pipe
 from .scheduler import Signal, scheduler
 
-Call = tuple[str | int, ...]
+Call = tuple[str | int, ...]  # the name of a system call, then its arguments
 
 # The calls that an import may make, with the number of descriptors that each opens.
 POSTPONABLE = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0, "bind": 0,
                "listen": 0, "connect": 0, "provide": 0}
 
-# The most calls that wait for the next line, which therefore stays short enough.
+# The most calls with predicted replies that are batched into the next line to raftsim.
 MAX_UNSENT = 32
 
 
-def error(number: int, *path: Any) -> OSError:
+def error(number: int, *path: Any) -> OSError:  # `number` is an errno
     return OSError(number, os.strerror(number), *path)
 
 
@@ -30,17 +30,17 @@ class Readiness(Signal):
     __slots__ = "events", "edges", "room", "data"
 
     def __init__(self) -> None:
-        self.events = 0  # of poll()
-        self.edges = 0  # how often something new has happened
-        self.room, self.data = 0, ""  # as predicted by the input's "streams"
+        self.events = 0  # the bits of poll()
+        self.edges = 0  # the count of new events, for edge-triggered epoll
+        self.room, self.data = 0, ""  # writable bytes, and readable data in hex
 
 
 class Machine:
-    """Makes the calls. Descriptors are raftsim's here, and so count from 0."""
+    """Makes the system calls. Descriptors are raftsim's here, and so count from 0."""
 
     def __init__(self) -> None:
         self.readiness: dict[int, Readiness] = {}
-        self.results: dict[int, int] = {}  # for each ticket that is done
+        self.results: dict[int, int] = {}  # by the ticket of a finished disk operation
         self.done = Signal()
         self.file: list[int] | None = None  # as predicted by the input's "file"
         self.postponed: list[Call] = []
@@ -119,7 +119,7 @@ class Machine:
         return opened if len(opened) == 1 else [0, *opened]
 
     def call(self, *call: str | int, path: Any = None) -> list[Any]:
-        """Does the same, but waits for the disk, and raises an error."""
+        """Like attempt(), but waits for the disk, and raises OSError for an error."""
         reply = self.attempt(*call)
         if reply[0] == -errno.EINPROGRESS and len(reply) > 1:
             reply = [self.wait_for(reply[1])]

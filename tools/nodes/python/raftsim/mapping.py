@@ -1,4 +1,4 @@
-"""The module mmap, for simulated files.
+"""Replaces mmap.mmap, so that simulated files can be mapped.
 
 A map is a real one, of a copy of the file in memory. Its changes are written before
 each call and at the end of each step, because a killed process would keep them.
@@ -24,12 +24,12 @@ real_memfd_create = getattr(os, "memfd_create", None)
 
 
 class FileCopy:
-    """What all maps of a file share."""
+    """The copy of a simulated file in real memory, which all maps of that file share."""
 
     def __init__(self) -> None:
         self.memory = (real_memfd_create("map") if real_memfd_create else
                        real_open("/dev/shm", os.O_TMPFILE | os.O_RDWR))
-        self.number = -1  # raftsim's, for the file
+        self.number = -1  # raftsim's descriptor for the file
         self.maps: WeakSet[Map] = WeakSet()
         self.mapped: Any = bytearray()
         self.written = bytearray()
@@ -73,7 +73,7 @@ class FileCopy:
 copies: dict[int, FileCopy] = {}  # by the file's inode
 
 
-def write_back() -> None:
+def write_back() -> None:  # writes the changes in all maps to their simulated files
     machine.write_back = None
     has_stored = False
     for inode, copy in list(copies.items()):
@@ -89,7 +89,7 @@ def write_back() -> None:
 
 
 def show_change(number: int, offset: int, size: int) -> None:
-    """Lets maps see a new size, and a write. An offset of -1 is before the position."""
+    """Updates a file's maps after a resize, or a write at `offset` (-1: the position)."""
     if copies and (found := fstat(number)).st_ino in copies:
         if table.open[number].flags & os.O_APPEND:
             offset = found.st_size - size
@@ -99,7 +99,7 @@ def show_change(number: int, offset: int, size: int) -> None:
 
 
 def with_write_back(name: str) -> Callable[..., Any]:
-    """Returns a method that lets a crash fall between two changes."""
+    """Wraps mmap's method to save earlier changes first, so a crash can fall between."""
     method = getattr(real_mmap, name)
 
     def change(self: "Map", *arguments: Any) -> Any:
@@ -109,7 +109,7 @@ def with_write_back(name: str) -> Callable[..., Any]:
     return change
 
 
-class Map(real_mmap):
+class Map(real_mmap):  # replaces mmap.mmap
     copy: FileCopy | None = None  # if its changes reach the file
     offset = 0
 

@@ -1,8 +1,7 @@
-"""Marks each statement of the Raft's own functions, to see which lines run.
+"""Instruments each statement of the Raft's functions, for line coverage and preemption.
 
-A mark tests its line's item in a list of the file, and calls the kit only if that is
-set. So a line costs a call when it first runs in an incarnation, and afterwards only if
-preemption.py wants to see it again. Marks change no run by themselves.
+The inserted probe, called a mark, makes a call only when its line first runs after the
+node's start, or if preemption.py asks to see it again. Marks alone change no run.
 """
 
 import ast
@@ -19,11 +18,12 @@ from .frames import FOLDER, GLUE, is_raft, sources_at
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json
 
+# The builtins that inserted code calls: per file, per line, and after a loop's body.
 ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
 
 # An installed package is a Raft if one of its first files has one of these, and a vote.
 RAFT_WORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
-MAX_FILES = 200
+MAX_FILES = 200  # the files of a package that are searched
 
 GENERATED_SUFFIXES = "_pb2.py", "_pb2_grpc.py"
 
@@ -54,6 +54,7 @@ def is_installed_raft(path: str) -> bool:
 
 @functools.cache
 def is_own(path: str, function: str) -> bool:
+    """Returns whether the function belongs to the Raft under test, and so gets marks."""
     return not path.endswith(GENERATED_SUFFIXES) and (
         is_installed_raft(path) if is_library(path) else is_raft(path, function))
 
@@ -62,14 +63,14 @@ def is_own(path: str, function: str) -> bool:
 
 
 def has_no_code(statement: ast.stmt) -> bool:
-    """Tells whether it has no code, as a docstring or '...'."""
+    """Returns whether the statement compiles to nothing, as a docstring or '...' does."""
     return (isinstance(statement, (ast.Global, ast.Nonlocal))
             or isinstance(statement, ast.Expr)
             and isinstance(statement.value, ast.Constant))
 
 
 def may_share(statement: ast.stmt, variables: set[str]) -> bool:
-    """Looks at what the statement does itself, without its body and its methods."""
+    """Returns whether the statement, without its body, uses an attribute or a global."""
     parts = [part for part in ast.iter_child_nodes(statement)
              if isinstance(part, ast.expr)]
     methods = set()
@@ -97,7 +98,7 @@ def parse_at(source: str, origin: ast.AST) -> list[ast.stmt]:
     return tree.body
 
 
-class Marker:
+class Marker:  # inserts the marks into the syntax tree of one file
     def __init__(self, path: str, source: bytes) -> None:
         self.path, self.name = path, f"_raftsim_{hash((path, source)) % 2**64:x}"
         self.variables: set[str] = set()  # the names declared 'global' so far
@@ -160,7 +161,7 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
 # --- running ------------------------------------------------------------------------
 
 
-class Marks:
+class Marks:  # records the lines that have run, for raftsim
     def __init__(self) -> None:
         self.unreported: dict[str, Json] = {}  # coverage for the next output, by path
         # The callback for a mark's path, line and flags. True asks for that line again.

@@ -1,4 +1,4 @@
-"""Runs a method of the user's class that may block, in a thread or the Raft's loop."""
+"""Calls a method of the user's subclass of Node in a new thread or the Raft's loop."""
 
 import inspect
 import sys
@@ -11,36 +11,36 @@ from .libraries import event_loops
 from .scheduler import scheduler
 from .threads import threads
 
-# Gets what the method has returned, and what it has raised.
+# A callback that gets the method's result, and its exception or None.
 OnEnd = Callable[[Any, BaseException | None], None]
 
-# What has to work in a run without faults, if a method is not to be blamed.
+# By method: the feature that raftsim tries without faults if the method is suspect.
 PARTS = {"propose": "commands", "write": "writes", "read": "reads",
          "append": "appends", "delete": "deletes", "compact": "snapshots",
          "change": "remove", "transfer": "transfer"}
 
-# asyncio does not keep its tasks alive.
+# The running tasks, because asyncio does not keep them alive.
 tasks: set[Any] = set()
 
 
-def can_call(method: Any) -> bool:
+def can_call(method: Any) -> bool:  # False for 'async def' without a running loop
     return (not inspect.iscoroutinefunction(method)
             or any(loop.is_running() for loop in event_loops))
 
 
-def no_loop(name: str) -> str:
+def no_loop(name: str) -> str:  # returns the error message for that case
     return (f"{name}() is 'async def', but no event loop runs. Write 'def {name}', or "
             "run the loop in start()")
 
 
 def may_be_mistake(error: BaseException) -> bool:
-    """A TypeError about None usually means that the server has given no answer."""
+    """Returns whether the error looks like a typo in the user's subclass of Node."""
     is_misuse = isinstance(error, TypeError) and "NoneType" not in str(error)
     return (is_misuse or isinstance(error, NameError)) and problems.is_in_glue(error)
 
 
 def log_refusal(name: str, error: BaseException | None) -> None:
-    """An exception refuses a request, unless the glue file uses a wrong name."""
+    """Prints the error, if any. An AttributeError in the user's file makes it suspect."""
     if isinstance(error, AttributeError) and problems.is_in_glue(error):
         problems.suspect(PARTS[name], problems.text_of(f"{name}()", error))
     if error is not None:

@@ -1,4 +1,4 @@
-"""The class that the user's file derives from."""
+"""The public API: Node, which the user subclasses to run a Raft under raftsim."""
 
 import gc
 import os
@@ -52,7 +52,7 @@ class Node:
     # The Raft's shortest and longest election timeout, in seconds.
     election_timeout: tuple[float, float]
 
-    # For reports; by default the name of the file.
+    # The Raft's name in reports; by default the name of the user's file.
     name = ""
 
     # The sizes of cluster that the Raft can run in. 'raftsim test' uses 1 to 9 nodes.
@@ -184,5 +184,5 @@ class Node:
         return found[class_name]
 
 
-def defines(kind: type[Node], method: str) -> bool:
+def defines(kind: type[Node], method: str) -> bool:  # whether the subclass overrides it
     return getattr(kind, method) is not getattr(Node, method)

@@ -1,6 +1,6 @@
-"""Turns what state(), entry() and snapshot() return into the keys of an output.
+"""Reads the Raft's state through the user's subclass of Node, for raftsim's checks.
 
-It reports the variables as they are. raftsim decides what a half-made change means.
+It converts the results of state(), entry() and snapshot(), and diagnoses wrong ones.
 """
 
 import enum
@@ -16,9 +16,8 @@ from .node import Add, Members, Node, Remove, defines
 from .pipe import Json, pipe
 from .scheduler import scheduler
 
-# A command is one token, "cmd" + hex + "x", which is found again in whatever the Raft
-# wraps around it. Each repetition of a group is slow, so the first group takes many
-# digits at once.
+# Finds a command's token, "cmd" + hex + "x", in whatever the Raft wraps around it. The
+# first group takes many digits at once, because repeating a group is slow.
 COMMAND = re.compile("cmd((?:[0-9a-f]{64})*(?:[0-9a-f]{2}){0,31})x")
 
 NO_VOTE_TEXTS = "None", "-1", "0", "", "False", "null"
@@ -36,8 +35,7 @@ def command_in_text(text: str) -> str | None:
 
 
 def command_in(content: Any, depth: int = 3) -> str | None:
-    """Each step looks at some entries again. The texts in plain containers are searched
-    one by one, because the cache then spares that, however long they are."""
+    """Returns the hex digits of the first command in an entry's content, or None."""
     kind = type(content)
     if kind is str:
         return command_in_text(content)
@@ -51,6 +49,7 @@ def command_in(content: Any, depth: int = 3) -> str | None:
 
 
 def common_length(a: list[Any], b: list[Any]) -> int:
+    """Returns the length of the prefix that both lists share."""
     size = min(len(a), len(b))
     if (a if len(a) == size else a[:size]) == (b if len(b) == size else b[:size]):
         return size
@@ -69,11 +68,11 @@ def role_named(value: Any) -> str | None:
 
 
 @functools.cache
-def role_in(name: str) -> str | None:
+def role_in(name: str) -> str | None:  # asks raftsim which role a name means, if any
     return next(iter(pipe.ask("role", name)), None)
 
 
-class Observer:
+class Observer:  # holds the last reported state, and puts changes in each output
     def __init__(self, node: Node) -> None:
         self.node = node
         self.compacts = defines(type(node), "snapshot")

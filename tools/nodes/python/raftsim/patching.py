@@ -1,4 +1,4 @@
-"""Replaces names of the standard library, and tells libraries from the user's code."""
+"""Replaces names in the standard library, and distinguishes libraries from user code."""
 
 import functools
 import gc
@@ -7,8 +7,8 @@ import sys
 from types import FunctionType, SimpleNamespace
 from typing import Any
 
-LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep,
-                   os.path.dirname(__file__) + os.sep)
+LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep,  # Python's standard library
+                   os.path.dirname(__file__) + os.sep)  # this package
 
 # The original and its replacement, by the id of the original.
 _replaced: dict[int, tuple[object, Any]] = {}
@@ -31,9 +31,8 @@ def replacement_of(value: Any) -> Any:
 
 
 def rebind() -> None:
-    """Mends each 'from time import monotonic' or 'def close(unlink=os.unlink)' that has
-    run before replace(), and the modules in C behind os and io. Only the importer keeps
-    their originals."""
+    """Applies the replacements to references taken earlier, as by 'from time import
+    monotonic' or a default argument. Only Python's importer keeps the originals."""
     importer: Any = sys.modules["_frozen_importlib_external"]
     importer._os = SimpleNamespace(**vars(importer._os))
     importer._io = SimpleNamespace(**vars(importer._io))

@@ -1,4 +1,4 @@
-"""The calls of os that take a path: the node's files, laid over the real ones.
+"""Replaces the os calls that take a path, laying the node's files over the real ones.
 
 A real file is seen unless the node has one of that name, or has removed it.
 """
@@ -25,7 +25,7 @@ from .machine import error, machine
 from .patching import is_library, replace
 from .scheduler import scheduler
 
-# The folder of whiteouts on the node's disk, each of which hides a removed real file.
+# The simulated folder of whiteouts, which are markers that hide removed real files.
 OWN_FOLDER = "/.raftsim"
 
 
@@ -137,7 +137,7 @@ def is_folder(found: os.stat_result | None) -> bool:
     return found is not None and stat.S_ISDIR(found.st_mode)
 
 
-def folder_of(number: int) -> str:
+def folder_of(number: int) -> str:  # returns the path of an open descriptor
     opened = table.get(number - FIRST) if number >= FIRST else None
     if not isinstance(opened, NamedFile):
         raise error(errno.ENOTDIR)
@@ -156,7 +156,7 @@ def absolute(path: Any, dir_fd: int | None = None) -> str:
 
 
 def with_inode(found: os.stat_result, path: str) -> os.stat_result:
-    """Numbers a folder by its path, because it may be both real and simulated."""
+    """Returns the status, giving a folder one inode number whether real or simulated."""
     if not is_folder(found):
         return found
     return status(found.st_mode, hash(paths.short(path)) % 2**32, 4096,
@@ -188,7 +188,7 @@ def readlink(path: Any, *, dir_fd: int | None = None) -> Any:
 
 
 def typed_like(path: Any, name: str) -> Any:
-    """Returns bytes to a caller that has given bytes."""
+    """Returns `name` as bytes if `path` is bytes, and otherwise as it is."""
     in_bytes = not isinstance(path, int) and isinstance(os.fspath(path), bytes)
     return os.fsencode(name) if in_bytes else name
 
@@ -241,7 +241,7 @@ def copy_up(path: str) -> None:
     paths.hide(path)
 
 
-def sync(path: str) -> None:
+def sync(path: str) -> None:  # calls fsync() on the file or folder
     number = os.open(path, os.O_RDONLY)
     try:
         os.fsync(number)
@@ -250,6 +250,7 @@ def sync(path: str) -> None:
 
 
 def rename_or_link(call: str, src: Any, dst: Any, source: str, target: str) -> None:
+    """Makes `call`. `source` and `target` are the absolute forms of `src` and `dst`."""
     paths.check_new_file(target)
     if on_host(source):
         paths.real_reads.discard(source)
@@ -362,7 +363,7 @@ def pathconf(path: Any, name: Any) -> int:
 
 
 def ignore_change(path: Any, *values: Any, dir_fd: Any = None, **options: Any) -> None:
-    """Owners, permissions and given times are not kept."""
+    """Replaces chmod(), chown() and utime(). It only checks that the file exists."""
     stat_path(path, dir_fd=dir_fd)
 
 

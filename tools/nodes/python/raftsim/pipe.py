@@ -1,4 +1,4 @@
-"""The lines of JSON that raftsim and this process exchange."""
+"""Exchanges lines of JSON with raftsim: inputs from it, and this node's outputs."""
 
 import json
 import os
@@ -7,24 +7,24 @@ from typing import Any, NoReturn
 
 Json = dict[str, Any]
 
-# Most lines are shorter, and Python allocates this much for each read.
+# The bytes of the first read of a line. It is small, because Python allocates them all.
 FIRST_READ_SIZE = 4096
 
-# As in calls, no text under these keys of an output needs an escape.
+# The keys of an output whose texts never need JSON escapes, and so encode faster.
 PLAIN_KEYS = {"accepted", "append", "commit", "deadline_us", "role", "sent_to",
               "snapshot", "term", "truncate", "unfinished", "vote"}
 
 
 class Pipe:
-    """Inputs and outputs take turns, so no input is ever left in a buffer."""
+    """The connection to raftsim. The sides take turns, so no input waits in a buffer."""
 
     def __init__(self) -> None:
         self.input_fd, self.output_fd = 0, 1
         self.owes_output = False
         self.is_forked = False  # whether a parent process outlives this incarnation
         self.is_traced = False  # whether the last input asks for tracing.py
-        self.suspicion: Json | None = None  # of the glue file, for the next output
-        self.guesses: list[str] = []  # for the next output, or the declaration
+        self.suspicion: Json | None = None  # a likely mistake in the user's file, unsent
+        self.guesses: list[str] = []  # assumptions to show to the user, unsent
         self.unsent: list[str] = []  # calls without a reply, for the next line
         # json.dumps() makes this anew for each call.
         parts: Any = json.encoder
@@ -43,7 +43,7 @@ class Pipe:
         os.dup2(nothing, 1)
 
     def read_line(self) -> Any:
-        """Ends the process if there is none."""
+        """Returns the next line's value. Ends the process at the end of the input."""
         line = read(self.input_fd, FIRST_READ_SIZE)
         while line[-1:] != b"\n":
             if not (more := read(self.input_fd, FIRST_READ_SIZE + 16 * len(line))):

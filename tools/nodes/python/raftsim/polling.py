@@ -1,7 +1,6 @@
-"""select(), poll() and epoll, and so selectors and asyncio, on simulated descriptors.
+"""Replaces select(), poll() and epoll, which asyncio uses, for simulated descriptors.
 
-They make no call, because raftsim announces each change of a descriptor. Nothing ever
-comes from a real one, such as standard input.
+raftsim announces each change of readiness. A real descriptor is never readable.
 """
 
 import errno
@@ -19,11 +18,11 @@ from .patching import replace
 from .refusals import refusal
 from .scheduler import Signal, scheduler
 
-ALWAYS = POLLERR | POLLHUP | POLLNVAL
+ALWAYS = POLLERR | POLLHUP | POLLNVAL  # reported even if they are not asked for
 DEFAULT_EVENTS = POLLIN | POLLPRI | POLLOUT
 
 
-def events_of(number: int) -> int:
+def events_of(number: int) -> int:  # its poll() events; a real descriptor is negative
     if number < 0:
         return POLLOUT
     if number not in table.open:
@@ -33,7 +32,7 @@ def events_of(number: int) -> int:
 
 
 def wait(wanted: dict[int, int], seconds: float | None) -> list[tuple[int, int]]:
-    """Takes and returns the Raft's numbers, each with events."""
+    """Waits for the event masks in `wanted`. Returns (descriptor, events) pairs."""
     found: list[tuple[int, int]] = []
 
     def look() -> bool:
@@ -71,14 +70,14 @@ class Poll:
                     None if timeout is None or timeout < 0 else timeout / 1000)
 
 
-class Interest:
+class Interest:  # one descriptor's registration with an Epoll
     def __init__(self, state: Readiness, mask: int) -> None:
         self.state, self.mask = state, mask
-        self.edges = -1  # when it was last reported
+        self.edges = -1  # state.edges when it was last reported
 
 
 class Epoll:
-    """Linux gives the events of epoll the numbers of poll's."""
+    """Replaces select.epoll. On Linux, its events have the same numbers as poll()'s."""
 
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
         self.interests: dict[int, Interest] = {}  # the keys are raftsim's numbers

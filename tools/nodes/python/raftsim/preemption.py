@@ -1,13 +1,12 @@
-"""Preempts threads that have no lock, at a few lines, if the scenario has host.preempts.
+"""Pauses threads that hold no lock, to find races, if the scenario has host.preempts.
 
-Most races need only one or two threads to be late. So, as in PCT (Burckhardt et al., "A
-Randomized Scheduler with Probabilistic Guarantees of Finding Bugs"), an incarnation has
-few pauses. PCT spreads them over steps, where hot loops would get them all. Here each
-incarnation draws some lines, and a line's chance falls with its visits.
+As in PCT (Burckhardt et al.), there are few pauses, because most races need only one or
+two late threads. Each incarnation (a node from start to crash) draws some lines, and a
+line's chance falls with its visits, so that hot loops do not get all pauses.
 
-CPython switches threads only when a function begins, when a call into C returns, and
-when a loop turns. So a line only asks for a pause, which begins at the next such point:
-'if self.vote is None: self.vote = candidate' is never split.
+CPython switches threads only when a function begins, when a call into C returns, and when
+a loop turns. So a line only asks for a pause, which begins at the next such point: 'if
+self.vote is None: self.vote = candidate' is never split.
 """
 
 import operator
@@ -25,12 +24,11 @@ from .patching import LIBRARY_FOLDERS
 from .pipe import Json
 from .scheduler import Task, scheduler
 
-# Each incarnation draws the share of its lines that may pause. A small one suits a large
-# Raft.
+# The fractions of lines that may pause, of which each incarnation draws one.
 LINE_SHARES = (0.1, 0.5, 1.0, 1.0)
 
-# A line that shares nothing is drawn less often: a little if it begins a thread or
-# follows an unlock, because its send can then be late.
+# Factors for the chance of a line that uses no shared data. The first applies if it
+# begins a thread or follows an unlock, because its send can then be late.
 LATE_WEIGHT, OTHER_WEIGHT = 0.4, 0.1
 
 # The nth visit of such a line pauses with the chance VISITS / (VISITS + n).
@@ -40,20 +38,20 @@ VISITS = 2
 # overtake it. Those of one thread take at most that share of its time.
 LONGEST_PAUSE = 0.5
 PAUSED_SHARE = 0.25
-MAX_PREEMPTED = 3
+MAX_PREEMPTED = 3  # the most threads that are paused at once
 
 # Once these calls are specialised, CPython does not look for another thread after them.
 NO_SWITCH_CALLS = "len", "isinstance", "append"
 
-# The Raft's source does not call these files. The kit has put those calls in.
+# The files that only inserted code calls, and never the Raft's source.
 INSERTED = busy_loops.__file__, randomness.__file__, marks.__file__
 
-# These files stand for types in C, whose operators do not let another thread in.
+# The paths of Python code that replaces C types, whose operators never switch threads.
 STAND_INS = LIBRARY_FOLDERS[1], LIBRARY_FOLDERS[0] + "_threading_local.py"
-NOT_OPERATORS = "__init__", "__enter__", "__exit__"
+NOT_OPERATORS = "__init__", "__enter__", "__exit__"  # these count as ordinary calls
 
 
-def is_own(frame: FrameType | None) -> bool:
+def is_own(frame: FrameType | None) -> bool:  # whether the Raft's own code runs in it
     return frame is not None and marks.is_own(frame.f_code.co_filename,
                                               frame.f_code.co_qualname)
 
@@ -70,12 +68,12 @@ def is_in_event_loop() -> bool:
     return events is not None and events._get_running_loop() is not None
 
 
-def weight_of(task: Task, flags: int) -> float:
+def weight_of(task: Task, flags: int) -> float:  # a factor for a line's chance
     is_late = task.wakes == 0 and flags & marks.CAN_SWITCH or task.just_released
     return 1 if flags & marks.SHARES else LATE_WEIGHT if is_late else OTHER_WEIGHT
 
 
-class Preemption(NamedTuple):
+class Preemption(NamedTuple):  # one pause of a thread
     stack: list[Location]
     until_us: int
     budget_us: int  # the time from which the thread's pauses are within their share
@@ -86,7 +84,7 @@ class Preemption(NamedTuple):
         return {"what": "held", "stack": json_of(self.stack)}
 
 
-class Preemptor:
+class Preemptor:  # decides where threads pause, and reports that to raftsim
     def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
         self.observer, self.until_us = observer, until_us
         self.rng = random.Random(seed)

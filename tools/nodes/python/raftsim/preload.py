@@ -1,4 +1,4 @@
-"""Imports the libraries of start() once, before incarnations are forked.
+"""Imports the libraries that the user's files name, once, before nodes are forked.
 
 Importing Flask takes longer than most runs. The user's files are only searched, and not
 run: they may read their node's settings when they are imported.
@@ -15,13 +15,14 @@ from .busy_loops import compile_file
 from .frames import sources_at
 from .patching import is_library
 
-# Their imports are the same for all nodes. Another package may be the Raft itself.
+# The packages that are safe to preload. Any other one may be the Raft itself.
 PACKAGES = {"aiohttp", "fastapi", "flask", "google", "grpc", "httpx", "msgpack",
             "pydantic", "requests", "rpyc", "urllib3", "uvicorn", "werkzeug", "yaml"}
+# The standard modules that are not preloaded, because their import has side effects.
 WITH_EFFECTS = {"antigravity", "curses", "idlelib", "readline", "this", "tkinter",
                 "turtle"}
 
-# A folder with more is not just a Raft.
+# The limit on the user's files that are searched for imports.
 MAX_FILES = 200
 
 IMPORT = re.compile(r"^[ \t]*(?:from +([\w.]+) +)?import +\(?([\w., ]*)", re.MULTILINE)
@@ -37,7 +38,7 @@ def imports_in(source: str) -> list[tuple[str, list[str]]]:
     return found
 
 
-def preload(glue: str) -> None:
+def preload(glue: str) -> None:  # `glue` is the file with the user's subclass of Node
     known = (sys.stdlib_module_names | PACKAGES) - WITH_EFFECTS
     roots = [folder for folder in sys.path if not is_library(folder + os.sep)]
     paths, seen = [glue], {""}

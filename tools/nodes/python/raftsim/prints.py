@@ -1,4 +1,4 @@
-"""What the Raft prints and logs: hidden, or shown with RAFTSIM_PRINTS=1."""
+"""Redirects the Raft's prints and logs: discarded, or shown with RAFTSIM_PRINTS=1."""
 
 import io
 import os
@@ -34,10 +34,10 @@ class Prints(io.RawIOBase):
         return len(data)
 
 
-shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None
+shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None  # None: discard it
 
 
-def stream() -> Any:
+def stream() -> Any:  # returns a new text stream for stdout, stderr or a log file
     raw: Any = shown or FileIO(os.devnull, "w")
     return io.TextIOWrapper(raw, "utf-8", "backslashreplace", write_through=bool(shown))
 

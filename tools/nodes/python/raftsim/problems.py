@@ -1,4 +1,5 @@
-"""Ends a run: for a mistake in the user's file, or for an exception in the Raft."""
+"""Reports errors to raftsim: findings, which are defects of the Raft, and mistakes in the
+glue file, which is the user's file with the subclass of Node."""
 
 import atexit
 import os
@@ -44,7 +45,7 @@ def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
     return found[-1] if found else None
 
 
-def location_text(frames: traceback.StackSummary) -> str:
+def location_text(frames: traceback.StackSummary) -> str:  # " in FILE:LINE in NAME"
     frame = culprit(frames)
     if frame is None:
         return ""
@@ -63,20 +64,22 @@ def in_library_import() -> bool:
 
 
 def refuse_import(what: str, is_now: bool = True) -> NoReturn:
+    """Reports that an import does `what`. With `is_now`, adds the current location."""
     mistake(f"your Raft {what} while it is imported{here() if is_now else ''}, but the "
             "imports at the top of your file run once for all nodes. Move that import "
             "into start().")
 
 
 def not_simulated(what: str, advice: str = "In start(), replace that call.") -> NoReturn:
+    """Reports an unsupported feature as a mistake. `what` ends in "is" or "are"."""
     mistake(f"{what} not simulated{here()}. {advice}")
 
 
-def identify(error: BaseException) -> str:
+def identify(error: BaseException) -> str:  # its type and location
     return type(error).__name__ + location_text(traceback.extract_tb(error.__traceback__))
 
 
-def describe(error: BaseException) -> str:
+def describe(error: BaseException) -> str:  # its type, location and message
     return f"{identify(error)}: {str(error)[:200]}".removesuffix(": ")
 
 
@@ -94,6 +97,7 @@ def show(error: BaseException) -> None:
 
 
 def text_of(method: str, error: BaseException, advice: str = "") -> str:
+    """Returns the message "METHOD raised ERROR. ADVICE"."""
     return f"{method} raised {describe(error)}{advice and '. '}{advice}"
 
 
@@ -119,15 +123,14 @@ def crashed(error: BaseException) -> NoReturn:
 
 
 def line_of(frame: FrameType) -> int:
-    """The jump at the end of a loop may have no line, so an earlier one counts."""
+    """Returns the frame's line, or the last one before an instruction without a line."""
     return [line for start, _, line in frame.f_code.co_lines()
             if line is not None and start <= frame.f_lasti][-1]
 
 
 def show_stack(number: int, main: FrameType | None) -> None:
-    """Prints where the running thread is, and ends the process. Python calls this in the
-    main thread, and all threads but one wait in the scheduler. If that one is there too,
-    the signal comes again."""
+    """A signal handler that sends the running thread's stack to raftsim, and exits. If
+    all threads are in the scheduler, it returns, and the signal comes again."""
     kit = LIBRARY_FOLDERS[1]
     for frame in main, *sys._current_frames().values():
         if frame and frame.f_code.co_filename not in (__file__, kit + "scheduler.py"):

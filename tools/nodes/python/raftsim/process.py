@@ -1,4 +1,4 @@
-"""The node's process, which is alone on its machine: its id, and its end."""
+"""Replaces the os calls about the node's process: its id, signals, and its exit."""
 
 import errno
 import os
@@ -10,12 +10,12 @@ from .machine import error
 from .patching import replace
 from .pipe import pipe
 
-# Linux has no id as large, so /proc never shows a real process for one of these.
+# The base of simulated process ids. It exceeds all real ones, so /proc has none of them.
 FIRST_ID = 5_000_000
 PARENT_ID = 1
 
 
-class Process:
+class Process:  # holds the simulated process id, which differs at each start
     id = FIRST_ID
 
     def begin(self, node: int, incarnation: int) -> None:
@@ -34,14 +34,14 @@ def report_exit(*arguments: Any) -> NoReturn:
 
 
 def kill(pid: int, signal: int) -> None:
-    """The signal 0 only asks whether the process, or the group, exists."""
+    """Replaces os.kill(). Any signal but 0 to an existing process counts as a crash."""
     if abs(pid) not in (0, PARENT_ID, process.id):
         raise error(errno.ESRCH)
     if signal:
         report_exit()
 
 
-def group_of(pid: int) -> int:
+def group_of(pid: int) -> int:  # replaces os.getpgid() and os.getsid()
     kill(pid, 0)
     return pid or process.id
 

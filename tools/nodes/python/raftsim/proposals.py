@@ -1,4 +1,4 @@
-"""Hands commands to the leader, and notices if none ever reaches the log."""
+"""Passes raftsim's commands to the leader, and notices if none ever reaches the log."""
 
 import inspect
 import sys
@@ -10,14 +10,14 @@ from .node import defines
 from .observer import Observer, token_of
 from .scheduler import scheduler
 
-# The calls in vain, and the election timeouts, after which the glue file is suspect.
+# The calls and election timeouts without a logged command that suggest a user's mistake.
 MAX_FUTILE_CALLS = 5
 MAX_FUTILE_TIMEOUTS = 3
 
-KEY_OF_READS = "reads"
+KEY_OF_READS = "reads"  # the key that write() gets for raftsim's reads through the log
 
 
-class Proposals:
+class Proposals:  # calls propose() or write() of the user's subclass of Node
     def __init__(self, observer: Observer) -> None:
         self.observer, self.node = observer, observer.node
         self.name = "write" if defines(type(self.node), "write") else "propose"

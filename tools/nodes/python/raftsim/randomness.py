@@ -1,4 +1,4 @@
-"""All that Python leaves to chance: random numbers, and the order of sets."""
+"""Makes Python's random numbers, and the order of sets of objects, repeat in each run."""
 
 import abc
 import builtins
@@ -21,7 +21,7 @@ _real_exec_module = SourceFileLoader.exec_module
 
 
 class Entropy:
-    """What the operating system would supply."""
+    """The seeded source that replaces the system's. It also detects draws by imports."""
 
     def __init__(self) -> None:
         self.source = random.Random(0)
@@ -82,7 +82,7 @@ def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
     _real_seed(generator, a, version)
 
 
-_serials: dict[int, tuple[int, object]] = {}
+_serials: dict[int, tuple[int, object]] = {}  # by id(): a serial number and a weakref
 _next_serial = itertools.count(1)
 
 
@@ -98,7 +98,7 @@ def serial_hash(thing: object) -> int:
     return _serials[key][0]
 
 
-_pinned: dict[int, tuple[int, object]] = {}
+_pinned: dict[int, tuple[int, object]] = {}  # by id(): a serial number and the object
 
 
 def serial_id(thing: object) -> int:
@@ -118,8 +118,8 @@ class StableHash:
 
 
 def build_class(body: Any, name: str, *bases: Any, **keywords: Any) -> Any:
-    """StableHash always comes last, as object does, so it never upsets an order of bases.
-    An enum is the exception, because its last base has to be an enum."""
+    """Replaces __build_class__(), to add StableHash as the last base of the user's
+    classes. An enum is left alone, because its last base has to be an enum."""
     own = tuple(base for base in bases if base is not object)
     if not is_library(body.__code__.co_filename) and (
             own in ((), (abc.ABC,))

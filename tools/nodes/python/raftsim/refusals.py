@@ -1,4 +1,4 @@
-"""Refuses by name what cannot be simulated, and says how to get around it.
+"""Ends the run, with advice, if the Raft uses something that cannot be simulated.
 
 This guards against accidents, not against a Raft that wants to get out.
 """
@@ -14,6 +14,7 @@ from typing import Any, NoReturn
 from . import problems
 from .patching import LIBRARY_FOLDERS, is_library, replace
 
+# Advice for a Raft that uses child processes, and for one with a storage engine in C.
 PROCESSES = ("Start one node in start(), and not a launcher. If the node itself uses "
              "multiprocessing, write 'multiprocessing.Process = threading.Thread' and "
              "'multiprocessing.Queue = queue.Queue' before you import it.")
@@ -33,12 +34,12 @@ REFUSED_FUNCTIONS = {
                     "In start(), replace that call."),
 }
 
-# The events of the audit hook by which the last guard knows an original function.
+# The audit events which show that an unreplaced function is changing a real file.
 CHANGES_OF_FILES = {"open", "os.chmod", "os.chown", "os.link", "os.mkdir", "os.remove",
                     "os.removexattr", "os.rename", "os.rmdir", "os.setxattr",
                     "os.symlink", "os.truncate", "os.utime", "sqlite3.connect"}
 WRITING_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_TRUNC
-MAY_CHANGE_FILES = LIBRARY_FOLDERS[1], "<frozen importlib"  # which caches bytecode
+MAY_CHANGE_FILES = LIBRARY_FOLDERS[1], "<frozen importlib"  # exempt callers' paths
 
 
 def refuse(what: str, advice: str) -> NoReturn:
@@ -46,6 +47,7 @@ def refuse(what: str, advice: str) -> NoReturn:
 
 
 def refusal(what: str, advice: str) -> Callable[..., NoReturn]:
+    """Returns a function that calls refuse(what, advice), whatever its arguments."""
     return lambda *arguments, **options: refuse(what, advice)
 
 
@@ -53,6 +55,7 @@ refuse_tls = refusal("TLS", "Configure your Raft without it.")
 
 
 def audit(event: str, arguments: tuple[Any, ...]) -> None:
+    """The audit hook, which refuses real processes, sockets and changes of files."""
     if event in {"subprocess.Popen", "os.system", "os.exec", "os.posix_spawn"}:
         child_process()
     elif event == "socket.__new__":
@@ -68,7 +71,7 @@ def audit(event: str, arguments: tuple[Any, ...]) -> None:
 
 
 def child_process(*arguments: Any, **options: Any) -> NoReturn:
-    """Libraries run programs to learn about the machine, and do without them."""
+    """Refuses a child process. A library that probes the machine gets ENOENT instead."""
     for frame in reversed(traceback.extract_stack()):
         if not is_library(frame.filename):
             break
@@ -78,7 +81,7 @@ def child_process(*arguments: Any, **options: Any) -> NoReturn:
 
 
 def system(command: Any) -> int:
-    """A server that shows its state clears the screen first."""
+    """Replaces os.system(). It ignores clearing the screen, and refuses all else."""
     return 0 if command in ("clear", "cls") else child_process()
 
 

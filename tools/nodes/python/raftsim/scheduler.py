@@ -1,9 +1,8 @@
 """Runs one thread at a time, in an order that the seed decides, on a virtual clock.
 
-Each task is a real thread that waits for its baton. There is no thread for the
-scheduler: a task that blocks picks the next one, and if none can run, it calls
-`idle`, which answers raftsim and waits for the next input. While a task runs, time
-passes only where it reads the clock.
+Each task is a real thread that waits on a lock for its turn. A task that blocks picks
+the next one. If none can run, it calls `idle`, which answers raftsim and waits for the
+next input. While a task runs, time passes only where it reads the clock.
 """
 
 import contextvars
@@ -18,7 +17,7 @@ from typing import Any
 
 from . import problems
 
-# Each incarnation draws one chance of a switch at a lock, and one of a pause there.
+# The chances of a thread switch and of a pause at a lock. Each start draws one of each.
 SWITCH_CHANCES = (0.02, 0.1, 0.4)
 PAUSE_CHANCES = (0.0, 0.02, 0.1, 0.1)
 
@@ -29,7 +28,7 @@ PAUSED_SHARE = 0.15
 
 # The polls without blocking after which a task is taken to wait for time to pass.
 BUSY_POLLS = 200_000
-POLLS_PER_TICK = 200
+POLLS_PER_TICK = 200  # the polls that it then gets between two waits
 
 
 class Task:
@@ -50,7 +49,7 @@ class Task:
 
 
 class Signal(dict[Task, int]):
-    """The tasks that wait for something to change."""
+    """A wait queue: the waiting tasks, each with its `wakes` when it began to wait."""
 
     def notify(self) -> None:
         for task, wakes in self.items():
@@ -116,8 +115,8 @@ class Scheduler:
 
     def wait_longer(self, ready: Callable[[], object], signals: Iterable[Signal],
                     seconds: float | None, is_pure: bool = False) -> bool:
-        """Does the same, for a caller that has just seen that it does not hold. If
-        `ready` `is_pure`, other threads may call it too."""
+        """Like wait(), for a caller that has just seen that `ready` does not hold. With
+        `is_pure`, other threads may call `ready` too."""
         if seconds is not None and seconds <= 0:
             self.poll()
             return bool(ready())

@@ -1,13 +1,11 @@
-"""The semaphore under the locks, events and queues of multiprocessing.
-
-Threads use those too, and a real one would block all threads of the node.
-"""
+"""Replaces _multiprocessing.SemLock, on which the locks and queues of multiprocessing are
+built, because a real semaphore would block all simulated threads."""
 
 from typing import Any
 
 from .scheduler import Signal, scheduler
 
-RECURSIVE_MUTEX = 0
+RECURSIVE_MUTEX = 0  # the `kind` of SemLock that multiprocessing.RLock uses
 
 
 class SemLock:

@@ -1,4 +1,4 @@
-"""Hands clients' calls to the methods of the same names, and reports what they return.
+"""Passes clients' calls to the user's subclass of Node, and reports their results.
 
 Only True is the OK of a write, because a wrong answer would accuse the Raft. raftsim
 decides what the values in the result of a read mean.
@@ -15,6 +15,7 @@ from .observer import COMMAND, token_of
 from .pipe import Json
 from .proposals import Proposals
 
+# The advice for a user whose read() returns something unusable.
 ADVICE = ("Return the value that write() was given, or \"\" if the server says that the "
           "key has none. Raise an exception if the server refuses, fails or does not "
           "answer.")
@@ -41,6 +42,7 @@ def result_of_write(returned: Any, error: BaseException | None,
 
 def result_of_read(key: str, returned: Any, error: BaseException | None, *,
                    has_lists: bool = False) -> Json:
+    """Returns a read's result for raftsim. With `has_lists`, read() may give a list."""
     if isinstance(error, KeyError) and error.args == (key,):
         return {"outcome": "ok"}
     if error is not None:
@@ -59,7 +61,7 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
     return {"outcome": "unknown", **result}
 
 
-class Service:
+class Service:  # runs write(), read(), append(), delete() and compact()
     def __init__(self, proposals: Proposals) -> None:
         self.proposals, self.node = proposals, proposals.node
         self.results: list[Json] = []

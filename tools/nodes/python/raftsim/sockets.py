@@ -1,4 +1,4 @@
-"""The module socket, on the simulated network. No real socket is ever made."""
+"""Replaces the module socket by one on the simulated network. No real socket is made."""
 
 import errno
 import os
@@ -21,25 +21,25 @@ from .randomness import serial_hash
 from .scheduler import scheduler
 
 ANY_IP = "0.0.0.0"
-DATAGRAM_SIZE = 65536
-TCP_OR_UDP = "Configure your Raft for TCP or UDP."
+DATAGRAM_SIZE = 65536  # the bytes asked for, so that a datagram is received whole
+TCP_OR_UDP = "Configure your Raft for TCP or UDP."  # advice for other kinds of socket
 
-# An import that binds to any port gets one from here on, which raftsim would not choose.
+# The base of ports for a bind to port 0 during imports. raftsim never picks these.
 EARLY_PORT = 32768
 
-# As plain numbers, because operations on the members of an enum are slow.
+# Flags of recv() and send() as plain numbers, because operations on an enum are slow.
 PEEK, WAITALL = int(socket.MSG_PEEK), int(socket.MSG_WAITALL)
 DONTWAIT = int(socket.MSG_DONTWAIT)
 REFUSED_FLAGS = int(socket.MSG_OOB | socket.MSG_ERRQUEUE | socket.MSG_TRUNC
                     | socket.MSG_FASTOPEN)
 
-LIMITS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,
+LIMITS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,  # each timeout option's poll() event
           (SOL_SOCKET, socket.SO_SNDTIMEO): POLLOUT}
 LINGER = SOL_SOCKET, socket.SO_LINGER
 ERROR = SOL_SOCKET, socket.SO_ERROR
 
 
-def check_flags(flags: int) -> int:
+def check_flags(flags: int) -> int:  # returns them, or refuses REFUSED_FLAGS
     if flags and flags & REFUSED_FLAGS:
         not_simulated(f"the flag {socket.MsgFlag(flags & REFUSED_FLAGS).name} is",
                       "In start(), replace that call by one without it.")
@@ -62,9 +62,9 @@ class Endpoint(Channel):
 
 
 class Socket:
-    """As Python's own, it waits for its timeout before a call that does not block."""
+    """Replaces socket.socket. With a timeout, it waits for readiness before each call."""
 
-    number = -1 - FIRST  # raftsim's
+    number = -1 - FIRST  # raftsim's descriptor; this value means closed
     _io_refs = 0  # files of makefile(), which keep it open
     _closed = False
 
@@ -109,7 +109,7 @@ class Socket:
         return self.number
 
     def ready(self, event: int, until_us: int | None = None) -> int:
-        """Does the same, after it has waited for the event if there is a timeout."""
+        """Like opened(), but first waits for the event if the socket has a timeout."""
         if self.timeout:
             seconds = (until_us - scheduler.now_us) / 1e6 if until_us else self.timeout
             if not await_event(self.opened(), event, seconds):

@@ -1,7 +1,7 @@
-"""Stands in for the modules that do their I/O, or their waiting, in C.
+"""Replaces modules that do I/O or wait in C, which raftsim cannot simulate.
 
-Each can be imported, whether it is installed or not. The kit has its own gRPC. Of the
-others, any name can be imported, derived from or caught, and only a call is refused.
+Each can be imported, whether it is installed or not. gRPC has a working substitute. Of
+the others, any name can be imported, derived from or caught, and only a call is refused.
 """
 
 import abc
@@ -14,6 +14,7 @@ from typing import Any
 
 from .refusals import STORAGE, refuse
 
+# Advice for users of a messaging library, and of another event loop.
 TRANSPORT = ("In your file, replace the functions that send and receive by ones that use "
              "socket or xmlrpc.")
 LOOP = "Use the event loop of asyncio, or threads."
@@ -28,7 +29,7 @@ REFUSED_MODULES = {
     "grpc_tools": ("protoc", "Generate the modules before the test."),
 }
 
-# Libraries try these and do without, so they only seem to be missing.
+# Names and advice for modules whose import fails, because libraries do without them.
 HIDDEN = {
     "uvloop": ("uvloop", LOOP), "gevent": ("gevent", LOOP),
     "eventlet": ("eventlet", LOOP), "pycurl": ("pycurl", TRANSPORT),
@@ -38,7 +39,7 @@ HIDDEN = {
 
 
 class Refused(abc.ABCMeta):
-    """The type of a name that may be a constant, a function, a class or a module."""
+    """The metaclass of a placeholder for any name in such a module. A call is refused."""
 
     _refusal: tuple[str, str]
 
@@ -63,7 +64,7 @@ def refused_names(what: str, advice: str) -> Callable[[str], Any]:
 
 
 class Importer:
-    """Stands first in sys.meta_path."""
+    """The import hook that supplies the substitutes. It is first in sys.meta_path."""
 
     def find_spec(self, name: str, *more: Any, **options: Any) -> ModuleSpec | None:
         if name in HIDDEN:

@@ -1,4 +1,4 @@
-"""Locks and threads. Condition, Event, Timer and Queue are Python's own, on these."""
+"""Replaces threading's locks and threads by simulated ones, on which the rest builds."""
 
 import _thread
 import importlib
@@ -15,18 +15,18 @@ from .pipe import Json
 from .randomness import serial_hash
 from .scheduler import Signal, Task, scheduler
 
-# A pause inside a Queue or an Event finds less than one at a lock of the Raft.
+# The factor for the chance of a pause at the lock inside a Queue or an Event.
 INNER_LOCK_WEIGHT = 0.02
 
-# A pause between two critical sections of one lock finds most: "check, then act".
+# The factor when a thread retakes the lock it just released, as in "check, then act".
 RELOCK_WEIGHT = 8
 
 
-_free_lock = _thread.allocate_lock()
+_free_lock = _thread.allocate_lock()  # a real lock, only for checking arguments
 
 
 def check_timeout(blocking: bool, timeout: float) -> None:
-    """Raises what a real lock does, as for a deadline that has passed."""
+    """Raises the error that a real lock raises for invalid arguments of acquire()."""
     _free_lock.acquire(blocking, timeout)
     _free_lock.release()
 
@@ -82,7 +82,7 @@ class QuietLock:
 
 
 class Lock(QuietLock):
-    """Before it is taken, the seed may let other threads run, or time pass."""
+    """Replaces threading.Lock. Before it is taken, other threads may run or time pass."""
 
     weight = 1.0
 
@@ -169,12 +169,12 @@ class RLock(Lock):
         self.depth = depth
 
 
-def quiet_rlock() -> RLock:
+def quiet_rlock() -> RLock:  # a reentrant lock that never causes a switch or a pause
     return RLock(weight=0)
 
 
 class Threads:
-    """Which threads run, and what becomes of their exceptions."""
+    """Starts and tracks the Raft's threads, and handles their uncaught exceptions."""
 
     def __init__(self) -> None:
         self.active: dict[int, threading.Thread] = getattr(threading, "_active")

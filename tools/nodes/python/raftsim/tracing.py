@@ -1,4 +1,4 @@
-"""Tells which statement of the Raft did what, in the steps that raftsim asks to trace.
+"""Records which statement of the Raft changed its state or did I/O, in traced steps.
 
 Only one thread runs at a time. So whatever has changed in state() since the last line,
 call, return or switch of threads was done by the statement that ran then.
@@ -34,15 +34,15 @@ FILE_ACCESSES = {"read": "read", "pread": "read", "write": "write", "pwrite": "w
 
 UNREACHABLE_ERRNOS = errno.EHOSTUNREACH, errno.ENETUNREACH
 
-# Loops and coroutines raise these in the ordinary course of things, as they do
-# CancelledError. That is known by its name, because importing asyncio takes long.
+# Exceptions that are normal control flow. CancelledError is one too, but is matched by
+# name, because importing asyncio is slow.
 NO_ERRORS = StopIteration, StopAsyncIteration, GeneratorExit
 
-# A step that does more is a loop without end, and its beginning tells enough.
+# The most trace items that are reported for one step.
 MAX_ITEMS = 2000
 
 
-class State(NamedTuple):
+class State(NamedTuple):  # the Raft's variables, as the user's Node.state() shows them
     role: int | None  # None: it cannot be read
     term: int
     vote: int | None
@@ -52,7 +52,7 @@ class State(NamedTuple):
 
 
 def is_network_error(error: BaseException) -> bool:
-    """Libraries wrap such errors in their own."""
+    """Returns whether it is a network error, or a library's wrapper around one."""
     cause: BaseException | None = error
     while cause is not None:
         if (isinstance(cause, (ConnectionError, TimeoutError, EOFError))
@@ -64,13 +64,14 @@ def is_network_error(error: BaseException) -> bool:
 
 
 def is_library_class(kind: type) -> bool:
-    """Tells whether a library defines it. A KeyError in a handler is the Raft's own."""
+    """Returns whether a library defines the class. Built-in classes do not count."""
     path = getattr(sys.modules.get(kind.__module__), "__file__", None)
     return path is not None and is_library(path)
 
 
 @functools.cache
 def lines_of_with(code: CodeType) -> set[int | None]:
+    """Returns the line numbers of the function's `with` statements."""
     return {each.positions and each.positions.lineno
             for each in dis.get_instructions(code) if each.opname == "WITH_EXCEPT_START"}
 
@@ -79,7 +80,7 @@ def current_opname(frame: FrameType) -> str:
     return dis.opname[frame.f_code.co_code[frame.f_lasti]]
 
 
-class Tracer:
+class Tracer:  # collects the trace items of each step, through sys.settrace()
     def __init__(self, observer: Observer, preemptor: Preemptor | None) -> None:
         self.observer, self.preemptor = observer, preemptor
         self.items: list[Json] = []

@@ -1,4 +1,4 @@
-"""SQLite's layer of files, locks, time and chance, for the node's machine.
+"""A virtual file system (VFS) for SQLite, on the node's simulated disk and clock.
 
 SQLite holds real mutexes while it calls this layer, so nothing here may block. It works
 on images in memory, and notes each system call that its own layer for Unix would make.
@@ -29,7 +29,7 @@ POWERSAFE_OVERWRITE = 0x1000
 UNIX_EPOCH_JULIAN_MS = 210_866_760_000_000
 
 
-class Image:
+class Image:  # the contents of one file, in memory
     def __init__(self, data: bytes = b"") -> None:
         self.data = bytearray(data)
         self.handles: list[Handle] = []
@@ -145,7 +145,7 @@ def remove(path: str) -> None:
         os.remove(path)
 
 
-class Layer:
+class Layer:  # implements the methods of sqlite3_vfs
     def __init__(self) -> None:
         # The files that are open or have calls waiting. None stands for a deleted one.
         self.images: dict[str, Image | None] = {}
@@ -233,7 +233,7 @@ _callbacks: list[Any] = []  # ctypes frees one that has no reference
 
 
 def callback(function: Callable[..., Any], *types: Any) -> int | None:
-    """Returns the address of a C function. Its first argument is an address."""
+    """Returns the address of a C wrapper of `function`, taking a pointer and `types`."""
     def call(*arguments: Any) -> int:
         try:
             return function(*arguments) or 0
@@ -245,10 +245,12 @@ def callback(function: Callable[..., Any], *types: Any) -> int | None:
 
 
 def of_file(method: Callable[..., Any], *types: Any) -> int | None:
+    """Returns a C callback that calls a method of the file's Handle."""
     return callback(lambda file, *rest: method(layer.handles[file], *rest), *types)
 
 
 def of_layer(method: Callable[..., Any], *types: Any) -> int | None:
+    """Returns a C callback that calls a method of `layer`, without the VFS argument."""
     return callback(lambda _, *rest: method(*rest), *types)
 
 

@@ -11,9 +11,9 @@ from .pipe import Json
 from .scheduler import Scheduler, Task
 from .threads import Lock, QuietLock
 
-BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__
+BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__  # where tasks wait
 
-# The kit's own reasons to hold a thread up, which say nothing about the Raft.
+# The functions in which the simulator, and not the Raft, holds a thread up.
 PAUSING_CODE = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
 # The number of threads at one location that is pointed out as a possible leak.
@@ -50,12 +50,13 @@ def lock_of(frames: list[FrameType]) -> Lock | None:
     return None
 
 
-def name_of(frame: FrameType) -> str:
+def name_of(frame: FrameType) -> str:  # describes the wait, as in "waits in recv()"
     name = frame.f_code.co_name
     return "sleeps" if name == "sleep" else f"waits in {name}()"
 
 
 def holder_of(lock: Lock, task: Task, blocked: dict[Task, FrameType]) -> list[Json]:
+    """Returns a list with the trace item about the holder of `lock`, if known."""
     if lock.owner is task:
         return [{"what": "holds", "text": "is that thread itself", "stack": []}]
     if lock.owner in blocked:
@@ -86,7 +87,7 @@ def thread_waits() -> list[Json]:
 
 
 def coroutine_waits() -> list[Json]:
-    """Each of the Raft's coroutines that no other of them awaits begins a stack."""
+    """Returns a trace item for each chain of the Raft's suspended coroutines."""
     own = [thing for thing in gc.get_objects() if type(thing) is CoroutineType
            and thing.cr_suspended and thing.cr_frame and is_raft_frame(thing.cr_frame)]
     awaited = {id(coroutine.cr_await) for coroutine in own}
@@ -104,5 +105,5 @@ def coroutine_waits() -> list[Json]:
     return sorted(items, key=str)
 
 
-def report() -> list[Json]:
+def report() -> list[Json]:  # returns a trace item for each wait, and each lock's holder
     return thread_waits() + (coroutine_waits() if "asyncio" in sys.modules else [])

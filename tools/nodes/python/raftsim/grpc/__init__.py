@@ -1,4 +1,4 @@
-"""The package grpc, for unary calls over the simulated TCP.
+"""Replaces the package grpc under raftsim, with unary calls over the simulated TCP.
 
 Generated stubs and servicers run on it unchanged. A name that it lacks can be imported
 and derived from, and is refused when it is called.
@@ -34,7 +34,7 @@ stream_unary_rpc_method_handler = handler_maker("stream_unary")
 stream_stream_rpc_method_handler = handler_maker("stream_stream")
 secure_channel = ssl_channel_credentials = ssl_server_credentials = refuse_tls
 
-# Code catches these by their private names.
+# Private names of gRPC's error classes, which users' code catches.
 _InactiveRpcError = _MultiThreadedRendezvous = _Rendezvous = Call
 Call.__name__ = "_InactiveRpcError"
 _channel = _server = _utilities = experimental = sys.modules[__name__]
@@ -51,7 +51,7 @@ class Compression(enum.IntEnum):
 
 
 def first_version_is_lower(version1: str, version2: str) -> bool:
-    """Generated code asks whether gRPC is older than its generator."""
+    """Returns False, so that the version check in generated stubs passes."""
     return False
 
 

@@ -1,4 +1,4 @@
-"""Channels for threads: calls that block, futures, and interceptors."""
+"""Client side of raftsim's replacement for grpc, for threads. Classes mirror gRPC's."""
 
 import collections
 import functools
@@ -13,16 +13,16 @@ from .connector import BaseChannel, Connector, Exchange, Method, RpcError
 from .wire import ChannelConnectivity as State
 from .wire import StatusCode
 
-Details = collections.namedtuple(
+Details = collections.namedtuple(  # the ClientCallDetails that interceptors get
     "Details", "method timeout metadata credentials wait_for_ready compression")
 
 
 class FutureTimeoutError(Exception):
-    pass
+    """Raised when a future is not done within the caller's timeout."""
 
 
 class FutureCancelledError(Exception):
-    pass
+    """Raised when the result of a cancelled future is asked for."""
 
 
 class Future:
@@ -222,10 +222,10 @@ class InterceptedChannel(Channel):
                               if hasattr(each, "intercept_unary_unary")]
 
     def __del__(self) -> None:
-        """The inner channel may still be in use."""
+        """Does not close the connection, because the inner channel may still use it."""
 
 
-class ReadyFuture(Future):
+class ReadyFuture(Future):  # grpc.channel_ready_future(): done once it is connected
     def __init__(self, channel: Channel) -> None:
         connector = self._connector = channel._connector
 

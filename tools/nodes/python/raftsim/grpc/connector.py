@@ -1,4 +1,4 @@
-"""The calls of a channel, and its connection, with gRPC's rules for reconnecting."""
+"""Client core of raftsim's replacement for the package grpc: calls and reconnection."""
 
 import socket
 from collections.abc import Callable
@@ -13,19 +13,23 @@ from . import wire
 from .wire import ChannelConnectivity as State
 from .wire import Link, StatusCode
 
-# gRPC's defaults, in milliseconds. The minimum limits the time of one attempt.
+# gRPC's default options. The minimum backoff is also the timeout of one attempt.
 RECONNECT_DEFAULTS = {"grpc.initial_reconnect_backoff_ms": 1000,
                       "grpc.min_reconnect_backoff_ms": 20_000,
                       "grpc.max_reconnect_backoff_ms": 120_000}
-BACKOFF_FACTOR = 1.6
-BACKOFF_JITTER = 0.2
+BACKOFF_FACTOR = 1.6  # the growth of the pause after each failed attempt to connect
+BACKOFF_JITTER = 0.2  # the largest random change of that pause, as a fraction
 
-LOCALLY_CANCELLED = "Locally cancelled by application!"
+LOCALLY_CANCELLED = "Locally cancelled by application!"  # a cancelled call's details
 
+# The status codes that a network fault can cause.
 NETWORK_CODES = StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED, StatusCode.CANCELLED
 
 
 class RpcError(Exception):
+    """Replaces grpc.RpcError. With one of NETWORK_CODES, it counts as a ConnectionError
+    when threads.py decides whether an uncaught exception is tolerated."""
+
     __hash__ = serial_hash
 
     def _describe(self, code: Any, details: str) -> str:
@@ -36,9 +40,9 @@ class RpcError(Exception):
 
 
 class Exchange:
-    """One request, and what has become of it."""
+    """One unary call: its request and, once it has ended, its status and response."""
 
-    code: Any = None  # None until it has ended
+    code: Any = None  # the StatusCode, or None until the call has ended
     details = ""
     response: Any = None
     is_cancelled = False
@@ -52,7 +56,7 @@ class Exchange:
         self.deadline = None if timeout is None else wire.now() + timeout
         self.ended = Signal()
         self.on_end: Callable[[], object] = lambda: None
-        self.call_id = 0
+        self.call_id = 0  # matches the reply to the request; 0 until the call is queued
         self.body = wire.convert(method.serializer, request)
 
     def time_remaining(self) -> float | None:
@@ -86,7 +90,7 @@ class Exchange:
             self.on_end()
 
     def give_up(self, code: Any, details: str) -> bool:
-        """Ends it from this side. Returns False if it is too late for that."""
+        """Ends the call from the client's side. Returns False if it had ended."""
         if self.code is not None:
             return False
         link, self.is_cancelled = self.connector.link, code is StatusCode.CANCELLED
@@ -111,7 +115,8 @@ class Exchange:
 
 
 def await_greeting(connection: socket.socket) -> None:
-    """A kernel accepts a connection even if its process is paused or does not serve."""
+    """Reads the server's first frame, or raises ConnectionError. A successful connect()
+    is not enough, because the kernel also accepts for a paused process."""
     missing = wire.GREETING
     while missing:
         part = connection.recv(len(missing))
@@ -121,7 +126,7 @@ def await_greeting(connection: socket.socket) -> None:
 
 
 class Connector:
-    """A channel's connection. Its thread must not keep a dropped channel alive."""
+    """A channel's TCP connection, with its open calls. It reconnects with backoff."""
 
     def __init__(self, target: str, options: Any) -> None:
         self.target, self.options = target, RECONNECT_DEFAULTS | dict(options or ())
@@ -231,7 +236,7 @@ class Connector:
 
 
 class CoreChannel:
-    """The private `_channel`, which is how code with threads asks for the state."""
+    """Replaces gRPC's private `channel._channel`, through which code reads the state."""
 
     def __init__(self, connector: Connector) -> None:
         self._connector = connector
@@ -252,7 +257,7 @@ class CoreChannel:
 
 
 class BaseChannel:
-    """What channels with threads and with asyncio share. A call keeps it alive."""
+    """The base of grpc.Channel and grpc.aio.Channel. It closes when it is collected."""
 
     _method: type["Method"]
 
@@ -278,7 +283,7 @@ class BaseChannel:
 
 
 class Method:
-    """What a stub has for each of its methods."""
+    """The base of the callable that a generated stub has for each unary method."""
 
     def __init__(self, channel: Any, name: str, serializer: Any, parser: Any) -> None:
         self.channel, self.name = channel, name
@@ -286,4 +291,6 @@ class Method:
 
 
 class RefusedStreamingMethod:
+    """A stub's streaming method, which is not simulated. Calling it ends the run."""
+
     __call__ = future = with_call = wire.refuse_streaming

@@ -1,4 +1,4 @@
-"""What servers with threads and with asyncio share: ports, handlers and contexts."""
+"""Server core of raftsim's replacement for grpc and grpc.aio. Public names are gRPC's."""
 
 import collections
 import socket
@@ -15,7 +15,7 @@ from ..scheduler import Signal, scheduler
 from . import wire
 from .wire import Link, StatusCode
 
-# These are gRPC's defaults, and its fixed limit for a connection without calls.
+# gRPC's default limits on a client's pings, and its fixed one while no call is open.
 PING_DEFAULTS = {"grpc.http2.min_ping_interval_without_data_ms": 300_000,
                  "grpc.http2.max_ping_strikes": 2}
 IDLE_PING_INTERVAL_MS = 7_200_000
@@ -29,6 +29,7 @@ RpcMethodHandler = collections.namedtuple(
 
 
 def handler_maker(kind: str) -> Callable[..., RpcMethodHandler]:
+    """Returns grpc.KIND_rpc_method_handler(), for a kind such as "unary_unary"."""
     def make(behavior: Any, request_deserializer: Any = None,
              response_serializer: Any = None) -> RpcMethodHandler:
         return RpcMethodHandler(kind.startswith("stream"), kind.endswith("stream"),
@@ -38,7 +39,7 @@ def handler_maker(kind: str) -> Callable[..., RpcMethodHandler]:
     return make
 
 
-class ServiceRpcHandler:
+class ServiceRpcHandler:  # finds the handler for a method of one service
     def __init__(self, service: str, method_handlers: dict[str, Any]) -> None:
         self._service = service
         self._handlers = {f"/{service}/{name}": handler
@@ -52,7 +53,7 @@ class ServiceRpcHandler:
 
 
 class ServicerContext:
-    """One request at the server. A servicer sees the public methods."""
+    """One call at the server. The servicer, which is the user's handler, receives it."""
 
     _code: Any = None
     _details: str | None = None
@@ -199,7 +200,7 @@ class ServicerContext:
 
 
 class PingPolicy:
-    """A server ends a connection on which pings come too often between its replies."""
+    """Decides whether a client pings so often that the server ends the connection."""
 
     def __init__(self, options: wire.Options) -> None:
         self.options = PING_DEFAULTS | options
@@ -219,7 +220,7 @@ class PingPolicy:
         return not 0 < self.options["grpc.http2.max_ping_strikes"] < self.strikes
 
 
-class BaseServer:
+class BaseServer:  # listens, reads requests, and has a subclass dispatch them
     _context_type: type[ServicerContext] = ServicerContext
 
     def __init__(self, thread_pool: Any = None, handlers: Any = None,

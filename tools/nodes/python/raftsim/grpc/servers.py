@@ -1,4 +1,4 @@
-"""The server for threads, which calls servicers in the pool that it is given."""
+"""Replaces grpc.server() under raftsim. It runs handlers in the given thread pool."""
 
 import functools
 import threading

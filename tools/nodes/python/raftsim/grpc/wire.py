@@ -1,4 +1,4 @@
-"""What clients and servers share: status codes, addresses, and frames on TCP.
+"""Wire format, status codes and connections of raftsim's replacement for grpc.
 
 A frame is a JSON list in one line, and then as many bytes as its last element says:
 
@@ -9,7 +9,7 @@ A frame is a JSON list in one line, and then as many bytes as its last element s
     ["PING", null, counts, 0] and ["PONG", null, 0]             keep-alives
     ["GOAWAY", null, 0]                                         after too many pings
 
-Nothing here needs a lock, because the kit switches threads only where they block.
+Nothing here needs a lock, because raftsim switches threads only where they block.
 """
 
 import collections
@@ -26,12 +26,12 @@ from ..refusals import refusal, refuse
 from ..scheduler import Signal, scheduler
 from ..threads import threads
 
-CHUNK_SIZE = 65536
-MAX_RECEIVED_SIZE = 4 << 20
+CHUNK_SIZE = 65536  # the most bytes in one send() or recv()
+MAX_RECEIVED_SIZE = 4 << 20  # gRPC's default limit for a message, in bytes
 
-# Some versions of gRPC refuse half as much metadata, and all refuse more.
+# The default limit for a call's metadata, in bytes. Some versions of gRPC allow half.
 MAX_METADATA_SIZE = 16 << 10
-METADATUM_OVERHEAD = 32
+METADATUM_OVERHEAD = 32  # the bytes that each key-value pair adds to that size
 
 # These are gRPC's defaults. The largest time turns keep-alives off.
 NO_KEEPALIVE_MS = 2**31 - 1
@@ -63,7 +63,7 @@ refuse_streaming = refusal(
 
 
 def now() -> float:
-    """In seconds. Unlike a reading of the Raft's clock, this lets no time pass."""
+    """Returns the simulated time in seconds. Unlike time.time(), it lets none pass."""
     return scheduler.now_us / 1e6
 
 
@@ -72,7 +72,7 @@ def background(function: Callable[..., object], *arguments: Any) -> None:
 
 
 def call_back(callbacks: Iterable[Callable[..., object]], *arguments: Any) -> None:
-    """gRPC only logs their exceptions."""
+    """Calls each callback, and only prints its exception, as gRPC does."""
     for callback in callbacks:
         try:
             callback(*arguments)
@@ -92,7 +92,7 @@ def host_and_port(target: str) -> tuple[str, int]:
     return {"::": "0.0.0.0", "::1": "127.0.0.1"}.get(host, host), int(port)
 
 
-def pack(metadata: Any) -> list[tuple[str, str]]:
+def pack(metadata: Any) -> list[tuple[str, str]]:  # checks metadata, and encodes it
     pairs = []
     for key, value in metadata or ():
         data = value.encode() if isinstance(value, str) else value
@@ -135,7 +135,7 @@ def too_large(options: Options, body: bytes, is_sent: bool) -> str:
 
 
 def metadata_too_large(options: Options, pairs: Iterable[tuple[str, str]]) -> str:
-    """Does the same for metadata that is received."""
+    """Returns the details of the error for received metadata that is too large, or ''."""
     default = max(MAX_METADATA_SIZE, options.get("grpc.max_metadata_size", 0) * 5 // 4)
     limit = options.get("grpc.absolute_max_metadata_size", default)
     size = sum(len(key) + len(text) + METADATUM_OVERHEAD for key, text in pairs)
@@ -148,7 +148,7 @@ def frame(*header: Any, body: bytes = b"") -> bytes:
     return json.dumps([*header, len(body)]).encode() + b"\n" + body
 
 
-GREETING = frame("SETTINGS", None)
+GREETING = frame("SETTINGS", None)  # the first frame that a server sends
 
 
 class Link:

@@ -1,4 +1,4 @@
-"""The package grpc.aio."""
+"""Replaces the package grpc.aio under raftsim, with unary calls over the simulated TCP."""
 
 # flake8: noqa: F401
 
@@ -18,4 +18,4 @@ _call = _channel = _server = sys.modules[__name__]
 
 
 def init_grpc_aio() -> None:
-    """Older versions of gRPC need this call."""
+    """Does nothing. Code for older versions of gRPC calls it."""

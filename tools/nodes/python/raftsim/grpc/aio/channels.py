@@ -1,4 +1,4 @@
-"""Channels for asyncio. The connection has a thread, which wakes the event loop."""
+"""Client side of raftsim's replacement for grpc.aio. Public classes mirror gRPC's."""
 
 import asyncio
 import collections
@@ -18,15 +18,15 @@ ClientCallDetails = collections.namedtuple(
 
 
 class BaseError(Exception):
-    pass
+    """The base of UsageError and AbortError."""
 
 
 class UsageError(BaseError):
-    pass
+    """Raised when a closed channel is used."""
 
 
 class Metadata:
-    """Pairs, which can also be looked up by their keys."""
+    """A call's metadata: key-value pairs, which can also be looked up by key."""
 
     def __init__(self, *pairs: tuple[str, Any]) -> None:
         self._pairs = [(key, value) for key, value in pairs]
@@ -79,14 +79,14 @@ class AioRpcError(RpcError):
 
 
 def resolve(future: Any) -> None:
-    """Ends a future of asyncio from any thread, unless its loop has ended."""
+    """Completes an asyncio future from any thread, unless its loop has ended."""
     with suppress(RuntimeError):
         future.get_loop().call_soon_threadsafe(
             lambda: future.done() or future.set_result(None))
 
 
 async def run_in_thread(wait: Callable[[], object]) -> None:
-    """Runs a function that blocks. The loop's executor belongs to the Raft."""
+    """Awaits a blocking function in a new thread, leaving the executor to the Raft."""
     def run() -> None:
         wait()
         resolve(future)

@@ -1,4 +1,4 @@
-"""The server for asyncio. A call that ends early cancels the task of its servicer."""
+"""Server side of raftsim's replacement for grpc.aio. Its classes mirror gRPC's."""
 
 import asyncio
 import functools
@@ -12,7 +12,7 @@ from .channels import BaseError, resolve
 
 
 class AbortError(BaseError):
-    pass
+    """Raised in a servicer, which is the user's handler of a call, by context.abort()."""
 
 
 class ServicerContext(server_base.ServicerContext):
