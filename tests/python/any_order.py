@@ -1,8 +1,8 @@
-"""compacting.py, for a Raft that assigns its variables in a random order.
+"""A test node like compacting.py, whose Raft assigns its variables in random order.
 
 Between two assignments it may take another lock, or wait for the disk. It holds its own
 lock all the while, and saves everything at once, so each order is correct. The
-environment variable DEFECT plants the nearest wrong order in its place.
+environment variable DEFECT selects a similar order that is wrong.
 """
 
 import os

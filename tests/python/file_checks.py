@@ -1,4 +1,4 @@
-"""Checks of files, maps and databases that hold both on Linux and under the Python kit.
+"""Checks of files, maps and databases that hold both on Linux and under raftsim.
 
 They know nothing of raftsim, and change only the current folder.
 """

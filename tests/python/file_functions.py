@@ -1,5 +1,5 @@
-"""Prints each function of this Python that takes a path or a descriptor, and that the kit
-has neither translated nor refused. It runs under the kit."""
+"""Prints each built-in function that takes a path or a descriptor, and that raftsim's
+Python adapter has neither replaced nor refused. It runs under that adapter."""
 
 import _io
 import fcntl
@@ -11,7 +11,7 @@ import types
 
 TAKES_A_FILE = re.compile(r"\b(path|file|src|dst|\w*fd\d?|filedes)\b")
 
-# These touch no file, or the audit hook refuses them.
+# These functions touch no file, or the adapter's audit hook refuses them.
 HARMLESS = {"fspath", "_path_normpath", "_path_splitroot_ex", "execv", "execve",
             "posix_spawn", "posix_spawnp", "open_code"}
 

@@ -1,4 +1,4 @@
-"""The store of store_raft.py with reads by lease (dissertation, 6.4.1), and its node."""
+"""The Raft of store_raft.py with lease reads (dissertation, 6.4.1), and its test node."""
 
 import threading
 import time

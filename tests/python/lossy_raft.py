@@ -1,4 +1,4 @@
-"""The compacting Raft with defects whose harm heals when a key is overwritten."""
+"""Variants of compacting_raft.py with defects that overwriting a key would hide."""
 
 import os
 
@@ -6,7 +6,7 @@ from compacting_raft import Compacting, Log
 
 
 class ImageLags(Compacting):
-    """A snapshot lacks the last entry of its label (etcd 8091)."""
+    """A snapshot's state lacks the entry at its last included index (etcd 8091)."""
 
     def compact(self):
         with self.lock:
@@ -27,7 +27,7 @@ class RestoreMerges(Compacting):
 
 
 class LabelledEarly(Compacting):
-    """A snapshot is labelled ten entries before its state (d-engine 418)."""
+    """A snapshot's index is ten entries behind its state (d-engine 418)."""
 
     def compact(self):
         with self.lock:
@@ -39,7 +39,7 @@ class LabelledEarly(Compacting):
 
 
 class OneForgets(Compacting):
-    """The node FORGETFUL lacks a key, but passes it on in its snapshots."""
+    """The node $FORGETFUL reads one key as missing, but keeps it in its snapshots."""
 
     def look_up(self, key):
         is_lost = str(self.me) == os.environ["FORGETFUL"] and key == "a0"

@@ -1,4 +1,4 @@
-"""Runs a node for Maelstrom, and carries its standard input and output by UDP."""
+"""Runs a Raft written for Jepsen's Maelstrom, carrying its stdin and stdout by UDP."""
 
 import raftsim
 

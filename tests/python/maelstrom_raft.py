@@ -1,4 +1,4 @@
-"""The store of store_raft.py as a node for Maelstrom. It knows nothing of raftsim."""
+"""store_raft.py's Raft as a node for Jepsen's Maelstrom, which speaks JSON lines."""
 
 import contextlib
 import json

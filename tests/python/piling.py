@@ -1,4 +1,4 @@
-"""threaded.py, but each failed call leaves something behind, as PILES says."""
+"""A test node like threaded.py, whose failed calls leak the resource named by $PILES."""
 
 import os
 import socket

@@ -1,6 +1,6 @@
 """The key-value store with followers that relay writes, and with definite refusals.
 
-The environment variable DEFECT plants one defect in the fate of a request.
+The environment variable DEFECT plants one defect in how a request is answered.
 """
 
 import threading

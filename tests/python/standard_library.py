@@ -1,4 +1,4 @@
-"""Uses the standard library under the kit, and prints the name of each check that holds.
+"""Uses the standard library under raftsim, and prints the name of each check passed.
 
 Node 1 runs the checks that the command line names; node 2 serves it. No node is a Raft.
 """
@@ -162,7 +162,7 @@ def check_busy_loops():
 
 
 def check_chance():
-    """Sends all that is left to chance, so the hash of the run covers it."""
+    """Sends values from every source of randomness, so the run's hash covers them."""
     class Peer:
         def __init__(self, number):
             self.number = number
@@ -279,12 +279,12 @@ def check_epoll():
 
 
 def check_imports():
-    """An import has made this loop, with its pair of sockets."""
+    """Checks that an event loop made at import time, with its sockets, works."""
     assert LOOP.run_until_complete(LOOP.run_in_executor(None, pow, 2, 3)) == 8
 
 
 def check_addresses():
-    """The text of an error often has one, and it differs between processes."""
+    """Checks that an object's memory address in a message is replaced by zeros."""
     with socket.create_connection(ECHO) as tcp:
         text = repr(object()).encode()
         tcp.sendall(text)
@@ -330,7 +330,7 @@ def check_fastapi():
 
 
 def check_rpyc():
-    """It sends the id() of the method, and of the list."""
+    """Checks a call by RPyC, which sends the id() of the method and of the list."""
     import rpyc
     assert rpyc.connect(*RPYC).root.sum([1, 2]) == 3
 
@@ -360,7 +360,7 @@ def check_asyncio():
 
 
 def check_machine():
-    """Runs 'file' and 'uname', if it can."""
+    """Checks the module platform, which tries to run 'file' and 'uname'."""
     assert platform.architecture()[0].endswith("bit") and platform.processor() == ""
 
 

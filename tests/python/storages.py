@@ -1,4 +1,4 @@
-"""Other storages for threaded_raft.py. They know nothing of raftsim.
+"""Storage classes to test threaded_raft.py with. They know nothing of raftsim.
 
 Whole, Journal, Segments, Mapped, Sqlite and SqliteRollback are correct on Linux. Each of
 the others differs from its base class by one defect.
@@ -138,7 +138,7 @@ class RewritesAtStart(Journal):
 
 
 class Segments(Journal):
-    """Begins a new file in each life."""
+    """Begins a new file at each start."""
 
     order = sorted
 
@@ -159,7 +159,7 @@ class SegmentsUnsorted(Segments):
 
 
 class Mapped(Storage):
-    """Keeps lines in a map."""
+    """Keeps its lines in a memory-mapped file."""
 
     def recover(self):
         with open(os.open(self.path, os.O_RDWR | os.O_CREAT), "r+b") as file:

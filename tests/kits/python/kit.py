@@ -1,4 +1,4 @@
-"""Makes the kit's modules importable, and lets tests stand in tables.
+"""Test support: imports the modules of the Python kit (the adapter), and runs tables.
 
 Importing the real package would put this process under the simulator. So an empty
 package with the same folder takes its place, and an output that ends a run is raised.
@@ -16,7 +16,7 @@ FOLDER = Path(__file__).resolve().parents[3] / "tools/nodes/python/raftsim"
 
 
 class Ended(BaseException):
-    """Its text is "error: ..." for a user's mistake, "invalid: ..." for a finding."""
+    """Raised when the kit ends a run: "error: " is a mistake, "invalid: " a finding."""
 
 
 def give_up(output: dict[str, str]) -> NoReturn:
@@ -25,12 +25,12 @@ def give_up(output: dict[str, str]) -> NoReturn:
 
 
 def suspect(_: str, text: str) -> NoReturn:
-    """Ends as raftsim does if the file does not work in its smoke run either."""
+    """Replaces problems.suspect(), and treats the suspicion as a confirmed mistake."""
     raise Ended(f"error: {text}")
 
 
 def ask(_: str, name: str) -> list[str]:
-    """Knows only the plainest names. tests/tools/program has the others."""
+    """Replaces pipe.ask() for the names of roles, of which it knows only three."""
     return [role for role in ("follower", "candidate", "leader") if role in name.lower()]
 
 

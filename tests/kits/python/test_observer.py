@@ -1,4 +1,4 @@
-"""What the observer makes of the values that state() and entry() return."""
+"""Tests observer.py, which converts what a user's state() and entry() return."""
 
 import collections
 import copy
@@ -184,7 +184,7 @@ SHIFTED = ("snapshot() says that 4 entries come before the log in state(), but t
 
 
 class Snapshots(Table):
-    """The snapshot's index, and the change of the log."""
+    """A row has steps, and then the expected snapshot index and change of the log."""
 
     ROWS = {
         "its own": (WHOLE, after(6, log=LONG[6:] + [C], commit=6),
@@ -273,7 +273,7 @@ class Mistakes(Table):
 
 
 class Findings(Table):
-    """A value that goes wrong after it was right is a finding."""
+    """A value that goes wrong after it was right is a finding: a defect of the Raft."""
 
     ROWS = {
         "the commit index": (
@@ -293,7 +293,7 @@ class Findings(Table):
 
 
 class Restarts(Table):
-    """After a restart, even the first value is the Raft's."""
+    """After a restart, even a wrong first value is a finding, and not a mistake."""
 
     ROWS = {"a term as text": (step(term="1"), finding("it restarted with the term '1'")),
             "an unknown vote": (step(vote="n3"), finding("the vote in state() is 'n3'")),

@@ -1,4 +1,4 @@
-"""The other parts of the kit that need neither threads nor a simulator."""
+"""Table tests of the Python adapter's modules that need no threads and no simulator."""
 
 import linecache
 import socket
@@ -180,7 +180,7 @@ class BusyLoops(Table):
 
 
 class Proposals(Table):
-    """What is said after so many calls of propose() whose commands are in no entry."""
+    """The diagnosis after a number of propose() calls whose commands are in no entry."""
 
     ROWS = {
         "a few calls": (4, None, [], None),

@@ -1,4 +1,4 @@
-"""Which lines get marks, and where and when a thread is preempted."""
+"""Tests which lines get coverage probes (marks.py), and where a thread is preempted."""
 
 import sys
 from types import SimpleNamespace

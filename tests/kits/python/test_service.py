@@ -1,4 +1,4 @@
-"""What the kit makes of what write() and read() return or raise."""
+"""Tests how service.py turns what a user's write() and read() give into outcomes."""
 
 from kit import Table, mistake, module
 

@@ -1,4 +1,4 @@
-"""Carries out the steps of ../table.txt, in the form that ../table.py gives them.
+"""Runs the probes of ../table.txt: system calls to compare on Linux and in raftsim.
 
     interpreter.py list                   prints the names of the probes in language.py
     interpreter.py serve                  prints a port, and is a peer there
@@ -32,10 +32,10 @@ KINDS = {stat.S_IFDIR: "folder", stat.S_IFSOCK: "socket", stat.S_IFIFO: "pipe",
 
 
 class Native:
-    """What differs between Linux and raftsim; node.py has the other side."""
+    """The environment on real Linux. node.py has the same methods for raftsim."""
 
     def host(self, port):
-        """Returns the host that has this port. Port 0 is on this one."""
+        """Returns the host that has this port. Port 0 means the local host."""
         return "127.0.0.1"
 
     def die(self):
@@ -231,7 +231,7 @@ def serve(place, listener):
 
 
 class Peers:
-    """The peer, and those that take its place when it is killed."""
+    """The connection to the peer process, or to its successor once it is killed."""
 
     def __init__(self, place, ports):
         self.place, self.ports, self.connection = place, iter(ports), None

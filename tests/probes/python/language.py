@@ -1,7 +1,7 @@
-"""Probes of what only Python has. Each returns what it has seen.
+"""Probes of Python's library, whose results are compared on Linux and in raftsim.
 
-As in the table, a probe waits for events. A short time is only used to see that something
-does not happen, or where both orders give the same result.
+A probe returns what it has observed, and waits for events. SHORT_S is only used to see
+that something does not happen, or where both orders give the same result.
 """
 
 import abc

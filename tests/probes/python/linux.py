@@ -1,4 +1,4 @@
-"""Probes of system calls that only the native kit has, in the manner of language.py."""
+"""Probes of Linux calls, whose results are compared between Linux and raftsim."""
 
 import ctypes
 import errno
@@ -32,7 +32,7 @@ SIOCOUTQ = 0x5411
 FALLOC_FL_ZERO_RANGE = 16
 SYS_FUTEX = 202
 FUTEX_CMP_REQUEUE, FUTEX_WAKE_OP, FUTEX_UNLOCK_PI = 4, 5, 7
-UNFIT = "unfit"  # see run.py
+UNFIT = "unfit"  # the result of a probe that this machine cannot run
 PROBES: dict[str, Callable[[], object]] = {}
 
 
@@ -48,7 +48,7 @@ def call(name: str, *arguments: object) -> int | str:
 
 
 def futex(operation: int, last: int) -> int | str:
-    """Works on two words that are 0, and for which no thread waits."""
+    """Calls futex() on two words that are 0, with `last` as its last argument."""
     first, second = (ctypes.byref(ctypes.c_int()) for _ in range(2))
     return call("syscall", SYS_FUTEX, first, operation, 1, None, second, last)
 
@@ -193,7 +193,7 @@ def eventfd_is_limited() -> object:
 
 @probe
 def edges_of_an_eventfd() -> object:
-    """tokio never reads the one that wakes it."""
+    """tokio wakes itself through an eventfd that it never reads."""
     counter = os.eventfd(0)
     epoll, seen = watching(counter, select.EPOLLIN | select.EPOLLET), []
     for _ in range(2):
@@ -357,7 +357,7 @@ def map_needs_access() -> object:
 
 
 def n_signals(number: int, act: Callable[[Callable[[], int]], object]) -> object:
-    """Python's own handlers run only in its first thread, so this is one of C."""
+    """Returns act(count), where count() is how often a C handler has got the signal."""
     caught: list[int] = []
     handler = ctypes.CFUNCTYPE(None, ctypes.c_int)(caught.append)
     LIBC.signal(number, handler)
@@ -528,7 +528,7 @@ def wrong_arguments_for_buffers() -> object:
 
 @probe
 def wrong_arguments_for_memory() -> object:
-    """Such a size comes from a file that was cut off."""
+    """Asks for a huge size, as a program does that has read a truncated file."""
     return attempt(mmap.mmap, -1, 2**50), call("malloc", ctypes.c_long(2**50))
 
 
@@ -611,7 +611,7 @@ def servers_ask_about_the_process() -> object:
 
 @probe
 def servers_peek_without_a_buffer() -> object:
-    """That is a way to ask whether the peer has closed."""
+    """Servers peek with a null buffer to ask whether the peer has closed."""
     def peek() -> int | str:
         return call("recv", near.fileno(), None, 1, socket.MSG_PEEK | socket.MSG_DONTWAIT)
 

@@ -1,4 +1,4 @@
-"""The interpreter as a program for the native kit, with the probes of linux.py too.
+"""Runs interpreter.py with linux.py, under the kit (adapter) for native programs.
 
 On Linux it has the arguments of interpreter.py, and under the kit NODES TABLE FIRST END.
 Node 1 then runs the probes, and the others are its peers. No node is a Raft.
@@ -21,7 +21,7 @@ class Node(interpreter.Native):
         self.me = me
 
     def host(self, port: int) -> str:
-        """The last two digits of a free port are its node."""
+        """Returns the host of a port, whose last two digits are the node's number."""
         return f"127.0.0.{port % 100 or self.me}"
 
     def die(self) -> None:

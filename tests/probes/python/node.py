@@ -1,5 +1,5 @@
-"""The interpreter under the kit, with the arguments TABLE FIRST END. Node 1 runs the
-probes, and the others are its peers. No node is a Raft."""
+"""Runs interpreter.py under raftsim, with the arguments TABLE FIRST END. Node 1 runs the
+probes of system calls, and the others are its peers. No node is a Raft."""
 
 import raftsim
 import socket
@@ -19,7 +19,7 @@ class Probes(raftsim.Node):
         return f"127.0.0.{node}", 9000 + node
 
     def host(self, port):
-        """The last two digits of a free port are its node."""
+        """Returns the host of a port, whose last two digits are the node's number."""
         return self.address(port % 100 or self.me)[0]
 
     def die(self):

@@ -1,4 +1,4 @@
-"""Node 1 calls node 2, whose machine is silent for a while. Only for the kit."""
+"""Tests raftsim's gRPC substitute: node 1 calls node 2, which is silent for a while."""
 
 import socket
 import threading

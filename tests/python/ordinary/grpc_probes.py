@@ -1,4 +1,4 @@
-"""Prints what gRPC does, in words that are the same for grpcio and for the kit's own.
+"""Prints how gRPC behaves. grpcio and raftsim's substitute must print the same.
 
 All servers are in this process, on free ports of the loopback address.
 """
@@ -16,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 import grpc
 from grpc import StatusCode
 
-# Only a probe that has gone wrong waits so long.
+# A timeout that only a failing probe reaches.
 TIMEOUT_S = 60
 DIRECT = [("grpc.enable_http_proxy", 0)]
 QUICK = [*DIRECT, ("grpc.initial_reconnect_backoff_ms", 100)]
@@ -40,7 +40,7 @@ async def awaited(awaitable):
 
 
 def describe(error):
-    """The details of these codes differ between versions of gRPC."""
+    """Returns an error as text, without details that differ between gRPC versions."""
     if not isinstance(error, grpc.RpcError):
         return type(error).__name__
     if error.code().name in ("UNAVAILABLE", "RESOURCE_EXHAUSTED"):
@@ -49,7 +49,7 @@ def describe(error):
 
 
 def encode(text):
-    """grpc.aio has encoded a string already."""
+    """Returns the text as bytes, unless grpc.aio has already encoded it."""
     return text if isinstance(text, bytes) else text.encode()
 
 
@@ -100,7 +100,7 @@ def closed_port():
 
 
 class Held:
-    """A servicer that waits until it is let go."""
+    """A servicer that blocks each call until the event `go` is set."""
 
     def __init__(self):
         self.entered, self.go = queue.Queue(), threading.Event()
@@ -272,7 +272,7 @@ def interceptors():
 
 
 def relay(port):
-    """Passes bytes on until its event is set. Then it is like a peer that is paused."""
+    """Starts a TCP proxy to `port`. Returns an event that silences it when set."""
     listener, silent = socket.create_server(("127.0.0.1", 0)), threading.Event()
     silent.port, silent.ends = listener.getsockname()[1], []
 

@@ -1,4 +1,4 @@
-"""Prints what threads and the language do, in the same words with and without the kit."""
+"""Probes threads and the language. The output must be the same under raftsim."""
 
 import abc
 import asyncio
@@ -93,7 +93,7 @@ def processes():
 
 
 def semaphores():
-    """Those of multiprocessing, among threads."""
+    """Uses the locks, events and queues of multiprocessing between threads."""
     event, items = multiprocessing.Event(), multiprocessing.Queue(1)
     again = multiprocessing.RLock()
     threading.Timer(0.01, event.set).start()
@@ -104,7 +104,7 @@ def semaphores():
 
 
 def long_loops():
-    """Under the kit, each would take a second if it were taken for waiting."""
+    """Checks that raftsim does not take long computing loops for busy waiting."""
     Link = collections.namedtuple("Link", "next")
     began, at, chain = time.monotonic(), 0, None
     while at < 40_000:
@@ -122,7 +122,7 @@ def long_loops():
 
 
 def waiting_loop():
-    """What it counts cannot end it."""
+    """Checks that a loop whose counter cannot end it is taken for busy waiting."""
     flag, turns = [], 0
     threading.Timer(0.05, flag.append, [1]).start()
     while not flag:

@@ -1,6 +1,6 @@
 """Runs a script in each node, as 'python3 SCRIPT ARGUMENTS' would. No node is a Raft.
 
-With EARLY=1 the script runs instead where the imports at the top of a user's file do.
+With EARLY=1 the script runs at import time instead, before any node has started.
 """
 
 import raftsim
