@@ -1,12 +1,17 @@
-/* A strict JSON parser (RFC 8259) that records the position of each value.
- * Common parsers accept invalid JSON (01, 1., raw control characters, bad
- * UTF-8), cut strings at NUL and keep no positions.
+/* A strict reader of JSON that knows where everything stands.
  *
- * Errors ("problems") are collected, and reported together in the order of the
- * text. The caller has to detect duplicate keys; lookups return the first.
+ * The text is scanned by the letter of RFC 8259, which lists every value with
+ * its place in the text. Readers in common use let pass what is no JSON
+ * (01, 1., raw control characters, bad UTF-8), cut strings at \u0000 and keep
+ * no positions.
  *
- * It rejects texts over SIM_JSON_MAX_BYTES, values nested deeper than
- * SIM_JSON_MAX_DEPTH, and strings that contain a NUL. */
+ * Problems are collected, not returned one by one: a file's faults are all
+ * reported at once, in the order in which they stand in it. Duplicate keys are
+ * for the reader of an object to find; look-ups give the first.
+ *
+ * What it does not: texts over SIM_JSON_MAX_BYTES, values nested deeper than
+ * SIM_JSON_MAX_DEPTH, and strings with a NUL in them are refused.
+ */
 #ifndef SIM_JSON_H
 #define SIM_JSON_H
 
@@ -25,7 +30,7 @@
 /* This limit bounds the recursion. */
 #define SIM_JSON_MAX_DEPTH 64u
 
-/* The largest integer that all JSON parsers read exactly: 2^53 - 1. */
+/* Up to here a number is the same integer for every reader of JSON: 2^53 - 1 */
 #define SIM_JSON_MAX_INTEGER INT64_C(9007199254740991)
 
 struct sim_scenario_problems;
@@ -39,19 +44,19 @@ enum sim_json_kind {
     SIM_JSON_OBJECT,
 };
 
-/* A value and its position. Values are numbered in the order of the text, so
- * the contents of a list or object follow it directly. */
+/* A value and its place. Values are listed in the order of the text, so what a
+ * list or object contains follows it directly. */
 struct sim_json_value {
     enum sim_json_kind kind;
     const char *name;   /* its key; NULL if it has none */
-    const char *string; /* its content; NULL if it is not a string */
-    bool is_integer;    /* sim_json_integer() accepts it */
-    int64_t integer;    /* that integer, or 1 for true */
+    const char *string; /* its content; NULL if it is no string */
+    bool is_integer;    /* a number as sim_json_integer() gives it */
+    int64_t integer;    /* that number; 1: true */
     size_t key;         /* where its key begins; `begin` if it has none */
     size_t begin, end;  /* in the text; `end` is one past it */
     uint32_t parent;   /* number of the value that contains it; 0 for the top */
-    uint32_t place;    /* its index in its parent, from 0 */
-    uint32_t n_values; /* the number of its direct children */
+    uint32_t place;    /* among the values of its parent, from 0 */
+    uint32_t n_values; /* that it contains directly */
     uint32_t following; /* number of the first value after it and its content */
 };
 
@@ -70,21 +75,22 @@ struct sim_json {
     size_t n_values, capacity;
     struct sim_json_problem *problems;
     size_t n_problems, problems_capacity;
-    bool is_foreign; /* sim_json_open_foreign() opened it */
+    bool is_foreign;
 };
 
-/* Compares two keys, without a call if their first letters differ. */
+/* Whether two keys are the same. Most differ in their first letter: no call is
+ * made for those. */
 static inline bool sim_json_same_key(const char *a, const char *b)
 {
     return a[0] == b[0] && strcmp(a, b) == 0;
 }
 
-/* Parses `text`, which must outlive `json`. Returns false, and notes a problem,
- * if it is not JSON. Call sim_json_close() in both cases. */
+/* Reads `text` (`size` bytes), which must outlive `json`. False if it is not
+ * JSON, with the problem noted. Close it in both cases. */
 bool sim_json_open(struct sim_json *json, const char *text, size_t size);
 
-/* Parses a child process's output as sim_json_open() does, but without a size
- * limit. A NUL or half of a surrogate pair in a string is read as U+FFFD. */
+/* The same for what a program printed, of any size. Its strings may hold a NUL
+ * or half of a surrogate pair, which are read as U+FFFD. */
 bool sim_json_open_foreign(struct sim_json *json, const char *text,
                            size_t size);
 
@@ -92,73 +98,75 @@ bool sim_json_open_foreign(struct sim_json *json, const char *text,
 void sim_json_refuse(struct sim_json *json, const struct sim_json_value *value,
                      const char *format, ...);
 
-/* Notes a problem as sim_json_refuse() does, but at the value's key. */
+/* The same, placed at the value's key. */
 void sim_json_refuse_key(struct sim_json *json,
                          const struct sim_json_value *value, const char *format,
                          ...);
 
-/* Notes the problem `<value> is not <what>; <hint>`. */
+/* Notes `<what was found> is not <what>; <hint>`. */
 void sim_json_unfit(struct sim_json *json, const struct sim_json_value *value,
                     const char *what, const char *hint);
 
-/* Returns the top-level value. */
+/* The whole text's value. */
 const struct sim_json_value *sim_json_top(const struct sim_json *json);
 
-/* Return the first child of a list or object, and the next sibling of a value.
- * Both return NULL if there is none. */
+/* The values in a list or object in their order; NULL after the last. */
 const struct sim_json_value *sim_json_first(const struct sim_json *json,
                                             const struct sim_json_value *value);
 const struct sim_json_value *sim_json_next(const struct sim_json *json,
                                            const struct sim_json_value *value);
 
-/* Returns the first value of key `name`, or NULL, also for a non-object. */
+/* The first value of key `name`; NULL if there is none or `object` is none. */
 const struct sim_json_value *
 sim_json_member(const struct sim_json *json,
                 const struct sim_json_value *object, const char *name);
 
-/* Returns the value's key, or "" if it has none. The parser owns it. */
+/* Its key; "" if it has none. Owned by `json`. */
 const char *sim_json_key(const struct sim_json_value *value);
 
-/* Returns the content of a string, which the parser owns, or else NULL. */
+/* The content of a string; NULL of any other value. Owned by `json`. */
 const char *sim_json_string(const struct sim_json_value *value);
 
 bool sim_json_true(const struct sim_json_value *value);
 
-/* Returns whether the value is an integer whose magnitude is at most
- * SIM_JSON_MAX_INTEGER, and if so stores it in `*integer`. */
+/* True if it is a number without a fraction of at most SIM_JSON_MAX_INTEGER
+ * either way; then in `*integer`. */
 bool sim_json_integer(const struct sim_json_value *value, int64_t *integer);
 
-/* Returns the value for a message: as written, cut if long, or "a list". */
+/* What stands there, for a message: as written, cut if long, or "a list". */
 struct sim_phrase sim_json_found(const struct sim_json *json,
                                  const struct sim_json_value *value);
 
-/* Returns the value's JSON pointer (RFC 6901). The caller frees it. */
+/* The value's JSON pointer (RFC 6901, with its escapes). The caller frees it.
+ */
 char *sim_json_pointer(const struct sim_json *json,
                        const struct sim_json_value *value);
 
-/* Returns the one of `words` that `word` was probably meant to be, or NULL. */
+/* The word that `word` was probably meant to be, or NULL. */
 const char *sim_json_nearest(const char *word, const char *const *words,
                              size_t n_words);
 
-/* Frees the parser. Moves its problems, sorted, to `problems` unless NULL. */
+/* Frees everything. `problems`, unless NULL, gets them in the text's order. */
 void sim_json_close(struct sim_json *json,
                     struct sim_scenario_problems *problems);
 
 /* --- inside the module ---------------------------------------------------- */
 
-/* Returns the offset of the text after a byte order mark. (json_scan.c) */
+/* Where the text begins: behind the byte order mark that editors on Windows put
+ * there. (json_scan.c) */
 size_t json__begin(const struct sim_json *json);
 
-/* Checks the syntax and lists the values, without decoding them. Returns false,
- * and notes a problem, at the first error. (json_scan.c) */
+/* Checks the syntax and lists the values, without their words. False at the
+ * first fault, with the problem noted. (json_scan.c) */
 bool json__scan(struct sim_json *json);
 
-/* Returns static advice if the syntax error at `*offset` is a common mistake,
- * and moves `*offset` to its start. Otherwise returns NULL.
+/* What people, editors and word processors write and JSON does not have, if it
+ * is that which stands at `*offset`: what it is and what to write, in a
+ * sentence without its end. `*offset` is then where it begins. Else NULL.
  * (json_mistakes.c) */
-const char *json__advice(const struct sim_json *json, size_t *offset);
+const char *json__slip(const struct sim_json *json, size_t *offset);
 
-/* Notes a problem at a byte offset, and takes ownership of `pointer`. */
+/* Notes a problem at a place of the text; `pointer` is handed over. */
 void json__note(struct sim_json *json, size_t offset, char *pointer,
                 const char *format, ...);
 

@@ -66,7 +66,7 @@ static bool find_comma(const struct sim_json *json, size_t *offset)
     return true;
 }
 
-const char *json__advice(const struct sim_json *json, size_t *offset)
+const char *json__slip(const struct sim_json *json, size_t *offset)
 {
     if (find_comma(json, offset)) {
         return "remove this comma: nothing follows it";

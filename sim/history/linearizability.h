@@ -1,9 +1,9 @@
 /* Judges whether what clients were told can be true of one map of registers.
  *
  * The model (Herlihy and Wing, 1990): there is a register for each key, at
- * first without a value unless sim_history_set_initial() gives one. An
- * operation takes effect at one moment between its invocation and its return,
- * as if it were alone:
+ * first without a value unless sim_history_set_initial() gives one. An operation
+ * takes effect at one moment between its invocation and its return, as if it
+ * were alone:
  *
  *   read             gives the value
  *   write            puts a value
@@ -69,13 +69,13 @@ struct sim_history_request {
 
 /* What was answered. For a WRITE nothing of it counts. */
 struct sim_history_result {
-    bool succeeded;  /* COMPARE_AND_SET */
-    bool saw_value;  /* COMPARE_AND_SET: the answer told the value before it */
+    bool succeeded; /* COMPARE_AND_SET */
+    bool saw_value; /* COMPARE_AND_SET: the answer told the value before it */
     bool by_service; /* the server's own code answered, so `way` only tells
                         whether it was a follower. Only for words */
     bool is_excused; /* READ: it may be stale, so it is not judged */
-    uint64_t value;  /* READ: the value; COMPARE_AND_SET: if `saw_value` */
-    uint32_t node; /* the server that answered; 0: not known. Only for words */
+    uint64_t value; /* READ: the value; COMPARE_AND_SET: if `saw_value` */
+    uint32_t node;  /* the server that answered; 0: not known. Only for words */
     enum sim_history_way way; /* if that is known */
 };
 
@@ -232,11 +232,11 @@ struct sim_linearizability {
     uint64_t key;
     uint32_t *window; /* operations by invocation */
     size_t n_window;  /* 1 or more */
-    bool from_start; /* the window starts with the history, when the key had its
-                        initial value; if not, with its first operation's
-                        invocation, when the key had any value */
-    bool from_cut;   /* the window starts where the key's history is kept from,
-                        when the key had one of the values `first` */
+    bool from_start;  /* the window starts with the history, when the key had its
+                         initial value; if not, with its first operation's
+                         invocation, when the key had any value */
+    bool from_cut;    /* the window starts where the key's history is kept from,
+                         when the key had one of the values `first` */
     uint64_t first[SIM_LINEARIZABILITY_FIRST];
     size_t n_first;    /* of these, the first of which are told */
     bool first_unseen; /* or one that nobody asked about */
@@ -247,15 +247,15 @@ struct sim_linearizability {
 /* Judges the history as far as it goes. A key is given up after `max_work`
  * situations, which take (in words of 8 bytes) a few and one more for each 64
  * of the operations that are open at once; 0 stands for no limit. It is also
- * given up when they take a GiB. Short stretches of a long key may take about
- * as many again, and so may each of the three steps to the window. The result
- * is written to `*verdict`, to be freed with sim_linearizability_free(). */
+ * given up when they take a GiB. Short stretches of a long key may take about as
+ * many again, and so may each of the three steps to the window. The result is
+ * written to `*verdict`, to be freed with sim_linearizability_free(). */
 void sim_linearizability_check(const struct sim_history *history,
                                uint64_t max_work,
                                struct sim_linearizability *verdict);
 
-/* A callback that runs when a history fails, before its window is searched. Put
- * this struct first in one of your own. */
+/* Is told that a history is not linearizable, before the window is looked for.
+ * Put this struct first in one of your own. */
 struct sim_linearizability_listener {
     void (*fails)(struct sim_linearizability_listener *listener);
 };
@@ -283,21 +283,22 @@ struct sim_linearizability_proof {
                            0: none */
 };
 
-/* Returns the proof of a SIM_NOT_LINEARIZABLE verdict. Once the search has
- * visited `max_work` states, each remaining value is taken to matter. */
+/* Of a verdict that is SIM_NOT_LINEARIZABLE. Beyond `max_work` situations, each
+ * value is taken to matter. */
 struct sim_linearizability_proof
 sim_linearizability_prove(const struct sim_history *history,
                           const struct sim_linearizability *verdict,
                           uint64_t max_work);
 
-/* Writes to `values` what the last operation of a failed window could have seen
- * instead, given the operations that are not over at the window's start.
- * Returns their number, or 0 if there are none, more than `max_values`, or the
- * search takes too long. It also returns 0 for a key with appends. */
-size_t sim_linearizability_possible(const struct sim_history *history,
-                                    const struct sim_linearizability *verdict,
-                                    uint64_t max_work, uint64_t *values,
-                                    size_t max_values);
+/* Which values the last operation of a window to return can have met, if it did
+ * not meet what it says: as the other operations have it that are not over when
+ * the window starts. They are written to `values`, `most` at most. Returns how
+ * many; 0: none, more than that, or that would take too long to find out. Not
+ * for keys to which something is appended. */
+size_t
+sim_linearizability_possible(const struct sim_history *history,
+                             const struct sim_linearizability *verdict,
+                             uint64_t max_work, uint64_t *values, size_t most);
 
 /* How to tell keys and values (never the value 0) to people. Each function
  * returns a text: `text`, filled with at most `size` bytes, or another one that

@@ -1,15 +1,31 @@
-/* A pool of workers: child processes that run side by side, and report in lines
- * on standard output. It uses one thread and no signal handlers.
+/* A pool of workers: programs that run side by side, each with work of its own
+ * on its command line, and report in lines on their standard output.
  *
- * A job is one worker's run from start to end. Jobs start in the order of
- * submission, and the client gets each whole line, and then the job's end. An
- * unfinished last line is dropped. A worker that crashes or hangs affects only
- * its own job. An ordered pool holds a job's output in memory until all earlier
- * jobs have ended, so the client sees the same for any number of workers.
+ * A job is one program's run from its start to its end. The pool keeps up to
+ * `workers` of them running, in the order in which they were submitted, and
+ * hands each whole line to the client as it comes. What a worker does takes
+ * only that worker: it may crash, hang, go on for ever, eat memory or print
+ * what it likes, and all that comes of it is how its job ended. A last line
+ * without its newline is not reported: the worker died while it wrote it.
  *
- * Each worker has its own process group, which ends with the job, or on Linux
- * with this process. It gets no Ctrl-C and leaves no core file. Its stdin is
- * empty unless it is a reader. Only the end of its stderr is kept. */
+ * Lines and ends of one job always come in order, its end last. An ordered pool
+ * also keeps the jobs in the order in which they were submitted: what a later
+ * one reports is held back until the earlier ones have ended, so that the
+ * client sees the same, byte for byte, whatever the number of workers. (What is
+ * held back is kept in memory.)
+ *
+ * Workers read nothing (standard input is empty) but for those that are told
+ * their work, piece by piece, with pool_say(). All are in process groups of
+ * their own, so that the Ctrl-C of a terminal reaches only who runs the pool,
+ * and leave no core files. When a job ends, for whatever reason, everything
+ * that its worker started in its group ends as well. If the pool's own process
+ * is killed, Linux kills them all.
+ *
+ * What a worker prints to standard error is not shown; the end of it is kept
+ * for who asks why a job ended.
+ *
+ * One thread, no signal handlers.
+ */
 #ifndef TOOLS_POOL_H
 #define TOOLS_POOL_H
 
@@ -20,19 +36,20 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/process/child.h"
 
-/* This variable is set in the environment of each worker. */
+/* Set in the environment of a worker: the pool will see how it ends. */
 #define POOL_WORKER_VARIABLE "RAFTSIM_WORKER"
 
 #define POOL_MAX_WORKERS 1024u
 
-/* A worker that prints a longer line is killed. */
+/* No report is longer; who writes such a line has lost his mind. */
 #define POOL_MAX_LINE ((size_t)16 * 1024 * 1024)
 
-/* This many bytes at the end of a worker's stderr are kept. */
+/* How much of a worker's standard error is kept: room for the last steps of a
+ * run that tells its story there. */
 #define POOL_COMPLAINT_SIZE 4096u
 
-/* Default limit on a worker's address space. It is 0, no limit, with
- * AddressSanitizer, which reserves far more. */
+/* Far more than a run takes; what leaks shall not take the machine. Sanitizers
+ * reserve much more address space, so there is no limit with them. */
 #if defined(__SANITIZE_ADDRESS__)
 #define WORKERS_MEMORY_BYTES 0
 #elif defined(__has_feature)
@@ -44,71 +61,75 @@
 #define WORKERS_MEMORY_BYTES (UINT64_C(2) << 30)
 #endif
 
-/* Default for `silence_us`. A run seldom takes more than a second. */
+/* A run takes some milliseconds, seldom a second. */
 #define WORKERS_SILENCE_US UINT64_C(30000000)
 
-/* A worker's limits. 0 means no limit. */
+/* 0: no limit. */
 struct pool_limits {
     uint64_t cpu_us;       /* processor time of the worker in all */
     uint64_t silence_us;   /* from its start, or from one line, to the next
                               line, as stopwatch.h measures it */
-    uint64_t memory_bytes; /* its address space */
+    uint64_t memory_bytes; /* its address space: beyond, it gets no more */
 };
 
-/* Callbacks that get the workers' lines and ends. Derive from it to add
- * context. They may call any function below but pool_run() and pool_free(). */
+/* Who gives the work and is told of it: derive from it to add context. The
+ * functions may call all that stands below but pool_run() and pool_free(). */
 struct pool_client {
-    /* Gets a line of `size` arbitrary bytes, with a NUL in place of its
-     * newline, which is valid until it returns. May be NULL. */
+    /* `size` bytes, without the newline; there may be any byte among them. One
+     * more byte, a zero, follows. Valid until it returns. NULL: not wanted. */
     void (*line)(struct pool_client *self, uint32_t job, const char *line,
                  size_t size);
     void (*end)(struct pool_client *self, uint32_t job,
                 const struct child_end *end);
-    /* Called several times a second, for a progress bar. May be NULL. */
+    /* Some times a second, for a progress bar; NULL: not wanted. */
     void (*turn)(struct pool_client *self);
 };
 
 struct pool_options {
     uint32_t workers; /* at the same time, 1 to POOL_MAX_WORKERS */
     bool ordered;
-    /* Polled; once it returns true, all jobs end. May be NULL. A signal that
-     * makes it true should not restart system calls. */
+    /* Asked again and again; once it says true, everything ends. NULL: never.
+     * A signal that makes it true should not restart system calls. */
     bool (*is_interrupted)(void);
 };
 
 struct pool;
 
-/* Returns the number of processors, from 1 to POOL_MAX_WORKERS. */
+/* How many workers the machine has processors for, at least 1. */
 uint32_t pool_processors(void);
 
 /* The option --jobs. Its uint32_t says how many workers run at once. */
 extern const struct option_row jobs_option[];
 
-/* Raises the limit on open files as far as needed and possible, and returns how
- * many of these workers it allows. */
+/* How many of so many workers the limit on open files allows. It is raised
+ * first if need be, as far as the system lets. */
 uint32_t pool_afford(uint32_t workers);
 
 /* `client` must outlive the pool. */
 struct pool *pool_new(const struct pool_options *options,
                       struct pool_client *client);
 
-/* Adds a job for a copy of `argv`, and returns its number, from 0. */
+/* One more job: the program argv[0] with its arguments, NULL at the end; all is
+ * copied. Returns its number: 0 for the first, then 1, 2, ... */
 uint32_t pool_submit(struct pool *pool, const char *const *argv,
                      const struct pool_limits *limits);
 
-/* Does the same for a reader: a worker whose stdin pool_say() writes. */
+/* The same for a program that reads its standard input: what pool_say() sends,
+ * until pool_hush(). */
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
                             const struct pool_limits *limits);
 
-/* Sends text to a reader, or keeps it until that starts. Send at most a few
- * kilobytes before its next line. Text for a dead worker is dropped. */
+/* Sends text to a reader, or keeps it until that is started. Keep it to a few
+ * kilobytes before the next line that the worker prints. What does not arrive,
+ * because the worker has died, is no error: its end is reported. */
 void pool_say(struct pool *pool, uint32_t job, const char *text, size_t size);
 
 /* Ends the standard input of a reader that is running. */
 void pool_hush(struct pool *pool, uint32_t job);
 
-/* Ends a running or waiting job as CHILD_STOPPED, and drops its further lines.
- * It does nothing once the job's end was reported. */
+/* Ends a job that is not needed any more: no further line of it is reported,
+ * and it ends as CHILD_STOPPED, whether it was running or waiting. Nothing
+ * happens to one that has ended. */
 void pool_stop(struct pool *pool, uint32_t job);
 
 /* The processor time of a job until now; 0 once its end was reported. */
@@ -117,9 +138,10 @@ uint64_t pool_cpu_us(const struct pool *pool, uint32_t job);
 /* The end of what a job has printed on stderr; "" once its end was reported. */
 const char *pool_complaint(const struct pool *pool, uint32_t job);
 
-/* Runs all jobs, also those submitted meanwhile. Returns false if interrupted.
- * Running jobs then report their whole lines (an ordered pool with gaps) and
- * end as CHILD_INTERRUPTED; waiting jobs get no end. */
+/* Runs all jobs, those submitted meanwhile as well. True when each has ended;
+ * false if interrupted: then nothing runs any more, whole lines of the workers
+ * that ran were still reported (in an ordered pool with gaps), their jobs ended
+ * as CHILD_INTERRUPTED, and jobs that had not begun got no end. */
 bool pool_run(struct pool *pool);
 
 /* The pool must not be running. */

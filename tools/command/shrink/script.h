@@ -1,5 +1,4 @@
-/* Turns a random run into a script: a scenario whose faults and client requests
- * are steps at fixed times, and whose "rules" delay or drop single messages. */
+/* A run with chance in it, written down as a script. */
 #ifndef TOOLS_SHRINK_SCRIPT_H
 #define TOOLS_SHRINK_SCRIPT_H
 
@@ -10,48 +9,48 @@ struct cJSON;
 struct sim_action_type;
 struct sim_recording;
 
-/* How a script decides when election timers expire. */
+/* How what a node's timers did is said. */
 enum script_elections {
-    SCRIPT_DRAWN,   /* It leaves them to the run's seed. */
-    SCRIPT_EXPIRES, /* Timeouts are long, and steps expire the timers. */
-    SCRIPT_SEEDED,  /* It fixes the nodes' "random_seed". */
+    SCRIPT_DRAWN,   /* not at all: the run's seed draws them */
+    SCRIPT_EXPIRES, /* timers are long, and expire when the script says so */
+    SCRIPT_SEEDED,  /* by the nodes' random numbers, from "random_seed" */
 };
 
-/* The options with which a run is written as a script. */
 struct script_manner {
     enum script_elections elections;
-    bool keeps_clients;  /* Whether the workload stays, in place of steps. */
-    bool slow_heartbeat; /* Whether heartbeats are made rare. */
-    bool rules;          /* Whether each message gets a rule. */
-    /* Whether a fault that an event triggered is put in the event's
-     * microsecond, instead of the next one. */
-    bool early;
-    bool even_disks;    /* Whether all syncs take the same time. */
-    unsigned slow_disk; /* Node that is exempt and slow, or 0. */
+    bool keeps_clients;  /* those of the workload stay, in place of steps */
+    bool slow_heartbeat; /* leaders are silent unless they have something */
+    bool rules;          /* each message's fate is said */
+    bool early;          /* what followed an event comes before all else in its
+                            microsecond, where it came between; else directly after it */
+    bool even_disks;     /* all writes take the same time, */
+    unsigned slow_disk;  /* but on this node (0: none), where they take long */
 };
 
-/* Returns the log of a recorded run, to be freed: its faults, requests and
- * campaigns as "acts" (sim/random/acts.h), and "rules" for its messages. */
+/* What a script can say of a recorded run: its "acts" (sim/random/acts.h), and
+ * "rules" for all its messages. To be freed. */
 struct cJSON *script_log(const struct sim_recording *recording);
 
-/* Returns a script, to be freed, of the run of the scenario `from` that had
- * this log and this seed, and ended at `end_us`. */
+/* The scenario `from` as a script of its run, which had this log and this seed,
+ * and ended at `end_us`. To be freed. */
 struct cJSON *script_of(const struct cJSON *from, const struct cJSON *log,
                         uint64_t seed, uint64_t end_us,
                         const struct script_manner *manner);
 
-/* Returns only the steps of such a script, to be freed. */
+/* Its steps alone, for the acts of the run (sim/random/acts.h). To be freed.
+ */
 struct cJSON *script_steps_of(const struct cJSON *from,
                               const struct cJSON *acts,
                               const struct script_manner *manner);
 
-/* Sorts the scenario's steps by time. The sort is stable. */
+/* Its steps are put in the order of their times; those of one time stay as they
+ * are. */
 void script_sort(struct cJSON *scenario);
 
-/* Returns the number of the scenario's steps and message rules. */
+/* How many steps and rules it has. */
 unsigned script_size(const struct cJSON *scenario);
 
-/* Returns the type of the action of a valid step or nemesis (random fault). */
+/* The row of the action of a valid step or nemesis. */
 const struct sim_action_type *script_action(const struct cJSON *step);
 
 #endif

@@ -1,8 +1,18 @@
-/* Runs the same scenarios and seeds on several Raft implementations ("nodes"),
- * and prints tables that compare the results.
+/* The same scenarios and seeds on several implementations of Raft, and one
+ * table of what came of them.
  *
- * Each implementation has its own worker processes, so a crash or a hang costs
- * one run. Metrics cover only the runs that all implementations completed. */
+ * Each implementation runs in workers of its own (jobs/plan.h): one that
+ * crashes or hangs takes one run. What counts as how bad, the worst last:
+ *   - as expected;
+ *   - it lacks something that the scenario asks for (sim/faults/asks.h), and an
+ *     expectation was not met, but no property was violated;
+ *   - an expectation was not met, and nothing that was asked for is lacking;
+ *   - a property was violated;
+ *   - its contract was broken;
+ *   - it died.
+ * Figures are of those runs that all implementations brought to their end, so
+ * that they are of the same work.
+ */
 #ifndef TOOLS_COMPARE_H
 #define TOOLS_COMPARE_H
 
@@ -12,41 +22,40 @@
 #define COMPARE_MAX_NODES 8u
 #define COMPARE_MAX_SEEDS 100000u
 
-/* The result of a run, from the best to the worst. */
 enum compare_end {
-    COMPARE_NOT_RUN, /* The comparison was interrupted or given up. */
+    COMPARE_NOT_RUN, /* interrupted, or given up */
     COMPARE_AS_EXPECTED,
-    COMPARE_LACKS, /* It missed an expectation, and lacks a required feature. */
-    COMPARE_UNMET, /* It missed an expectation, and lacks no such feature. */
-    COMPARE_VIOLATED, /* It violated a property. */
-    COMPARE_CONTRACT, /* It broke its contract with the simulator. */
+    COMPARE_LACKS,
+    COMPARE_UNMET,
+    COMPARE_VIOLATED,
+    COMPARE_CONTRACT,
     COMPARE_DIED,
     COMPARE_END_COUNT
 };
 
 struct compare_run {
     enum compare_end end;
-    bool whole; /* Whether the run lasted for its whole duration. */
+    bool whole; /* it came to the end of its duration */
     struct outcome_metrics figures;
 };
 
 /* The runs of one scenario on one implementation. */
 struct compare_cell {
-    struct compare_run *runs; /* One for each seed, in order. */
+    struct compare_run *runs; /* by seed */
     enum compare_end worst;
     uint64_t n_worst, n_run;
-    struct outcome first;      /* The first run with the worst result. */
-    struct failed_run failure; /* That run's failure; `first` has none. */
+    struct outcome first;      /* of the worst, without its failure, */
+    struct failed_run failure; /* which is here */
 };
 
 struct compare_node {
-    const char *word; /* Value of --node. */
+    const char *word; /* as for --node */
     const struct sim_node_type *type;
 };
 
 struct compare_options {
     struct run_request request;
-    const char *executable; /* Path of raftsim, for the workers. */
+    const char *executable; /* raftsim itself */
     const char *const *scenarios;
     uint32_t n_scenarios;
     struct compare_node nodes[COMPARE_MAX_NODES];
@@ -55,7 +64,7 @@ struct compare_options {
     uint32_t workers;
 };
 
-/* A violated property, and how many runs of each node violated it. */
+/* What runs of a node violated, and how often. */
 struct compare_violation {
     char what[FAILURE_WHAT_SIZE];
     uint64_t count[COMPARE_MAX_NODES];
@@ -69,7 +78,7 @@ struct compare {
     enum driver_end end;
 };
 
-/* Runs the comparison, with progress on stderr. The caller frees it. */
+/* All is set up and run; progress is on stderr. To be freed. */
 void compare_run(struct compare *compare,
                  const struct compare_options *options);
 void compare_free(struct compare *compare);
@@ -77,7 +86,7 @@ void compare_free(struct compare *compare);
 struct compare_cell *compare_cell(const struct compare *compare,
                                   uint32_t scenario, uint32_t node);
 
-/* Prints the tables, as aligned text or as Markdown. */
+/* The tables (table.c): padded for people, or Markdown. */
 void compare_print(const struct compare *compare, bool markdown, FILE *out);
 
 #endif
