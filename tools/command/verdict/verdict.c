@@ -30,7 +30,15 @@ void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
     verdict->omitted =
         sim_grow(verdict->omitted, &verdict->omitted_capacity,
                  verdict->n_omitted + 1, sizeof *verdict->omitted);
-    verdict->omitted[verdict->n_omitted++] =
+    /* They are sorted, so that a report does not depend on the order of keys.
+     */
+    size_t at = verdict->n_omitted++;
+    for (;
+         at > 0 && strcmp(verdict->omitted[at - 1].scenario.text, scenario) > 0;
+         at--) {
+        verdict->omitted[at] = verdict->omitted[at - 1];
+    }
+    verdict->omitted[at] =
         (struct test_omitted){topic, sim_phrase("%s", scenario), reason};
 }
 
