@@ -158,7 +158,7 @@ DIFFERENCES = [
                "sixteenth of the election timeout late."),
     Difference(PYTHON, ACCUSATION, "A class without a base gets the base `Ordered`, "
                "which gives its objects a hash that repeats.",
-               {"bases_of_a_plain_class": "['Ordered']"}),
+               {"bases_of_a_plain_class": "['StableHash']"}),
 ]
 
 
