@@ -90,7 +90,9 @@ static bool start_all(const char *folder, pid_t *children,
 static void stop_all(const pid_t *children)
 {
     for (int i = 0; i < N_SERVERS; i++) {
-        kill(children[i], SIGTERM);
+        if (children[i] > 0) { /* To kill(), -1 means all processes. */
+            kill(children[i], SIGTERM);
+        }
     }
     while (wait(NULL) > 0) {
     }
