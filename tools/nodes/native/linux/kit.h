@@ -32,7 +32,7 @@ struct linux_machine {
     bool is_starting;     /* The first step has not ended, so nothing pauses. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
-    uint64_t timeout_ns;  /* Least election timeout; scales pauses. */
+    uint64_t timeout_ns;  /* Time scale of the server's pauses. */
     uint64_t preempts_until_ns; /* When threads stop being preempted. */
     uint64_t longest_wait_ns;   /* Longest sleep or timeout so far. */
     struct sim_prng random;     /* Source of the program's random bytes. */

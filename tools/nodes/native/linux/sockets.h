@@ -21,7 +21,7 @@ extern struct traffic traffic;
 /* Returns whether what is written to the descriptor may go to another node. */
 bool sockets_may_reach_peer(int descriptor);
 
-/* Opens a blocking TCP connection to a node, for a simulated client. Returns
+/* Opens a blocking TCP connection to a node, for the kit's own use. Returns
  * NULL with an error in `*error` if that fails or times out. */
 struct description *sockets_dial(uint32_t node, uint16_t port,
                                  uint64_t timeout_ns, long *error);

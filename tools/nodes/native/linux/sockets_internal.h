@@ -20,7 +20,7 @@ struct socket {
     struct description base;
     int family, type; /* Both are 0 for a pipe. */
     bool listens, is_six_only, is_connected;
-    /* A simulated client's socket: it raises no SIGPIPE and is not traffic. */
+    /* A socket of the kit itself: it raises no SIGPIPE and is not traffic. */
     bool is_of_kit;
     uint32_t own_host, peer_host;
     uint32_t peer; /* The peer's node, or 0. */

@@ -125,7 +125,7 @@ uint64_t threads_next_ns(uint64_t *call_ns);
  * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
 bool threads_are_mid_change(void);
 
-/* Returns a short duration: a fixed fraction of the election timeout. */
+/* Returns a short duration: a fixed fraction of the kit's `timeout_ns`. */
 uint64_t threads_tick_ns(void);
 
 /* Returns the stack on which the current thread handles signals. */
