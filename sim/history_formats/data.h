@@ -39,8 +39,8 @@ struct data_value {
 
 /* A position in a text. */
 struct data_reader {
-    const char *at, *end;
-    const char *problem; /* what is wrong at `at`; NULL: nothing so far */
+    const char *at, *end; /* the next byte to read, and the text's end */
+    const char *problem;  /* what is wrong at `at`; NULL: nothing so far */
 };
 
 /* Returns whether the character separates values: white space, or a comma. */
@@ -56,7 +56,7 @@ bool data_next_pair(struct data_reader *reader, struct data_value *key,
 /* Returns a reader for the items of a list, a set or a map. */
 struct data_reader data_inside(const struct data_value *value);
 
-/* Reads a list of exactly `count` values. Returns false if it is not one. */
+/* Reads a list of exactly `count` values into `items`; false if it is not. */
 bool data_items(const struct data_value *value, struct data_value *items,
                 size_t count);
 

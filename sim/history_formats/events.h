@@ -15,7 +15,8 @@
 
 enum event_type { EVENT_INVOKE, EVENT_OK, EVENT_FAIL, EVENT_INFO, EVENT_OTHER };
 
-/* Each event has a client and a type; an invocation also has a function. */
+/* An event's fields; all zero if absent. `client` is Jepsen's :process, and
+ * `function` its :f, such as :read, which every invocation has. */
 struct event {
     struct data_value client, type, function, key, value;
     const char *at; /* Position of the event in the text. */
@@ -28,10 +29,10 @@ enum event_type events_type(const struct data_value *word);
 bool events_is_numbered(const struct event *event);
 
 /* Returns whether the event is from Jepsen's fault injector, the nemesis: its
- * process has a name, as a client's may, and it does not use a register. */
+ * process has a name instead of a number, and it does not access a key. */
 bool events_is_fault(const struct event *event);
 
-/* Begins or ends an operation. Returns false after operations_refuse(). */
+/* Begins or ends an operation. Returns false if the history is invalid. */
 bool events_add(struct operations *operations, const struct event *event);
 
 /* Sets the values of all operations after the last event, splitting off the key

@@ -5,7 +5,9 @@
 
 #include "sim/history_formats/operations.h"
 
-/* The names of fields in all formats. FIELD_F is Jepsen's :f, the function. */
+/* FIELD_X is the field called "x". Jepsen's :f is the function, "expected" and
+ * "succeeded" belong to a compare-and-set, and "record", "operation" and
+ * "time_us" to raftsim's traces. */
 enum field {
     FIELD_KEY,
     FIELD_VALUE,
@@ -43,11 +45,12 @@ bool fields_is_json_typo(char first);
 struct data_reader fields_read(const struct data_value *map,
                                struct fields *fields);
 
-/* Notes the fields that the file's format has no use for. */
+/* Adds the fields that the file's format does not use to
+ * `operations->notes`. */
 void fields_note_ignored(struct operations *operations,
                          const struct fields *fields);
 
-/* Adds a remark (notes.h) naming ignored fields that look like typos. */
+/* Adds a warning to `notes` that names ignored fields which look like typos. */
 void fields_remark_misspelt(struct notes *notes);
 
 /* Returns true if the map has the field. Otherwise refuses the file, saying
@@ -55,8 +58,7 @@ void fields_remark_misspelt(struct notes *notes);
 bool fields_need(struct operations *operations, const struct fields *fields,
                  enum field field, const char *what);
 
-/* Reads the field "succeeded". Refuses the file and returns false if
- * invalid. */
+/* Reads the field "succeeded"; if invalid, refuses the file and gives false. */
 bool fields_succeeded(struct operations *operations,
                       const struct fields *fields, bool *succeeded);
 

@@ -9,7 +9,7 @@
 bool formats_read(struct operations *operations,
                   const struct data_value *initial);
 
-/* Returns whether a line that begins here is a comment in some language. */
+/* Returns whether the line at `at` begins a comment, as with ";" or "//". */
 bool formats_is_comment(const char *at, const char *end);
 
 /* --- one format each ------------------------------------------------------ */
@@ -26,19 +26,20 @@ bool event_take(struct operations *operations, const struct fields *fields);
 
 /* Reads a record of raftsim's trace: {"record": "call", "operation": 7}. */
 bool record_take(struct operations *operations, const struct fields *fields);
-/* Skips a record, and returns true, if its first field shows it irrelevant. */
+/* Skips a trace's map, and returns true, if it is not about operations. */
 bool record_skip(struct operations *operations, const struct data_value *map);
 
 /* Reads a span, which is a whole operation with its times: {"client": 1,
  * "kind": "read", "start": 5.25, "end": 5.5, ...}. */
 bool span_take(struct operations *operations, const struct fields *fields);
-/* Numbers the starts and ends of all spans by time, after the last one. */
+/* Orders the starts and ends of all spans by time. Call it when all are
+ * read. */
 void spans_finish(struct operations *operations);
 
 /* --- values that are equal in only some formats (normalize.c) ------------- */
 
-/* Returns the id of a JSON Lines value, noting if it is a number or a
- * string. */
+/* Interns a JSON Lines value and returns its id, noting for normalize_values()
+ * whether it was written as a number or a string. */
 uint64_t normalize_id(struct operations *operations,
                       const struct data_value *value);
 

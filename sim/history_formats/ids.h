@@ -26,12 +26,12 @@
 /* The table of ids, and the state of the value that is being added. */
 struct ids {
     struct sim_intern *table;
-    bool is_json;        /* Whether the next value is JSON, not EDN. */
-    bool words_are_text; /* Whether 5 and "5" are the same value. */
-    char *bytes;         /* Buffer for the bytes of the next value. */
-    size_t size, capacity;
-    const char *problem; /* Why the last value has no id, or NULL. */
-    const char *problem_at;
+    bool is_json;           /* Whether the next value is JSON, not EDN. */
+    bool words_are_text;    /* Whether 5 and "5" are the same value. */
+    char *bytes;            /* Buffer for the bytes of the next value. */
+    size_t size, capacity;  /* Used and allocated bytes of that buffer. */
+    const char *problem;    /* Why the last value has no id, or NULL. */
+    const char *problem_at; /* Where in the file's text that problem is. */
 };
 
 /* The bytes of a value, or a part of them. */
@@ -60,8 +60,7 @@ struct value_bytes ids_take_item(struct value_bytes *list);
 
 /* Returns the id of the list whose only item is the value `id`. */
 uint64_t ids_as_item(struct ids *ids, uint64_t id);
-/* Returns the id of an IDS_OTHER value's text as a string; any other id
- * stays. */
+/* Maps an IDS_OTHER value, such as 7, to the id of "7"; other ids stay. */
 uint64_t ids_as_text(struct ids *ids, uint64_t id);
 
 #endif

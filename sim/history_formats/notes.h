@@ -10,9 +10,9 @@
 enum skip {
     SKIP_COMMENT,
     SKIP_FAULT,    /* an event of Jepsen's fault injector */
-    SKIP_INFO,     /* an info event of a client that waits for nothing */
+    SKIP_INFO,     /* an :info event of a client with no open operation */
     SKIP_LOG_LINE, /* a line of a log that has no event */
-    SKIP_ANALYSIS, /* an event that is repeated after the run */
+    SKIP_ANALYSIS, /* an event that a log repeats after the run */
     SKIP_RECORD,   /* a trace's record that is neither a call nor an answer */
     SKIP_COUNT
 };
@@ -31,14 +31,14 @@ extern const struct skip_text {
 /* A zeroed struct is empty. Pointers point into the text of the file. */
 struct notes {
     struct skipped {
-        size_t count;
-        const char *first;
+        size_t count;      /* Lines or maps. */
+        const char *first; /* Start of the first one skipped for this reason. */
     } skipped[SKIP_COUNT];
     struct ignored {
-        struct data_value name;
-        bool is_guessed;   /* Whether `similar_field` was looked up. */
-        int similar_field; /* Field with a similar name, or FIELD_COUNT. */
-        bool is_misspelt;  /* Whether a map has this name but not that field. */
+        struct data_value name; /* Name of a field that is not used. */
+        bool is_guessed;        /* Whether `similar_field` was looked up. */
+        int similar_field;      /* Field with a similar name, or FIELD_COUNT. */
+        bool is_misspelt; /* Whether a map has this name but not that field. */
     } ignored[NOTES_MAX_IGNORED];
     size_t n_ignored;
     bool ignores_more; /* Whether `ignored` has overflowed. */

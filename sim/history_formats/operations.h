@@ -24,7 +24,7 @@ enum format {
 /* A time is a decimal number, in whatever unit. */
 struct operation_time {
     uint64_t whole;
-    uint64_t fraction; /* Only the first 18 digits count. */
+    uint64_t fraction; /* In units of 10^-18. */
 };
 
 /* The values of an operation's "invoke" and "ok" events in Jepsen's formats. */
@@ -34,7 +34,7 @@ struct operation_values {
 };
 
 struct operation {
-    uint64_t client;
+    uint64_t client; /* The client's id in `ids`. */
     struct sim_history_request request;
     struct sim_history_result result; /* Set if the operation returned. */
     enum sim_history_outcome outcome;
@@ -44,28 +44,28 @@ struct operation {
 
 /* A history file, and all that has been read from it so far. */
 struct operations {
-    struct sim_history_contents contents;
+    struct sim_history_contents contents; /* Gives the checker an id's bytes. */
     const char *text; /* The file, borrowed; it ends with a NUL. */
     size_t size;
-    uint32_t *lines_before; /* Line ends before each block of the text. */
+    uint32_t *lines_before; /* Line ends before each KiB of the text. */
     enum format format;
-    struct ids ids;
-    struct notes notes;
-    struct operation *items;
+    struct ids ids;          /* Interned keys, values and clients. */
+    struct notes notes;      /* What was skipped or ignored. */
+    struct operation *items; /* The operations. */
     size_t count, capacity;
     uint64_t n_events; /* Beginnings and ends so far. */
     uint64_t initial;  /* Id of the value that each key starts with. */
     bool has_keys;     /* Whether operations have a field for the key. */
     bool has_gets;     /* Whether any read is called "get". */
 
-    struct operation_time *times; /* In FORMAT_LINES, an operation has two. */
+    struct operation_time *times; /* FORMAT_LINES: start and end of each. */
     size_t times_capacity;
     struct operation_values *values; /* One each, in Jepsen's formats. */
     size_t values_capacity;
 
-    const char *problem; /* Why the file is refused, or NULL. */
-    size_t problem_at;
-    char problem_text[320];
+    const char *problem;    /* Why the file is refused, or NULL. */
+    size_t problem_at;      /* Offset of its cause in `text`. */
+    char problem_text[320]; /* Buffer for `problem`. */
 };
 
 bool format_is_jepsen(enum format format);
@@ -80,7 +80,7 @@ bool operations_refuse(struct operations *operations, const char *at,
                        const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Returns a value's id (ids.h); 0 for nil, or after refusing an invalid one. */
+/* Interns a value, and returns its id; 0 for nil, or if it is refused. */
 uint64_t operations_id(struct operations *operations,
                        const struct data_value *value);
 
@@ -111,11 +111,11 @@ uint32_t operations_add(struct operations *operations,
 size_t operations_count(const struct operations *operations,
                         enum sim_history_outcome outcome);
 
-/* Returns the line of a position in the text, from 1. */
+/* Returns the line number, from 1, of the byte offset `at` in the text. */
 size_t operations_line(const struct operations *operations, size_t at);
 
 /* Returns a new history for the checker; free it before the operations.
- * `*numbers`, which the caller frees, maps its ids to indexes of `items`. */
+ * `*numbers`, which the caller frees, maps its operations to `items`. */
 struct sim_history *operations_history(const struct operations *operations,
                                        uint32_t **numbers);
 

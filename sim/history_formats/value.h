@@ -15,7 +15,7 @@ void value_add(struct sim_text *text, const struct operations *operations,
 void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value);
 
-/* Like value_add(), but takes a value's bytes, or a part of them. */
+/* Like value_add(), but takes the bytes that an id stands for, or a part. */
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
                      struct value_bytes value);
 
