@@ -18,12 +18,12 @@
  *               of the changes of names. A write that replaces bytes, or lies
  *               in the first sector, ends at a sector's boundary;
  *   any order   each sector, each file's size and each name as it was at a time
- * of its own. So a file may have zeros in place of data.
+ *               of its own. So a file may have zeros in place of data.
  *
  * Corruption flips one durable bit. No reader can tell a damaged last record
  * from a torn one (Alagappan et al., FAST 2018), so it spares the bytes that
- * may belong to that: all from the third-last sync that has extended the file's
- * data, and all that its last three syncs have written. A file that
+ * may be in that record: all from the third-last sync that has extended the
+ * file's data, and all that its last three syncs have written. A file that
  * `is_complete` has no such bytes. It also spares zeros, and makes none,
  * because they mean unused space. */
 #ifndef SIM_FILE_SYSTEM_H
@@ -45,13 +45,13 @@ struct sim_fs_name {
 /* The content of an inode: a file's bytes, or a folder's sorted names. */
 struct sim_fs_content {
     uint8_t *bytes;
-    size_t size;
+    size_t size;               /* The file's length in bytes. */
     size_t n_stored, capacity; /* All later bytes are 0, and take no memory. */
     struct sim_fs_name *names;
     size_t n_names, names_capacity;
 };
 
-/* A range of a file. All ranges of one batch became durable together. */
+/* A byte range of a file. Ranges of one `batch` became durable together. */
 struct sim_fs_extent {
     size_t offset, end;
     uint64_t batch;
@@ -75,14 +75,15 @@ struct sim_inode {
     size_t damaged_at;
 
     /* Only the file system uses these: */
-    struct sim_fs_content durable;
-    struct sim_fs_extent *extents; /* The oldest comes first. */
+    struct sim_fs_content durable; /* What is safely on the disk. */
+    struct sim_fs_extent *extents; /* Durable writes, oldest first. */
     size_t n_extents, extents_capacity;
     uint32_t n_references; /* By names, changes and descriptors. */
     /* `live` has something that neither `durable` nor a change has. */
     bool is_stale;
-    bool is_marked;             /* Scratch flag of a sync or a power failure. */
-    uint32_t n_waiting, n_seen; /* Counts of its changes, in a power failure. */
+    bool is_marked;     /* Scratch flag of a sync or a power failure. */
+    uint32_t n_waiting; /* In a power failure: count of its waiting changes. */
+    uint32_t n_seen;    /* How many of those the failure has handled. */
     /* Number of the first sync of another inode that made a name in this folder
      * durable (`keeps_names`) since the folder's own sync, or 0. */
     uint64_t implied_by_sync;
@@ -145,7 +146,7 @@ uint64_t sim_fs_sequence(const struct sim_fs *fs);
 /* Makes the inode's changes before that sequence number durable. */
 void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence);
 
-/* Queues a sync of all the inode's changes, which sim_fs_confirm() performs. */
+/* Queues an instant sync of the inode, which sim_fs_confirm() performs. */
 void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 
 /* Fails a sync. As in Linux, its writes never become durable, but can be read
@@ -165,8 +166,7 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
                  struct sim_text *text);
 
 /* Returns a folder that the process did not sync: one of its names is durable
- * only through `keeps_names`, even after a later sync. NULL if there is
- * none. */
+ * only through `keeps_names`, even after a later sync. Otherwise NULL. */
 const struct sim_inode *sim_fs_unsynced_folder(const struct sim_fs *fs);
 
 /* Applies a power failure (see above). sim_fs_restart() has to follow. */
@@ -182,9 +182,10 @@ void sim_fs_restart(struct sim_fs *fs);
 bool sim_fs_has_batches(const struct sim_inode *file);
 
 /* Flips a bit in a file that has no such damage yet, and returns that file, or
- * NULL if all bytes are spared. SIM_RECORD_ENTRY prefers a file that is not
- * complete, and the others prefer one that is. SIM_RECORD_HARD_STATE hits the
- * start of a file, and is as likely to hit a small one as a large one. */
+ * NULL if all bytes are spared. `record` is the kind of data to hit:
+ * SIM_RECORD_ENTRY prefers a file without `is_complete`, the others one with
+ * it. SIM_RECORD_HARD_STATE hits the start of a file, and is as likely to hit a
+ * small one as a large one. */
 const struct sim_inode *sim_fs_corrupt(struct sim_fs *fs,
                                        enum sim_record record,
                                        struct sim_prng *prng);

@@ -14,8 +14,8 @@
 enum fs_change_kind {
     FS_WRITE,
     FS_RESIZE,
-    FS_NAME,
-    FS_SYNC, /* Takes effect when it is confirmed. */
+    FS_NAME, /* Sets or removes a name in a folder. */
+    FS_SYNC, /* Takes effect in sim_fs_confirm(). */
 };
 
 /* A change that is not durable yet. It retains its inodes. */
@@ -25,28 +25,28 @@ struct fs_change {
     bool is_own_name;        /* Creates or renames its target. */
     bool follows_atomically; /* No kill falls just before it. */
     bool is_chosen;          /* Selected to be made durable or dropped. */
-    uint64_t sequence;
+    uint64_t sequence;       /* Its number among all changes. */
     struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
     /* What FS_NAME names, or NULL if it removes the name. */
     struct sim_inode *target;
-    size_t offset; /* For FS_RESIZE, the new size. */
-    size_t size;
+    size_t offset;  /* For FS_RESIZE, the new size. */
+    size_t size;    /* Size of `bytes`. */
     uint8_t *bytes; /* The data, or the name with its NUL. */
 };
 
 struct sim_fs {
     struct sim_inode **inodes; /* The root is the first. */
     size_t n_inodes, inodes_capacity;
-    struct fs_change *changes;
+    struct fs_change *changes; /* Those not durable yet, oldest first. */
     size_t n_changes, changes_capacity;
     size_t n_bytes; /* Bytes in all changes. */
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
     uint64_t sequence;    /* Number of the next change. */
     uint64_t n_confirmed; /* Changes below this number cannot be undone. */
-    bool keeps_names;
-    uint64_t n_syncs;
-    uint64_t n_batches; /* Times that changes have become durable. */
+    bool keeps_names;     /* A sync also covers the inode's own name. */
+    uint64_t n_syncs;     /* Syncs so far. */
+    uint64_t n_batches;   /* Times that changes have become durable. */
 };
 
 void fs__resize(struct sim_fs_content *content, size_t size);
@@ -71,10 +71,10 @@ struct sim_inode *fs__look_up(const struct sim_fs_content *content,
 void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
                         size_t count);
 
-/* Updates a file's extents for a change that becomes durable. */
+/* Updates a file's list of durably written ranges for this change. */
 void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change);
 
-/* Both remove the changes with `is_chosen`. The first makes them durable. */
+/* These remove the changes with `is_chosen` from the waiting ones. */
 void fs__make_chosen_durable(struct sim_fs *fs);
 void fs__drop_chosen(struct sim_fs *fs);
 

@@ -6,30 +6,31 @@
 
 #include "sim/kernel/kernel.h"
 
-/* Predicted reads and writes of a socket, until its next event or other
- * call. */
+/* Predicted reads and writes of a socket, valid until its next event or call of
+ * another kind. */
 struct sim_stream_foresight {
     /* Bytes that can be written without an error or an event. */
     size_t room;
-    /* A read of at least `size` bytes gives these, and ends POLLIN. If `size`
+    /* A read of at least `size` bytes gives these, and clears POLLIN. If `size`
      * is 0, nothing is known of reads. */
     const uint8_t *bytes;
     size_t size;
 };
 
-/* Predicted writes and syncs of a file, until the step ends or another call. */
+/* Predicted writes and syncs of a file, valid until a call of another kind or
+ * the end of the step, which is the process's reaction to one input. */
 struct sim_file_foresight {
     int64_t descriptor;
     size_t room;    /* Bytes that can be written without an error. */
     size_t offset;  /* The file's offset, which writes advance. */
-    int64_t ticket; /* Ticket of the next fsync; later ones count up. */
+    int64_t ticket; /* Number that the next fsync gets; then +1 each. */
 };
 
-/* These fill `foreseen`, or return false if they cannot predict. The file is
- * the last one that "write" was called for. */
+/* Fills `foreseen` for a socket, or returns false if it cannot predict. */
 bool sim_kernel_foresee_stream(const struct sim_kernel *kernel,
                                int64_t descriptor,
                                struct sim_stream_foresight *foreseen);
+/* Does the same for the last file that "write" was called for. */
 bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
                              struct sim_file_foresight *foreseen);
 

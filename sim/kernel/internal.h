@@ -8,7 +8,9 @@
  *   files.c        the data of open files, and the disk
  *   sockets.c      opening, connecting and closing sockets and pipes
  *   transfer.c     their data and events
- *   packets.c      what happens between the two ends of a stream; datagrams */
+ *   packets.c      what happens between the two ends of a stream; datagrams
+ *
+ * A step is a process's reaction to one input. */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 
@@ -65,7 +67,7 @@ enum linux_open_flag {
     LINUX_O_DIRECTORY = 0200000,
 };
 
-#define BLOCK_SIZE 4096u
+#define BLOCK_SIZE 4096u /* Bytes in a block of the disk. */
 
 /* An option of a socket is its level times this, plus its name. */
 #define OPTION_LEVEL 1000
@@ -102,14 +104,14 @@ struct stream_end {
     /* The connecting end has an even number, and its peer the next. */
     uint32_t number;
     uint32_t node, port;
-    uint32_t incarnation; /* Its machine's, when it was made. */
+    uint32_t incarnation; /* Its machine's count of starts at its creation. */
     enum end_state state;
     struct open_file *file; /* NULL once the socket is closed. */
     bool is_local;          /* Part of a pair or a pipe, without a port. */
 
-    /* Offsets in its stream: of bytes[0], and up to where the peer has read and
-     * received, and this end has sent and written. */
-    uint64_t first, read, arrived, sent, written;
+    uint64_t first; /* Offset of bytes[0] in the stream that it writes. */
+    uint64_t read, arrived; /* Bytes that the peer has read, and received. */
+    uint64_t sent, written; /* Bytes that this end has sent, and written. */
     uint8_t *bytes;
     size_t capacity;
     bool is_shut;         /* Writes no more. */
@@ -117,20 +119,22 @@ struct stream_end {
     bool is_full;         /* Waits to hear that the peer has read. */
     bool lingers;         /* Was closed first, and so keeps its port. */
     uint64_t posted;      /* Highest value that `sent` has had. */
-    uint32_t last_posted; /* What post() returned for its last new data. */
+    uint32_t last_posted; /* The world's number for its last new packet. */
 
-    bool is_abandoned; /* Ended by a crash; undelivered data is lost. */
-    bool has_packet_due;
-    bool awaits_retry;
+    bool is_abandoned;   /* Ended by a crash; undelivered data is lost. */
+    bool has_packet_due; /* It sends in the next packets__flush(). */
+    bool awaits_retry;   /* An alarm for a retransmission is set. */
     /* Retransmissions and keep-alives since the peer was last reached. */
     uint32_t n_retries, n_probes;
-    uint64_t lost_since_us, heard_us, closed_us;
-    uint64_t keepalive_us; /* Time of its next alarm for a keep-alive. */
+    uint64_t lost_since_us; /* When its packets began to be lost. */
+    uint64_t heard_us;      /* When it last heard from the peer. */
+    uint64_t closed_us;     /* When its socket was closed. */
+    uint64_t keepalive_us;  /* Time of its next alarm for a keep-alive. */
 };
 
 struct datagram {
     struct datagram *next;
-    uint32_t node, port; /* Its sender, or only the receiving node. */
+    uint32_t node, port; /* The sender; if outgoing, `node` is the target. */
     size_t size;
     uint8_t bytes[];
 };
@@ -138,9 +142,9 @@ struct datagram {
 /* --- descriptors ---------------------------------------------------------- */
 
 enum open_kind {
-    OPEN_INODE,
-    OPEN_NULL,
-    OPEN_RANDOM,
+    OPEN_INODE,  /* A file or folder. */
+    OPEN_NULL,   /* /dev/null */
+    OPEN_RANDOM, /* /dev/urandom */
     OPEN_STREAM, /* This kind and those after it have events. */
     OPEN_DATAGRAMS,
     OPEN_PIPE,
@@ -168,17 +172,17 @@ struct open_file {
     /* The peer of a connected socket for datagrams. */
     uint32_t peer_node, peer_port;
     struct open_file *pair_peer; /* Other socket of a pair for datagrams. */
-    struct stream_end *end;
+    struct stream_end *end;      /* Its end of a stream or pipe, or NULL. */
     uint32_t dialed_node, dialed_port; /* Target of its last connect(). */
     bool is_connect_pending; /* connect() has not reported the outcome. */
     bool reads_nothing, writes_nothing; /* From shutdown() or pipe(). */
     int64_t error;                      /* Error that the next call reports. */
     bool listens;
-    size_t backlog;
+    size_t backlog;             /* The limit that listen() set for `waiting`. */
     struct open_file **waiting; /* Connections that are not accepted yet. */
     size_t n_waiting, waiting_capacity;
-    struct datagram *datagrams, *last_datagram;
-    size_t n_queued_bytes;
+    struct datagram *datagrams, *last_datagram; /* Received, but unread. */
+    size_t n_queued_bytes; /* Their size, with an overhead for each. */
     struct socket_option *options;
     size_t n_options, options_capacity;
     int64_t events; /* Events of poll() as they were last seen. */
@@ -186,11 +190,11 @@ struct open_file {
 
 /* An fsync() or sync() whose result the process has not taken yet. */
 struct kernel_sync {
-    int64_t ticket;
+    int64_t ticket; /* The number by which the process knows it. */
     int64_t result; /* What its call returns, or else its error. */
     struct sim_inode *inode;
     struct open_file *file; /* NULL after close(), and for sync(). */
-    uint64_t sequence;
+    uint64_t sequence;      /* It covers the changes below this number. */
 };
 
 struct kernel_numbers {
@@ -201,8 +205,9 @@ struct kernel_numbers {
 struct sim_kernel {
     struct sim_kernels *all;
     uint32_t node;
-    uint32_t incarnation;
-    bool has_power, is_starting, is_in_step, has_failed;
+    uint32_t incarnation; /* Count of the process's starts. */
+    bool has_power, is_starting, is_in_step;
+    bool has_failed;   /* The disk has failed a call in this incarnation. */
     bool defers_sends; /* Nothing leaves for other machines. */
     struct sim_prng prng;
     uint64_t salt; /* Seed for the order of a folder's names. */
@@ -210,7 +215,7 @@ struct sim_kernel {
     uint64_t day_us;
     uint64_t skipped_us; /* What the call "skip" has added since the start. */
     uint64_t call_us;    /* Time of day of the current call. */
-    int64_t moved_us;    /* See sim_kernel_move_day(). */
+    int64_t moved_us;    /* Shift of the time of day by faults. */
 
     struct open_file **files; /* Open files, by descriptor. */
     size_t n_files, files_capacity;
@@ -219,18 +224,18 @@ struct sim_kernel {
     uint32_t n_ports;      /* Count of free ports that were given out. */
 
     struct sim_fs *fs;
-    char *damage_read;         /* See sim_kernel_damage_read(). */
+    char *damage_read;         /* First corrupted byte read, or NULL. */
     struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
-    int64_t last_ticket;
+    int64_t last_ticket;  /* The ticket of the latest sync. */
     int64_t last_written; /* Descriptor of the file that was written last. */
 
     struct kernel_numbers ready;    /* Descriptors with pending events. */
     struct kernel_numbers due_ends; /* Ends that have a packet due. */
-    size_t n_deferred; /* The first ones, which wait for the step's end. */
-    struct datagram *outgoing, *last_outgoing; /* For the step's end. */
-    uint32_t step; /* Count of steps, across incarnations. */
-    uint64_t step_us;
+    size_t n_deferred; /* How many of `due_ends` wait for the step's end. */
+    struct datagram *outgoing, *last_outgoing; /* Sent at the step's end. */
+    uint32_t step;    /* Count of steps, across incarnations. */
+    uint64_t step_us; /* Virtual time of the latest step. */
     struct kernel_numbers undone_steps; /* Steps whose packets never arrive. */
 
     struct sim_call_value *values; /* Values that the current call gives. */
@@ -239,14 +244,14 @@ struct sim_kernel {
 
 struct sim_kernels {
     struct sim_kernel_world world;
-    bool is_alone; /* There is no world; see sim_kernels_new(). */
-    uint32_t n;
+    bool is_alone; /* No `world`: packets vanish, and syncs take no time. */
+    uint32_t n;    /* Number of machines. */
     struct sim_kernel *of;    /* Kernels by node, from 1 to n. */
     struct stream_end **ends; /* Each stream's two ends are one allocation. */
     size_t n_ends, ends_capacity;
     uint8_t *buffer; /* Data that the current call gives. */
     size_t buffer_capacity;
-    struct sim_text unsynced_folder; /* See kernel.h. */
+    struct sim_text unsynced_folder; /* First one found at a power failure. */
 };
 
 /* Every call has this signature. sim_kernel_call() has checked a descriptor
@@ -315,7 +320,8 @@ void files__format(struct sim_kernel *kernel);
 /* Returns whether a fault has filled the node's disk. */
 bool files__is_full(const struct sim_kernel *kernel);
 
-/* Returns -ENOSPC or -EIO. Reports the first such failure since the start. */
+/* Returns -ENOSPC or -EIO. Reports the first such failure since the start, with
+ * `what`, such as "the fsync of", before the inode's name. */
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode);
 
@@ -356,7 +362,7 @@ uint32_t sockets__node_of(const struct sim_kernel *kernel, int64_t number);
 /* Returns whether at least half of the end's buffer is free. */
 bool sockets__has_room(const struct stream_end *end);
 
-/* Returns the socket that takes what that sender sends to `port`, or NULL. */
+/* Returns the socket at `port` that accepts from this sender, or NULL. */
 struct open_file *sockets__at_port(const struct sim_kernel *kernel,
                                    enum open_kind kind, uint32_t port,
                                    uint32_t from_node, uint32_t from_port);

@@ -10,9 +10,9 @@
  * earlier ones too. A packet that is lost is sent again after a while. There
  * are no packets that only acknowledge.
  *
- * A crash that comes at the very time of a step may fall between two of its
- * calls, unless the step has had an effect that others have seen. The later
- * changes of files are then undone, and the step's packets never arrive.
+ * A step is a program's reaction to one input. A crash at the very time of a
+ * step may fall between two of its calls, unless others have seen an effect of
+ * it. Later changes of files are then undone, and its packets never arrive.
  *
  * The kernels know nothing of the cluster but struct sim_kernel_world. */
 #ifndef SIM_KERNEL_H
@@ -48,14 +48,14 @@ struct sim_call_type {
 /* The values of a result are valid until the kernel is used again. */
 struct sim_call_result {
     int64_t result; /* Minus the number of an error, if negative. */
-    const struct sim_call_value *values;
+    const struct sim_call_value *values; /* Further outputs, such as data. */
     size_t n_values;
 };
 
-/* Returns the call of this name, or NULL. */
+/* Returns the call whose name is these `size` bytes, or NULL. */
 const struct sim_call_type *sim_call_type_named(const char *name, size_t size);
 
-/* Returns the call at this position, or NULL after the last. */
+/* Returns the call at this index in the list of all, or NULL past the end. */
 const struct sim_call_type *sim_call_type_at(size_t position);
 
 /* Makes a call whose arguments have the right types, at the time `now_us` of
@@ -65,10 +65,10 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
                                        const struct sim_call_value *arguments,
                                        uint64_t now_us);
 
-/* These take the next pending event, or return false: a descriptor with its
- * poll() events, or the ticket of a finished sync with its result. */
+/* Takes the next descriptor with pending poll() events; false if none. */
 bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
                            int64_t *events);
+/* Takes the ticket and result of the next finished sync; false if none. */
 bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
                           int64_t *result);
 
@@ -84,7 +84,7 @@ bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 /* The most data on one disk. It is far less than the size that programs see,
  * because the simulator's memory holds a live and a durable copy. */
 #define SIM_KERNEL_DISK_MIB 512u
-#define SIM_KERNEL_MEMORY_MIB 4096u /* Limit of resident memory. */
+#define SIM_KERNEL_MEMORY_MIB 4096u /* A program's most resident memory. */
 
 /* Returns whether the files, without holes at their ends, exceed
  * SIM_KERNEL_DISK_MIB. No call fails for it: the program is not at fault. */
@@ -103,7 +103,7 @@ struct sim_kernel_packet {
     size_t size;
     bool is_new;     /* Has data that the current step has written. */
     bool is_resent;  /* Repeats data of an earlier packet. */
-    uint32_t number; /* What post() returned for that packet. */
+    uint32_t number; /* What post() returned for the earlier one. */
 };
 
 /* The cluster's network, disks and timers, for the kernels. Times are
@@ -113,7 +113,7 @@ struct sim_kernel_world {
     uint64_t retry_us;      /* First timeout for a retransmission. */
     uint64_t second_us;     /* Virtual duration of a program's second. */
     bool has_scratch_files; /* Each incarnation begins without files. */
-    bool fsync_keeps_names; /* See `keeps_names` in file_system.h. */
+    bool fsync_keeps_names; /* A file's fsync also saves its name. */
 
     uint64_t (*now_us)(void *context);
     /* Sends a packet, and returns any number for it. Later, the packet is given
@@ -121,7 +121,7 @@ struct sim_kernel_world {
     uint32_t (*post)(void *context, const struct sim_kernel_packet *packet);
     /* Returns whether packets can pass between two machines, in both ways. */
     bool (*is_linked)(void *context, uint32_t one, uint32_t other);
-    /* Asks for a call of sim_kernels_fire_alarm() at that time. */
+    /* Asks for a call of sim_kernels_fire_alarm() with `alarm` at `at_us`. */
     void (*set_alarm)(void *context, uint32_t node, uint64_t at_us,
                       uint64_t alarm);
     /* Asks for a call of sim_kernel_end_sync() when the disk has finished. */
@@ -167,8 +167,8 @@ const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels);
 
 bool sim_kernel_has_power(const struct sim_kernel *kernel);
 
-/* Flips a bit of a file as sim_fs_corrupt() does, and reports that. Returns
- * false if there is none to flip. */
+/* Flips a durable bit in a file that probably holds the kind of data `record`,
+ * and reports that. Returns false if there is none to flip. */
 bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
                         struct sim_prng *prng);
 
@@ -177,11 +177,9 @@ struct sim_census {
     uint32_t all;
     uint32_t ended; /* Streams that have failed or were closed. */
     uint32_t live;  /* Other streams that have a peer. */
-    /* The peer of the last stream, and the name of the last file; or 0 and
-     * NULL. */
-    uint32_t peer_node, peer_port;
-    const char *file;
-    uint32_t files;
+    uint32_t peer_node, peer_port; /* The last stream's peer, or 0. */
+    const char *file;              /* The last file's name, or NULL. */
+    uint32_t files;                /* Files and folders. */
 };
 
 struct sim_census sim_kernel_census(const struct sim_kernel *kernel);
@@ -193,9 +191,10 @@ bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
 void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
                          size_t size);
 
-/* These deliver a posted packet to a machine with power, or report its loss. */
+/* Delivers a posted packet to a machine with power. */
 void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                          uint32_t to, const uint8_t *bytes, size_t size);
+/* Tells the sender's kernel that this posted packet was lost. */
 void sim_kernels_lose(struct sim_kernels *kernels, const uint8_t *bytes);
 
 /* Handles an alarm of set_alarm() whose time has come. */
