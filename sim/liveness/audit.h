@@ -1,8 +1,8 @@
 /* The audit is a series of liveness checks after the run. If nothing is broken,
  * the workload stops, and the cluster has to show that it works.
  *
- * Every run has the last requests (last_requests.c). With "keeps_promises"
- * there are more checks:
+ * Every run has the "last requests": a client asks for a session, a write and
+ * reads. With the scenario's "keeps_promises" there are more checks:
  *   - each request that a node has taken is answered, with no other to push it;
  *   - each feature that the nodes declare works, at every node that offers it;
  *   - the cluster is as fast as after a restart of all nodes, which leaves
@@ -26,36 +26,37 @@
 struct sim_audit {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    struct sim_operator *op;
-    struct sim_progress *progress;
-    struct sim_set reliable; /* The nodes that the checks may count on. */
+    struct sim_operator *op; /* Changes members, and transfers leadership. */
+    struct sim_progress *progress; /* The waits for a new commit. */
+    struct sim_set reliable;       /* The nodes that the checks may count on. */
     bool is_whole; /* All nodes are reliable, and nothing is broken. */
     bool goes_on;  /* The audit has begun and is not over. */
 
     size_t row;      /* The current check's row in audit__checks. */
     uint32_t node;   /* The node that the check is about. */
-    uint64_t due_us; /* The check's first start, at most `began_us`. */
+    uint64_t due_us; /* When the check began; at most `began_us`. */
     uint64_t began_us, deadline_us;   /* Bounds of its current time limit. */
-    struct sim_backlog queued_behind; /* Sampled when the deadline was set. */
-    /* Invariant: attempts <= max_attempts, unless that is 0. */
+    struct sim_backlog queued_behind; /* Older entries, at `began_us`. */
+    /* Attempts of this check; at most its max_attempts, unless that is 0. */
     uint32_t attempts;
-    uint64_t elections; /* Number of elections when the audit began. */
-    uint64_t
-        seen_elections; /* Number of elections when the deadline was set. */
+    uint64_t elections;      /* Number of elections when the audit began. */
+    uint64_t seen_elections; /* Elections when the deadline was set. */
 
     bool is_open;               /* An attempt is under way. */
     uint64_t attempt_us;        /* Start of this attempt, or of the next. */
     uint64_t attempt_elections; /* Number of elections at that start. */
-    uint64_t mark;              /* The current check's scratch value. */
+    /* What the attempt remembers: the count of lease reads, a transfer's
+     * target, or a request's number. */
+    uint64_t mark;
     uint64_t read_us; /* When the read after a write was sent, or SIM_NEVER. */
     bool was_taken;   /* The node did not reject the read at once. */
     struct sim_action request; /* The last request to the operator. */
-    uint64_t refusals;         /* The operator's count before that request. */
+    uint64_t refusals;         /* Refusals counted before `request`. */
 
     /* The last reads and requests use the time limit of the current check. */
-    bool has_read_back;
-    uint64_t key;    /* Number of the key that is being read back, or 0. */
-    uint32_t reader; /* The client that reads it. */
+    bool has_read_back; /* sim_audit_reads_back() has finished. */
+    uint64_t key;       /* Number of the key that is being read back, or 0. */
+    uint32_t reader;    /* The client that reads it. */
     enum sim_probe_request asked; /* The pending last request. */
 
     uint32_t subject;  /* The voter that is removed and added again. */
@@ -66,7 +67,7 @@ struct sim_audit {
 };
 
 /* Reads back the written keys to find lost writes, and returns whether that
- * goes on. Call it before each event from the last wait to the audit. */
+ * goes on. Call it before each event between the run's end and the audit. */
 bool sim_audit_reads_back(struct sim_audit *audit);
 
 /* Begins the audit when the run is over. Does nothing if there are no checks,

@@ -6,7 +6,7 @@
 #include "sim/liveness/audit.h"
 
 enum liveness_state {
-    CHECK_WAITS,
+    CHECK_WAITS, /* This attempt has no result yet. */
     CHECK_AGAIN, /* This attempt failed; another may follow. */
     CHECK_PASSED,
 };
@@ -17,16 +17,16 @@ struct liveness_check {
      * node. NULL: it is for the leader. */
     bool (*is_for)(const struct sim_audit *audit, uint32_t node);
     bool (*applies)(struct sim_audit *audit); /* NULL: it always applies. */
-    void (*attempt)(struct sim_audit *audit); /* May be NULL. */
+    void (*attempt)(struct sim_audit *audit); /* Begins an attempt; or NULL. */
+    /* Returns the state of the current attempt. */
     enum liveness_state (*state)(struct sim_audit *audit);
     /* Runs after the last attempt has failed. If NULL, the check fails. */
     void (*give_up)(struct sim_audit *audit);
     /* Returns the member that alone keeps the check from passing, because it
      * lacks committed entries, or SIM_NONE. May be NULL. */
     uint32_t (*find_straggler)(const struct sim_audit *audit);
-    /* What a failure reports, and how its diagnosis classifies it. */
-    enum sim_check violation;
-    enum sim_symptom_kind symptom;
+    enum sim_check violation;      /* What a failure is reported as. */
+    enum sim_symptom_kind symptom; /* How the diagnosis classifies it. */
     /* Attempts are a heartbeat apart. With 0, they go on until the deadline. */
     uint32_t max_attempts;
     uint32_t timeouts;    /* Least time for the check, in election timeouts. */
@@ -45,11 +45,12 @@ void audit__wake(struct sim_audit *audit, uint64_t time_us);
 /* Returns whether a correct Raft would still work under the current faults. */
 bool audit__is_fair(struct sim_audit *audit);
 
-/* Returns "after the run, with " and the faults, for sim_progress_fail(). */
+/* Returns a failure's first words: "after the run, with " and the faults. */
 struct sim_text audit__begin_report(const struct sim_audit *audit);
 
-/* Begin the last client requests, and return their state after an event. */
+/* Begins the check in which a client asks for a session, a write and reads. */
 void audit__ask_last_requests(struct sim_audit *audit);
+/* Advances that check after an event, and returns its state. */
 enum liveness_state audit__last_requests_state(struct sim_audit *audit);
 
 #endif

@@ -2,8 +2,8 @@
  *
  * With "no_leaks", the cluster is left alone after the audit, with the faults
  * that stay. No client asks anything, so no thread can be waiting for a request
- * of its own. The search ends with the first period in which no count grows,
- * and none falls to a new low. For most Rafts, that is the first one.
+ * of its own. The search ends with the first period (at least six election
+ * timeouts) in which no count grows or falls to a new low.
  *
  * A leak is a count that grows in each period, by more than 1024 in all, and
  * for longer than the process's longest timeout and that of a connect(). With
@@ -24,19 +24,21 @@ enum sim_resource { SIM_DESCRIPTORS, SIM_THREADS, SIM_RESOURCES };
 struct sim_growth {
     uint32_t last, lowest; /* Counts at the ends of periods. */
     uint32_t first;        /* The count since which it grew in each period. */
-    uint64_t since_us;     /* The time of that count. */
+    uint64_t since_us;     /* When `first` was counted. */
 };
 
 /* The search for leaks. All zero means that it has not begun. */
 struct sim_leaks {
     bool has_begun, is_over;
-    uint64_t began_us, period_from_us, next_look_us, last_step;
+    uint64_t began_us, period_from_us; /* Starts of search and period. */
+    uint64_t next_look_us;             /* When to count again. */
+    uint64_t last_step; /* The search ends after this step of the run. */
     struct sim_growth of[SIM_MAX_NODES + 1][SIM_RESOURCES];
     char remark[256]; /* Empty if nothing has piled up. */
 };
 
 /* Returns whether the run has to go on. It is called before each event after
- * the audit, and reports a leak as a violation of the contract. */
+ * the audit, and reports a leak as a failure of the run. */
 bool sim_leaks_look(struct sim_leaks *leaks, struct sim_cluster *cluster,
                     struct sim_clients *clients);
 

@@ -8,8 +8,9 @@
  *   - it goes back through a log and forward again, an entry in each round;
  *   - it sleeps, or awaits the timeout of a call;
  *   - it backs off, for no longer than the faults have lasted.
- * So a livelock has to outlast all of these together. A deadline that a Raft
- * polls is not seen, and is covered only by a part of "progress_within".
+ * So a livelock has to outlast all of these together. It also has to last a
+ * fixed fraction of "progress_within", because a Raft may poll a deadline
+ * unseen.
  *
  * The others may go on committing, as a new leader does with its no-op. So the
  * node that is furthest behind is also watched alone, for a flood of messages
@@ -25,10 +26,10 @@
 /* The state when a node last committed or applied something.
  * Invariant: waits_from_us <= since_us. */
 struct sim_livelock {
-    uint64_t since_us;
+    uint64_t since_us;      /* when this state was sampled */
     uint64_t position;      /* the sum of all commit indexes and applied ones */
     uint64_t messages;      /* the number delivered so far */
-    uint64_t rounds;        /* the most that a correct Raft may need */
+    uint64_t rounds;        /* most round trips a correct Raft may need */
     uint64_t flood;         /* messages per follower that make a flood */
     uint64_t waits_from_us; /* when the wait for progress began */
 };

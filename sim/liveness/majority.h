@@ -1,14 +1,10 @@
 /* Decides when a correct Raft has to work although something is broken.
  *
- * Both decisions here start from the core: the largest set of running voters
+ * The decisions here start from the core: the largest set of running voters
  * without a fault of a disk, a clock, or a link among them or to clients.
  * Another node is absent if it is down, paused or cut off from the core in both
  * directions. That is harmless, unless it still leads without check quorum:
- * clients stay with it as long as it tells them that it is busy.
- *
- * They differ in what the other nodes may do, because one is asked while faults
- * come and go, and the other about faults that stay. sim/stall/majority.c asks
- * only whether a majority is possible. */
+ * clients stay with it as long as it tells them that it is busy. */
 #ifndef SIM_MAJORITY_H
 #define SIM_MAJORITY_H
 
@@ -49,14 +45,14 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
  * Invariant: `serving` is a subset of `following`. */
 struct sim_tolerance {
     const struct sim_cluster *cluster;
-    const struct sim_injector *injector;
+    const struct sim_injector *injector; /* knows the active faults */
     bool is_demanded;         /* the duration is over, and the faults stay */
     struct sim_set serving;   /* the nodes that then have to serve */
-    struct sim_set following; /* those and all that have to apply entries */
+    struct sim_set following; /* all that have to apply entries */
 };
 
 /* Returns whether a majority has to work even if the current faults stay for
- * ever, and sets the last three fields accordingly. */
+ * ever, and sets `is_demanded`, `serving` and `following`. */
 bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance);
 
 /* Adds what is wrong with the other nodes: "node 2 down and node 3 slow". Adds

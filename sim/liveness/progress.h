@@ -38,34 +38,33 @@ struct sim_progress {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
     struct sim_faults *faults;
-    struct sim_tolerance tolerance;
-    bool waits;              /* A wait is under way. */
-    uint64_t number;         /* Number of the latest wait, from 1. */
-    bool committed;          /* The probe's command is committed. */
+    struct sim_tolerance tolerance; /* The faults that have to be tolerated. */
+    bool waits;                     /* A wait is under way. */
+    uint64_t number;                /* Number of the latest wait, from 1. */
+    bool committed;                 /* The probe's command is committed. */
     uint64_t needs_index;    /* The index that every member has to apply. */
     uint64_t seen_elections; /* Number of elections at that commit. */
-    uint32_t repeats;  /* Probe's retries. Invariant: repeats <= MAX_REPEATS. */
-    uint64_t since_us; /* Start of the wait. Invariant: since_us <= now. */
+    uint32_t repeats;        /* The probe's retries in this wait, at most 10. */
+    uint64_t since_us;  /* Start of the wait. Invariant: since_us <= now. */
     uint64_t waited_us; /* Total time of the earlier waits. */
     /* When to look for a livelock or the last quarter. */
     uint64_t next_look_us;
-    struct sim_livelock livelock;
-    /* The follower that is furthest behind, and the livelock found, if any. */
-    struct sim_laggard laggard;
-    enum sim_livelock_kind livelocked;
-    uint64_t repeated_last; /* End of the straggler's log at the last retry. */
-    /* Kept by sim_livelock_exhausts(), also between the waits. */
+    struct sim_livelock livelock; /* The state at the last commit or apply. */
+    struct sim_laggard laggard;   /* The follower that is furthest behind. */
+    enum sim_livelock_kind livelocked; /* The livelock found, if any. */
+    uint64_t repeated_last; /* The slowest member's last index at a retry. */
+    /* By node: its traffic when it last advanced; kept between the waits. */
     struct sim_laggard nodes[SIM_MAX_NODES + 1];
     bool is_late;           /* The last quarter of the wait has begun. */
-    uint64_t seen_answered; /* Responses to other clients by then. */
+    uint64_t seen_answered; /* Responses to other clients at `is_late`. */
     struct sim_backlog queued_behind; /* The entries before the probe's. */
-    uint32_t seen_straggler;   /* The first member that was behind then. */
+    uint32_t seen_straggler;   /* The first member behind at `is_late`. */
     uint64_t seen_applied;     /* That member's last applied index. */
     uint64_t seen_faults;      /* Number of faults at the last look. */
     uint64_t seen_changes;     /* Number of member changes at the last look. */
     bool was_calm;             /* Progress was due at the last look. */
     bool is_last_due;          /* The last wait has not begun. */
-    uint64_t overloaded;       /* Waits that the load ended without a result. */
+    uint64_t overloaded;       /* Count of waits that the load cut short. */
     uint64_t backlog;          /* Uncommitted entries at the last of them. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };
@@ -75,7 +74,8 @@ struct sim_progress {
 void sim_progress_end(struct sim_progress *progress);
 
 /* Begins or cancels a wait, or reports its success to the checker. Call it
- * after each event, unless something was broken before it and still is. */
+ * after each event, unless something was broken before it and still is.
+ * `fault_ended` says that the event ended a fault, which restarts the wait. */
 void sim_progress_look(struct sim_progress *progress, bool fault_ended);
 
 /* Handles the deadline of wait `number`. If that still goes on, it fails,
@@ -94,7 +94,7 @@ static inline bool sim_progress_is_due(const struct sim_progress *progress)
 }
 
 /* Reports a liveness violation to the checker, and frees `text`. The caller
- * sets `kind` and `time.from_us` of the symptom. */
+ * sets `kind` and `time.from_us` of `symptom`. */
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
                        struct sim_symptom symptom, struct sim_text *text);
 

@@ -15,28 +15,28 @@
 #include "sim/liveness/progress.h"
 
 struct sim_served {
-    struct sim_progress *progress;
-    const struct sim_operator *op;
-    bool on;               /* The check applies to this run. */
-    uint64_t grace_us;     /* Duration after which leaders must stay. */
-    uint64_t within_us;    /* Duration in which clients need answers. */
+    struct sim_progress *progress; /* Gives the cluster and its faults. */
+    const struct sim_operator *op; /* Counts administrative requests. */
+    bool on;                       /* The check applies to this run. */
+    uint64_t grace_us;             /* Duration after which leaders must stay. */
+    uint64_t within_us;            /* Duration in which clients need answers. */
     uint64_t seen_changes; /* Sum of the counts of faults and changes. */
     uint32_t seen_running; /* Number of running nodes. */
-    /* When the last change occurred. Invariant: since_us <= now. */
+    /* When the counted time began (see above). Invariant: since_us <= now. */
     uint64_t since_us;
-    uint64_t committed_before; /* The highest commit index then. */
-    uint64_t elections_before; /* Number of elections then. */
-    uint64_t next_look_us;
-    bool counts_elections; /* The time `grace_us` is over. */
-    uint64_t elections;    /* Number of elections when it ended. */
+    uint64_t committed_before; /* Highest commit index at `since_us`. */
+    uint64_t elections_before; /* Number of elections at `since_us`. */
+    uint64_t next_look_us;     /* When to check again. */
+    bool counts_elections;     /* The time `grace_us` is over. */
+    uint64_t elections;        /* Number of elections when `grace_us` ended. */
 };
 
 /* Returns the initial state. All arguments must outlive it. */
 struct sim_served sim_served_new(struct sim_progress *progress,
                                  const struct sim_operator *op);
 
-/* Reports violations to the checker. Call it after each event if `on` is
- * set. */
+/* Reports violations to the checker. Call it after each event if `on` is set.
+ * `fault_ended` says that the event ended a fault, which restarts the time. */
 void sim_served_look(struct sim_served *served, bool fault_ended);
 
 #endif
