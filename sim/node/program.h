@@ -27,7 +27,7 @@
 enum sim_storage {
     /* The adapter stores the state that the node shows, and waits for that. */
     SIM_STORAGE_LENT,
-    /* With the others, the node stores its own data. */
+    /* With the three below, the node stores its own data. */
     SIM_STORAGE_IMMEDIATE, /* A crash leaves everything. */
     /* A crash leaves what was synced, and a prefix of the rest. */
     SIM_STORAGE_SYNCED,
@@ -75,8 +75,8 @@ struct sim_logs {
     /* Returns whether a running node shows the entry as committed. */
     bool (*is_committed)(const struct sim_logs *logs,
                          struct sim_position entry);
-    const void *cluster;
-    uint32_t node; /* The node whose log is searched first. */
+    const void *cluster; /* Context for the two functions. */
+    uint32_t node;       /* The node whose log is searched first. */
 };
 
 /* How the entries of a run came to be applied. */
@@ -95,8 +95,7 @@ static inline const char *sim_outcome_name(enum sim_outcome outcome)
     return outcome == SIM_OUTCOME_UNKNOWN ? "unknown" : "refused";
 }
 
-/* The reason for refusing a client call that raftsim withholds from its
- * node. */
+/* Why a client's call is refused when raftsim withholds it from the node. */
 #define SIM_REASON_OF_BACKLOG "by raftsim, because the node has a backlog"
 
 /* The admin requests that a node which hides its state can be given. */
@@ -115,7 +114,7 @@ struct sim_claim {
     uint32_t done; /* A bit for each sim_admin_request that it carried out. */
     /* The node whose addition or removal ended, or SIM_NONE. */
     uint32_t changed;
-    enum sim_outcome outcome;
+    enum sim_outcome outcome; /* How the change of `changed` ended. */
 };
 
 /* What the nodes' own service has done in a run. */
@@ -133,33 +132,35 @@ struct sim_service_counts {
     uint32_t changing;      /* The node being added or removed, or SIM_NONE. */
 };
 
-/* What an incarnation begins with, beside the arguments of create(). */
+/* What an incarnation (one start of a node) gets beyond create(). */
 struct sim_program_start {
-    uint64_t now_us;
+    uint64_t now_us;      /* By the node's clock. */
     uint32_t incarnation; /* The first incarnation is 1. */
     uint32_t generation;  /* How often the node was added again. */
     bool is_upgraded;     /* The node has to run its new version. */
-    const struct sim_configuration *first_members;
+    const struct sim_configuration *first_members; /* At the run's start. */
     /* The scenario's /raft options, without overrides for single nodes. */
     const struct sim_node_options *usual;
-    uint64_t snapshot_every, snapshot_keep;
+    uint64_t snapshot_every; /* Entries between snapshots; 0: no snapshots. */
+    uint64_t snapshot_keep;  /* Entries to keep before a snapshot. */
     /* When preemption of threads ends, by the node's clock, or 0. */
     uint64_t preempts_until_us;
-    uint32_t machine_version; /* The scenario's, or 0 if it has none. */
-    const struct sim_image *image;
-    struct sim_kernel *kernel;   /* NULL if the node makes no system calls. */
-    const struct sim_data *data; /* The node's own data, sorted by key. */
+    uint32_t machine_version;      /* The scenario's, or 0 if it has none. */
+    const struct sim_image *image; /* The stored Raft state to start from. */
+    struct sim_kernel *kernel;     /* NULL if the node makes no system calls. */
+    const struct sim_data *data;   /* The node's own data, sorted by key. */
     size_t n_data;
     struct sim_logs logs;
     /* The full text of commands that nodes were given in a shortened form. */
     struct sim_intern *long_commands;
-    struct sim_apply_counts *applies; /* Counts of the run, to add to. */
-    /* Counts of the run. The node adds to `uninterpreted_reads`. */
+    struct sim_apply_counts *applies; /* The run's totals, to add to. */
+    /* The run's totals for the service. The node adds to
+     * `uninterpreted_reads`. */
     struct sim_service_counts *served;
     /* The run's longest sleep or timeout, in virtual time, which the node may
      * raise. It stays 0 if the nodes do not report theirs. */
     uint64_t *longest_wait_us;
-    const struct sim_node_exemptions *exempt; /* Always up to date. */
+    const struct sim_node_exemptions *exempt; /* Checks relaxed for it now. */
     uint32_t *threads; /* Where the node reports its number of threads. */
 };
 
@@ -173,9 +174,8 @@ struct sim_program_end {
     bool has_ended;  /* The program has crashed, or its process has ended. */
     bool is_silent;  /* The program did not answer in time. */
     bool is_invalid; /* The protocol cannot express its Raft's state. */
-    /* The position of a snapshot that fits no log, or zero; the node's term. */
-    struct sim_position snapshot;
-    uint64_t term;
+    struct sim_position snapshot; /* A snapshot that fits no log, or zero. */
+    uint64_t term; /* The node's term when it showed that snapshot. */
     /* It has exited on purpose, with this code. It still takes steps, in which
      * it does nothing, until the simulator restarts it. */
     bool has_exited;
@@ -185,18 +185,21 @@ struct sim_program_end {
 /* The properties and extra operations of a type whose nodes are programs. */
 struct sim_program {
     enum sim_storage storage;
-    /* See the traits of the same names in sim/node/traits.h. */
+    /* Which parts of its Raft the simulator cannot see. */
     bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
-    bool claims_lead, claims_term, lacks_learners;
-    bool makes_calls, has_scratch_files;
+    bool claims_lead, claims_term; /* It says when and which term it leads. */
+    bool lacks_learners;           /* A new voter joins at once. */
+    bool makes_calls;       /* It makes system calls of the simulated kernel. */
+    bool has_scratch_files; /* Each incarnation begins without files. */
+    /* Which requests its own service answers. */
     bool serves_writes, serves_reads, has_stale_reads;
     bool serves_appends, serves_deletes;
+    /* Its own shortest plus longest election timeout; 0: the scenario's. */
     uint64_t timeouts_us;
     bool takes_initial; /* It accepts the scenario's /initial state. */
 
     /* Starts an incarnation, directly after create(). Returns true if the node
-     * has recovered its own data, which is then in `*found`, from index 1 on.
-     */
+     * has recovered its own data; `*found` then has it, from index 1 on. */
     bool (*begin)(struct sim_node *node, const struct sim_program_start *start,
                   struct sim_image *found);
     /* Return the effects of the last step, which are valid until the next. */

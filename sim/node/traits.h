@@ -28,8 +28,8 @@ struct sim_traits {
     bool hides_commits;
     /* It hides its role and term too. Faults aim at a guessed leader. */
     bool hides_role;
-    /* Despite `hides_role`, it says when it leads (perhaps late), and in which
-     * term. Faults aim at that node, and the terms must have one leader. */
+    /* Despite `hides_role`, it says when it leads (perhaps late), and with
+     * `claims_term` in which term. Faults aim at it; a term has one leader. */
     bool claims_lead, claims_term;
 
     /* How it stores its state: */
@@ -37,13 +37,14 @@ struct sim_traits {
     /* The node keeps its own data on the simulated disk. Its writes only show
      * its memory, and a restart must recover what it has promised. */
     bool owns_storage;
-    bool has_files;            /* /disk/loses_unsynced applies to that data. */
+    /* That data is in files; a scenario's /disk/loses_unsynced applies. */
+    bool has_files;
     bool has_scratch_files;    /* Each incarnation begins without files. */
     bool refuses_initial_logs; /* It cannot start from the logs of /initial. */
     bool needs_old_logs; /* It may name any log of the run, so none is freed. */
 
     /* How it runs: */
-    bool has_threads;
+    bool has_threads;      /* A step may do the work of several threads. */
     bool makes_calls;      /* It makes system calls (sim/kernel/kernel.h). */
     bool has_text_outputs; /* Its outputs are read from lines of text. */
     /* A new voter joins at once, and a learner begins as a non-member. */
@@ -63,7 +64,7 @@ struct sim_traits {
     uint64_t timeouts_us;
 };
 
-/* Returns the traits of a type, whose table may be of an earlier release. NULL
+/* Returns the traits of a type, even one compiled for an earlier release. NULL
  * stands for a node of which nothing is known. */
 struct sim_traits sim_traits_of(const struct sim_node_type *type);
 
