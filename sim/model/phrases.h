@@ -6,9 +6,10 @@
 #include "sim/base/text.h"
 #include "sim/model/log_tree.h"
 
-/* Both return "entry 8 of term 3", or "entry 8" if the term is 0 (unknown). For
- * index 0, the first returns "no entry" and the second "the start". */
+/* Returns "entry 8 of term 3", "entry 8" if the term is 0 (unknown), or "no
+ * entry" for index 0. */
 struct sim_phrase sim_phrase_entry(struct sim_position position);
+/* Like sim_phrase_entry(), but returns "the start" for index 0. */
 struct sim_phrase sim_phrase_position(struct sim_position position);
 
 /* Describes `index` in the log whose last entry is `tip`: "entry 8 of term 3",

@@ -1,4 +1,6 @@
-/* Phrases about a recorded run (recorder.h), for explanations of failures. */
+/* Phrases about a recorded run, for explanations of failures. `record` is the
+ * number of a recorded start, crash or step (a node's handling of one
+ * input). */
 #ifndef SIM_RECORD_PHRASES_H
 #define SIM_RECORD_PHRASES_H
 

@@ -1,12 +1,14 @@
 /* Answers questions about a recorded run, such as which nodes voted or stored
- * an entry. Records and messages are named by their numbers. A "tip" is the
- * last entry of a log, and stands for that log (sim/model/log_tree.h). */
+ * an entry. A record is a node's start, crash, step (its handling of one input)
+ * or durable write, or an event. Records and messages are named by their
+ * numbers. A "tip" is the last entry of a log, and stands for that log. */
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 
 #include "sim/record/recorder.h"
 
-/* The kinds of fact about a record that a line of an explanation can state. */
+/* The kinds of fact about a record that a line of an explanation can state.
+ * `entry` and `number` are fields of such a fact. */
 enum rec_fact_kind {
     REC_FACT_START,
     REC_FACT_CRASH,
@@ -21,7 +23,7 @@ enum rec_fact_kind {
     REC_FACT_VIOLATION,  /* The step only matters because it broke a rule. */
     REC_FACT_MESSAGE,    /* Message `number` leaves. */
     REC_FACT_OPERATION,  /* Operation `number` is answered. */
-    REC_FACT_EVENT,
+    REC_FACT_EVENT,  /* Something happens outside the nodes, such as a fault. */
     REC_FACT_STATE,  /* The line shows the final state of node `number`. */
     REC_FACT_RESULT, /* The node's service answers operation `number`. */
     REC_FACT_KIND_COUNT
@@ -81,10 +83,10 @@ bool sim_rec_has_entry(const struct sim_recorder *rec, sim_tip tip,
 uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
                     uint32_t record);
 
-/* Return the node's view and log before `record`; before its first, they are
- * all zero and the root. */
+/* Returns the node's visible state before `record`; all zero at first. */
 struct sim_view sim_rec_view_before(const struct sim_recorder *rec,
                                     uint32_t record);
+/* Returns the node's log before `record`; the empty log at first. */
 sim_tip sim_rec_tip_before(const struct sim_recorder *rec, uint32_t record);
 
 /* Returns the node's last START or DURABLE record before `record`, which
@@ -105,9 +107,9 @@ bool sim_rec_leads(const struct sim_recorder *rec, uint32_t record);
  * appended others in the same step. */
 bool sim_rec_commits_first(const struct sim_recorder *rec, uint32_t record);
 
-/* Return the node's members after the record, and before it: the latest in its
- * log, or those that it shows if it changes them at the commit. NULL means that
- * they are unreadable. */
+/* These return the members that the record's node uses after it (_of) or
+ * _before it: the latest in its log, or those that it shows if it changes them
+ * at the commit. NULL means that they are unreadable. */
 const struct sim_configuration *
 sim_rec_members_of(const struct sim_recorder *rec, uint32_t record);
 const struct sim_configuration *
@@ -116,8 +118,8 @@ sim_rec_members_before(const struct sim_recorder *rec, uint32_t record);
 /* Returns the log whose configuration decides the record's commit quorum. */
 sim_tip sim_rec_quorum_tip(const struct sim_recorder *rec, uint32_t record);
 
-/* Return the record, not after `record`, in which the node became leader or
- * candidate of `term`; or REC_NONE. */
+/* These return the record, not after `record`, in which the node won (election)
+ * or began (campaign) the election of `term`; or REC_NONE. */
 uint32_t sim_rec_find_election(const struct sim_recorder *rec, uint32_t node,
                                uint64_t term, uint32_t record);
 uint32_t sim_rec_find_campaign(const struct sim_recorder *rec, uint32_t node,
@@ -132,8 +134,8 @@ uint32_t sim_rec_find_vote(const struct sim_recorder *rec, uint32_t node,
  * vote for another node, which has not asked for it again. */
 bool sim_rec_keeps_old_vote(const struct sim_recorder *rec, uint32_t record);
 
-/* Return the last record, not after `record`, in which the node's log got
- * `entry`, or lost it; or REC_NONE. */
+/* These return the last record, not after `record`, in which the node's log got
+ * `entry` (append) or lost it (deletion); or REC_NONE. */
 uint32_t sim_rec_find_append(const struct sim_recorder *rec, uint32_t node,
                              sim_tip entry, uint32_t record);
 uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,

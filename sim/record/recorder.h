@@ -5,8 +5,9 @@
  * read the records afterwards. A "tip" is a log's last entry, and stands for
  * that log (sim/model/log_tree.h).
  *
- * It only observes, so the run's hash is the same with it. It takes some 500
- * bytes a step, so a run has a recorder only if something will read it.
+ * A step is a node's handling of one input. The recorder only observes, so the
+ * run's hash is the same with it. It takes some 500 bytes a step, so a run has
+ * a recorder only if something will read it.
  *
  * Calls come in the order of sim/check/checker.h: boot, step, durable, crash.
  * After a step, `send` is called for each of its messages in order, and later
@@ -24,7 +25,7 @@
 #define REC_NONE UINT32_MAX
 
 enum rec_kind {
-    REC_START,   /* `view` is the new node's, and `tip` is its disk's. */
+    REC_START,   /* `view` is the new node's, and `tip` the log on its disk. */
     REC_CRASH,   /* `view` and `tip` are the last that were in memory. */
     REC_STEP,    /* `view` and `tip` are those after the step. */
     REC_DURABLE, /* `disk` and `tip` are the disk's; `view` means nothing. */
@@ -39,10 +40,9 @@ struct rec_rare {
     /* The rest is for a STEP. Each field is zero if the step did not do it. */
     struct sim_position snapshot; /* The snapshot that it wrote. */
     struct sim_position restored; /* The snapshot that it restored. */
-    /* The first applied command that its session did not take as new: its
-     * index, and what the session made of it. */
+    /* Index of the first applied command that was not new to its session. */
     uint64_t change_index;
-    enum sim_verdict_of_session verdict;
+    enum sim_verdict_of_session verdict; /* Why that command was not new. */
     uint32_t transfer_to; /* A TRANSFER's target; SIM_NONE: any. */
     uint64_t closed;      /* The session that an entry closed. */
     char *warning;        /* The node's warning, owned. */
@@ -61,20 +61,18 @@ struct rec_record {
     bool put_off : 1;    /* It was rejected with SIM_LATER. */
     bool answered : 1;   /* The READ was answered or rejected. */
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
-    /* The node has not been notified yet that its hard state is durable. */
+    /* The node has not heard yet that its term and vote are durable. */
     bool is_unreported : 1;
-    struct sim_node_exemptions exempt;
+    struct sim_node_exemptions exempt; /* The checks relaxed for the node. */
 
-    /* Of the node's earlier records, `before` is the last START, CRASH or STEP,
-     * and `stored` is the last START or DURABLE. Each may be REC_NONE. */
-    uint32_t before;
-    uint32_t stored;
-    sim_tip tip;
-    uint64_t step;
-    uint64_t time_us;
+    uint32_t before;  /* The node's last START, CRASH or STEP, or REC_NONE. */
+    uint32_t stored;  /* The node's last START or DURABLE, or REC_NONE. */
+    sim_tip tip;      /* The node's log; see enum rec_kind. */
+    uint64_t step;    /* The run's count of steps at this record. */
+    uint64_t time_us; /* When it happened, in virtual time. */
     const struct sim_node_options *options; /* The incarnation's, or NULL. */
     struct rec_rare *rare; /* Its own, or the all-zero `nothing_rare`. */
-    struct sim_view view;
+    struct sim_view view;  /* The node's role, term and indexes. */
     /* The fields from here to `deadline_us` are for a STEP. */
     uint32_t received;  /* The input message's number, or REC_NONE. */
     uint32_t n_applied; /* The number of entries applied. */
@@ -96,7 +94,7 @@ struct rec_record {
 
 /* A node's own service reported a write as done, or answered a read. */
 struct rec_result {
-    uint32_t record;
+    uint32_t record; /* The number of the step's record. */
     uint32_t client;
     bool is_read;
 };
@@ -106,7 +104,7 @@ struct rec_machine {
     const struct sim_node_type *type;
     struct sim_traits traits;
     const struct sim_node_options *options; /* NULL if unknown. */
-    /* The latest write of the hard state, until it is reported as durable. */
+    /* Id of the latest write of term and vote; 0 once reported as durable. */
     uint64_t hard_state_write;
     struct sim_node_exemptions exempt;
 };
@@ -130,7 +128,7 @@ struct rec_message {
     uint64_t left_step; /* The last step before it left. */
     uint32_t left;      /* The number of records when it left. */
     enum rec_outcome outcome;
-    uint64_t lost_us;
+    uint64_t lost_us; /* When it was lost, or SIM_NEVER. */
     struct sim_message message;
 };
 
@@ -144,18 +142,17 @@ struct rec_operation {
 
 struct sim_recorder {
     const struct sim_log_tree *tree;
-    struct sim_memberships *memberships;
-    uint32_t n;  /* The number of nodes. */
-    bool leases; /* Nodes may answer reads by lease. */
+    struct sim_memberships *memberships; /* Decodes the members in logs. */
+    uint32_t n;                          /* The number of nodes. */
+    bool leases;                         /* Nodes may answer reads by lease. */
     /* Whether the records will be printed. Only then do operations get a text,
      * which is expensive. */
     bool is_shown;
-    uint64_t step, time_us;
-    /* For each node, the `before` and `stored` of its next record. */
-    uint32_t *latest;
-    uint32_t *stored;
+    uint64_t step, time_us;       /* The current ones, for new records. */
+    uint32_t *latest;             /* By node: its last START, CRASH or STEP. */
+    uint32_t *stored;             /* By node: its last START or DURABLE. */
     struct rec_machine *machines; /* The index is the node. */
-    struct rec_rare nothing_rare;
+    struct rec_rare nothing_rare; /* All zero; shared by most records. */
     struct rec_record *records;
     size_t n_records, records_capacity;
     struct rec_message *messages;
@@ -164,15 +161,15 @@ struct sim_recorder {
     bool has_readable_messages;       /* Some were of another kind. */
     struct rec_operation *operations; /* The index is their number. */
     size_t n_operations, operations_capacity;
-    uint64_t *tags;
+    uint64_t *tags; /* Identifiers of the reads that became ready. */
     size_t n_tags, tags_capacity;
     struct rec_result *results;
     size_t n_results, results_capacity;
-    char *texts;
+    char *texts; /* The operations' descriptions, each with its NUL. */
     size_t n_texts, texts_capacity;
     enum sim_check check;         /* The failed check, or SIM_CHECK_COUNT. */
     uint32_t failed;              /* The record that failed it, or REC_NONE. */
-    struct sim_timeline timeline; /* sim/stall/observer.h fills it. */
+    struct sim_timeline timeline; /* Faults and leaders over time. */
     /* The simulator refused the last step's outputs, so the node's log may
      * differ from what it wrote. */
     bool refused;
@@ -194,7 +191,8 @@ void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
                            uint64_t time_us);
 
-/* Records a node's start. Its log on disk begins at `first_index`. */
+/* Records a node's start. Its log on disk, `durable`, begins at
+ * `first_index`. */
 void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
                        const struct sim_view *view, uint64_t first_index);
@@ -203,7 +201,7 @@ void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
 void sim_recorder_step(struct sim_recorder *rec,
                        const struct sim_observation *seen, uint32_t received);
 
-/* Records the disk, as sim_checker_durable(), or what survived a crash. */
+/* Records the log, term and vote on the disk after a write or a crash. */
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
                           sim_tip durable, struct sim_hard_state hard_state);
 
@@ -218,8 +216,9 @@ void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
  * write. Returns its number for the two functions below. */
 uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
-/* Record that the message leaves its machine, and that a copy is lost. */
+/* Records that the message leaves its machine. */
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
+/* Records why a copy of the message was lost, unless another arrived. */
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
                        enum rec_outcome outcome);
 
@@ -232,7 +231,7 @@ void sim_recorder_ask(struct sim_recorder *rec,
                       const struct sim_client_action *action);
 
 /* Records that `check` ended the run. `violation` is NULL if the last step
- * broke the contract. */
+ * broke the rules of the node interface. */
 void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
                       const struct sim_violation *violation);
 

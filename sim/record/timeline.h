@@ -41,7 +41,7 @@ enum sim_state {
     SIM_STATE_CLOCK_FAULTY = 1 << 5,
     SIM_STATE_NO_CLIENTS = 1 << 6,   /* requests or responses are cut */
     SIM_STATE_CUT_OFF = 1 << 7,      /* from a majority, or from the leader */
-    SIM_STATE_LINKS_FAULTY = 1 << 8, /* its links to them are slow or lossy */
+    SIM_STATE_LINKS_FAULTY = 1 << 8, /* slow or lossy links to a majority */
     SIM_STATE_LEADING = 1 << 9,      /* in its own view */
     /* the epoch's leader; for SIM_NONE: no leader */
     SIM_STATE_LEADER = 1 << 10,
@@ -63,8 +63,8 @@ enum sim_state {
 };
 
 struct sim_epoch_node {
-    uint32_t states;
-    int32_t rate_ppm;        /* its clock's drift */
+    uint32_t states;         /* bits of enum sim_state */
+    int32_t rate_ppm;        /* its clock's drift, in parts per million */
     struct sim_set blocked;  /* nodes to which its link is cut or held */
     struct sim_set degraded; /* nodes to which its link has other faults */
 };
@@ -75,13 +75,13 @@ struct sim_epoch {
     uint32_t n;                       /* nodes */
     uint32_t leader;                  /* the live leader of highest term */
     struct sim_configuration members; /* in a working node's newest log */
-    struct sim_epoch_node of[];       /* [0] to [n] */
+    struct sim_epoch_node of[];       /* by node; [0] is the cluster */
 };
 
 struct sim_timeline {
     uint32_t n_nodes;
-    bool is_bounded;
-    unsigned char *epochs; /* oldest first; at least one */
+    bool is_bounded;       /* it may drop old epochs */
+    unsigned char *epochs; /* packed struct sim_epoch, oldest first */
     size_t count, capacity;
 };
 
@@ -98,8 +98,9 @@ void sim_timeline_commit(struct sim_timeline *timeline);
 /* Returns the epoch with this number, which must be below `count`. */
 const struct sim_epoch *sim_timeline_get(const struct sim_timeline *timeline,
                                          size_t number);
-/* Return the number of the epoch that contains the time, and that epoch. */
+/* Returns the number of the epoch that contains the instant `time_us`. */
 size_t sim_timeline_find(const struct sim_timeline *timeline, uint64_t time_us);
+/* Returns the epoch that contains the instant `time_us`. */
 const struct sim_epoch *sim_timeline_at(const struct sim_timeline *timeline,
                                         uint64_t time_us);
 
@@ -115,7 +116,8 @@ struct sim_extent sim_timeline_extent(const struct sim_timeline *timeline,
                                       struct sim_interval time, uint32_t node,
                                       uint32_t states);
 
-/* Returns the nodes that ever had all these states, for `least_us` or more. */
+/* Returns the nodes that had all these states for `least_us` of `time` or
+ * more. */
 struct sim_set sim_timeline_nodes(const struct sim_timeline *timeline,
                                   struct sim_interval time, uint32_t states,
                                   uint64_t least_us);
@@ -127,7 +129,7 @@ struct sim_set sim_epoch_nodes(const struct sim_epoch *epoch, uint32_t states);
 struct sim_set sim_epoch_running(const struct sim_epoch *epoch,
                                  const struct sim_set *among);
 
-/* Returns whether the node's clock is wrong enough to matter. */
+/* Returns whether the node's clock runs 5% or more too fast or too slow. */
 bool sim_epoch_has_wrong_clock(const struct sim_epoch *epoch, uint32_t node);
 
 /* Returns whether anything is wrong with these nodes, or the links between
