@@ -1,5 +1,5 @@
-/* The result of one run in a worker: the line of JSON that the worker printed
- * for it, or else how the worker died. */
+/* The result of one simulated run in a worker process: the line of JSON that
+ * the worker printed for it, or else its death (a crash, a hang or garbage). */
 #ifndef TOOLS_OUTCOME_H
 #define TOOLS_OUTCOME_H
 
@@ -12,12 +12,16 @@
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 
-/* struct sim_result explains these metrics. After a death, all are zero. */
+/* Times are durations in virtual time. A recovery is the time from a fault
+ * until the cluster works again. After a death, all fields are zero. */
 struct outcome_metrics {
-    uint64_t elections, commits, messages, bytes;
-    uint64_t observed_us, leaderless_us;
+    uint64_t elections, commits; /* Leaders elected, and entries committed. */
+    uint64_t messages, bytes;    /* Sent in the run. */
+    uint64_t observed_us, leaderless_us; /* Time in all, and leaderless. */
+    /* Count, sum, maximum. */
     uint64_t recoveries, recovery_us, longest_recovery_us;
-    uint64_t unrecovered, unrecovered_us;
+    uint64_t unrecovered, unrecovered_us; /* Faults not recovered from at the
+                                             end, and the age of the oldest. */
     bool violated; /* The run ended at a violation, expected or not. */
 };
 
@@ -29,48 +33,51 @@ struct outcome {
     uint64_t seed;
     uint32_t file;              /* Index of the scenario in the job. */
     struct failed_run *failure; /* Owned; NULL for a good run. */
-    uint64_t steps;
-    char hash[RUN_HASH_SIZE]; /* Of all steps; empty after a death. */
-    uint64_t cpu_us;          /* Processor time of the worker until then. */
-    /* SIM_FEATURE_... that the node lacks: required ones, and optional ones. */
-    uint32_t lacks, is_without;
-    /* SIM_OFF_...: why rules were off, perhaps without the type's reasons. */
+    uint64_t steps;             /* Simulated events. */
+    char hash[RUN_HASH_SIZE];   /* Hash of all steps; "" after a death. */
+    uint64_t cpu_us;            /* Worker's processor time at the run's end. */
+    uint32_t lacks;             /* Mask of required SIM_FEATURE_... it lacks. */
+    uint32_t is_without;        /* Mask of optional ones that it lacks. */
+    /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
+     * the reasons are those of every run of this node type. */
     uint32_t rules_off;
-    char unsynced_folder[64]; /* As in struct sim_result. */
-    bool was_idle;            /* No fault met a working cluster. */
-    struct sim_struck struck; /* Faults that took place. */
-    uint64_t counts[RUN_COUNTS];
-    struct property_counts properties;
+    /* Folder where an unsynced file name survived a power failure, or "". */
+    char unsynced_folder[64];
+    bool was_idle;                     /* No fault met a working cluster. */
+    struct sim_struck struck;          /* Faults that took place. */
+    uint64_t counts[RUN_COUNTS];       /* By RUN_COUNT_... */
+    struct property_counts properties; /* Evaluations of each property. */
     struct outcome_metrics metrics;
-    struct replay_facts replay; /* REPLAY_INTERRUPTED unless replayed. */
-    /* Waiting times, line coverage and assumptions. Owned; may be empty. */
-    struct sim_samples *samples;
-    struct lines lines;
-    struct strvec guesses; /* See program_guesses(). */
+    /* How a saved failure's replay ended; otherwise REPLAY_INTERRUPTED. */
+    struct replay_facts replay;
+    struct sim_samples *samples; /* Measured waits. Owned; may be NULL. */
+    struct lines lines;          /* Line coverage of the node's source. */
+    struct strvec guesses;       /* What raftsim assumed about the node. */
 };
 
 /* A line of a worker is of one of these kinds. */
 enum outcome_line {
     OUTCOME_GARBAGE,   /* It is not a valid report. */
     OUTCOME_UNDECIDED, /* The run was interrupted. */
-    OUTCOME_DRAWS,     /* It has the random choices of the next run. */
-    OUTCOME_RESULT,
+    OUTCOME_DRAWS,     /* It has the seeds that configure the next run. */
+    OUTCOME_RESULT,    /* It has the result of a finished run. */
 };
 
-/* Parses a NUL-terminated line of `size` bytes into `outcome` and `remarks`,
- * which the caller always clears, or into `draws` (runner/draws.h). */
+/* Parses a NUL-terminated line of `size` bytes into `outcome` and `remarks` (on
+ * what was not tested), or into `draws` for OUTCOME_DRAWS. The caller frees
+ * what the first two own, whatever is returned. */
 enum outcome_line outcome_read(const char *text, size_t size,
                                struct outcome *outcome,
                                struct sim_remarks *remarks,
                                char draws[DRAWS_SIZE]);
 
-/* Returns the outcome of a run whose worker is gone. `end` is as for
- * failure_of_death(), and `silence_us` is the limit that the worker had. */
+/* Returns the outcome of a run whose worker died. `end` is NULL if it printed
+ * garbage. `silence_us` is how long it was allowed to print nothing. */
 struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us);
 
 /* Adds to `death` the trace in the stderr of a worker that ran its seed again.
- * `was_good` says that this second run was as expected. */
+ * With `was_good`, the message adds that this second run passed. */
 void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good);
 

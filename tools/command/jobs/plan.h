@@ -1,11 +1,11 @@
 /* A plan runs a list of scenarios, each with its seeds, in worker processes.
  *
- * Seeds come in batches (runner/batches.h), and the items take turns in rounds:
- * all first batches, then all second ones. A batch is a job of the driver
- * (driver.h). Workers are reused only for the built-in node and for programs
- * that stay alive, because other nodes may keep state between runs.
+ * Seeds come in batches, and the scenarios (items) take turns in rounds:
+ * all first batches, then all second ones. The driver gives each batch to a
+ * worker. Workers are reused only for the built-in node and for programs that
+ * stay alive, because other nodes may keep state between runs.
  *
- * The callback gets the batches in that order, whichever worker is done first,
+ * `take` gets the batches in that order, whichever worker is done first,
  * so results are the same for any number of workers. */
 #ifndef TOOLS_PLAN_H
 #define TOOLS_PLAN_H
@@ -23,19 +23,19 @@ struct plan_item {
     const struct sim_node_type *type; /* the type of the request's node */
     const char *path;                 /* a scenario, or a saved failure */
     bool replays;                     /* `path` is a saved failure */
-    bool is_scratch;                  /* see struct job */
-    uint32_t batch_size;              /* in seeds; 0: guide_batch_size() */
+    bool is_scratch;     /* `path` is deleted when the command ends */
+    uint32_t batch_size; /* in seeds; 0: guide_batch_size() */
     struct plan_turns turns;
 };
 
 /* Some seeds of an item. */
 struct plan_batch {
     size_t item;                  /* its position in the plan */
-    uint64_t number;              /* see batch_of() */
+    uint64_t number;              /* among all batches of seeds; 1 has seed 1 */
     struct seeds seeds;           /* those of the batch that the item has */
     struct outcome *outcomes;     /* one for each seed, in order */
     size_t n_outcomes;            /* fewer than the seeds if cut short */
-    struct remark_counts remarks; /* those of these runs */
+    struct remark_counts remarks; /* on what these runs did not test */
 };
 
 /* The first five fields are required. Derive from it to add context. */
@@ -46,36 +46,36 @@ struct plan {
      * and has to clear the driver's bar before it prints. */
     void (*take)(struct plan *self, const struct plan_batch *batch,
                  struct driver *driver);
-    const char *executable; /* what the workers run */
-    uint32_t n_workers;
+    const char *executable; /* path of the program that the workers run */
+    uint32_t n_workers;     /* at the same time */
 
     /* Gets each run whose worker died, at once and in no order, because a batch
      * of runs that hang takes minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
-    /* Called several times a second. It may end the driver. */
+    /* Called several times a second, unless NULL. It may stop the driver. */
     void (*turn)(struct plan *self, struct driver *driver);
     /* All batches of an item come before those of the next. A worker is shared
      * only by items with the same request, so fewer are started. */
     bool is_item_by_item;
     bool hang_ends_batch;     /* a hung run skips the rest of its batch */
     bool is_foreign;          /* the executable is not this command itself */
-    uint32_t shard, shards;   /* run part `shard`, from 1, of `shards` */
+    uint32_t shard, shards;   /* part `shard`, from 1, of `shards`; 0: all */
     uint64_t time_us;         /* start batches for this long; 0: no limit */
-    uint64_t silence_us;      /* wall time of a run; 0: node_run_timeout_us() */
+    uint64_t silence_us;      /* limit on a run's wall time; 0: the default */
     uint64_t memory_bytes;    /* for each worker; 0: WORKERS_MEMORY_BYTES */
-    enum job_refusal refusal; /* see struct job */
-    bool wants_last_steps;    /* see struct job */
+    enum job_refusal refusal; /* which exits of a worker end the whole plan */
+    bool wants_last_steps;    /* rerun a seed that killed its worker, traced */
     enum {
-        PLAN_BAR,   /* on a terminal */
-        PLAN_LINES, /* also occasional lines without a terminal */
-        PLAN_QUIET,
+        PLAN_BAR,     /* a progress bar, only on a terminal */
+        PLAN_LINES,   /* also occasional lines without a terminal */
+        PLAN_QUIET,   /* nothing */
     } progress;       /* on stderr */
     bool was_refused; /* set by plan_run() if it printed an error */
 };
 
 /* Runs the plan, and returns how it ended. If it is given up or interrupted,
- * the callback still gets the runs so far. */
+ * `take` still gets the runs so far. */
 enum driver_end plan_run(struct plan *plan);
 
 /* Returns how many batches an item gets in the first `rounds` rounds. */

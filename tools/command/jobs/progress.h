@@ -6,11 +6,11 @@
 #include "tools/command/cli/progress_bar.h"
 
 struct progress {
-    uint64_t n_done, n_failed;
-    uint64_t n_runs;  /* the runs that are wanted; 0: not known */
-    uint64_t time_us; /* the time budget; 0: no limit */
-    bool has_lines;   /* print lines if there is no terminal */
-    uint64_t line_us; /* time from the start to the latest line */
+    uint64_t n_done, n_failed; /* runs so far, and failed ones among them */
+    uint64_t n_runs;           /* the runs that are wanted; 0: not known */
+    uint64_t time_us;          /* wall time allowed for all runs; 0: no limit */
+    bool has_lines;            /* print lines if there is no terminal */
+    uint64_t line_us;          /* time from the start to the latest line */
 };
 
 /* Updates the bar or prints a line. Call it several times a second. */

@@ -8,7 +8,7 @@
 
 struct shards {
     uint32_t count;           /* N; 1 if undivided or wholly merged */
-    bool has[SHARDS_MAX + 1]; /* for each shard, from 1 */
+    bool has[SHARDS_MAX + 1]; /* by number, from 1: whether it is covered */
 };
 
 /* Returns the set that has only shard `shard` of `count`. */

@@ -7,12 +7,12 @@
 
 /* A set of such workers and their results. Derive from it to add context. */
 struct subcommand {
-    struct pool_client client; /* the caller may set `turn` */
-    const struct plan *plan;   /* has the executable and the workers */
-    uint64_t silence_us;       /* see struct pool_limits */
-    const char *complaint;     /* prefix of each error message, or NULL */
+    struct pool_client client; /* the caller may set its periodic callback */
+    const struct plan *plan; /* gives the executable and the workers' limits */
+    uint64_t silence_us;     /* how long a worker may print nothing */
+    const char *complaint;   /* prefix of each error message, or NULL */
 
-    struct pool *pool;
+    struct pool *pool;      /* NULL until a worker is added */
     struct sim_text output; /* stdout of all workers, in order; to be freed */
     size_t n_good;          /* workers that exited with 0 */
     size_t n_done;          /* workers that exited with 0 or 1 */

@@ -13,15 +13,15 @@ bool node_is_builtin(const char *word);
 /* Sets `*type` to the implementation that the user's value of --node names:
  * "builtin"; the path of a shared object or of a program, with a '/' in it; the
  * name of a shared object, NAME.so in one of the directories of RAFTSIM_NODES
- * (a list with ':'), or that came with the command; or a program in one of the
- * ways of launch.h. It stays loaded. Returns EXIT_AS_EXPECTED, or prints an
+ * (a list with ':'), or that came with the command; or a command line, *.py,
+ * *.json or Go folder. It stays loaded. Returns EXIT_AS_EXPECTED, or prints an
  * error and returns EXIT_BAD_INPUT if there is no such file, and EXIT_BROKEN if
  * it is not a usable adapter. */
 enum exit_code node_load(const char *word, const struct sim_node_type **type);
 
-/* Does the same for the value in the saved failure at `path`. That needs the
- * user's consent (consent.h); without it, the result is EXIT_BAD_INPUT.
- * `program` and `command` are as they were typed: "raftsim", "replay". */
+/* Does the same for the value in the saved failure at `path`. The user must
+ * have agreed to run it; otherwise the result is EXIT_BAD_INPUT. `program` and
+ * `command` are as they were typed: "raftsim", "replay". */
 enum exit_code node_load_saved(const char *word, const char *path,
                                const char *program, const char *command,
                                const struct sim_node_type **type);

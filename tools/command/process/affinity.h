@@ -15,7 +15,7 @@
  * clock. Returns a number that changes with the core, or 0 if not pinned. */
 uint64_t affinity_pin_self(uint64_t now_us);
 
-/* Moves a process to that core, with its threads and descendants. */
+/* Moves `pid`, its threads and its descendants to this process's core. */
 void affinity_pin_child(pid_t pid);
 
 /* Gives this process all its cores back. */

@@ -37,15 +37,15 @@ struct child_options {
     struct child_work *work; /* What a fork does if `argv` is NULL. */
     bool on_path;            /* A program without a '/' is looked up on PATH. */
     const char *variable;    /* Environment variable to set to 1, or NULL. */
-    enum child_stream in, out, err;
+    enum child_stream in, out, err; /* Its stdin, stdout and stderr. */
     FILE *input; /* Standard input in place of `in`, or NULL. */
     /* In a process group of its own, the child does not get a terminal's
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
      * ends with this process, as every child does on Linux. */
     bool own_group;
-    bool takes_turns;      /* Whether it shares our core (affinity.h). */
-    bool no_core;          /* Whether to suppress core files. */
-    uint64_t cpu_us;       /* CPU limit, exceeded by 1 to 2 s; or 0. */
+    bool takes_turns;      /* Whether it is pinned to this process's core. */
+    bool no_core;          /* Whether to suppress core dumps. */
+    uint64_t cpu_us;       /* CPU limit, enforced 1 to 2 s late; 0: none. */
     uint64_t memory_bytes; /* Limit on its address space; 0 to inherit. */
 };
 
@@ -63,28 +63,29 @@ enum child_end_kind {
 
 struct child_end {
     enum child_end_kind kind;
-    int code;
+    int code;      /* Its meaning depends on `kind`. */
     bool returned; /* Its work returned, and nothing called exit(). */
     uint64_t wall_us, cpu_us; /* How long it ran. */
     const char *complaint; /* End of its stderr if a pool kept that, or "". */
 };
 
 struct child {
-    pid_t pid;        /* 0 if there is no process. */
-    int in, out, err; /* Our ends of the pipes, or -1 if closed. */
-    int status;       /* Pipe that says that its work has returned. */
-    int kill_pipe[2]; /* Pipe whose closing kills its group. */
-    bool own_group, was_killed;
-    uint64_t started_us;
-    uint64_t core;        /* affinity_pin_self() when it was last pinned. */
+    pid_t pid;            /* 0 if there is no process. */
+    int in, out, err;     /* Our ends of the pipes, or -1 if closed. */
+    int status;           /* Pipe that says that its work has returned. */
+    int kill_pipe[2];     /* Pipe whose closing kills its group. */
+    bool own_group;       /* Whether it has a process group of its own. */
+    bool was_killed;      /* Whether child_kill() has killed it. */
+    uint64_t started_us;  /* Wall clock at its start. */
+    uint64_t core;        /* Changes when it is pinned to another core. */
     struct child_end end; /* Final once `pid` is 0. */
 };
 
 /* Starts the child. Returns false if it cannot; `child->end` says why. */
 bool child_start(struct child *child, const struct child_options *options);
 
-/* Keeps a child that takes turns on one core with this process (affinity.h).
- * Call it before each turn, with the time of the wall clock. */
+/* Keeps a child with `takes_turns` on this process's core. Call it before each
+ * input to the child, with the time of the wall clock. */
 void child_pin_to_core(struct child *child, uint64_t now_us);
 
 /* Writes as much as the child takes now, or with `waits`, everything. Returns
@@ -92,9 +93,9 @@ void child_pin_to_core(struct child *child, uint64_t now_us);
 size_t child_write(const struct child *child, const char *bytes, size_t size,
                    bool waits);
 
-/* Reads from `&child->out` or `&child->err` without waiting, and returns the
- * size. That is 0 if there is nothing now, or at the end, where it closes the
- * pipe. */
+/* Reads from `&child->out` or `&child->err` without waiting, up to `room`
+ * bytes. Returns their number: 0 if there are none now, or at EOF, which closes
+ * it. */
 size_t child_read(int *pipe, char *bytes, size_t room);
 
 /* Closes one of its pipes, unless it is closed. */
@@ -119,9 +120,9 @@ void child_finish(struct child *child, enum child_end_kind reason);
 /* Closes the child's pipes in a fork of the process that started it. */
 void child_close_all(struct child *child);
 
-/* Allocate and free zeroed memory that is shared with later forks. */
+/* Returns `size` zeroed bytes that are shared with later forks. */
 void *child_share(size_t size);
-void child_unshare(void *memory, size_t size);
+void child_unshare(void *memory, size_t size); /* Frees such memory. */
 
 /* Returns a name such as "SIGSEGV", or NULL. A signal handler may call it. */
 const char *child_signal_name(int number);

@@ -26,7 +26,7 @@ struct stopwatch {
 
 /* A measurement of all threads of a process and of its descendants. */
 struct stopwatch_sample {
-    uint64_t wall_us;
+    uint64_t wall_us;  /* Wall clock when it was taken. */
     uint64_t cpu_us;   /* Processor time since they began. */
     uint32_t n_busy;   /* Processors that they would use on an idle machine. */
     uint64_t peak_kib; /* Peak resident size of the largest process. */
@@ -38,8 +38,8 @@ static inline struct stopwatch stopwatch_at(uint64_t now_us)
     return (struct stopwatch){.wall_us = now_us};
 }
 
-/* Takes a sample if one is due, and returns whether the limit is reached. Call
- * it at least every STOPWATCH_SAMPLE_US. */
+/* Samples `process` if that is due, and returns whether `taken_us` has reached
+ * `limit_us`. Call it at least every STOPWATCH_SAMPLE_US. */
 bool stopwatch_has_reached(struct stopwatch *stopwatch, pid_t process,
                            uint64_t limit_us);
 

@@ -4,7 +4,7 @@
  * then older than its task, so a task has its input by value or in its text.
  * If a task ends its worker, later tasks get a new one.
  *
- * As in pool.h, workers have process groups of their own and limited
+ * Workers have process groups of their own and limited
  * memory. What they print is dropped. */
 #ifndef TOOLS_TASK_POOL_H
 #define TOOLS_TASK_POOL_H
@@ -22,9 +22,9 @@ struct worker_task {
     /* A running task should return soon once this is set. */
     volatile bool is_dropped;
 
-    bool has_ended;
-    struct child_end end; /* Only `returned` is set if run() has returned. */
-    char *reply;          /* Output, or NULL. The caller frees it. */
+    bool has_ended; /* Whether run() has returned or the worker has died. */
+    struct child_end end; /* How the worker died; or only `returned` is set. */
+    char *reply;          /* What run() wrote, or NULL. The caller frees it. */
     struct worker_task *next; /* Next waiting task. */
 };
 
@@ -42,8 +42,7 @@ struct task_pool *task_pool_new(const struct task_pool_options *options);
  * in this order, and only within task_pool_wait(). */
 void task_pool_add(struct task_pool *pool, struct worker_task *task);
 
-/* Lets the pool work for up to CHILD_TURN_US. Returns whether the task has
- * ended. */
+/* Works for up to CHILD_TURN_US, and returns whether `task` has ended. */
 bool task_pool_wait(struct task_pool *pool, const struct worker_task *task);
 
 /* Forgets all tasks that have not ended, without waiting for a kept worker. */

@@ -6,7 +6,7 @@
 #include <sys/types.h>
 
 struct tree_thread {
-    pid_t process, id; /* The two are equal for the main thread. */
+    pid_t process, id; /* `id`, the thread's, is `process` for the main one. */
 };
 
 /* Returns a list to be freed, which ends with a thread whose ids are 0. Each

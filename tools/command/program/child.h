@@ -1,5 +1,5 @@
 /* The process of a program: a Raft node that prints one line for each line that
- * it gets. These functions limit its time and memory, and note its end. */
+ * it gets, which is a step. These functions limit its time and memory. */
 #ifndef TOOLS_PROGRAM_CHILD_H
 #define TOOLS_PROGRAM_CHILD_H
 
@@ -10,7 +10,7 @@
 #include "sim/node/program.h"
 #include "tools/command/process/child.h"
 
-#define PROGRAM_PROBLEM_SIZE 224u
+#define PROGRAM_PROBLEM_SIZE 224u /* Room for an error message, in bytes. */
 
 /* A worker prints "raftsim: node N" and this on stderr in a slow step. */
 #define PROGRAM_SLOW_STEP " has been in one step for a second\n"
@@ -24,27 +24,28 @@
 struct program_child {
     uint32_t node;       /* Id of its node, or 0. */
     unsigned memory_mib; /* Limit of each of its processes; 0 for none. */
-    unsigned timeout_s;  /* Time limit for each output (stopwatch.h). */
+    unsigned timeout_s;  /* Time limit for each step. */
     bool prints_stack;   /* Whether it prints its stack at SIGWINCH. */
     bool refuses_hangs;  /* Whether a timeout ends raftsim, and not the run. */
     bool quiet;          /* Whether its standard error is not passed on. */
     struct sim_text *captured_stderr; /* Gets stderr if `quiet`; or NULL. */
-    /* Whether it is started only to read its declaration. It then gets all
+    /* Whether it is started only to ask what it supports. It then gets all
      * cores, because it may compile, and a hint is printed if it idles. */
     bool is_first;
 
-    bool started;
+    bool started; /* Whether `process` is in use. */
     struct child process;
-    uint64_t began_us, memory_check_us; /* First and next check; wall clock. */
-    char *text; /* Standard output since the last input. */
-    size_t size, capacity;
-    size_t n_consumed;                  /* Bytes of it that were returned. */
+    uint64_t began_us;        /* Wall clock at the first check of memory. */
+    uint64_t memory_check_us; /* Wall clock when the next one is due. */
+    char *text;               /* Standard output since the last input. */
+    size_t size, capacity;    /* Bytes used and allocated in `text`. */
+    size_t n_consumed;        /* Bytes of it that were returned. */
     char problem[PROGRAM_PROBLEM_SIZE]; /* What it did wrong, as a sentence. */
-    struct sim_program_end end;
+    struct sim_program_end end;         /* Why it stopped answering. */
 
     /* Notes from its standard error, which describe a crash. */
-    char line[512]; /* Beginning of the unfinished line. */
-    size_t n_line;
+    char line[512];      /* Beginning of the unfinished line. */
+    size_t n_line;       /* Bytes in `line`. */
     char last_line[128]; /* Last line that states an error, or else the last. */
     bool states_error;   /* Whether that is an error since the last input. */
     char last_function[SIM_CAUSE_SIZE]; /* From a Python traceback. */
@@ -64,22 +65,20 @@ bool program_child_ask(struct program_child *child, const char *text,
 bool program_child_fail(struct program_child *child, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Sets the problem for a program that has not answered in time. Returns
- * false. */
+/* Sets the problem for a program that has timed out. Returns false. */
 bool program_child_give_up(struct program_child *child);
 
 /* Sets the problem for the error `crash`, which the program has reported. */
 void program_child_crashed(struct program_child *child, const char *crash);
 
-/* Prints "node N", the text and its stack, and calls
- * program_child_abandon(). */
+/* Prints "node N", `text` and its stack, and exits with EXIT_BAD_INPUT. */
 void program_child_refuse(struct program_child *child, const char *text);
 
 /* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */
 void program_child_abandon(struct program_child *child);
 
-/* Sends "stop", and keeps the process for reuse. `child` must still be
- * ended. */
+/* Sends "stop", and keeps the process for reuse. The caller must still call
+ * program_child_end(). */
 void program_child_keep_idle(struct program_child *child);
 
 /* Gives `child` a kept process. Returns false if there is none. */

@@ -12,8 +12,7 @@ const struct sim_json_value *fields_get(const struct sim_json *json,
                                         const struct sim_json_value *object,
                                         const char *name);
 
-/* Returns a member, even a null. Notes a problem and returns NULL without
- * it. */
+/* Returns a member, even a null. If missing, notes a problem and gives NULL. */
 const struct sim_json_value *fields_require(struct sim_json *json,
                                             const struct sim_json_value *object,
                                             const char *name);
@@ -64,7 +63,7 @@ const char *fields_top_text(const struct sim_json *json, const char *name);
 size_t fields_find_choice(const char *word, const char *const *choices,
                           size_t n);
 
-/* Does the same for a value, but notes a problem and returns 0 if unknown. */
+/* Does the same for a JSON string. If unknown, notes a problem and gives 0. */
 size_t fields_choice(struct sim_json *json, const struct sim_json_value *value,
                      const char *const *choices, size_t n);
 

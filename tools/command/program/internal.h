@@ -1,10 +1,13 @@
 /* Internal interface of the adapter for programs: Raft nodes that run as child
  * processes, and print a JSON line (an output) for each input line. To "take" a
- * key is to read it from the output and pass it on to the simulator.
+ * key is to read it from the output and pass it on to the simulator. One input
+ * with its output is a step. The first output, the declaration, says what the
+ * program supports. Admin requests ask for a snapshot, a transfer of leadership
+ * or a change of members.
  *
  * A kit makes a program of an ordinary Raft, with the help of the user's file,
  * which says how to drive that Raft. A smoke run is a run without faults, which
- * checks a suspected part of that file (suspicion.h). */
+ * checks a part of that file that is suspected to be wrong. */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
 #define TOOLS_PROGRAM_INTERNAL_H
 
@@ -37,15 +40,18 @@ void program__read_message(struct sim_json *json,
                            const struct sim_json_value *value,
                            struct sim_message *message);
 
-/* For struct sim_node_type: they parse a message, class it as "other", describe
- * it for a trace, and encode and decode a membership. */
+/* Parses a message's bytes into `message`. */
 void program__classify(const uint8_t *bytes, size_t size,
                        struct sim_message *message);
+/* Classes any message as "other", without parsing it. */
 void program__classify_nothing(const uint8_t *bytes, size_t size,
                                struct sim_message *message);
+/* Writes a message into `text`, as a trace shows it. */
 void program__describe(const uint8_t *bytes, size_t size, char *text);
+/* Encodes a membership into `bytes`, and returns their number. */
 size_t program__write_members(const struct sim_configuration *members,
                               uint8_t *bytes);
+/* Decodes a membership. Returns false if it is malformed. */
 bool program__read_members(const uint8_t *bytes, size_t size,
                            struct sim_configuration *members);
 
@@ -76,7 +82,8 @@ void program__take_claims(const struct program_output *output);
 
 /* --- commands.c ----------------------------------------------------------- */
 
-/* Adds a command to `node->line`, or its stand-in if it is too long. */
+/* Adds a command to `node->line` as the member `name`. If it is too long for
+ * the program, a short stand-in that raftsim maps back to it is sent. */
 void program__put_command(struct program_node *node, const char *name,
                           const uint8_t *bytes, uint32_t size);
 
@@ -100,7 +107,7 @@ bool program__take_declaration(struct program *program, const char *line);
 /* Records an assumption for the verdict to print, unless it is recorded. */
 void program__add_guess(struct program *program, const char *text);
 
-/* Adds the "guesses" of a declaration or an output. */
+/* Records the "guesses" (assumptions) of a declaration or an output. */
 void program__take_guesses(struct program *program, struct sim_json *json,
                            const struct sim_json_value *object);
 
@@ -120,7 +127,7 @@ void program__put_input(struct program_node *node,
  * Returns false after a failure, with the reason in `node->child.problem`. */
 bool program__exchange(struct program_node *node, char **output);
 
-/* Adds the pending events of the node's kernel to `node->line`. */
+/* Adds the pending events of the node's simulated kernel to `node->line`. */
 void program__put_events(struct program_node *node);
 
 /* Adds "file" to an input: predicted results of writes and syncs of a file. */
@@ -140,8 +147,8 @@ void program__end_debug(struct program_node *node);
 
 /* --- output.c ------------------------------------------------------------- */
 
-/* Adds the program's output to `node->answers`, and takes over what it shows.
- * Returns false if it is wrong, with the reason in `node->child.problem`. */
+/* Parses the output `line` into `node->answers` and the node's state. Returns
+ * false if it is wrong, with the reason in `node->child.problem`. */
 bool program__take_output(struct program_node *node,
                           const struct sim_input *input, const char *line);
 
@@ -168,10 +175,11 @@ void program__suspect(struct program_node *node, enum program_part part,
 void program__ask_smoke_run(const struct program_node *node,
                             enum program_part part);
 
-/* Prints a certain mistake in the user's file, and exits with code 2. */
+/* Prints a definite mistake in the user's file, and exits with code 2. */
 void program__refuse_file(struct program_node *node, const char *problem);
 
-/* Suspects that the user's file hides membership changes, until one shows. */
+/* Suspects that the user's file hides membership changes, unless one was
+ * seen. */
 void program__suspect_change(struct program_node *node);
 
 /* Calls program__suspect() if the output has a kit's suspicion, "doubt". */
@@ -181,13 +189,13 @@ void program__take_suspicion(struct program_node *node, struct sim_json *json);
 bool program__is_smoke_run_of(const struct program *program,
                               enum program_part part);
 
-/* Sets `has_passed` once the part of a smoke run has worked. */
+/* In a smoke run, records that it has passed if the tested part has worked. */
 void program__note_smoke_pass(const struct program_node *node);
 
 /* --- view.c and roles.c --------------------------------------------------- */
 
-/* Takes the role, term, vote and log, except half-made changes (view.c). With
- * `shows_variables`, it takes the commit index too. */
+/* Takes the role, term, vote and log, except changes that a thread is still in
+ * the middle of. With `shows_variables`, it takes the commit index too. */
 void program__take_view(const struct program_output *output);
 
 /* Returns `commit`, or the previous index if a thread may be in mid-change. */
@@ -232,7 +240,7 @@ void program__trim_change(struct program_log *log);
 /* Returns whether the change has a snapshot that replaces the whole log. */
 bool program__installs(const struct program_log *log);
 
-/* Returns the term of the entry that a trimmed change follows, or 0. */
+/* Returns the term of the entry before the trimmed pending change, or 0. */
 uint64_t program__term_before(const struct program_log *log);
 
 /* Applies the pending change to the log, and clears it. */
@@ -249,12 +257,13 @@ const uint8_t *program__image_at(struct program_node *node, uint64_t index,
  * and knows that they are applied. */
 void program__write_snapshot(struct program_node *node);
 
-/* Takes the snapshot of a program that hides its log. If it covers entries that
- * this output applies, it is taken only in the second call, `is_final`. */
+/* Takes the snapshot of a program that hides its log. Called twice per output:
+ * a snapshot whose entries are not known yet waits for the call `is_final`. */
 void program__take_snapshot_without_log(const struct program_output *output,
                                         bool is_final);
 
-/* Returns the state that the node recovered, and drops the start's write. */
+/* Returns the state that the node recovered at its start, and drops the disk
+ * write that reading its first output has produced. */
 struct sim_image program__recovered(struct program_node *node);
 
 void program__free_log(struct program_node *node);
@@ -278,16 +287,18 @@ void program__take_read_value(const struct program_output *output,
                               const struct sim_json_value *result, uint64_t key,
                               struct sim_output *response);
 
-/* Notes a result that is not OK, and suspects calls that never work. */
+/* Notes a failed read or write, and suspects the user's file if none works. */
 void program__take_failure(const struct program_output *output,
                            const struct sim_json_value *result, bool is_read);
 
-/* Calls program__suspect(), quoting the last failed reads or writes. */
+/* Suspects `part`, quoting the last failed reads, or writes if not
+ * `of_reads`. */
 void program__suspect_replies(struct program_node *node, enum program_part part,
                               bool of_reads, const char *problem);
 
-/* Before a stall is reported, asks for smoke runs of failing reads or writes.
- * Returns the patterns that the last failed reply did not fit, or "". */
+/* Before a stall is reported, asks for smoke runs of failing reads, or writes
+ * if not `of_reads`. Returns the patterns in the user's file that the last
+ * failed reply did not fit, or "". */
 const char *program__review_replies(struct sim_node *base, bool of_reads);
 
 /* Returns a JSON string shortened to one line, which `node->answers` owns. It
@@ -301,7 +312,7 @@ const char *program__one_line(const struct program_output *output,
  * program's own key-value service answers. */
 bool program__is_call(const struct sim_input *input);
 
-/* Adds the response to a call to the step's outputs. */
+/* Adds the response to the call with the id `tag` to the step's outputs. */
 struct sim_output *program__add_response(struct program_node *node,
                                          uint64_t tag, enum sim_outcome outcome,
                                          bool is_read);
@@ -309,7 +320,7 @@ struct sim_output *program__add_response(struct program_node *node,
 /* Returns "write", "append" or "delete" for a proposal that is a call. */
 const char *program__name_of_write(const struct sim_input *input);
 
-/* Writes the keys of a call, and notes it in its new `request`. */
+/* Adds a call's members to `node->line`, and fills in its new `request`. */
 void program__put_call(struct program_node *node, const struct sim_input *input,
                        struct program_request *request);
 
@@ -323,7 +334,7 @@ void program__take_results(const struct program_output *output);
 bool program__shed_call(struct program_node *node,
                         const struct sim_input *input);
 
-/* Returns whether the input is a retry that a backlogged leader is spared. */
+/* Returns whether to drop the input, a retry for a leader with a backlog. */
 bool program__skips_repeat(struct program_node *node,
                            const struct sim_input *input);
 

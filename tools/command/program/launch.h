@@ -8,11 +8,11 @@
 enum launch_kind {
     LAUNCH_NONE,    /* A shared object, or nothing that is known. */
     LAUNCH_COMMAND, /* Text with a space, which is not the name of a file. */
-    LAUNCH_KIT,     /* A name for which NAME.kit prints the command line. */
+    LAUNCH_KIT,     /* A name for which the program NAME.kit prints argv. */
     LAUNCH_FOLDER,  /* A folder of Go code, which go.kit builds. */
     LAUNCH_PYTHON,  /* A file *.py that is not executable. */
-    LAUNCH_NATIVE,  /* A file *.json with settings of the native kit. */
-    LAUNCH_FILE,    /* A path that can be run, unless it can be loaded. */
+    LAUNCH_NATIVE,  /* A file *.json that describes a compiled server. */
+    LAUNCH_FILE,    /* An executable, unless it is a shared object. */
 };
 
 enum launch_kind launch_kind_of(const char *word);

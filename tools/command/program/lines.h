@@ -1,6 +1,6 @@
 /* Line coverage of a Raft that runs as a child process: which source lines have
- * code, and which have run. Its outputs and raftsim's reports have it in the
- * same form, as "lines". The order of additions is irrelevant. */
+ * code, and which have run. Its outputs and raftsim's reports have it as the
+ * JSON member "lines". The order of merges is irrelevant. */
 #ifndef TOOLS_LINES_H
 #define TOOLS_LINES_H
 
@@ -16,12 +16,12 @@ struct sim_json_writer;
 enum line_state { LINE_WITHOUT_CODE, LINE_UNREACHED, LINE_RAN };
 
 struct lines_file {
-    char *name;      /* Path, safe to print on one line. */
-    uint8_t *states; /* An enum line_state for each line below `end`. */
-    size_t end, capacity;
+    char *name;           /* Path, safe to print on one line. */
+    uint8_t *states;      /* An enum line_state for each line below `end`. */
+    size_t end, capacity; /* Items used and allocated in `states`. */
 };
 
-/* A zeroed record is empty. Its files are sorted by name, and all have code. */
+/* Coverage; empty if zeroed. Files are sorted by name, and all have code. */
 struct lines {
     struct lines_file *files;
     size_t count, capacity;
@@ -29,12 +29,13 @@ struct lines {
 
 /* A block is a series of lines with code, none of which has run. */
 struct lines_block {
-    size_t first, last;
-    size_t before; /* The last line above it that has run, or 0. */
+    size_t first, last; /* Line numbers, both included. */
+    size_t before;      /* The last line above it that has run, or 0. */
 };
 
 struct lines_count {
-    uint64_t code, ran; /* Lines with code, and lines that have run. */
+    uint64_t code; /* Lines with code. */
+    uint64_t ran;  /* Lines that have run. */
 };
 
 /* Adds the member "lines" of an object, if it has one. Whatever is wrong with
@@ -48,10 +49,10 @@ bool lines_read(struct lines *lines, const struct cJSON *object);
 /* Merges `other` into `lines`. */
 void lines_add(struct lines *lines, const struct lines *other);
 
-/* Writes that member, unless the record is empty. */
+/* Writes the member "lines", unless `lines` is empty. */
 void lines_put(struct sim_json_writer *json, const struct lines *lines);
 
-/* Returns the record as an LCOV tracefile, to be freed. */
+/* Returns the coverage as an LCOV tracefile, to be freed. */
 char *lines_lcov(const struct lines *lines);
 
 /* Counts the lines of `count` files. */

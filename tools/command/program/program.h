@@ -1,7 +1,8 @@
 /* Runs a program as a Raft node. Each incarnation is a child process, which
- * gets a line of JSON for each input and prints one for each output. Its first
- * output declares its abilities. The protocol is in tools/manual/protocol.md. A
- * kit is an adapter that speaks it for a Raft in Python, Go or native code. */
+ * gets a line of JSON for each input and prints one for each output (a step).
+ * Its first output declares its abilities. The protocol is in
+ * tools/manual/protocol.md. A kit is an adapter that speaks it for a Raft in
+ * Python, Go or native code. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
 
@@ -25,7 +26,7 @@ bool program_check_start(void);
 /* The identifier of the failed check begins with this if a program crashed. */
 #define PROGRAM_CRASHED "contract.program_crashed"
 
-/* This follows it if the program has aborted without stating an error. */
+/* This follows PROGRAM_CRASHED if the program aborted without a message. */
 #define PROGRAM_ABORT "abort"
 
 /* Returns whether the type's nodes are programs. */
@@ -34,26 +35,30 @@ bool program_is_type(const struct sim_node_type *type);
 /* Returns whether it is a native server, which a *.json file describes. */
 bool program_uses_native_kit(const struct sim_node_type *type);
 
-/* Whether it declares that its process can be reused, traces statements (in all
- * steps or only the last), has a debugger, and prints its stack. */
+/* What a program says of itself in its first output. */
 struct program_declared {
-    bool stays_alive, watches, watches_ends, debugs, prints_stack;
-    char *binary; /* Name of its build, safe to print, or NULL. */
+    bool stays_alive;  /* Its process can be reused. */
+    bool watches;      /* It can trace the statements of any step. */
+    bool watches_ends; /* It can trace errors and waits of the last steps. */
+    bool debugs;       /* It has a debugger. */
+    bool prints_stack; /* It prints its stack at SIGWINCH. */
+    char *binary;      /* Name of its build, safe to print, or NULL. */
 };
 
 struct program_declared program_declared(const struct sim_node_type *type);
 
 /* A program declares these limits. 0 means no limit. */
 struct program_limits {
-    uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
-    uint64_t max_command_bytes;
-    /* Soft limits that only save time: runs about size exceed them. */
+    uint64_t min_nodes, max_nodes;          /* Size of the cluster. */
+    uint64_t max_commands, max_value_bytes; /* What clients send in a run. */
+    uint64_t max_command_bytes; /* A longer one is replaced by a stand-in. */
+    /* Soft forms of the `max_` limits, to save time. Size tests exceed them. */
     uint64_t usual_commands, usual_value_bytes;
 };
 
 struct program_limits program_limits(const struct sim_node_type *type);
 
-/* Size of the shortest stand-in for a long command (commands.c). */
+/* Least `max_command_bytes`: the size of the shortest stand-in. */
 #define PROGRAM_MIN_COMMAND_BYTES 5u
 
 /* Returns the libraries that its build took in place of others, as it declares.
@@ -68,11 +73,11 @@ void program_forget_guesses(const struct sim_node_type *type);
 /* Compares two guesses up to ": ", because the rest may vary by run. */
 bool program_is_same_guess(const char *a, const char *b);
 
-/* Returns the line coverage since the last call, to be cleared. */
+/* Returns the line coverage since the last call. Free it with lines_clear(). */
 struct lines program_take_lines(const struct sim_node_type *type);
 
-/* Returns the features that a program of this kind can have: those of the
- * protocol, or fewer if its kit says so. */
+/* Returns the mask of SIM_FEATURE_... that a program of this kind can have:
+ * those of the protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
 /* Whether the Go kit had a single random stream in this simulator version. */
@@ -92,12 +97,12 @@ struct program_tracer {
 
 /* Where the debugger of a program is to stop. */
 struct program_breakpoint {
-    uint64_t step;
-    char *function; /* With `line`, a statement in it; NULL for the first. */
-    uint64_t line;
+    uint64_t step;  /* Number of the run's step, from 1. */
+    char *function; /* Function to stop in; NULL: the step's first statement. */
+    uint64_t line;  /* Source line in `function`. */
 
     /* The run sets the rest. */
-    uint64_t steps_made;
+    uint64_t steps_made; /* Steps of the run so far. */
     bool is_sent;        /* Whether a node has got the breakpoint. */
     uint64_t stopped_in; /* Step of the last stop, or 0. */
     struct child gdb;    /* Running only if the program has asked for it. */
@@ -119,7 +124,8 @@ extern struct program_settings {
 extern const struct help_line program_declaration_keys[];
 extern const struct help_line program_output_keys[];
 
-/* The features open to a program that hides its state but reports leading. */
+/* SIM_FEATURE_... open to a program that hides its state but says if it
+ * leads. */
 #define PROGRAM_ADMIN_FEATURES                                                 \
     ((uint32_t)(SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER |                 \
                 SIM_FEATURE_MEMBERS))

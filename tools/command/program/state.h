@@ -1,5 +1,9 @@
 /* State of a program (a Raft that runs as a child process), and of each of its
- * nodes. A quoted name is a key of the protocol (tools/manual/protocol.md). */
+ * nodes. In each step, a node gets a JSON line (input) and prints one (output);
+ * quoted names are their keys. The first output declares what it supports.
+ * A kit is an adapter that drives a Raft as the user's file says. If a part of
+ * that file is suspected to be wrong, a smoke run, without faults, tests it. A
+ * change is half made while a thread is in the middle of it. */
 #ifndef TOOLS_PROGRAM_STATE_H
 #define TOOLS_PROGRAM_STATE_H
 
@@ -20,8 +24,8 @@
 /* The last reads, or writes, that failed, for error messages. */
 struct program_failures {
     char reasons[PROGRAM_QUOTED_NODES][320]; /* "reason" of each node, or "". */
-    char patterns[480];           /* "mismatch" of the very last one, or "". */
-    struct sim_set without_reply; /* Nodes whose last one had no "mismatch". */
+    char patterns[480]; /* Patterns that the last reply did not fit. */
+    struct sim_set without_reply; /* Nodes without such patterns. */
 };
 
 /* What the runs of this process have shown of the program. */
@@ -29,26 +33,26 @@ struct program_history {
     /* First name of a role that a node had after its own campaign. */
     char leader_name[PROGRAM_ROLE_NAME_SIZE];
     bool has_candidates; /* Whether a name was taken to mean a candidate. */
-    uint32_t admin_done; /* A bit for each admin request that has worked. */
-    struct program_failures failures[2]; /* By `is_read`. */
+    uint32_t admin_done; /* A bit for each sim_admin_request that worked. */
+    struct program_failures failures[2]; /* [0]: writes; [1]: reads. */
     struct program_suspicion *suspicions;
-    size_t n_suspicions, n_taken; /* The runner has the first `n_taken`. */
+    size_t n_suspicions, n_taken; /* The first `n_taken` were handed out. */
 };
 
-/* State of a smoke run (suspicion.h). It is zero in any other process. */
+/* State of a smoke run. It is zero in any other process. */
 struct program_smoke_run {
-    bool is_on;
+    bool is_on;                /* Whether this process makes one. */
     enum program_part part;    /* The part under test. */
     bool has_passed;           /* Whether it has worked. */
     bool tries_length;         /* Whether it tests a size of commands. */
-    uint64_t first_failure_us; /* First failure of its admin request, or 0. */
+    uint64_t first_failure_us; /* When its admin request first failed, or 0. */
     uint64_t n_ambiguous;      /* Reads that returned several values. */
 };
 
 /* The node type of a program. */
 struct program {
     struct sim_node_type type;
-    struct sim_program traits;
+    struct sim_program traits; /* What only types of programs have. */
     char name[SIM_NODE_NAME_MAX + 1];
     char *node_option; /* The value of --node. */
     struct strvec argv;
@@ -56,17 +60,18 @@ struct program {
     bool is_silent;              /* Whether its start has timed out. */
     uint64_t timeout_s;          /* RAFTSIM_STEP_SECONDS, or its default. */
 
-    /* Without a declaration, it gets only the first protocol's inputs. */
+    /* Without a declaration, it gets only the oldest kinds of input. */
     bool has_declaration;
     struct program_declared declared;
-    bool shows_variables, foresees; /* Further keys, which keys.c explains. */
-    struct strvec substituted;
+    bool shows_variables;      /* Outputs may show a half-made change. */
+    bool foresees;             /* Inputs predict results of system calls. */
+    struct strvec substituted; /* Libraries that its build replaced. */
     struct program_limits limits;
     uint32_t not_offered; /* SIM_FEATURE_... that its kit lacks. */
 
-    struct strvec guesses; /* Those of its declaration, then of its runs. */
-    size_t n_declared_guesses;
-    struct lines lines; /* Line coverage since program_take_lines(). */
+    struct strvec guesses;     /* Sentences on what was assumed about it. */
+    size_t n_declared_guesses; /* The first so many are from its declaration. */
+    struct lines lines;        /* Line coverage since program_take_lines(). */
     struct program_history history;
     struct program_smoke_run smoke;
 };
@@ -75,31 +80,32 @@ struct program {
 struct program_request {
     uint64_t tag; /* The simulator's id. */
     enum sim_input_kind kind;
-    bool is_open; /* Whether "ready" or "refused" may still name it. */
+    bool is_open; /* Whether the node may still answer it. */
 
     /* The rest is only for a call: a client's request to its own service. */
     bool is_call, awaits_response;
-    enum sim_outcome outcome; /* UNKNOWN until the response. */
-    uint64_t asked_us, responded_us;
+    enum sim_outcome outcome;        /* UNKNOWN until the response. */
+    uint64_t asked_us, responded_us; /* Instants, by the node's clock. */
     uint64_t key_hash;
     enum sim_write_way way; /* Set, append or delete. */
-    uint64_t term;          /* The node's term at the call, */
-    bool was_leader;        /* its role, */
-    bool was_serving;       /* and whether a write had been OK before. */
+    uint64_t term;          /* The node's term at the call. */
+    bool was_leader;        /* Whether it led at the call. */
+    bool was_serving;       /* Whether a write had been OK before the call. */
 };
 
 /* Calls that went wrong in the same way, while none has worked in the run. */
 struct program_streak {
     uint64_t count;
-    uint64_t term, since_us, n_written; /* The node's values at the first. */
+    uint64_t since_us;        /* Time of the first of these calls. */
+    uint64_t term, n_written; /* Those fields of the node at that time. */
 };
 
-/* A change of the log that the node has shown, and raftsim has not taken. */
+/* A change of the log that the node has shown, not yet in raftsim's copy. */
 struct program_change {
     bool is_deferred; /* Whether it may be half made, and awaits an output. */
     bool has_grown;   /* Whether this output has only added entries to it. */
     bool has_snapshot;
-    struct sim_position snapshot;
+    struct sim_position snapshot; /* Its last term and index. */
     uint64_t keep_from; /* First entry that the snapshot leaves in the log. */
     char *data;         /* The snapshot's "data", or NULL. */
     bool truncates;     /* Whether the entries from `from` on are removed. */
@@ -115,18 +121,18 @@ struct program_log {
     size_t n_entries, capacity;
     struct sim_position snapshot;
     bool is_installed;  /* Whether the snapshot came from another node. */
-    bool is_unwritten;  /* Whether the simulator has yet to get it. */
-    uint64_t keep_from; /* As in `change`. */
-    char *data;
-    uint64_t applied;                           /* Last applied index. */
+    bool is_unwritten;  /* Whether the simulator has yet to get the snapshot. */
+    uint64_t keep_from; /* First entry that the snapshot leaves in the log. */
+    char *data;         /* The snapshot's "data", or NULL. */
+    uint64_t applied;   /* Last applied index. */
     uint64_t reported_commit, reported_applied; /* As the outputs gave them. */
-    uint64_t pending_restore; /* Index of a deferred restore, or 0. */
-    uint64_t restored;        /* Index of the last restore. */
-    /* Whether it has applied, or restored, `wrong_index` out of order. */
-    bool is_out_of_order, is_wrong_restore;
-    uint64_t wrong_index;
-    struct sim_state_machine *machine; /* Source of the snapshots' images, */
-    uint64_t machine_index;            /* and the last entry applied to it. */
+    uint64_t pending_restore; /* Snapshot index yet to be restored, or 0. */
+    uint64_t restored;        /* Index of the snapshot last restored. */
+    bool is_out_of_order; /* Whether it has applied or restored out of order. */
+    bool is_wrong_restore; /* Whether the first such mistake was a restore. */
+    uint64_t wrong_index;  /* Index of that mistake. */
+    struct sim_state_machine *machine; /* Source of the snapshots' images. */
+    uint64_t machine_index;            /* Last entry applied to `machine`. */
 };
 
 /* Size of the hash table of commands. One without a slot counts as new. */
@@ -135,8 +141,8 @@ struct program_log {
 /* The commands that a leader has accepted in its term, and not applied. */
 struct program_repeats {
     uint64_t term;
-    uint64_t applied;   /* Last entry that is accounted for. */
-    uint64_t n_waiting; /* Their number, with the retries that it got. */
+    uint64_t applied;   /* Last applied index that is accounted for. */
+    uint64_t n_waiting; /* Number of these commands, retries included. */
     struct program_command {
         uint64_t hash;
         uint64_t n_repeats; /* Retries during a backlog. */
@@ -152,17 +158,18 @@ struct node_state {
 
 /* What view.c remembers of earlier outputs, to recognise half-made changes. */
 struct program_view {
-    struct node_state last; /* State in the last output, */
-    bool was_unfinished;    /* and its "unfinished". */
+    struct node_state last; /* State in the last output. */
+    bool was_unfinished;    /* Whether that output may have been half made. */
     /* Whether the role or the vote has not changed since the term rose, and the
      * thread that raised the term may still be about to change it. */
     bool has_old_role, has_old_vote;
-    bool has_same_vote; /* Whether the vote is as before the term rose. */
-    uint64_t last_old_sync, last_old_ticket; /* Counters when the term rose. */
-    /* Whether the node has written to the candidate of a vote that did not yet
-     * count: of any such vote in this term, and of the vote in `last`. */
-    bool has_sent_vote, has_sent_last_vote;
-    struct sim_unshown_votes unshown; /* This step's uncounted votes. */
+    bool has_same_vote;       /* Whether the vote is as before the term rose. */
+    uint64_t last_old_sync;   /* The node's `last_sync` when the term rose. */
+    uint64_t last_old_ticket; /* Its `n_tickets` at that time. */
+    /* Whether, in this term, it wrote to the candidate of a half-made vote. */
+    bool has_sent_vote;
+    bool has_sent_last_vote;          /* The same, for the vote in `last`. */
+    struct sim_unshown_votes unshown; /* This step's half-made votes. */
     /* A name for the leader's role that is still to be tested, or "". */
     char new_leader_name[PROGRAM_ROLE_NAME_SIZE];
 };
@@ -172,62 +179,64 @@ struct program_node {
     struct sim_node base;
     struct program *program;
     struct sim_node_options options;
-    uint64_t speed; /* See PROGRAM_SPEED. */
+    uint64_t speed; /* Rate of its clock; PROGRAM_SPEED is 1:1. */
 
-    /* From struct sim_program_start. Outside a run, pointers may be NULL. */
-    struct sim_configuration first_members;
-    struct sim_logs logs;
-    struct sim_intern *long_commands;
-    struct sim_apply_counts *applies;
-    struct sim_service_counts *served;
-    const struct sim_node_exemptions *exempt;
-    uint64_t *longest_wait_us;
-    uint32_t *threads;
-    struct sim_kernel *kernel;
+    /* Given by the simulator. Outside a run, pointers may be NULL. */
+    struct sim_configuration first_members; /* The cluster's initial ones. */
+    struct sim_logs logs; /* Looks up entries of other nodes' logs. */
+    struct sim_intern *long_commands;  /* Originals of shortened commands. */
+    struct sim_apply_counts *applies;  /* The run's counts of applies. */
+    struct sim_service_counts *served; /* The run's counts of calls. */
+    const struct sim_node_exemptions *exempt; /* Checks that it is spared. */
+    uint64_t *longest_wait_us; /* The run's longest sleep or timeout. */
+    uint32_t *threads;         /* Gets its number of threads. */
+    struct sim_kernel *kernel; /* Simulates its system calls, or NULL. */
 
     struct program_child child;
     struct sim_json_writer line; /* The next line that the process gets. */
     struct sim_answers answers;  /* The step's outputs for the simulator. */
-    bool is_traced;              /* Whether this input has "watch". */
-    bool is_debugged;            /* Whether it has got the breakpoint. */
-    bool has_failed;             /* The reason is in `child.problem`. */
-    bool process_survives;       /* Whether the process has outlived a crash. */
-    bool has_pending_start;      /* Whether the start's output awaits a step. */
+    bool is_traced;         /* Whether this step's statements are traced. */
+    bool is_debugged;       /* Whether it has got the breakpoint. */
+    bool has_failed;        /* The reason is in `child.problem`. */
+    bool process_survives;  /* Whether the process has outlived a crash. */
+    bool has_pending_start; /* Whether the start's output awaits a step. */
 
-    /* The Raft's state, without half-made changes (view.c). */
+    /* The Raft's state, without half-made changes. */
     enum sim_role role;
     struct sim_hard_state hard_state;
     struct program_view view;
     struct program_log log;
     uint64_t commit;
-    /* `due_commit` becomes `shown_commit` once `due_write` is durable. */
+    /* The simulator sees the commit index `shown_commit`. That becomes
+     * `due_commit` once the disk write with the number `due_write` is
+     * durable. */
     uint64_t shown_commit, due_commit, due_write;
 
     struct program_request *requests;
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
-    uint64_t n_written;                         /* Writes that were OK, */
-    uint64_t n_ok_writes[SIM_WRITE_DELETE + 1]; /* also by their `way`. */
+    uint64_t n_written; /* Client writes that were OK. */
+    uint64_t n_ok_writes[SIM_WRITE_DELETE + 1]; /* The same, by `way`. */
 
     /* Signs of a mistake in the user's file. */
     struct program_streak empty_reads, failed_writes[SIM_WRITE_DELETE + 1];
-    uint64_t n_suspect_calls[2]; /* Failed calls, by `is_read`. */
+    uint64_t n_suspect_calls[2]; /* Failed writes [0] and reads [1]. */
     bool has_listened;           /* Whether it has called `listen`. */
     uint32_t n_changes_asked;    /* Requests to change the members. */
-    struct sim_claim claim;      /* What it has said of itself in this step. */
+    struct sim_claim claim;      /* Whether it says it leads, in this step. */
     char last_status[160];       /* Last status reply, for error messages. */
     uint64_t unclaimed_since_us; /* Since when no node claims to lead. */
 
     uint64_t now_us;     /* The program's clock at this input. */
-    uint64_t day_us;     /* Offset of the time of day that it got last. */
+    uint64_t day_us;     /* Time of day minus its clock, as last sent. */
     uint8_t *call_bytes; /* Strings of the current system call. */
     size_t call_bytes_capacity;
     uint64_t n_tickets, n_tickets_done; /* Async syscalls begun, and ended. */
 
-    struct sim_data *changes; /* This step's "store". */
+    struct sim_data *changes; /* This step's changes to its stored data. */
     size_t n_changes, changes_capacity;
-    uint64_t sync;                   /* This step's "sync", or 0. */
-    uint64_t last_sync, last_synced; /* Latest one asked for, and done. */
+    uint64_t sync; /* Number of this step's request to sync, or 0. */
+    uint64_t last_sync, last_synced; /* Latest such number asked, and done. */
 };
 
 #endif

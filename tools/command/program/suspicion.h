@@ -3,7 +3,7 @@
  *
  * A leader that logs no command may have got them in the wrong form, or may be
  * right to refuse. So a node only records a suspicion, and its run goes on. The
- * runner decides by a smoke run, which has no faults (runner/smoke.h). */
+ * runner decides by a smoke run, a short run without faults. */
 #ifndef TOOLS_PROGRAM_SUSPICION_H
 #define TOOLS_PROGRAM_SUSPICION_H
 
@@ -11,26 +11,30 @@
 
 /* The parts of the user's file, each of which may or may not work. */
 enum program_part {
-    PROGRAM_PROPOSALS,
-    PROGRAM_WRITES, /* Three parts in the order of enum sim_write_way. */
+    PROGRAM_PROPOSALS, /* Handing a command to the Raft. */
+    /* Setting a key; this and the next two are in the order of enum
+     * sim_write_way. */
+    PROGRAM_WRITES,
     PROGRAM_APPENDS,
     PROGRAM_DELETES,
     PROGRAM_READS,
-    PROGRAM_MISSING,   /* Reads of a key without a value. */
-    PROGRAM_LEADER,    /* The pattern by which a node claims to lead. */
-    PROGRAM_SNAPSHOTS, /* Four parts as in enum sim_admin_request. */
-    PROGRAM_TRANSFER,
-    PROGRAM_ADD,
-    PROGRAM_REMOVE,
+    PROGRAM_MISSING, /* Reads of a key without a value. */
+    PROGRAM_LEADER,  /* The pattern by which a node claims to lead. */
+    /* Asking for a snapshot; this and the next three are admin requests, in the
+     * order of enum sim_admin_request. */
+    PROGRAM_SNAPSHOTS,
+    PROGRAM_TRANSFER, /* Transferring leadership. */
+    PROGRAM_ADD,      /* Adding a member. */
+    PROGRAM_REMOVE,   /* Removing a member. */
     /* Whether replies still fit their patterns later in a run. */
     PROGRAM_LATE_REPLIES,
-    PROGRAM_PARTS,
+    PROGRAM_PARTS, /* The number of parts. */
 };
 
 struct program_suspicion {
     enum program_part part;
     uint32_t n_nodes;         /* Size of the cluster for the smoke run. */
-    bool needs_admin_request; /* Whether that run has to request the part. */
+    bool needs_admin_request; /* Whether that run must make an admin request. */
     /* Message for the user if the part does not work there either. With NULL,
      * only a suspicion that arises in the smoke run counts. */
     char *problem;

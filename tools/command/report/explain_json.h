@@ -8,8 +8,9 @@
 
 /* Writes the members that 'raftsim help explain' lists into the open object.
  * `path` is the file as typed. These may be NULL: `narrative`, the steps that
- * led to the failure; `remarks`, on what was not tested; `inevitability`, from
- * when on it was certain; `repeat`, the command that repeats the run. */
+ * led to the failure; `remarks`, on what was not tested; `inevitability`, the
+ * step from which the failure was certain; `repeat`, the command that repeats
+ * the run. */
 void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
                          const struct sim_why_story *narrative,

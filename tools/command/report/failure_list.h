@@ -8,8 +8,10 @@
 
 /* Longer texts are cut off. */
 struct failure_list_entry {
-    const char *path; /* Path of the scenario. */
-    char title[32], problem[1280], command[16384];
+    const char *path;    /* Path of the scenario. */
+    char title[32];      /* "seed 7", or "" if there was no run. */
+    char problem[1280];  /* What went wrong. */
+    char command[16384]; /* Command line that reproduces it. */
 };
 
 /* The list is in shared memory, so that a child process can add to it for its
@@ -22,8 +24,7 @@ struct failure_list {
 /* Returns a list with room for `capacity` entries. It drops further ones. */
 struct failure_list *failure_list_new(size_t capacity);
 
-/* Adds an entry. `title` is "seed 7", or "" if there was no run. `path` must
- * outlive the list. */
+/* Adds an entry. `path` must outlive the list. */
 void failure_list_add(struct failure_list *list, const char *path,
                       const char *title, const char *problem,
                       const char *command);

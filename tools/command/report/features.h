@@ -12,9 +12,10 @@
 /* Returns the name of one bit, or NULL, as sim_feature_name() does. */
 typedef const char *bit_name(uint32_t bit);
 
-/* Write and read a set of bits as a list of names, without unknown ones. */
+/* Writes `bits` as the member `key`, a list of names, without unknown ones. */
 void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
                    bit_name *name_of);
+/* Returns the bits of such a list. Unknown names are left out. */
 uint32_t bit_names_read(const cJSON *list, bit_name *name_of);
 
 /* Returns the keyword by which a node declares one feature, or NULL if there is

@@ -11,23 +11,16 @@
 #include "tools/command/cli/json_tree.h"
 
 enum field_type {
-    /* The field is a uint64_t. JSON has seeds and hashes as strings. */
-    FIELD_NUMBER,
-    FIELD_SEED,
-    FIELD_HASH,
-    /* The field is a bool. */
-    FIELD_FLAG,
-    /* The field is an owned string, or NULL. A line is made safe to print on
-     * one line when it is read. */
-    FIELD_TEXT,
-    FIELD_LINE,
-    /* The field is an array of char. A longer string is cut off. */
-    FIELD_CHARS,
-    /* The field is a struct strvec. */
-    FIELD_STRINGS,
-    /* The field is a uint32_t with a bit for each name in a list. */
-    FIELD_FEATURES,
-    FIELD_PROPERTIES,
+    FIELD_NUMBER,     /* A uint64_t. */
+    FIELD_SEED,       /* A uint64_t; a decimal string in JSON. */
+    FIELD_HASH,       /* A uint64_t; a hexadecimal string in JSON. */
+    FIELD_FLAG,       /* A bool. */
+    FIELD_TEXT,       /* An owned string, or NULL. */
+    FIELD_LINE,       /* The same, made safe to print on one line when read. */
+    FIELD_CHARS,      /* An array of char. A longer string is cut off. */
+    FIELD_STRINGS,    /* A struct strvec. */
+    FIELD_FEATURES,   /* A uint32_t of SIM_FEATURE_...; names in JSON. */
+    FIELD_PROPERTIES, /* The same, with a bit for each enum sim_property. */
 };
 
 /* Without a flag, a member is always written, and the reader ignores it if it
@@ -44,27 +37,27 @@ enum field_merge {
     FIELD_MAX,
     FIELD_ANY,     /* A flag or a bit is set if either report has it. */
     FIELD_ALL,     /* A flag is set if both reports have it. */
-    FIELD_GUESSES, /* The lists are joined (implementation.h). */
+    FIELD_GUESSES, /* Lists of strings are joined, without duplicates. */
 };
 
 /* A row that is all zero ends a table. */
 struct field {
     const char *key;
     enum field_type type;
-    size_t offset, size; /* Position of the field; see FIELD_AT(). */
-    unsigned flags;
-    uint64_t unset; /* Number that FIELD_IF_SET leaves out. */
+    size_t offset, size; /* Where the field is in `owner`, in bytes. */
+    unsigned flags;      /* FIELD_IF_SET, FIELD_CHECKED, FIELD_REQUIRED. */
+    uint64_t unset;      /* Number that FIELD_IF_SET leaves out. */
     enum field_merge merge;
     /* Error for reports that differ here, or NULL if they may differ. */
     const char *mismatch;
 };
 
+/* Initializes `offset` and `size` of a row for `field` of the struct `type`. */
 #define FIELD_AT(type, field)                                                  \
     .offset = offsetof(type, field), .size = sizeof(((type *)NULL)->field)
 
-/* Writes the rows before the one whose key is `stop_key`, and returns that row,
- * so that the next call can continue there. If `stop_key` is NULL, it writes
- * all. */
+/* Writes the rows before the one whose key is `stop_key`, or all for NULL.
+ * Returns that row, so that the next call can continue there. */
 const struct field *field_rows_put(struct sim_json_writer *json,
                                    const struct field *rows, const void *owner,
                                    const char *stop_key);

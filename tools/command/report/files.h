@@ -10,7 +10,7 @@ struct report_files {
     const char *json, *junit;
     const char *lcov; /* Line coverage, which only `test` writes. */
     bool strict;      /* JUnit's test cases also fail if they tested nothing. */
-    bool merged;      /* JUnit also fails if a shard or seed is missing. */
+    bool merged;      /* From `merge`: JUnit fails if seeds are missing. */
 };
 
 /* The options --json and --junit. */
@@ -20,8 +20,8 @@ extern const struct option_row report_files_rows[];
 extern const struct option_row report_lcov_rows[];
 
 /* Returns whether the files can be written without replacing anything but
- * earlier reports, and prints why if not. Call it before the runs, which may
- * take hours. */
+ * earlier reports, and prints why if not. `json_kind` is the kind of report
+ * that --json may replace. Call it before the runs, which may take hours. */
 bool report_files_check(const struct report_files *files,
                         enum file_kind json_kind);
 

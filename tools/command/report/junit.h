@@ -15,8 +15,8 @@
  * message, and passes if it has none. */
 struct junit_case {
     const char *name;
-    const char *file; /* Source that services link to, or NULL. */
-    uint64_t line;
+    const char *file;    /* Source that services link to, or NULL. */
+    uint64_t line;       /* Line number in `file`. */
     const char *failure; /* Type of the failure, or NULL. */
     struct sim_text message;
     /* Body of the failure, or output of a case that passes. */
@@ -25,9 +25,10 @@ struct junit_case {
 
 /* A suite that is zero except for its name has no cases. */
 struct junit_suite {
-    const char *name; /* Also the class of its cases. */
-    struct sim_text xml, properties;
-    uint64_t cases, failed, skipped;
+    const char *name;                /* Also the class of its cases. */
+    struct sim_text xml;             /* Its <testcase> elements so far. */
+    struct sim_text properties;      /* Its <property> elements so far. */
+    uint64_t cases, failed, skipped; /* Numbers of cases. */
 };
 
 /* Adds a case to the suite, and frees its two texts. */
@@ -38,8 +39,9 @@ void junit_add_property(struct junit_suite *suite, const char *name,
                         const char *value);
 
 /* Returns the XML, to be freed, and frees the suites. Each suite names the
- * implementation; the last one names the report and lists the guesses. The last
- * three parameters are as in implementation.h. */
+ * implementation; the last one names the report and lists `guesses`, raftsim's
+ * assumptions about it. `node` is the value of --node, and `substituted` lists
+ * the libraries that its build replaced. */
 char *junit_file(struct junit_suite *suites, size_t count, const char *node,
                  const struct strvec *substituted,
                  const struct strvec *guesses);

@@ -1,11 +1,11 @@
 /* Warns when a saved failure or a shrunk scenario is run with another Raft, or
- * another raftsim (failure/machine.h), than the one it came from. Such a
+ * another version of raftsim, than the one it came from. Such a
  * run may well pass, and would look like a confirmed fix.
  *
  * A note is two lines that are safe to print: what ran, and the command that
  * runs the file's own implementation. It is to be freed, and NULL if there is
- * nothing to note. `program` is as it was typed, and `command` is a word such
- * as "explain". */
+ * nothing to note. `program` is raftsim's name as typed, `command` a word such
+ * as "explain", `node` the value of --node, `artifact` the saved failure. */
 #ifndef TOOLS_ORIGIN_H
 #define TOOLS_ORIGIN_H
 
@@ -32,7 +32,7 @@ char *origin_of_failure(const char *node, const struct sim_node_type *type,
                         const char *program, const char *command,
                         const char *path, const struct artifact *artifact);
 
-/* Calls origin_of_failure() or origin_of_scenario(), by the subject's file. */
+/* Returns the note for `subject`, which is a saved failure or a scenario. */
 char *origin_of_subject(const struct subject *subject, const char *command);
 
 /* Prints a note, unless it is NULL, and frees it. */

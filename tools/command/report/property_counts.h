@@ -1,5 +1,5 @@
-/* How often each property was evaluated, in one run or in several. A run's line
- * of JSON and a test's report have these counts in the same form:
+/* How often each checked property of Raft was evaluated, in one run or several.
+ * A run's line of JSON and a test's report have these counts in this form:
  *
  *   "properties": [{"name": "exactly_once", "evaluated": 12, "partly": true}]
  */
@@ -12,7 +12,7 @@
 
 /* Both masks have a bit for each enum sim_property. */
 struct property_counts {
-    uint64_t evaluated[SIM_MAX_PROPERTIES];
+    uint64_t evaluated[SIM_MAX_PROPERTIES]; /* How often, by property. */
     uint32_t listed; /* The properties that the runs asked for. */
     uint32_t partly; /* Those where raftsim did some of the node's work. */
 };
@@ -30,8 +30,8 @@ void property_counts_add(struct property_counts *sum,
 void property_counts_put(struct sim_json_writer *json,
                          const struct property_counts *counts);
 
-/* Reads that member. Without it, no property is listed. Unknown names are left
- * out. */
+/* Reads that member, without unknown names. If it is missing, none is
+ * listed. */
 struct property_counts property_counts_read(const cJSON *object);
 
 #endif

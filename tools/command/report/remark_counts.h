@@ -1,8 +1,8 @@
 /* Counts remarks over many runs of one scenario. A remark says that a part of
- * the scenario, named by a JSON pointer, tested nothing (sim/base/remarks.h).
+ * the scenario, named by a JSON pointer, tested nothing.
  *
  * If chance may leave that part out, --strict fails only if every seed has the
- * remark. Other remarks that it checks fail in a single seed. */
+ * remark. For other parts, one seed is enough. */
 #ifndef TOOLS_REMARK_COUNTS_H
 #define TOOLS_REMARK_COUNTS_H
 
@@ -13,7 +13,7 @@
 
 struct remark_count {
     enum sim_remark_kind kind;
-    char *pointer;
+    char *pointer;  /* JSON pointer to the part of the scenario. */
     uint64_t seeds; /* Number of seeds that have the remark. */
     uint64_t first; /* Least of those seeds. */
     char *text;     /* Text of the remark with that seed. */
@@ -47,7 +47,7 @@ void remark_counts_join(struct remark_counts *counts,
 uint64_t remark_counts_failed(const struct remark_counts *counts,
                               uint64_t runs);
 
-/* Prints a line for each of these JSON pointers. */
+/* Prints a line for each JSON pointer that --strict fails for. */
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 

@@ -1,4 +1,5 @@
-/* Prints the report of one simulated run, as text or as JSON. */
+/* Prints the report of one simulated run, as text or as JSON. A step is one
+ * simulated event; a remark says that a part of the scenario tested nothing. */
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 
@@ -32,7 +33,7 @@ struct report {
     const struct sim_difference *difference; /* How they differ, or NULL. */
     const char *repeat;                      /* Command that repeats the run. */
     const char *explain;    /* Command that explains a violation. */
-    bool reads_stream;      /* Both commands read a stream, such as stdin. */
+    bool reads_stream;      /* `repeat` and `explain` read a stream (stdin). */
     const char *origin;     /* Warning that the Raft differs, or NULL. */
     const char *saved_path; /* Path of the saved failure, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
@@ -51,13 +52,13 @@ enum exit_code report_exit_code(const struct report *report);
 /* Returns whether a run that is as expected fails because of its remarks. */
 bool report_fails_strict(const struct report *report);
 
-/* Returns implementation_describe() of the Raft that runs, to be freed. */
+/* Returns one line that names the Raft that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);
 
-/* Ends a verdict with that text, as implementation_end_line() does. */
+/* Ends a verdict with that line in parentheses, and a newline. */
 void report_end_verdict(const struct runner_options *options, FILE *out);
 
-/* Writes the members "node", "substituted" and "guesses". */
+/* Writes "node", "substituted" (libraries) and "guesses" (assumptions). */
 void report_put_implementation(struct sim_json_writer *json,
                                const struct runner_options *options);
 
@@ -88,7 +89,7 @@ struct death_report {
     const struct replay *replay; /* NULL unless a failure was replayed. */
     const char *repeat;          /* Command that repeats the run. */
     bool is_allowed;             /* --allow waives the failure. */
-    bool explains; /* The line has the form of 'raftsim explain'. */
+    bool explains; /* Whether to print the JSON of 'raftsim explain'. */
 };
 
 /* Prints such a run as one JSON object on one line. */
@@ -115,14 +116,15 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 /* Prints the column of metrics (report_metrics.c). */
 void report_print_metrics(const struct report *report, FILE *out);
 
-/* Print the values that the seed chose from the scenario's ranges: as lines of
- * that column, as comments at the head of a trace, and as a member of JSON. */
+/* Prints the values that the seed chose from ranges, among the metrics. */
 void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
+/* Prints those values as comments at the head of a trace. */
 void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
+/* Writes those values as a member of the open JSON object. */
 void report_put_drawn(struct sim_json_writer *json,
                       const struct sim_scenario *scenario);
 
-/* Returns whether clients waited for an operation of this kind. */
+/* Returns whether clients waited; `kind` indexes `result->latencies`. */
 bool report_has_waits(const struct sim_result *result, uint32_t kind);
 
 /* Returns 1234567 as "1,234,567". */

@@ -6,7 +6,7 @@
 #include "sim/base/json_write.h"
 #include "tools/command/runner/runner.h"
 
-/* Returns a literal for how the run ended: "as_expected", "contract" ... */
+/* Returns a static string for how the run ended, such as "as_expected". */
 const char *result_json_verdict(const struct sim_result *result);
 
 /* Writes which property was violated, when and by which nodes, or null. */

@@ -1,6 +1,5 @@
-/* Counters of one run that `raftsim test` adds up, as run_counts.def lists
- * them. A worker writes them into the run's line of JSON, and `test` reads
- * them. */
+/* Counters of unusual events in one run, such as unreadable replies. A worker
+ * process writes them into the run's JSON line; `raftsim test` adds them up. */
 #ifndef TOOLS_RUN_COUNTS_H
 #define TOOLS_RUN_COUNTS_H
 
@@ -11,7 +10,7 @@ enum {
 #define RUN_COUNT(constant, key, label, value) constant,
 #include "tools/command/report/run_counts.def"
 #undef RUN_COUNT
-    RUN_COUNTS
+    RUN_COUNTS /* The number of counters. */
 };
 
 /* Each count's key in JSON, and its label in the table of `raftsim test`. */

@@ -1,7 +1,8 @@
 /* The scope of a result: what a pass does not cover with this node. That is the
  * parts of its service that raftsim stands in for, the rules that are off, and
- * the features that it lacks. A scope is plain data, so a report that was read
- * from JSON can be printed without loading the node. */
+ * the features that it lacks. Rules are the checks of single steps against the
+ * Raft paper. A scope is plain data, so it can be printed without loading the
+ * node. */
 #ifndef TOOLS_SCOPE_H
 #define TOOLS_SCOPE_H
 
@@ -19,15 +20,14 @@ enum {
     SCOPE_APPLY_ORDER = 8, /* The order of applies; known after a run. */
     SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
-    /* A service that reads lacks this call. Only a test's verdict says so. */
-    SCOPE_APPENDS = 64,
-    SCOPE_DELETES = 128,
+    SCOPE_APPENDS = 64,  /* Its key-value service has reads, but no append. */
+    SCOPE_DELETES = 128, /* Its key-value service has reads, but no delete. */
 };
 
 struct scope {
     uint32_t untested;   /* Sum of SCOPE_... */
     uint32_t rules_off;  /* Sum of SIM_OFF_...: why rules are off. */
-    uint32_t declarable; /* Features that a node of this kind can declare. */
+    uint32_t declarable; /* SIM_FEATURE_... that its kind can declare. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
     bool claims_lead;    /* The node reports when it leads. */
     bool claims_term;    /* The node reports the term that it leads. */
@@ -49,8 +49,8 @@ static inline bool scope_tests_state(const struct scope *scope)
 struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
 
-/* Returns the features among `lacks` that may be called missing. A node with
- * leases of its own lacks only the means to turn them on and off. */
+/* Returns the SIM_FEATURE_... in `lacks` that may be called missing. A node
+ * with leases of its own lacks only the means to turn them on and off. */
 uint32_t scope_missing(const struct scope *scope, uint32_t lacks);
 
 /* Returns the share of a property that the node's own code decided in the run,
@@ -66,21 +66,18 @@ const char *scope_untested_part(const struct scope *scope, size_t number);
 /* Counts the rules that are off, or those of them that are about safety. */
 uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only);
 
-/* Each of these appends whole sentences, or nothing if there is nothing to say.
- *
- *   Not tested: its reads, its answers to clients and its state machine. ...
- *   13 of 59 rules are off for this node, 9 of them about safety (*). Because
- *   ...: told_by_leader*, voters_lead, ...
- *   The node does not declare snapshots, joint. It cannot declare sessions. */
+/* Appends "Not tested: its reads ...", if any part is untested. */
 void scope_add_untested(struct sim_text *text, const struct scope *scope);
+/* Appends "13 of 59 rules are off for this node ...", if any are. */
 void scope_add_rules_off(struct sim_text *text, const struct scope *scope);
+/* Appends "The node does not declare ...", if the mask `lacks` has any. */
 void scope_add_missing(struct sim_text *text, const struct scope *scope,
                        uint32_t lacks);
 
-/* Write one member each of the open object: "not_tested", a list of names;
- * and "rules_off", a list of {"name", "kind", "reason"}. */
+/* Writes the member "not_tested", a list of names, into the open object. */
 void scope_put_untested(struct sim_json_writer *json,
                         const struct scope *scope);
+/* Writes the member "rules_off", a list of {"name", "kind", "reason"}. */
 void scope_put_rules_off(struct sim_json_writer *json,
                          const struct scope *scope);
 

@@ -8,14 +8,14 @@
 
 /* The buffered end of a trace, which is not yet written to its file. */
 struct death_trace {
-    int file;  /* Descriptor, or -1 for none. */
-    bool echo; /* Whether the trace is also printed, unbuffered, on stderr. */
-    size_t size;
+    int file;    /* Descriptor, or -1 for none. */
+    bool echo;   /* Whether the trace is also printed, unbuffered, on stderr. */
+    size_t size; /* Bytes used in `text`. */
     char text[16384];
 };
 
 /* Makes a fatal signal flush `trace` and, with `prints_note`, print the seed
- * and the step. Signals that already have a handler, or are ignored, stay
+ * and the step (the number of the event). Handled or ignored signals stay
  * so. */
 void death_watch(uint64_t seed, bool prints_note,
                  const struct death_trace *trace);

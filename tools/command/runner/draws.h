@@ -18,12 +18,12 @@ bool draws_read(const char *text, struct sim_draws *draws);
 const char *draws_print(const struct sim_draws *draws, char *text);
 
 /* Returns the scenario's text with its choices fixed as `draws` decides them,
- * for every seed. The caller frees `bytes`. Empty `draws` give a copy. */
+ * and others by `seed`. The caller frees `bytes`. Empty `draws` give a copy. */
 struct input_text draws_make(const struct input_text *text, uint64_t seed,
                              const char *draws);
 
-/* Parses the scenario, with the choices of `draws`, or of its seed if `draws`
- * is empty. Returns NULL, after printing the problems, if it is invalid. */
+/* Parses the scenario, with the choices of `draws`, or if that is empty, of
+ * `*seed` (NULL: its own). If it is invalid, prints why and returns NULL. */
 struct sim_scenario *draws_scenario(const char *path,
                                     const struct input_text *text,
                                     const uint64_t *seed, const char *draws);

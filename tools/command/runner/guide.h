@@ -11,8 +11,7 @@
  * every 25 seeds, and forgotten at its end, so a run depends only on the
  * scenario, the node and the seeds of its round.
  *
- * The functions also accept unguided requests, so that callers have one
- * path. */
+ * The functions also accept unguided requests. */
 #ifndef TOOLS_GUIDE_H
 #define TOOLS_GUIDE_H
 
@@ -38,8 +37,8 @@ uint64_t guide_first(const struct run_request *request, uint64_t seed);
 /* Returns the least seed from `seed` on that needs no others before it. */
 uint64_t guide_next_start(const struct run_request *request, uint64_t seed);
 
-/* Stops guiding the rest of the request's seeds after a run has ended its
- * process, because a worker that learnt from that run would end too. */
+/* Turns guiding off in `request` after a run has killed its worker, because a
+ * worker that repeated that run to learn from it would die too. */
 void guide_leave(struct run_request *request);
 
 /* --- where they are run --------------------------------------------------- */
@@ -51,7 +50,7 @@ struct guide;
 struct guide *guide_new(const struct run_request *request);
 
 /* Returns the scenario for this seed, or NULL if it is not valid. Seeds have to
- * come in order. It sets the request's draws, and with `json` prints them,
+ * come in order. It sets the request's draws, and prints them for --json,
  * because a worker may not survive the run. */
 struct sim_scenario *guide_scenario(struct guide *guide,
                                     struct sim_scenario_text *text,

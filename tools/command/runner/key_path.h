@@ -22,14 +22,14 @@ struct key_part {
         PART_EVERY,    /* Every item of a list: "*". */
         PART_HAVING,   /* Every list item that has the key `name`. */
     } kind;
-    char name[32]; /* As spelled in the path. */
-    size_t position;
+    char name[32];      /* As spelled in the path. */
+    size_t position;    /* From 0; only for PART_POSITION. */
     struct sim_key key; /* Definition of the key that the part leads to. */
 };
 
 struct key_path {
     struct key_part parts[KEY_PATH_MAX_PARTS];
-    size_t count; /* At least 1. */
+    size_t count; /* Parts in use; at least 1. */
 };
 
 /* Reads the first `size` bytes of `text`. Returns false, with a clause added to

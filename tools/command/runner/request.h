@@ -3,8 +3,7 @@
  * A new option is a field and a row in this file. The commands that the row
  * names then parse it, show it in their help, and pass it on to workers and to
  * the commands that reproduce a run, as far as `forwarding` says. The rows
- * stand in this header so that the two cannot drift apart; only the few files
- * that name run_request_rows get a copy of them.
+ * stand in this header so that fields and rows cannot drift apart.
  */
 #ifndef TOOLS_REQUEST_H
 #define TOOLS_REQUEST_H
@@ -27,27 +26,27 @@ struct run_request {
     bool may_not_start; /* Whether a node that fails to start is accepted. */
     struct strvec set;  /* Values of --set: KEY=VALUE. */
     bool rules;    /* Whether breaking a rule of the paper fails the run. */
-    bool portable; /* Whether to apply adapt_make_portable(). */
-    uint64_t election_timeout_us; /* Timeout to scale all times to, or 0. */
-    struct strvec allow;          /* Checks whose failures are waived. */
-    struct option_number max_steps;
-    uint64_t max_time_us; /* Limit on virtual time, or 0. */
-    const char *without;  /* Random faults to leave out, or NULL. */
-    bool no_checks;
-    uint64_t double_check;  /* Divisor of the seeds that run twice, or 0. */
-    char draws[DRAWS_SIZE]; /* Value of --draws (draws.h), or "". */
-    bool until_failure;
-    struct option_seeds seeds;
-    bool guided;                 /* See guide.h. */
-    const char *failures;        /* Directory to save them in, or NULL. */
-    uint64_t max_alike;          /* Limit on the listed failures of one kind. */
-    struct option_number search; /* Number of runs for replay_search(). */
-    bool strict;
+    bool portable; /* Whether to expect only what every Raft does. */
+    uint64_t election_timeout_us;   /* Timeout to scale all times to, or 0. */
+    struct strvec allow;            /* Checks whose failures are waived. */
+    struct option_number max_steps; /* Limit on simulated events. */
+    uint64_t max_time_us;           /* Limit on virtual time, or 0. */
+    const char *without;            /* Random faults to leave out, or NULL. */
+    bool no_checks;                 /* Whether to check no property. */
+    uint64_t double_check;     /* Divisor of the seeds that run twice, or 0. */
+    char draws[DRAWS_SIZE];    /* Seeds that configure the run, or "". */
+    bool until_failure;        /* Whether to stop at the first failure. */
+    struct option_seeds seeds; /* The range of seeds to run. */
+    bool guided;               /* Whether later runs learn from earlier. */
+    const char *failures;      /* Directory for saved failures, or NULL. */
+    uint64_t max_alike;        /* Limit on the listed failures of one kind. */
+    struct option_number search; /* Further seeds that a replay tries. */
+    bool strict;       /* Whether a part that tested nothing fails the run. */
     const char *trace; /* Path of the trace, or NULL. */
-    bool verbose, json, brief, samples, lines, quiet;
+    bool verbose, json, brief, samples, lines, quiet; /* Flags, as below. */
 };
 
-/* Parsers and printers for the fields of the same names. */
+/* Parsers and printers: request_node is for the field `node`, and so on. */
 extern const struct option_type request_node, request_without, request_draws,
     request_seeds, request_set, request_allow, request_election_timeout;
 
@@ -304,7 +303,7 @@ static const struct option_row run_request_rows[] = {
     {0},
 };
 
-/* Returns the value of --node (load/node.h). */
+/* Returns the value of --node, or "builtin" without one. */
 const char *run_request_node(const struct run_request *request);
 
 /* Returns options with the seed, the checks and the limits, and no others. */
@@ -339,7 +338,7 @@ bool run_request_fits_failure(const struct run_request *request,
 char *run_request_edit(const struct run_request *request, const char *path,
                        char *bytes, size_t *size);
 
-/* Returns the result of input_read() and then run_request_edit(). */
+/* Reads the file at `path`, and returns run_request_edit() of its text. */
 char *run_request_read(const struct run_request *request, const char *path,
                        size_t *size);
 
@@ -347,8 +346,9 @@ char *run_request_read(const struct run_request *request, const char *path,
  * generated from the request's seed, or from the first of its seeds. */
 bool run_request_composes(const char *path);
 
-/* Returns false, after printing why, if the scenario at `path` is composed. It
- * is for commands that need one scenario for all seeds and nodes. */
+/* Returns false, after printing why, if the scenario at `path` is composed.
+ * `command`, named in the message, needs one scenario for all seeds and nodes.
+ */
 bool run_request_is_fixed(const char *command, const char *path);
 
 /* Returns the scenario's `text` with its random choices fixed by `seed` and
@@ -371,7 +371,8 @@ struct strvec run_request_argv(const struct run_request *request,
 
 /* Returns the command line for a person, quoted for a shell, to be freed:
  * "raftsim explain f.json --seed 7 --rules". It has the options that `command`
- * takes and that can change how a run ends. `path` may be NULL. */
+ * takes and that can change how a run ends. `program` is raftsim's name as
+ * typed. `path` may be NULL. */
 char *run_request_command(const struct run_request *request,
                           const char *program, const char *command,
                           const char *path);

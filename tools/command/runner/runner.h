@@ -1,5 +1,7 @@
 /* Runs one simulation to its end for the command line: shows progress, handles
- * Ctrl-C, writes the trace, and starts smoke runs (smoke.h). */
+ * Ctrl-C, writes the trace, and starts smoke runs, which test a node's adapter
+ * without faults. A step is one simulated event; a rule is one of the Raft
+ * paper; an obstacle is a text on what blocked progress. */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
@@ -32,23 +34,23 @@ struct runner_options {
     bool situations;    /* Whether the summary lists each coverage point. */
     bool is_brief;      /* Whether to skip statistics, for speed. */
     bool is_quiet;      /* Whether to discard what the nodes print. */
-    const char *rule;   /* Rule to check in each step, or NULL. */
-    /* Optional outputs: notes on scenario parts that tested nothing, measured
-     * waits (not if it runs twice), and a callback for runner_explain(). */
-    struct sim_remarks *remarks;
-    struct sim_samples *samples;
-    struct runner_inspector *inspector;
+    const char *rule;   /* Name of a rule to check in each step, or NULL. */
+
+    /* Each of the rest may be NULL. */
+    struct sim_remarks *remarks; /* Gets notes on what tested nothing. */
+    struct sim_samples *samples; /* Gets measured waits, unless run twice. */
+    struct runner_inspector *inspector; /* Called by runner_explain(). */
 };
 
 struct runner_outcome {
     struct sim_result result;
-    uint64_t wall_us;
+    uint64_t wall_us; /* How long the run took. */
     struct runner_checkpoint {
-        uint64_t slices; /* Batches of steps before it; 0 if there is none. */
-        uint64_t hash;
-    } checkpoint; /* An early trace hash, if the nodes are child processes. */
-    bool interrupted; /* Whether Ctrl-C has cut the run short. */
-    int trace_error;  /* The errno of a write that stopped the run, or 0. */
+        uint64_t slices; /* Batches of 256 steps before it; 0: none. */
+        uint64_t hash;   /* Hash of those steps. */
+    } checkpoint;        /* An early point of a run of child processes. */
+    bool interrupted;    /* Whether Ctrl-C has cut the run short. */
+    int trace_error;     /* The errno of a write that stopped the run, or 0. */
     /* Why each unmet expectation was missed, and at [SIM_OBSTACLE_TO_PROGRESS]
      * why progress stalled. A text is empty if not requested or not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
@@ -102,7 +104,7 @@ bool runner_prefix_differs(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            const struct runner_outcome *outcome);
 
-/* Repeats a run that ended in a violation or a broken contract, and returns the
+/* Repeats a run that violated a property or the node interface, and returns the
  * trace of its last `steps` steps, to be freed. Returns NULL if the second run
  * was interrupted, or differed from the first, which sets `*differs`. */
 char *runner_last_steps(const struct sim_scenario *scenario,

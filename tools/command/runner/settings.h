@@ -6,9 +6,8 @@
 #include "tools/command/runner/key_path.h"
 #include "tools/command/runner/values.h"
 
-/* Returns the value of a setting, to be deleted, and sets its path. Returns
- * NULL, with a clause added to `problem`, if it is not a setting of any
- * scenario. */
+/* Returns the value of a setting, for cJSON_Delete(), and sets `path`. If no
+ * scenario can take it, adds the reason to `problem` and returns NULL. */
 cJSON *settings_read(const char *setting, struct key_path *path,
                      struct sim_text *problem);
 
@@ -32,8 +31,8 @@ char *settings_apply(const struct strvec *settings, const char *file,
 char *settings_try(const struct strvec *settings, const char *bytes,
                    size_t size);
 
-/* Undoes adapt.h's changes to the keys that the settings name. `set` is the
- * scenario with the settings applied, and `adapted` is its adapted copy. */
+/* Copies the keys that the settings name from `set`, the scenario with them
+ * applied, to `adapted`, its copy that was adapted to another Raft. */
 void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted);
 

@@ -12,15 +12,14 @@
 void smoke_check_suspicions(const struct sim_node_type *type);
 
 /* Tests whether a native server truncates or refuses long commands, although
- * its file states no limit. If so, prints the limit on stderr and returns
- * true. */
+ * its file states no limit. If so, prints the limit and returns true. */
 bool smoke_print_unstated_limit(const struct sim_node_type *type);
 
 /* Returns whether the glue truncates a command of this size. It returns false
  * if the server only refuses the command, or fails. */
 bool smoke_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
 
-/* Returns the COMPOSE_ bits of what generated scenarios may use with this type,
+/* Returns the mask of COMPOSE_... features that generated scenarios may use,
  * without COMPOSE_LARGE if the glue truncates large values. */
 uint64_t smoke_compose_support(const struct sim_node_type *type);
 

@@ -11,9 +11,9 @@
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/strvec.h"
 
-/* Returns the value of `key` that the text stands for, to be deleted. The
- * scenario's reader decides whether the key takes it. Returns NULL, with a
- * clause added to `problem`, if it is not a value at all. */
+/* Returns the value of `key` that the text stands for, for cJSON_Delete(). The
+ * parser decides whether the key takes it. Returns NULL, with a clause added to
+ * `problem`, if it is not a value at all. */
 cJSON *values_read(const struct sim_key *key, const char *text,
                    struct sim_text *problem);
 

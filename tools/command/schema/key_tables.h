@@ -12,9 +12,9 @@ enum key_listing {
     KEYS_WORDS,           /* The keywords that a key accepts. */
     KEYS_EVENTS,          /* The events that can trigger a fault. */
     KEYS_MACHINE_ACTIONS, /* Fault actions on nodes, disks and clocks. */
-    KEYS_NETWORK_ACTIONS,
-    KEYS_MEMBER_ACTIONS,
-    KEYS_CLIENT_ACTIONS,
+    KEYS_NETWORK_ACTIONS, /* Fault actions on the network. */
+    KEYS_MEMBER_ACTIONS,  /* Actions on the cluster's membership. */
+    KEYS_CLIENT_ACTIONS,  /* Actions of clients. */
 };
 
 /* Prints the table for the key at `path`, such as "raft", after the optional
@@ -30,7 +30,9 @@ void key_rows_print(const struct help_line *rows, const char *columns,
 
 /* A named table of a help page. A NULL name ends a list of them. */
 struct key_rows {
-    const char *name, *heading, *columns;
+    const char *name;    /* Selects it in key_rows_print_one(). */
+    const char *heading; /* Printed above it. */
+    const char *columns; /* Header of its Markdown table: "key | value". */
     const struct help_line *rows;
 };
 
@@ -38,8 +40,8 @@ struct key_rows {
 void key_rows_print_all(const struct key_rows *tables,
                         const struct help_format *format, FILE *out);
 
-/* Prints a table as Markdown. If none has that name, says which tables the page
- * has, and returns false. */
+/* Prints the table `name` as Markdown. If there is none, says which tables the
+ * help page `page` has, and returns false. */
 bool key_rows_print_one(const struct key_rows *tables, const char *page,
                         const char *name, FILE *out);
 

@@ -11,9 +11,8 @@
 /* Returns the manual's name for a kind of value, such as "duration". */
 const char *key_form_name(enum sim_form form);
 
-/* Returns the default as a scenario would write it, to be deleted, or NULL if
- * there is no such value. `owner` is the type of the object that has the
- * key. */
+/* Returns the default as a scenario would write it, for cJSON_Delete(), or NULL
+ * if it has none. `owner` is the type of the object that has the key. */
 cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner);
 
 /* Returns "64KiB", or a number if no unit fits, to be deleted. */

@@ -1,6 +1,5 @@
 /* Hand-written parts of the JSON Schema of scenarios: the syntax of single
- * values, and constraints across keys. The caller deletes the returned
- * trees. */
+ * values, and constraints across keys. The caller deletes returned trees. */
 #ifndef TOOLS_SCHEMA_PARTS_H
 #define TOOLS_SCHEMA_PARTS_H
 
@@ -11,13 +10,13 @@
 /* Returns the schema of a basic kind of value, such as a duration or a size. */
 cJSON *schema_of_form(enum sim_form form);
 
-/* Returns the schema of a "one_of", without the "items" of its list. */
+/* Returns the schema of "one_of", a random choice, without its "items". */
 cJSON *schema_of_choice(void);
 
 /* Returns the constraints across the keys or items of this type, or NULL. */
 cJSON *schema_of_cross_key_rules(const struct sim_key_type *type);
 
-/* Returns whether this key is omitted, because the parser always rejects it. */
+/* Returns whether the schema omits the key `name`, which the parser rejects. */
 bool schema_leaves_out(const struct sim_key_type *type, const char *name);
 
 /* Returns the schema of the string "A..B", whose ends are values of `item`. */
