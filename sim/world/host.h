@@ -14,7 +14,7 @@
  *              order, and so do answers to clients. The disk goes on, and the
  *              operator and a failed write do not wait.
  *
- * No new delay begins once the scenario's duration is over.
+ * No delay begins after the scenario's duration. Times are virtual instants.
  */
 #ifndef SIM_HOST_H
 #define SIM_HOST_H
@@ -23,13 +23,13 @@
 
 struct sim_host {
     const struct sim_host_settings *settings; /* the scenario's */
-    struct sim_prng prng;
-    uint64_t longest_us;    /* its longest delay so far */
+    struct sim_prng prng;                     /* draws the delays */
+    uint64_t longest_us;    /* duration of its longest delay so far */
     uint64_t late_until_us; /* when its latest delay ends */
     /* Ring of inputs that wait for the state machine. */
     struct sim_event *inbox;
     size_t inbox_capacity;
-    uint8_t *image; /* The image in `state.snapshot`. */
+    uint8_t *image; /* owned copy of the image in `state.snapshot` */
     size_t image_capacity;
 
     struct sim_host_state {
@@ -37,12 +37,12 @@ struct sim_host {
         uint64_t timer_local_us;    /* its deadline, by the node's clock */
         uint64_t reported_write_id; /* latest write reported to the node */
         bool owes_report;           /* later writes are not reported yet */
-        uint64_t report_us;         /* when that report is due */
+        uint64_t report_us;         /* when those writes will be reported */
         bool is_saving;             /* `snapshot` is not handed in yet */
-        struct sim_input snapshot;
-        uint64_t busy_until_us;    /* the state machine works until then */
-        uint64_t stalled_until_us; /* end of work that outlasts a heartbeat */
-        size_t inbox_first, inbox_count;
+        struct sim_input snapshot;  /* the delayed SNAPSHOT input */
+        uint64_t busy_until_us;     /* when the state machine is idle again */
+        uint64_t stalled_until_us;  /* end of work that outlasts a heartbeat */
+        size_t inbox_first, inbox_count; /* ring's head index, and length */
         bool is_serving; /* an input from the inbox is being handled */
     } state;             /* all zero while the machine is down */
 };
@@ -54,14 +54,14 @@ void host__free(struct sim_host *host);
 
 /* The functions below need a machine that has a host. */
 
-/* Drops all that waited when the machine goes down. */
+/* Drops the waiting inputs, report and snapshot when the machine goes down. */
 void host__reset(struct sim_cluster *cluster, uint32_t node);
 
-/* Does the delayed task of a SIM_QUEUE_HOST. The machine must not be paused. */
+/* Does the task of a SIM_QUEUE_HOST event. The machine must not be paused. */
 void host__event(struct sim_cluster *cluster, const struct sim_event *event);
 
-/* Queues an input for the node and returns true, if its state machine is busy
- * or other inputs wait. The event is handled again later. */
+/* If the state machine is busy or other inputs wait, queues the input `event`
+ * to be handled later, and returns true. */
 bool host__defer_input(struct sim_cluster *cluster, uint32_t node,
                        const struct sim_event *event);
 
@@ -72,7 +72,7 @@ uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node);
  * before the messages that waited for the batch leave. */
 void host__owe_report(struct sim_cluster *cluster, uint32_t node);
 
-/* Returns the departure time of a message that waited for `after_write`. */
+/* Returns when a message leaves that waited for the write id `after_write`. */
 uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
                             uint64_t after_write);
 
@@ -80,7 +80,7 @@ uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
 bool host__defer_snapshot(struct sim_cluster *cluster, uint32_t node,
                           const struct sim_input *input);
 
-/* Keeps the state machine busy with an APPLY or a RESTORE. */
+/* Makes the state machine busy for the time of an APPLY or RESTORE output. */
 void host__work(struct sim_cluster *cluster, uint32_t node,
                 const struct sim_output *output);
 

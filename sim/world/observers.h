@@ -1,6 +1,7 @@
 /* Forwards what happens in the simulated cluster to its observers: the trace,
  * the checker of properties, coverage, and the recorder for explanations. None
- * of them can change the run. No other file of this module calls them. */
+ * of them can change the run. A step is a node's handling of one input. A
+ * sim_tip names a log by its last entry. */
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
@@ -14,42 +15,42 @@ void observers__free(struct sim_cluster *cluster);
 
 /* --- nodes ---------------------------------------------------------------- */
 
-/* Reports that the node was created from `image`. */
+/* Reports that the node was started from `image`, the contents of its disk. */
 void observers__start(struct sim_cluster *cluster, uint32_t node,
                       const struct sim_image *image);
 
-/* These report the start of a node's step, and then either its end, or that it
- * is dropped because its outputs are invalid. */
+/* Reports that a node is about to make the step `seen`. */
 void observers__begin_step(struct sim_cluster *cluster,
                            const struct sim_observation *seen);
+/* Reports that the step has ended, with valid outputs. */
 void observers__step(struct sim_cluster *cluster,
                      const struct sim_observation *seen);
+/* Reports that the begun step is discarded, because its outputs are invalid. */
 void observers__drop_step(struct sim_cluster *cluster);
 
-/* Reports that checks are relaxed for the node, after a disk error or a
- * stop. */
+/* Reports that checks are relaxed for a node that stopped or failed a write. */
 void observers__exempt(struct sim_cluster *cluster, uint32_t node);
 
-/* Reports that the node said at that time that it leads the term. */
+/* Reports that a node with a hidden role said at `time_us` that it leads. */
 void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
                       uint64_t time_us);
 
-/* Reports votes that a program may have cast in its step without showing it. */
+/* Reports votes that a child-process node may have cast without showing it. */
 void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,
                               struct sim_unshown_votes votes);
 
-/* Reports that the node has a snapshot up to `last` that matches no known log.
- * Index 0 means that it has none. Returns false if that is a violation. */
+/* Reports a snapshot up to `last` (index 0: none) that is in no known log. The
+ * node got it in `term` (0: at its start). Returns false for a violation. */
 bool observers__unknown_snapshot(struct sim_cluster *cluster, uint32_t node,
                                  struct sim_position last, uint64_t term);
 
-/* These report that the node goes down: before and after its surviving
- * writes. */
+/* Reports that the node crashes or stops, with its writes still pending. */
 void observers__crash(struct sim_cluster *cluster, uint32_t node);
+/* Reports that the node is down, after the writes that survive its crash. */
 void observers__down(struct sim_cluster *cluster, uint32_t node);
 
-/* These report a jump of a node's clock, and a client's request or answer. */
 void observers__clock_jump(struct sim_cluster *cluster, uint32_t node);
+/* Reports a client's request, or the answer that it gets. */
 void observers__client(struct sim_cluster *cluster,
                        const struct sim_client_action *action);
 
@@ -63,16 +64,16 @@ void observers__preload(struct sim_cluster *cluster, uint32_t node, sim_tip log,
 void observers__write(struct sim_cluster *cluster, uint32_t node,
                       sim_tip before, const struct sim_disk_write *write);
 
-/* These report a synchronous write of term and vote: the disk's new state
- * before the step is reported, and the write itself after that. */
+/* Reports the disk's new term and vote, before the step that wrote them. */
 void observers__disk(struct sim_cluster *cluster, uint32_t node);
+/* Reports that synchronous write itself, after its step was reported. */
 void observers__hard_state_written(struct sim_cluster *cluster, uint32_t node,
                                    uint64_t write_id);
 
-/* These report what a node recovered from its own files, and that a disk has
- * lost durable writes. */
+/* Reports the log, term and vote that a node recovered from its own files. */
 void observers__recovery(struct sim_cluster *cluster, uint32_t node,
                          sim_tip tip, struct sim_hard_state hard_state);
+/* Reports that the node's disk has lost durable writes. */
 void observers__loss(struct sim_cluster *cluster, uint32_t node);
 
 /* Reports that the disk has a corrupted record now, or no longer has one. */
@@ -85,19 +86,20 @@ void observers__read_back(struct sim_cluster *cluster, uint32_t node,
 
 /* --- messages ------------------------------------------------------------- */
 
-/* These report that a step made the message, and that it leaves its machine. */
+/* Reports that a step has made the message, which may not leave at once. */
 void observers__send(struct sim_cluster *cluster, struct sim_packet *packet);
+/* Reports that the message leaves its sender's machine. */
 void observers__leave(struct sim_cluster *cluster,
                       const struct sim_packet *packet);
 
 enum observed_outcome {
     OBSERVED_LOST, /* It was lost as it left. */
     OBSERVED_LOST_IN_FLIGHT,
-    OBSERVED_FOUND_DOWN,
-    OBSERVED_ABSORBED, /* A kernel took it, and had no event for the node. */
-    OBSERVED_DOUBLED,
-    OBSERVED_HELD,
-    OBSERVED_RELEASED,
+    OBSERVED_FOUND_DOWN, /* It arrived while its receiver was down. */
+    OBSERVED_ABSORBED,   /* The receiver's simulated kernel handled it alone. */
+    OBSERVED_DOUBLED,    /* The network made a second copy. */
+    OBSERVED_HELD,       /* A clogged link holds it back. */
+    OBSERVED_RELEASED,   /* That link lets it go on. */
 };
 
 /* Reports what became of a message, other than its delivery to the node. */
@@ -107,12 +109,12 @@ void observers__outcome(struct sim_cluster *cluster,
 
 /* --- freeing old log entries; the nodes in `gone` never start again ------- */
 
-/* Returns whether nothing may be reclaimed: the run is recorded, or has a
- * violation whose text needs the past. */
+/* Returns whether no entry may be freed: the run is recorded for an
+ * explanation, or has a violation whose text needs old entries. */
 bool observers__need_all(const struct sim_cluster *cluster);
 
 /* Adds the logs that observers still need: those that nodes may extend to
- * `live`, and the others to `asked`. */
+ * `live`, and those that are only looked up to `asked`. */
 void observers__add_tips(const struct sim_cluster *cluster,
                          const struct sim_set *gone, struct sim_tips *live,
                          struct sim_tips *asked);
@@ -122,8 +124,8 @@ void observers__add_tips(const struct sim_cluster *cluster,
 sim_tip observers__reclaimable(const struct sim_cluster *cluster, sim_tip tip,
                                uint64_t index, const struct sim_set *gone);
 
-/* Lets the observers forget all below `index`. `held` gets the configurations
- * that they still hold. */
+/* Lets the observers forget the entries below `index`. Sets `held` to the up to
+ * two configurations that they still point to, which must not be freed. */
 void observers__reclaim(struct sim_cluster *cluster, uint64_t index,
                         const struct sim_set *gone,
                         const struct sim_configuration *held[2]);

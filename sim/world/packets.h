@@ -6,27 +6,27 @@
 #include "sim/clients/clients.h"
 #include "sim/node.h"
 
-/* A packet stays in its slot until all its copies are taken. */
+/* A packet stays in its slot until each copy is delivered or lost. */
 struct sim_packet {
-    uint32_t from;   /* SIM_NONE: a client */
-    uint32_t to;     /* SIM_NONE: a client */
-    uint32_t copies; /* not yet taken; 0: the slot is free */
-    uint32_t slot;   /* its own number */
-    uint8_t *bytes;
+    uint32_t from;   /* sender's node id; SIM_NONE for a client */
+    uint32_t to;     /* receiver's node id; SIM_NONE for a client */
+    uint32_t copies; /* deliveries still to come; 0: the slot is free */
+    uint32_t slot;   /* the number of its slot */
+    uint8_t *bytes;  /* the payload, which the pool owns */
     size_t size;
-    size_t capacity;
+    size_t capacity; /* bytes allocated, of which `size` are used */
     union {
         struct {                        /* between nodes: */
             struct sim_message message; /* its kind, term and so on */
-            uint64_t given_term;        /* the sender's term when it made it */
-            uint64_t posted_us;         /* when it left */
-            uint32_t recorded;          /* its number in the recorder */
+            uint64_t given_term;        /* the sender's term at its creation */
+            uint64_t posted_us;         /* virtual time at which it left */
+            uint32_t recorded;          /* its id in the run's explanation */
         };
         struct { /* from a client: */
             enum sim_request_kind request;
-            uint64_t tag; /* identifies the client's attempt */
-            uint64_t session,
-                sequence; /* the command's position in its session */
+            uint64_t tag;      /* identifies the client's attempt */
+            uint64_t session;  /* the id of the client's session */
+            uint64_t sequence; /* the command's number in that session */
         };
         struct sim_reply reply; /* to a client; its value is in `bytes` only */
     };

@@ -12,23 +12,23 @@ struct sim_store;
 struct sim_store *sim_store_new(void);
 void sim_store_free(struct sim_store *store); /* may be NULL */
 
-/* Queues copies of the changes. If `changes->sync` is not 0, the sync with that
- * number covers them and all earlier ones. */
+/* Queues copies of the changes. A nonzero `changes->sync` numbers a request to
+ * sync, which covers these changes and all earlier ones. */
 void sim_store_change(struct sim_store *store,
                       const struct sim_data_changes *changes);
 
 /* Makes the changes durable that sync number `sync` covers; UINT64_MAX: all. */
 void sim_store_sync(struct sim_store *store, uint64_t sync);
 
-/* Keeps none, all or a random prefix of the changes that are not durable. */
+/* Simulates a crash: of the changes that are not durable, none, all or a prefix
+ * drawn from `prng` survive, as `unfinished` says. */
 void sim_store_crash(struct sim_store *store, enum sim_unfinished unfinished,
                      struct sim_prng *prng);
 
 /* Returns how many bytes the store has copied so far, as a measure of cost. */
 uint64_t sim_store_bytes_moved(const struct sim_store *store);
 
-/* Returns the durable items, sorted by key. They are valid until they
- * change. */
+/* Returns the `*count` durable items by key, valid until the store changes. */
 const struct sim_data *sim_store_read(const struct sim_store *store,
                                       size_t *count);
 
