@@ -19,7 +19,8 @@ void bare_server_talk(struct server *server, int socket, struct slice bytes,
                       struct buffer *replies);
 
 /* Frees the server. Before that, it asserts that a snapshot of its state can be
- * loaded again, and that no client memory is counted once all are closed. */
+ * loaded again, and that its count of memory used for clients is 0 once all
+ * their connections are closed. */
 void bare_server_free(struct server *server);
 
 #endif

@@ -4,7 +4,8 @@
 
 #include <stdlib.h>
 
-/* Returns `count` in the long tests, and a quarter of it otherwise. */
+/* Returns `count` in the long tests, which set the environment variable
+ * RAFTSIM_LONG, and otherwise a quarter of it, rounded up. */
 static inline unsigned effort(unsigned count)
 {
     return getenv("RAFTSIM_LONG") != NULL ? count : (count + 3) / 4;

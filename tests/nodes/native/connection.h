@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-// A TCP stream. An error closes it; then write gives false, and reads nullopt.
+// Owns the socket `open` (-1: none). After an error, calls give false/nullopt.
 class Connection
 {
   public:
@@ -33,7 +33,7 @@ class Connection
     void close();
 };
 
-// Answers each connection to the port in a thread of its own.
+// Listens on the port, and calls `answer` in a new thread for each connection.
 [[noreturn]] void serve(int port,
                         const std::function<void(Connection &)> &answer);
 

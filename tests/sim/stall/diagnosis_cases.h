@@ -7,22 +7,23 @@
 
 #include "sim/run/symptoms.h"
 
-#define MAX_LINES 6u
+#define MAX_LINES 6u /* the most lines that a case can expect */
 
 struct diagnosis_case {
-    const char *body;                 /* the scenario's keys, with ' for " */
+    const char *body; /* the scenario's JSON members, with ' for " */
     const struct sim_node_type *type; /* NULL for the built-in Raft */
 
-    /* The causes of the first symptom, with each of 20 seeds that has one: */
-    enum sim_cause_kind
-        causes[SIM_MAX_CAUSES]; /* in their order, among others */
-    enum sim_cause_kind never;  /* a cause that must not be found */
-    bool by_chance;             /* Two seeds with these causes are enough. */
+    /* The causes that the first symptom must have with each failing seed, in
+     * this order; others may lie between them. */
+    enum sim_cause_kind causes[SIM_MAX_CAUSES];
+    enum sim_cause_kind never; /* a cause that must not be found */
+    bool by_chance; /* If true, only two of 20 seeds need to have `causes`. */
 
-    /* With seed 1; '#' stands for a number: */
-    const char *text;             /* a part of the causes' text; NULL: none */
-    const char *rule;             /* the explanation's rule; or NULL */
-    const char *lines[MAX_LINES]; /* parts of its lines, in their order */
+    /* What seed 1 must print; '#' stands for a number: */
+    const char *text; /* a part of the text on the causes; NULL: it is empty */
+    const char *rule; /* the rule of Raft that is blamed; NULL: none */
+    /* parts of the explanation's lines, in order */
+    const char *lines[MAX_LINES];
 };
 
 /* Runs each case with several seeds, and reports mismatches as test
@@ -33,7 +34,7 @@ void expect_cases(const struct diagnosis_case *cases, size_t count);
 
 /* Runs a scenario with the built-in Raft, and returns the finished simulation.
  * The caller frees it before the scenario. If `recorded`, the run keeps the
- * records that a diagnosis needs. */
+ * history of its steps and messages, which a diagnosis needs. */
 struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
                                   uint64_t seed, bool recorded);
 

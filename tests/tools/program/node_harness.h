@@ -10,30 +10,32 @@
 #define HARNESS_TIMEOUT_US UINT64_C(1000)
 
 struct node_harness {
-    struct program program;
-    struct program_node node; /* Node 1 of 3. */
-    struct sim_apply_counts applies;
-    struct sim_service_counts served;
-    struct sim_input input; /* The last input; at first a timer. */
+    struct program program;           /* What the program has declared. */
+    struct program_node node;         /* Node 1 of 3. */
+    struct sim_apply_counts applies;  /* Counts entries the node applied. */
+    struct sim_service_counts served; /* Counts its answers to clients. */
+    struct sim_input input; /* The event to give the node; at first a timer. */
     uint8_t command[64];    /* The encoded command of that input. */
 };
 
-/* Sets up the node with a declaration of its abilities, or none for NULL.
- * Returns whether the adapter accepts it. */
+/* Sets up the node with `declaration`, the JSON in which a program lists its
+ * abilities, or with none for NULL. Returns whether the adapter accepts it. */
 bool harness_begin(struct node_harness *harness, const char *declaration);
 
-/* Makes the next input a request of this client that sets or gets the key. If
- * the program declares a service (a client API), it goes to that. */
+/* Sets `input` to a request of this client, which gets the key if `is_read`,
+ * and else sets it. If the program declares its own API for clients, the
+ * request goes to that API. */
 void harness_request(struct node_harness *harness, uint32_t client,
                      const char *key, bool is_read);
 
-/* Sends that input, and returns its "id". */
+/* Sends `input` to the node, and returns the "id" member of its JSON line. */
 unsigned harness_send(struct node_harness *harness);
 
 /* Lets the node print a line, and returns what is wrong with it, or "". */
 const char *harness_print_line(struct node_harness *harness, const char *line);
 
-/* Does the same for the members of an object, formatted as by printf(). */
+/* Like harness_print_line(), for a line with one JSON object whose members are
+ * formatted as by printf(). */
 const char *harness_print(struct node_harness *harness, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -1,6 +1,7 @@
-/* Test harness for the view: the state that raftsim accepts ("counts") of the
- * variables that a Raft shows, which a thread may have updated only in part.
- * The test reports the variables of node 2 of 3 itself, and no process runs. */
+/* Test harness for the view: the state that raftsim accepts as a node's own. It
+ * derives that from the variables that the Raft shows after each step (the
+ * handling of one input), which a thread may have updated only in part. The
+ * test reports the variables of node 2 of 3 itself, and no process runs. */
 #ifndef TESTS_VIEW_HARNESS_H
 #define TESTS_VIEW_HARNESS_H
 
@@ -8,30 +9,32 @@
 
 /* The id of the node under test. */
 #define VIEW_SELF 2u
-#define VIEW_MAX_LOGS 64u
-#define VIEW_LOG_SIZE 128u
+#define VIEW_MAX_LOGS 64u  /* The most logs of other nodes. */
+#define VIEW_LOG_SIZE 128u /* Bytes for a log's text, with its zero. */
 
-/* A log is a text with one letter for the term of each entry, 'a' being term 1.
- * The command of an entry is its index in that text. */
+/* The variables that the Raft shows. A log is a text with one letter for the
+ * term of each entry, 'a' being term 1. The command of an entry is its
+ * index. */
 struct variables {
     enum sim_role role;
     uint64_t term;
-    uint32_t vote;
-    uint64_t commit;
-    struct sim_position snapshot;
+    uint32_t vote;                /* the node voted for, or SIM_NONE */
+    uint64_t commit;              /* the commit index */
+    struct sim_position snapshot; /* the last entry that its snapshot covers */
     char log[VIEW_LOG_SIZE];
-    uint64_t n_dropped; /* the Raft's list lacks this many entries of `log` */
+    /* entries at the start of `log` that it has discarded */
+    uint64_t n_dropped;
 };
 
 struct view_harness {
-    struct program program;
-    struct program_node node;
-    struct sim_apply_counts applies;
-    struct variables reported; /* The variables of the last step. */
-    /* The logs of the other nodes, and the entries that they have committed. */
+    struct program program;          /* What the node's program has declared. */
+    struct program_node node;        /* The node under test, with its view. */
+    struct sim_apply_counts applies; /* Counts the entries that it applied. */
+    struct variables reported;       /* The variables of the last step. */
+    /* The logs of the other nodes. */
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
-    char committed[VIEW_LOG_SIZE];
+    char committed[VIEW_LOG_SIZE]; /* The log that they have committed. */
     /* Unless this is 0, the commands repeat after this many entries. */
     size_t n_commands;
 };
@@ -51,8 +54,8 @@ void view_look(struct view_harness *view, const struct variables *now,
 /* Writes the accepted log into `log`. An entry at a wrong index is a '?'. */
 void view_log(const struct view_harness *view, char log[VIEW_LOG_SIZE]);
 
-/* Returns whether the view has this vote, as the node's current one or as one
- * that counts only for its candidate. */
+/* Returns whether the view has a vote for node `vote` in `term`: as the node's
+ * current vote, or as one that it may have cast without showing it. */
 bool view_has_vote(const struct view_harness *view, uint64_t term,
                    uint32_t vote);
 

@@ -6,19 +6,20 @@
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
-/* Returns the tree of this JSON, to be deleted. */
+/* Parses the JSON. The caller frees the tree with cJSON_Delete(). */
 cJSON *tree_of(const char *json);
 
 /* Fails the test unless the tree equals this JSON. */
 void expect_tree(const cJSON *tree, const char *json);
 
-/* Runs a valid scenario for at most `max_steps`, and returns its result. */
+/* Runs a valid scenario with the Raft `type` for at most `max_steps` simulation
+ * steps, and returns its result. */
 struct sim_result run_tree(const cJSON *scenario, uint64_t seed,
                            const struct sim_node_type *type,
                            uint64_t max_steps);
 
-/* Returns a shrinker, for shrink_free(), whose input is a scenario that fails
- * with this seed. It makes its runs in this process. */
+/* Returns a shrinker for a scenario that fails with this seed and the Raft
+ * `type`. It makes its runs in this process. Free it with shrink_free(). */
 struct shrink shrinker_of(const cJSON *scenario, uint64_t seed,
                           const struct sim_node_type *type);
 
