@@ -11,7 +11,7 @@ from . import runs
 from .section import Job, Section
 from .table import number, size, spread, table, whole
 
-CLIENTS = 10
+CLIENTS = 10  # concurrent clients in a generated history
 
 # Each has a title, a number of keys, and a number of values (0: each value is new).
 WORKLOADS = [
@@ -20,23 +20,23 @@ WORKLOADS = [
     ("1 key, 5 values", 1, 5),
 ]
 
-STALE_TITLE = "1 key, a stale read at the end"
+STALE_TITLE = "1 key, a stale read at the end"  # the row of stale_read_history()
 
 
 @dataclasses.dataclass
 class Operation:
     """An operation that is under way."""
 
-    kind: str
+    kind: str  # "read", "write" or "cas" (compare-and-set)
     key: int
-    new: int
-    argument: str
-    reported: tuple[str, str] | None = None  # how it will end, once it has happened
+    new: int  # the value that a write or a cas stores
+    argument: str  # the :value of its invocation, in EDN
+    reported: tuple[str, str] | None = None  # take_effect()'s result; None before
 
 
 def events(amount: int, keys: int, values: int) -> Iterator[str]:
-    """Yields a linearizable history in EDN: a third each of reads, writes and
-    compare-and-sets, by ten clients at once."""
+    """Yields the EDN lines of a linearizable history of `amount` operations: a third each
+    of reads, writes and compare-and-sets. `keys` and `values` are as in WORKLOADS."""
     chance = random.Random(1)
     stored: dict[int, int] = {}
     pending: dict[int, Operation] = {}
@@ -64,8 +64,8 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
 
 
 def stale_read_history(amount: int) -> Iterator[str]:
-    """Yields JSON Lines of one key: writes and reads by turns, three at once. The last
-    read gives an old value."""
+    """Yields `amount` operations on one key as JSON Lines: writes and reads by turns,
+    three at once. The last read gives an old value."""
     for i in range(amount):
         kind = "read" if i % 2 else "write"
         value = i - i % 2 - (20 if i == amount - 1 else 0)
@@ -76,7 +76,7 @@ def stale_read_history(amount: int) -> Iterator[str]:
 
 
 def take_effect(stored: dict[int, int], operation: Operation) -> tuple[str, str]:
-    """Returns how the operation ends, and with which value."""
+    """Applies the operation to `stored`. Returns "ok" or "fail", and its :value."""
     before = stored.get(operation.key, "nil")
     if operation.kind == "read":
         return "ok", str(before)
@@ -87,7 +87,7 @@ def take_effect(stored: dict[int, int], operation: Operation) -> tuple[str, str]
 
 
 def event(client: int, kind: str, function: str, key: int, value: str) -> str:
-    """Returns a line of the file."""
+    """Returns an EDN line. `kind` is invoke, ok or fail; `function` is the operation."""
     return (
         f"{{:process {client}, :type :{kind}, :f :{function}, :key {key}, "
         f":value {value}}}\n"
@@ -95,7 +95,7 @@ def event(client: int, kind: str, function: str, key: int, value: str) -> str:
 
 
 def check_case(job: Job, name: str, path: str) -> runs.Case:
-    """Returns a case that checks the file, and accepts either verdict."""
+    """Returns the command to time: it checks the file, and accepts either verdict."""
     script = '"$@" >/dev/null; test $? -le 1'
     raftsim = job.bench.program("raftsim")
     command = ["sh", "-c", script, "sh", raftsim, "check-history", path]
@@ -110,7 +110,7 @@ def count_operations(path: str) -> int:
 
 
 def histories(job: Job) -> Section:
-    """Measures this group of benchmarks."""
+    """Writes the histories, times their checks, and returns the report's section."""
     amount = job.amount(300000)
     files = {}
     for i, (name, keys, values) in enumerate(WORKLOADS):

@@ -1,4 +1,5 @@
-"""Benchmarks steps and runs per second with kits, the adapters that run users' Rafts."""
+"""Benchmarks kits, the adapters that run users' Rafts, in runs and steps per second.
+A step is a node's handling of one input."""
 
 import json
 import os
@@ -19,28 +20,29 @@ CLUSTER = {
     "nodes": {"one_of": [5, 4, 3]},
     "workload": {"clients": 3, "rate": "60/s", "keys": 2, "sessions": False},
 }
-SPLITS = {
+SPLITS = {  # a recurring partition that cuts off the leader
     "partition": [["minority with leader"], ["rest"]],
     "every": {"exponential": "700ms"},
     "for": {"exponential": "500ms"},
 }
-CRASHES = {
+CRASHES = {  # a recurring crash of a random node
     "crash": "a node",
     "every": {"exponential": "400ms"},
     "for": {"uniform": ["1ms", "200ms"]},
 }
 
-# The keys of each scenario, and how many seeds are run.
+# By title: a scenario's JSON members, and how many seeds are run.
 SCENARIOS: dict[str, tuple[Json, int]] = {
     "partitions, 5 s": ({"duration": "5s", "nemeses": [SPLITS]}, 10),
     "crashes, 1 s": ({"duration": "1s", "nemeses": [CRASHES]}, 40),
 }
 
-HEADS = ["", "steps", "steps/s", "runs per processor second"]
+HEADS = ["", "steps", "steps/s", "runs per processor second"]  # column headings
 
 
 def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
-    """Returns the value of --node by title, for the "own" or the "other" raftsim."""
+    """Returns --node values by title for the program `raftsim`, whose `name` is "own"
+    (this build) or "other" (the one to compare with)."""
     template = os.path.join(job.bench.folder, f"template-of-{name}.py")
     with open(template, "w", encoding="utf-8") as file:
         subprocess.run([raftsim, "help", "template"], stdout=file, check=False)
@@ -59,7 +61,7 @@ def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
 
 
 def metrics(reported: list[Json]) -> tuple[int, float, float]:
-    """Returns the steps, and the best steps/s and runs per processor second."""
+    """Returns the steps, best steps/s and best runs per CPU second of repeated runs."""
     results = [json.loads(line) for line in reported[0]["output"].splitlines()]
     steps = sum(result["steps"] for result in results)
     return (steps, steps * 1e9 / min(run["wall_ns"] for run in reported),
@@ -67,6 +69,7 @@ def metrics(reported: list[Json]) -> tuple[int, float, float]:
 
 
 def row_of(title: str, own: list[Json], other: list[Json] | None) -> list[str]:
+    """Returns a table row of this build's timings, with ratios to `other`, if any."""
     steps, *rates = metrics(own)
     cells = [number(rate) for rate in rates]
     if other is not None:
@@ -76,7 +79,7 @@ def row_of(title: str, own: list[Json], other: list[Json] | None) -> list[str]:
 
 
 def kits(job: Job) -> Section:
-    """Measures each kind of node, and compares it with `job.against` if given."""
+    """Measures each kit, and compares it with `job.against`, another raftsim, if set."""
     commands = {"own": job.bench.program("raftsim")}
     if job.against is not None:
         commands["other"] = job.against

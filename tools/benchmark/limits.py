@@ -6,7 +6,7 @@ from . import runs
 from .section import Job, Section
 from .table import number, size, spread, table
 
-MIB = 1024  # KiB
+MIB = 1024  # one MiB in KiB, the unit of the sizes in CASES
 
 # A title, and the arguments of limits.c: snapshot KiB, command KiB, Mbit/s, fsync us.
 CASES = [
