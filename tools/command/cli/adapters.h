@@ -6,8 +6,8 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Returns the path of NAME with this suffix in the first of these folders that
- * has it, to be freed, or NULL. */
+/* Returns the path of the file `name` + `suffix` in the first of these folders
+ * that has it, to be freed, or NULL. */
 char *adapters_file(const char *name, const char *suffix);
 
 /* Returns the path of the adapter `word`.so, or `word` itself if it has a '/',

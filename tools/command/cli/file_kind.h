@@ -7,23 +7,23 @@
 #include <stdio.h>
 
 enum file_kind {
-    FILE_OTHER, /* Usually a scenario. */
-    FILE_SWEEP_REPORT,
-    FILE_JUNIT,
-    FILE_TRACE,
-    FILE_SHRUNK,     /* A scenario from 'raftsim shrink'. */
-    FILE_HUNT,       /* A table from 'raftsim hunt'. */
-    FILE_COMPARISON, /* A table from 'raftsim compare'. */
-    FILE_FAILURE,    /* A saved failure. */
-    FILE_RUNS,       /* From 'raftsim run --json'. */
-    FILE_VIEW,       /* A web page from 'raftsim view'. */
-    FILE_VERDICT,    /* From 'raftsim test --json'. */
-    FILE_MEASURED,   /* From 'raftsim measure --json'. */
-    FILE_MEASURED_CSV,
-    FILE_MEASURED_PAGE,
-    FILE_VERDICT_PAGE,
-    FILE_LCOV,
-    FILE_NATIVE, /* The user's description of a server binary to test. */
+    FILE_OTHER,         /* Usually a scenario. */
+    FILE_SWEEP_REPORT,  /* From 'raftsim sweep --json'. */
+    FILE_JUNIT,         /* Test results as JUnit XML. */
+    FILE_TRACE,         /* The steps of a run, from --trace. */
+    FILE_SHRUNK,        /* A scenario from 'raftsim shrink'. */
+    FILE_HUNT,          /* A table from 'raftsim hunt'. */
+    FILE_COMPARISON,    /* A table from 'raftsim compare'. */
+    FILE_FAILURE,       /* A saved failure. */
+    FILE_RUNS,          /* From 'raftsim run --json'. */
+    FILE_VIEW,          /* A web page from 'raftsim view'. */
+    FILE_VERDICT,       /* From 'raftsim test --json'. */
+    FILE_MEASURED,      /* From 'raftsim measure --json'. */
+    FILE_MEASURED_CSV,  /* From 'raftsim measure --csv'. */
+    FILE_MEASURED_PAGE, /* From 'raftsim measure --html'. */
+    FILE_VERDICT_PAGE,  /* From 'raftsim test --html'. */
+    FILE_LCOV,          /* Line coverage from 'raftsim test --lcov'. */
+    FILE_NATIVE,        /* The user's description of a server binary. */
 };
 
 /* Both return a file's kind, even if an earlier release wrote it. */

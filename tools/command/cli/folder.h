@@ -13,7 +13,7 @@ bool folder_stems(const char *folder, const char *suffix, struct strvec *names);
 /* Returns whether the name ends with ".json", in small or capital letters. */
 bool folder_is_json_name(const char *name);
 
-/* Does the same for the whole names of regular, visible .json files. */
+/* Like folder_stems(), for the whole names of regular, visible .json files. */
 bool folder_json_files(const char *folder, struct strvec *names);
 
 /* Returns `name` relative to the working folder if it is below that, and else

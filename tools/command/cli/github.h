@@ -12,8 +12,8 @@
 /* Returns the file to which the runner wants a summary added, or NULL. */
 const char *github_summary_path(void);
 
-/* Adds a command's output to that file, and `details` in Markdown if there is
- * room for them. An error is printed, but does not fail the command. */
+/* Adds `text`, the output of `command`, to the summary, and `details` in
+ * Markdown if they fit. An error is printed, but does not fail the command. */
 void github_add_summary(const char *command, const char *text,
                         const char *details);
 

@@ -34,7 +34,7 @@ enum help_operands {
     OPERANDS_SCENARIOS, /* JSON files and shipped scenarios. */
     OPERANDS_FILES,     /* JSON files. */
     OPERANDS_FOLDER,
-    OPERANDS_PAGES,
+    OPERANDS_PAGES, /* Names of help pages. */
 };
 
 /* A page that is not a command's has no `run`, `usage` or `options`. */
@@ -47,8 +47,8 @@ struct help_page {
     const struct option_row *options;
     size_t size; /* Size of the struct that the options fill. */
     enum help_operands operands;
-    /* End of the error "COMMAND needs ..." for a line without operands. With
-     * NULL, that is not an error, or `run` decides. */
+    /* End of the error "COMMAND needs ..." when no operand is given. With NULL,
+     * that is not an error, or `run` decides. */
     const char *needs;
     bool needs_one; /* Whether several operands are that error too. */
     const struct help_section *sections;
@@ -59,7 +59,7 @@ struct help_page {
     void (*markdown)(FILE *out); /* The page's table for the manual. */
     /* Prints the table `name` for the manual; false if the name is unknown. */
     bool (*table)(const char *name, FILE *out);
-    /* Further sections, after the first one. */
+    /* Prints further sections, after the first of `sections`. */
     void (*more)(const struct help_format *format, FILE *out);
 };
 
@@ -75,13 +75,12 @@ struct help_format {
 extern const struct help_format help_as_text;
 extern const struct help_format help_as_man;
 
-/* Sections on environment variables and exit codes, which pages share. */
+/* Shared sections: environment variables, and the exit codes of a run. */
 extern const struct help_line help_environment[];
 extern const struct help_line help_run_exit[];
 
-/* Heading of a command's section of common options, which only -h prints. Its
- * terms are option names, such as "seed", and each text fits on the same
- * line. */
+/* Heading of the section of common options, which only -h prints. Its terms are
+ * option names, such as "seed", and each text fits on that line. */
 extern const char help_usual_options[];
 
 /* These two lines of an example write lost.json, a scenario that fails. */
@@ -108,9 +107,9 @@ void help_print_option_table(const struct help_page *const *pages, FILE *out);
  * then "[--seed N]" for each option that the usage does not mention. */
 struct strvec help_usage(const struct help_page *page);
 
-/* Prints the completions of the last of `words`, the program's arguments, one a
- * line, with a tab and its meaning. The lines <file>, <directory> and <json>
- * ask the shell to complete such paths itself. */
+/* Prints the completions of the last of the `count` arguments in `words`, one a
+ * line, with a tab and its meaning. `overview` is the page of raftsim itself.
+ * The lines <file>, <directory> and <json> ask the shell to complete paths. */
 void help_complete(const struct help_page *overview,
                    const struct help_page *const *pages, int count,
                    char *const *words, FILE *out);

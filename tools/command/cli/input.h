@@ -16,12 +16,13 @@ struct input_text {
 
 /* Reads and parses the scenario at `path` ("-" is standard input). Returns NULL
  * after printing why not, as lines "FILE:LINE:COLUMN: /pointer: message".
- * `seed` is as in sim_scenario_parse(). */
+ * `seed` (may be NULL) decides the scenario's random choices. */
 struct sim_scenario *input_scenario(const char *path, const uint64_t *seed);
 
-/* The two halves of input_scenario(). The first returns the bytes and a zero,
- * to be freed; or NULL and errno, after printing why. */
+/* Returns a scenario file's `*size` bytes and a zero, to be freed; or NULL and
+ * errno, after printing why. */
 char *input_read(const char *path, size_t *size);
+/* Parses `text`, read from `path`, as input_scenario() does. */
 struct sim_scenario *input_parse(const char *path, const char *text,
                                  size_t size, const uint64_t *seed);
 
@@ -45,7 +46,7 @@ void input_print_problems(const char *path,
 /* Returns the bytes of any file, as input_read() does for a scenario. */
 char *input_read_any(const char *path, size_t *size);
 
-/* Returns JSON as a tree, to be deleted, or NULL after printing its mistake. */
+/* Parses the JSON `text` of `path`. Returns NULL after printing its mistake. */
 cJSON *input_tree(const char *path, const char *text, size_t size);
 
 /* Returns the name for messages: the path, or "standard input". */

@@ -32,8 +32,8 @@ bool json_list_has(const cJSON *list, const char *text);
  * anything else. */
 bool json_number(const cJSON *item, uint64_t *number);
 
-/* These read what sim_json_put_seed() and sim_json_put_hash() write, and return
- * false for anything else. */
+/* These read a string: a seed is a number, and a hash is 16 hexadecimal digits.
+ * They return false for anything else. */
 bool json_seed(const cJSON *item, uint64_t *seed);
 bool json_hash(const cJSON *item, uint64_t *hash);
 
@@ -44,11 +44,11 @@ char *json_print(const cJSON *tree);
 struct strvec;
 struct sim_json_writer;
 
-/* Writes a list of strings. */
+/* Writes the member `name`, a list of strings. */
 void json_put_strings(struct sim_json_writer *json, const char *name,
                       const struct strvec *words);
 
-/* Writes a string, unless it is NULL or empty. */
+/* Writes the member `name`, unless `text` is NULL or empty. */
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text);
 
@@ -58,7 +58,7 @@ char *json_finish(struct sim_json_writer *json);
 /* Closes the outermost object, prints its line, and clears the writer. */
 void json_print_line(struct sim_json_writer *json, FILE *out);
 
-/* Makes all strings in the tree safe to print (terminal_make_plain()). */
+/* Replaces control characters in the tree's strings, for safe printing. */
 void json_make_plain(cJSON *item);
 
 #endif

@@ -1,6 +1,6 @@
 /* Explains a usage error in which an option was written as another command
  * takes it (--json takes a file or none, and -t is --time or --trace), or a
- * scenario's key was written as an option. It works from their tables. */
+ * scenario's key was written as an option. It reads the commands' options. */
 #ifndef TOOLS_MIX_UPS_H
 #define TOOLS_MIX_UPS_H
 

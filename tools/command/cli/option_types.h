@@ -1,6 +1,6 @@
-/* The common types of options (options.h). A field that is all zero means that
- * the option was not given. Choices, seeds, sizes and shares have no `write`,
- * because they are never passed to a worker process. */
+/* The common types of command-line options. Each parses a value into a field of
+ * a command's struct; all zero means that it has none. Choices, seeds, sizes
+ * and shares have no `write`, because no worker process gets them. */
 #ifndef TOOLS_OPTION_TYPES_H
 #define TOOLS_OPTION_TYPES_H
 
@@ -12,16 +12,15 @@
 #define OPTION_JSON_MAX ((UINT64_C(1) << 53) - 1)
 
 struct option_number {
-    bool given;
-    uint64_t value;
+    bool given;     /* Whether the command line has the option. */
+    uint64_t value; /* From 0 to the `max` of the option's row. */
 };
 
 struct option_seeds {
-    bool given;
-    /* Whether the value is "-": a worker reads its seeds from standard
-     * input. */
+    bool given; /* Whether the command line has the option. */
+    /* The value is "-": read seeds from standard input. */
     bool from_input;
-    struct seeds range;
+    struct seeds range; /* From the value "A..B". */
 };
 
 /* Each comment names the type of the field. */
@@ -30,14 +29,16 @@ extern const struct option_type option_text; /* const char * */
 extern const struct option_type option_list; /* strvec with each value given */
 extern const struct option_type option_choice; /* enum, indexing `choices` */
 extern const struct option_type option_count;  /* uint64_t from 1 to `max` */
-extern const struct option_type option_number; /* its struct, from 0 to `max` */
-extern const struct option_type option_seeds;  /* its struct, from "A..B" */
+extern const struct option_type option_number; /* struct option_number */
+extern const struct option_type option_seeds;  /* struct option_seeds */
 
-/* These read units (sim/scenario/units.h) into a uint64_t: microseconds above
- * 0, bytes from 1 MiB on, and parts per million up to 100%. */
-extern const struct option_type option_duration, option_size, option_share;
+/* These read a value with a unit, such as "5ms", into a uint64_t. */
+extern const struct option_type option_duration; /* microseconds, above 0 */
+extern const struct option_type option_size;     /* bytes, from 1 MiB on */
+extern const struct option_type option_share;    /* per million, up to 100% */
 
-/* Callbacks of the types above, which other types can reuse. */
+/* Callbacks that other types can reuse. "read" parses `text` into `field`,
+ * "write" appends the field's values as text, and "release" frees them. */
 bool option_read_text(const struct option_row *row, const char *text,
                       void *field);
 void option_write_text(const void *field, struct strvec *values);

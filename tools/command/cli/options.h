@@ -1,6 +1,6 @@
 /* Options are rows of a table. A row names a field of the command's struct;
  * parsing, help, man pages, completions, the manual's table and the command
- * lines of workers all follow from it.
+ * lines of worker processes all follow from it.
  *
  * The syntax is GNU's: long options may be shortened while they stay
  * unambiguous, options may follow operands, and `--` ends them. If an option is
@@ -17,14 +17,14 @@
 #include "tools/command/cli/strvec.h"
 
 #define OPTIONS_MAX_ABBREVIATIONS 2u
-#define OPTIONS_MAX 48u
+#define OPTIONS_MAX 48u /* The most options of one command. */
 
 struct option_row;
 
-/* A type reads and writes a field. The usual ones are in option_types.h. */
+/* How an option's field is parsed from text, and turned back into text. */
 struct option_type {
-    /* Returns false after options_refuse(). `text` is NULL for a flag, and
-     * outlives the field. */
+    /* Parses `text` (NULL for a flag), which outlives the field. Returns false
+     * after options_refuse(). */
     bool (*read)(const struct option_row *row, const char *text, void *field);
     /* Adds the text of each value in the field, and none if that is all zero.
      * It may be NULL if no such option leaves this process. */
@@ -37,7 +37,8 @@ struct option_type {
     bool is_joined;
 };
 
-/* A hint says what a shell offers as the value, beside the row's choices. */
+/* What a shell offers as the value, beside the row's choices. HINT_NODE offers
+ * the names of Rafts, and HINT_KEY the keys of scenarios. */
 enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 
 /* The command lines to which an option is passed on. Each value includes those
@@ -59,7 +60,7 @@ struct option_row {
     size_t offset;      /* Offset of the field in the command's struct. */
     const char *preset; /* Default, as it would be typed; NULL leaves zero. */
     uint64_t max;       /* Largest number; 0 means UINT64_MAX. */
-    const char *const *choices; /* Words to offer, and NULL. */
+    const char *const *choices; /* Values to offer; NULL ends the list. */
     enum option_hint hint;
     enum option_forwarding forwarding;
     /* Commands that take the option, as in "run sweep"; NULL: all. */
@@ -81,9 +82,10 @@ struct option_table {
 void options_list(struct option_table *table, const struct option_row *rows,
                   const char *command);
 
-/* These return the row for "seed", and that for "--seed" or "-s"; or NULL. */
+/* Returns the row for a name such as "seed", or NULL. */
 const struct option_row *options_find(const struct option_table *table,
                                       const char *name);
+/* Returns the row for a word such as "--seed" or "-s", or NULL. */
 const struct option_row *options_find_spelled(const struct option_table *table,
                                               const char *word);
 
@@ -117,8 +119,8 @@ enum options_result options_parse(const struct option_table *table, int argc,
                                   char **argv, void *values,
                                   int *first_operand);
 
-/* Turns `values` back into `arguments`: adds each option that is forwarded at
- * least this far, unless it is zero or its default, in the rows' order. */
+/* Turns `values` back into `arguments`, in the rows' order: adds each option
+ * whose `forwarding` is at least this one, unless it is zero or its default. */
 void options_write(const struct option_table *table, const void *values,
                    enum option_forwarding forwarding, struct strvec *arguments);
 
@@ -131,7 +133,7 @@ void options_release(const struct option_table *table, void *values);
  * else: no sign, no space, no overflow. */
 bool options_number(const char *text, uint64_t *value);
 
-/* Prints "raftsim: --NAME 'TEXT': " and then what to write instead to stderr.
+/* Prints "raftsim: --NAME 'TEXT': " and the formatted advice to stderr.
  * Returns false. */
 bool options_refuse(const char *name, const char *text, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

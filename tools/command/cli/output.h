@@ -19,12 +19,12 @@ bool output_is_stdout(const char *path);
 bool output_check(const char *option, const char *path, enum file_kind kind);
 
 struct output_file {
-    const char *option;
-    const char *path; /* "-" is standard output, and NULL means not wanted. */
+    const char *option; /* The option that names the file, such as "--json". */
+    const char *path;   /* "-" is standard output, and NULL means not wanted. */
     enum file_kind kind;
 };
 
-/* Does the same for several files, which also have to differ. */
+/* Does output_check() for several files, which also have to differ. */
 bool output_check_all(const struct output_file *files, size_t count);
 
 /* Writes a text to `path` or "-", and frees it. Returns false, after printing

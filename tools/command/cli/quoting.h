@@ -4,11 +4,11 @@
 
 #include "sim/base/text.h"
 
-/* Returns "raftsim replay f/swarm-7.json", to be freed. `path` may be NULL. */
+/* Returns "PROGRAM COMMAND PATH", quoted, to be freed. `path` may be NULL. */
 char *quoting_command(const char *program, const char *command,
                       const char *path);
 
-/* Does the same with --node, unless `node` is NULL. */
+/* Like quoting_command(), and adds "--node NODE" unless `node` is NULL. */
 char *quoting_with_node(const char *program, const char *command,
                         const char *path, const char *node);
 

@@ -1,6 +1,6 @@
-/* Turns operands into scenario files. A folder stands for its *.json files, in
- * the order of names, without its folders and hidden files. For the names of
- * shipped scenarios, see shipped.h. */
+/* Turns command-line operands into paths of scenario files. A folder stands for
+ * its visible *.json files, sorted by name. A bare name, such as
+ * "leader-crash", may stand for a scenario that comes with raftsim. */
 #ifndef TOOLS_SCENARIO_FILES_H
 #define TOOLS_SCENARIO_FILES_H
 
@@ -16,7 +16,7 @@ bool scenario_files_add(struct strvec *files, char **operands, int count);
 
 bool scenario_files_is_folder(const char *path);
 
-/* Adds one folder's files. An error calls them `what`: "saved failures". */
+/* Adds one folder's files. If it has none, prints "no `what`" and fails. */
 bool scenario_files_add_folder(struct strvec *files, const char *folder,
                                const char *what);
 

@@ -21,10 +21,10 @@ char *shipped_folder(void);
  * is missing is an error, and is not replaced by a shipped one. */
 char *shipped_find(const char *operand);
 
-/* Returns the names at the top of their folder, in order, to be freed. */
+/* Returns the sorted names of the scenarios outside subfolders, to be freed. */
 struct strvec shipped_names(void);
 
-/* Returns those and then the names in subfolders, such as "test/churn". */
+/* Returns shipped_names(), then those in subfolders, such as "test/churn". */
 struct strvec shipped_all_names(void);
 
 /* Returns the names of swarm*.json, whose settings and faults are random. */

@@ -17,7 +17,7 @@ void strvec_add(struct strvec *list, const char *format, ...)
 /* Appends copies of the strings of another list. */
 void strvec_add_all(struct strvec *list, const struct strvec *other);
 
-/* Appends "A, B and C". */
+/* Appends the list's strings to `text`, in the form "A, B and C". */
 void strvec_enumerate(struct sim_text *text, const struct strvec *list);
 
 bool strvec_has(const struct strvec *list, const char *string);

@@ -5,10 +5,10 @@
 
 #include <stddef.h>
 
-/* Returns the bytes of the file ("-" is standard input) and a zero after them,
- * to be freed. UTF-16 is converted to UTF-8. Returns NULL and sets errno if
- * that fails: EFBIG if there are more than SIM_JSON_MAX_BYTES, and ENOMEM if
- * they do not fit into memory. */
+/* Returns the `*size` bytes of the file ("-" is standard input) and a zero, to
+ * be freed. UTF-16 is converted to UTF-8. Returns NULL and sets errno if that
+ * fails: EFBIG if there are more than SIM_JSON_MAX_BYTES, and ENOMEM if they do
+ * not fit into memory. */
 char *text_file_read(const char *path, size_t *size);
 
 #endif

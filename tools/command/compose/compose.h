@@ -7,8 +7,10 @@
  * kind follows each other kind once before any such pair comes again. All other
  * choices are drawn from the rows of tables.h.
  *
- * A scenario has only faults that a correct Raft survives. Where a fault stays
- * for good, the simulator decides whether progress is due (majority.h). */
+ * A scenario has only faults that a correct Raft survives. A step is a scripted
+ * fault that happens once, and a nemesis is a fault that recurs at an event. If
+ * a fault stays for good, the simulator decides whether progress is still due.
+ */
 #ifndef TOOLS_COMPOSE_H
 #define TOOLS_COMPOSE_H
 
@@ -17,14 +19,14 @@
 #include "sim/node.h"
 #include "sim/simulation.h"
 
-#define COMPOSE_FAULTS 3u /* Number of faults in the sequence. */
-#define COMPOSE_MAX_KINDS 32u
-#define COMPOSE_MAX_PARTS 24u
+#define COMPOSE_FAULTS 3u     /* Number of faults in the sequence. */
+#define COMPOSE_MAX_KINDS 32u /* Limit on the kinds of fault. */
+#define COMPOSE_MAX_PARTS 24u /* Limit on a scenario's compose_parts. */
 
-/* A `support` is a set of SIM_FEATURE_... and of these abilities of a node. */
+/* A `support` is a mask of a Raft's abilities: SIM_FEATURE_... and these. */
 #define COMPOSE_STATE (UINT64_C(1) << 32) /* Shows its role and its log. */
 #define COMPOSE_DRIFT (UINT64_C(1) << 33) /* Tolerates wrong clock rates. */
-#define COMPOSE_FIVE_NODES (UINT64_C(1) << 34)
+#define COMPOSE_FIVE_NODES (UINT64_C(1) << 34)  /* Can run with five nodes. */
 #define COMPOSE_READS (UINT64_C(1) << 35)       /* Reads without the log. */
 #define COMPOSE_LARGE (UINT64_C(1) << 36)       /* Can take large values. */
 #define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* Reads a wall clock. */
@@ -38,13 +40,13 @@ uint32_t compose_n_kinds(uint64_t support);
 /* Returns the length of a cycle: the seeds needed for all pairs of kinds. */
 uint64_t compose_cycle(uint64_t n_kinds);
 
-/* Returns the first seed of a cycle, for any `number` from 1 on. */
+/* Returns the first seed of cycle `number`, where the first cycle is 1. */
 uint64_t compose_cycle_start(uint64_t support, uint64_t number);
 
 /* One fault of a scenario, or its ending. */
 struct compose_part {
-    char name[96];
-    bool is_nemesis; /* Whether it recurs at an event, and is not a step. */
+    char name[96];   /* Its description, such as "crash of the leader". */
+    bool is_nemesis; /* Whether it is a nemesis, and not a step. */
     uint32_t index;  /* Its position in the scenario's "faults" or "nemeses". */
 };
 
@@ -59,12 +61,12 @@ struct composition {
 /* Composes the scenario of `seed` for a node with this `support`. */
 struct composition composition_new(uint64_t support, uint64_t seed);
 
-/* Returns whether the part is among `struck`, the faults that a run had. */
+/* Returns whether the part is in `struck`, the faults that a run executed. */
 bool compose_has_struck(const struct compose_part *part,
                         struct sim_struck struck);
 
-/* Returns one line that names the parts that took place, to be freed, or NULL
- * if none did. */
+/* Returns one line that names the parts in `struck`, to be freed, or NULL if
+ * there are none. */
 char *compose_name_faults(const struct composition *composition,
                           struct sim_struck struck);
 

@@ -1,9 +1,9 @@
 /* The tables from which compose.h draws a random scenario.
  *
  * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
- * the default election timeout of 150 to 300 ms. In an action, $N stands for a
- * target, $L for the two ends of links, and $T for a strength. A nemesis is a
- * recurring fault, and the sequence is the scenario's three main faults. */
+ * the default election timeout of 150 to 300 ms. In an action, $N stands for
+ * target nodes, $L for the two ends of links, and $T for a delay. A nemesis is
+ * a recurring fault, and the sequence is the scenario's three main faults. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 
@@ -16,13 +16,13 @@
 #define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
 #define COMPOSE_FOR_READS (UINT64_C(1) << 49)
 #define COMPOSE_FOR_WRITES (UINT64_C(1) << 50)
-#define COMPOSE_AIMS (UINT64_C(7) << 48)
+#define COMPOSE_AIMS (UINT64_C(7) << 48) /* Mask of all three. */
 
 /* Every row begins with this. */
 struct compose_row {
     const char *name; /* Its text in the scenario's description. */
-    uint64_t needs;   /* The node's support (compose.h), and the run's aim. */
-    uint32_t weight;  /* Its share of the draws. */
+    uint64_t needs;   /* Mask of the Raft's abilities and the aim it needs. */
+    uint32_t weight;  /* Its relative chance of being drawn. */
     const char *json;
 };
 
@@ -36,14 +36,14 @@ enum compose_kind {
     COMPOSE_CLOG, /* Links that hold messages back. */
     COMPOSE_PAUSE,
     COMPOSE_CRASH,
-    COMPOSE_OUTAGE,
+    COMPOSE_OUTAGE, /* All nodes crash, or one stops cleanly. */
     COMPOSE_DISK,
-    COMPOSE_TIMER,
+    COMPOSE_TIMER, /* An early timeout, or a wrong clock. */
     COMPOSE_SNAPSHOT,
-    COMPOSE_TRANSFER,
-    COMPOSE_REMOVAL,
-    COMPOSE_ADDITION,
-    COMPOSE_UPGRADE,
+    COMPOSE_TRANSFER, /* Leadership is transferred. */
+    COMPOSE_REMOVAL,  /* A member is removed, demoted or replaced. */
+    COMPOSE_ADDITION, /* A member is added. */
+    COMPOSE_UPGRADE,  /* A node restarts with another version. */
     COMPOSE_KINDS
 };
 
@@ -51,8 +51,8 @@ enum compose_kind {
 enum compose_span {
     COMPOSE_INSTANT,  /* The action takes no "for". */
     COMPOSE_ENDS,     /* It ends by itself, perhaps while later faults act. */
-    COMPOSE_MAY_LAST, /* It may also last until the ending. */
-    COMPOSE_GROWS, /* It lasts until then, and its strength rises in steps. */
+    COMPOSE_MAY_LAST, /* It may also last until the run's ending. */
+    COMPOSE_GROWS,    /* It lasts until the ending, and its $T rises. */
 };
 
 /* A fault. Its weight is used only when it is drawn for an event. */
@@ -66,7 +66,7 @@ struct compose_fault {
 struct compose_prelude {
     struct compose_row row; /* Without a name or a `json`. */
     uint32_t for_ms;    /* The duration of the prelude and its first fault. */
-    uint32_t second_ms; /* The start of the second fault within that. */
+    uint32_t second_ms; /* The second fault's offset from the first. */
     struct compose_fault faults[2];
 };
 
@@ -74,28 +74,30 @@ struct compose_prelude {
  * nemesis without an action. The weight is the percentage of runs with it. */
 struct compose_event {
     struct compose_row row;
-    enum compose_kind usual_kind; /* The kind of most of those faults. */
-    const char *duration;         /* Their "for". */
+    enum compose_kind usual_kind; /* The kind of most faults that it starts. */
+    const char *duration;         /* How long they last, as JSON. */
 };
 
 struct compose_workload {
     struct compose_row row;
-    uint64_t aim;                /* COMPOSE_FOR_... */
-    const char *snapshots_every; /* List of values that the seed draws from. */
+    uint64_t aim; /* COMPOSE_FOR_... */
+    /* Snapshot intervals to draw from: "0, 3, 7". */
+    const char *snapshots_every;
 };
 
-/* How a run ends. The `json` is a step after the faults have ended, or NULL. */
+/* How a run ends. The `json` is a scripted action after the faults have ended,
+ * or NULL. */
 struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Whether each crash of the run is a power failure. */
-    bool is_permanent;   /* Whether the step is never undone. */
-    bool has_trigger;    /* Whether the step says when it happens. */
+    bool is_permanent;   /* Whether the action is never undone. */
+    bool has_trigger;    /* Whether `json` has its own "when". */
 };
 
 /* A size of cluster. */
 struct compose_size {
     struct compose_row row; /* Without a name or a `json`. */
-    uint32_t nodes;
+    uint32_t nodes;         /* The number of nodes. */
 };
 
 /* A table is an array of `count` structs of `size` bytes. */
@@ -115,7 +117,7 @@ extern const struct compose_table compose_targets, compose_event_targets,
 /* The size of the values in the workload that needs COMPOSE_LARGE. */
 #define COMPOSE_LARGE_BYTES 4000
 
-/* Strengths in milliseconds: below, near and above the election timeout. */
+/* The values of $T: below, near and above the election timeout. */
 #define COMPOSE_STRENGTHS 5u
 extern const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS];
 
@@ -123,11 +125,11 @@ extern const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS];
  * lacks its closing brace. */
 extern const char compose_settings[];
 
-/* Nemeses that write to the new leader and read from the old one. */
+/* JSON of two nemeses: write to each new leader, and read from the old one. */
 extern const char compose_probes[];
 
-/* These steps let three nodes lead in turn, and read all keys from each. The
- * last one is NULL. */
+/* JSON of actions that let three nodes lead in turn, and read all keys from
+ * each. NULL ends the list. */
 extern const char *const compose_rotation[];
 
 #endif

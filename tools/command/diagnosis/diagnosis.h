@@ -1,5 +1,6 @@
-/* The diagnosis of a failure names the guilty (blamed) step, the statement in
- * the user's source that made its change, and where threads are stuck. */
+/* The diagnosis of a failure names the guilty (blamed) step, in which a node
+ * handled one input and broke a rule of Raft; the statement in the user's
+ * source that changed the node's state in it; and where threads are stuck. */
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 
@@ -19,7 +20,7 @@ struct diagnosis_frame {
 
 /* What happened, and where in the source. All zero if it was not found. */
 struct diagnosis_location {
-    const char *text;
+    const char *text;               /* A sentence on what happened. */
     struct diagnosis_frame *frames; /* Stack, innermost frame first. */
     size_t n_frames;                /* 0 if the line is not known. */
 };
@@ -27,17 +28,19 @@ struct diagnosis_location {
 /* The guilty statement, and the other locations that explain it. */
 struct diagnosis_statement {
     struct diagnosis_location location;
-    enum sim_state_change_kind kind;
-    uint64_t step; /* Step in which the statement ran. */
+    enum sim_state_change_kind kind; /* Which state it changed. */
+    uint64_t step;                   /* Step in which the statement ran. */
     bool was_lost; /* Its change was right, but a restart lost it. */
-    struct diagnosis_location decision; /* Last predicate that it called. */
-    /* Previous apply, or the return before a response. */
+    struct diagnosis_location decision; /* Boolean helper it called last. */
+    /* Where the entry before was applied, or the return before a response. */
     struct diagnosis_location earlier;
-    /* Reply that it miscounted, and the helper that the sender relied on. */
-    struct diagnosis_location reply, reply_decision;
+    /* Where another node sent a message that shares the blame. */
+    struct diagnosis_location reply;
+    struct diagnosis_location reply_decision; /* `decision` of its sender. */
     /* Where raftsim had preempted a thread of its node. */
     struct diagnosis_location preemption;
-    /* Where a lost change was written to the disk, and read back. */
+    /* Where a lost change was written to the disk, and read after the
+     * restart. */
     struct diagnosis_location write, read;
 };
 
@@ -45,11 +48,11 @@ struct diagnosis_statement {
 struct diagnosis_thread {
     struct diagnosis_location location;
     struct diagnosis_location holder; /* Holder of the lock they wait for. */
-    struct sim_set nodes;
-    uint64_t count;  /* Number of waits, or of exceptions. */
-    bool catches;    /* Keep catching an exception, and do not wait. */
-    bool panics;     /* Have panicked, and the program has gone on. */
-    bool is_stuck;   /* Have waited for a lock for too long. */
+    struct sim_set nodes;             /* The nodes that have such a thread. */
+    uint64_t count;                   /* Number of waits, or of exceptions. */
+    bool catches;    /* They keep catching an exception, and do not wait. */
+    bool panics;     /* They have panicked, and the program has gone on. */
+    bool is_stuck;   /* They have waited for a lock for too long. */
     bool is_suspect; /* Stuck, panicked, or catch a non-network error. */
 };
 
@@ -74,7 +77,7 @@ struct diagnosis {
     /* The failure was traced back to the step. If not, the step has broken a
      * rule, but may have nothing to do with the failure. */
     bool led_there;
-    /* Likely cause of a stall, and its messages (struct sim_clue); or NULL. */
+    /* A stall's likely cause, and the messages that show it; or NULL. */
     const char *clue, *exchange;
     struct diagnosis_statement statement;
     struct diagnosis_thread *threads; /* Most suspect first. */
@@ -104,8 +107,8 @@ void diagnosis_put(struct sim_json_writer *json,
 const struct diagnosis_location *
 diagnosis_first_location(const struct diagnosis *diagnosis);
 
-/* Returns the same, but NULL if the statement only sends a response to a
- * client, because any defect may show there. */
+/* Like diagnosis_first_location(), but NULL if the statement only sends a
+ * response to a client, because any defect may show there. */
 const struct diagnosis_location *
 diagnosis_guilty_location(const struct diagnosis *diagnosis);
 
@@ -130,7 +133,7 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 void diagnosis_print_threads(const struct diagnosis *diagnosis,
                              bool with_ordinary, FILE *out);
 
-/* Prints up to `max_lines` of each node's last lines. */
+/* Prints up to `max_lines` of the last lines that each node has printed. */
 void diagnosis_print_printed(const struct diagnosis *diagnosis,
                              size_t max_lines, FILE *out);
 

@@ -1,22 +1,26 @@
-/* Internal interface of the code that traces a failure to the user's source. */
+/* Internal interface of the code that traces a failure to the user's source. A
+ * sim_blame is the simulator's finding of which node broke which rule, and
+ * when. A source_trace lists what the node's statements did in a repeated
+ * run. */
 #ifndef TOOLS_DIAGNOSIS_INTERNAL_H
 #define TOOLS_DIAGNOSIS_INTERNAL_H
 
 #include "tools/command/diagnosis/tracing.h"
 
-/* Allocate in the arena: zeroed elements, or a copy that is safe to print. */
+/* Returns zeroed elements in the arena, which diagnosis__free() frees. */
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count,
                      size_t size);
+/* Returns a copy of `text` in the arena, made safe to print. */
 const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
 void diagnosis__free(struct diagnosis_memory *memory);
 
-/* Appends the object to the location's frames, which have room for it. Returns
- * false if it lacks a file or a line. */
+/* Appends the stack frame in the JSON `object` to the location's frames, which
+ * have room for it. Returns false if it lacks a file or a line. */
 bool diagnosis__read_frame(struct diagnosis_memory *memory,
                            const struct cJSON *object,
                            struct diagnosis_location *location);
 
-/* Reads the lines before and after the frame's own from its file. */
+/* Reads `before` source lines above the frame's line, and `after` below it. */
 void diagnosis__read_source(struct diagnosis_memory *memory,
                             struct diagnosis_frame *frame, uint32_t before,
                             uint32_t after);
@@ -36,8 +40,8 @@ struct search {
     const struct source_trace *trace;
 };
 
-/* Returns the restart's first read of the file that `access` has written or
- * synced, by any name that it gets afterwards; or NULL. */
+/* Returns the first read, after the node's restart, of the file that the event
+ * `access` wrote or synced, even if it was renamed; or NULL. */
 const struct traced_event *
 diagnosis__find_read(const struct search *search,
                      const struct traced_event *access);
@@ -46,15 +50,18 @@ diagnosis__find_read(const struct search *search,
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct source_trace *trace);
 
-/* The stages of diagnosis__find(). The first returns true for a crash. */
+/* Blames the statement at which a node crashed; returns false if none did. */
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct source_trace *trace);
+/* Sets the statement that made the blamed change of state. */
 void diagnosis__find_statement(struct diagnosis *diagnosis,
                                const struct sim_blame *blame,
                                const struct source_trace *trace);
+/* Sets the threads that wait, have panicked, or keep catching exceptions. */
 void diagnosis__find_threads(struct diagnosis *diagnosis,
                              const struct sim_blame *blame,
                              const struct source_trace *trace);
+/* Sets the last lines that the nodes have printed. */
 void diagnosis__find_printed(struct diagnosis *diagnosis,
                              const struct source_trace *trace);
 

@@ -1,32 +1,31 @@
 /* Repeats a failed run while nodes that are child processes (programs) report
- * what their statements do in chosen steps. The diagnosis uses those events. */
+ * what their statements do in chosen steps. A step handles one input. */
 #ifndef TOOLS_TRACING_H
 #define TOOLS_TRACING_H
 
 #include "tools/command/diagnosis/diagnosis.h"
 
-/* What an event does: one of these, or an enum sim_state_change_kind. The
- * protocol of programs describes each in its list "watched". */
+/* What a statement did: one of these, or an enum sim_state_change_kind. */
 enum {
-    TRACED_WRITE = SIM_STATE_CHANGE_KINDS,
-    TRACED_SYNC,
-    TRACED_READ,
+    TRACED_WRITE = SIM_STATE_CHANGE_KINDS, /* A file is written. */
+    TRACED_SYNC,                           /* A file is synced. */
+    TRACED_READ,                           /* A file is read. */
     TRACED_RENAME,
-    TRACED_LINK,
-    TRACED_DECIDE, /* A helper function returns a truth value. */
-    TRACED_RETURN,
-    TRACED_CATCH,
-    TRACED_WAIT,
-    TRACED_LOCK_HOLDER,
+    TRACED_LINK,        /* A file gets a second name. */
+    TRACED_DECIDE,      /* A helper function returns a truth value. */
+    TRACED_RETURN,      /* A function returns. */
+    TRACED_CATCH,       /* An exception is caught. */
+    TRACED_WAIT,        /* A thread is blocked. */
+    TRACED_LOCK_HOLDER, /* Holds the lock that the WAIT before wants. */
     TRACED_PANIC,
-    TRACED_PRINT,
-    TRACED_PREEMPTION,
-    TRACED_OTHER,
-    TRACED_STEP, /* Marker before the events of each step. */
+    TRACED_PRINT,      /* The node prints a line. */
+    TRACED_PREEMPTION, /* raftsim suspends a thread. */
+    TRACED_OTHER,      /* A kind that raftsim does not know. */
+    TRACED_STEP,       /* Marker before the events of each step. */
 };
 
 struct traced_step {
-    uint64_t number, time_us;
+    uint64_t number, time_us; /* Its number in the run, and its virtual time. */
     uint32_t node;
 };
 
@@ -34,7 +33,7 @@ struct traced_step {
  * missing is UINT64_MAX, and a text is empty. */
 struct traced_event {
     struct traced_step step;
-    unsigned what;
+    unsigned what;    /* TRACED_..., or an enum sim_state_change_kind. */
     uint64_t value;   /* New value of the state, or receiver of a message. */
     uint64_t message; /* Position among the messages of the step. */
     const char *to;   /* New path of a file that is renamed or linked. */
@@ -46,10 +45,10 @@ struct traced_event {
 struct source_trace {
     struct traced_event *items, *end;
     size_t capacity;
-    struct diagnosis_memory memory;
+    struct diagnosis_memory memory; /* Owns the events' texts and frames. */
 };
 
-/* Repeats the run, and traces the steps that the outcome's blame names. The
+/* Repeats the run, and traces the steps that `outcome` names as suspect. The
  * result is empty if the node cannot be traced, or if the run differed. */
 struct source_trace tracing_replay(const struct sim_scenario *scenario,
                                    const struct runner_options *options,

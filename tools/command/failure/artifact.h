@@ -5,14 +5,14 @@
  *   version, compiler  the raftsim that made the run
  *   file, seed         the scenario's path, and the seed
  *   node               the Raft, unless that is the built-in one
- *   machine_version    with "node": see machine.h
+ *   machine_version    with "node": the version of the simulated machine
  *   binary             the node's build, if its program names one
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind" and "rule" (failure.h), and
  *                      the "text" of this one failure
  *   steps, time_us, hash  the length and the hash of the whole run
  *   guilty             "step" and "rule", if they are known (root_cause.h)
- *   rate               the fields of rate.h, if `test` measured them
+ *   rate               how often other seeds failed, if `test` measured it
  *   faults             the lines of the trace at which faults struck
  *   last_steps         the last lines of the trace
  *   scenario           the expanded scenario (sim/scenario/expand.h)
@@ -36,22 +36,22 @@
 /* A saved failure that was read from its file. */
 struct artifact {
     struct failure failure;
-    struct root_cause root_cause;
-    struct rate rate;
-    char *text; /* Message of the failure. */
-    /* Lines of the trace, each with its newline, or "". */
+    struct root_cause root_cause; /* First step that broke a rule of Raft. */
+    struct rate rate;             /* How often other seeds failed alike. */
+    char *text;                   /* Message of the failure. */
+    /* The last lines of the trace, each with its newline, or "". */
     char *last_steps;
     char *file;               /* Path of the scenario. */
-    char *node;               /* Value of --node (load/node.h). */
-    uint64_t machine_version; /* See machine.h; 0 if the file has none. */
+    char *node;               /* The Raft, as a value of --node. */
+    uint64_t machine_version; /* Version of the simulated machine, or 0. */
     /* Name of the build that failed, or NULL if that is unknown. */
     char *binary;
     uint64_t seed;
-    uint64_t max_steps;   /* SIM_UNLIMITED means no limit. */
-    uint64_t max_time_us; /* Limit on virtual time, or 0 for none. */
-    uint64_t hash;
-    uint64_t steps;
-    struct input_text expanded; /* Text of the scenario. */
+    uint64_t max_steps;         /* SIM_UNLIMITED means no limit. */
+    uint64_t max_time_us;       /* Limit on virtual time, or 0 for none. */
+    uint64_t hash;              /* Hash of all steps of the run. */
+    uint64_t steps;             /* Number of inputs that its nodes handled. */
+    struct input_text expanded; /* Scenario text, with its choices made. */
     struct sim_scenario *scenario;
     struct sim_recording *recording; /* Random decisions, or NULL. */
 };
@@ -65,7 +65,7 @@ char *artifact_save(const char *directory, const char *file,
                     const struct runner_options *options,
                     const struct runner_outcome *outcome, bool differs);
 
-/* Does the same, without decisions, for a run that cannot be repeated here,
+/* Like artifact_save(), without decisions, for a run that cannot be repeated,
  * such as one that ended its process. Each line of `last_steps` ends in a
  * newline. Only the run's limits and its node are taken from `limits`. */
 char *artifact_save_unrecorded(const char *directory, const char *file,
@@ -107,8 +107,8 @@ bool artifact_matches(const struct input_text *text, const char *file,
 bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
-/* Returns the saved message. For an expectation, a death or an empty message,
- * it returns failure_print() into `buffer`, of FAILURE_TEXT_SIZE bytes. */
+/* Returns the saved message. If that is empty, or an expectation failed or the
+ * process died, it describes the failure in `buffer` (FAILURE_TEXT_SIZE). */
 const char *artifact_description(const struct artifact *artifact, char *buffer);
 
 /* Sets the options so that their next run is the saved one. */
@@ -118,7 +118,7 @@ void artifact_prepare_replay(const struct artifact *artifact,
 /* Returns whether the node failed at its very first input. */
 bool artifact_fails_at_start(const struct artifact *artifact);
 
-/* Returns whether both name the node's build, and the two names differ. */
+/* Returns whether the file and `type` name different builds of the node. */
 bool artifact_has_other_binary(const struct artifact *artifact,
                                const struct sim_node_type *type);
 

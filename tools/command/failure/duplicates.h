@@ -1,4 +1,4 @@
-/* Groups failed runs by scenario and failure (failure.h). A mistake in a
+/* Groups failed runs by scenario and by what went wrong. A mistake in a
  * scenario makes every seed fail, so commands print and save only the first few
  * runs of each group (--max-alike), and count the others. */
 #ifndef TOOLS_DUPLICATES_H

@@ -1,6 +1,6 @@
 /* The summary of a run that was not as expected, which outlives the run. Worker
- * processes send it, and reports hold it. A death is a run whose process
- * ended. */
+ * processes send it, and reports hold it. A death is a run whose process ended
+ * early. A step is a node's handling of one input. */
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
@@ -14,46 +14,45 @@
 
 /* When a rule of Raft was first broken, and by which node. */
 struct rule_violation {
-    char rule[FAILURE_WHAT_SIZE];
-    uint64_t time_us;
+    char rule[FAILURE_WHAT_SIZE]; /* Its name, such as "one_vote". */
+    uint64_t time_us;             /* Virtual time since the run began. */
     uint32_t node;
 };
 
 /* The texts are owned. All but `saved` are empty if they are not known. */
 struct failed_run {
-    struct failure id; /* A hang counts as a death: see failure_is_hang(). */
-    uint64_t seed, steps;
+    struct failure id;        /* What went wrong. A hang counts as a death. */
+    uint64_t seed, steps;     /* The run's seed, and its number of steps. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
-    char draws[DRAWS_SIZE];   /* Value of --draws (draws.h), or "". */
+    char draws[DRAWS_SIZE];   /* Seeds of the scenario's choices, or "". */
     int exit_code;            /* Exit code of the worker, after DEATH_EXIT. */
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
     enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
     char *problem;             /* One line: "... was violated in step 8". */
     char *headline;            /* Short title of a violation. */
-    char *detail;     /* Paragraph of the checker, or how two runs differ. */
-    char *unmet;      /* Last unmet expectation; a broken rule is last. */
+    char *detail;     /* A violation in full, or how two runs differ. */
+    char *unmet;      /* Text of a broken rule or unmet expectation. */
     char *last_steps; /* Lines of the trace before a death. */
     char *repeat;     /* Command that reproduces the run. */
     char *saved;      /* Path of the saved failure, or NULL. */
 };
 
-/* Returns a record in which nothing is known. */
+/* Returns a summary in which nothing is known. */
 struct failed_run failed_run_new(void);
 
 /* Returns a copy without `saved`. */
 struct failed_run failed_run_copy(const struct failed_run *run);
 
-/* Replaces one of the texts, and takes over `text`. NULL changes nothing. */
+/* Frees `*field`, and sets it to `text`, now owned. NULL changes nothing. */
 void failed_run_set(char **field, char *text);
 
 /* Returns whether two runs ended in the same way, as far as is known. */
 bool failed_run_same_end(const struct failed_run *a,
                          const struct failed_run *b);
 
-/* Merges `other`, which ended in the same way, into `run`. Of texts that differ
- * between machines, it keeps the one that sorts first, so order is
- * irrelevant. */
+/* Merges `other`, which ended in the same way, into `run`. Where texts differ,
+ * it keeps the one that sorts first, so the order of merging is irrelevant. */
 void failed_run_join(struct failed_run *run, const struct failed_run *other);
 
 /* Saves what is known of the run in the request's folder of failures, for when

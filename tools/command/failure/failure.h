@@ -1,5 +1,5 @@
 /* A failure says what went wrong in a run, so that two can be compared. It does
- * not say where, when or on which node that happened.
+ * not say where, when or on which node that happened. Its texts are:
  *
  *   what                       kind
  *   a property's name          the check that failed, as the first release
@@ -33,20 +33,20 @@
 #include "tools/command/cli/strvec.h"
 #include "tools/command/process/child.h"
 
-#define FAILURE_WHAT_SIZE 48u
+#define FAILURE_WHAT_SIZE 48u /* Bytes for `what` and `rule`. */
 #define FAILURE_CHECK_SIZE 96u
 #define FAILURE_KIND_SIZE 1024u
 #define FAILURE_TEXT_SIZE (FAILURE_WHAT_SIZE + FAILURE_KIND_SIZE + 2)
 
 enum failure_type {
     FAILURE_NONE,
-    FAILURE_EXPECTATION, /* The scenario's "expect" was not met. */
-    FAILURE_CONTRACT,    /* A node misused the simulator's interface. */
-    FAILURE_STEP_LIMIT,
-    FAILURE_TIME_LIMIT,
-    FAILURE_NOT_REPEATABLE,
-    FAILURE_DIED,      /* The process of the run ended early. */
-    FAILURE_VIOLATION, /* A property was violated. */
+    FAILURE_EXPECTATION,    /* The scenario's "expect" was not met. */
+    FAILURE_CONTRACT,       /* A node misused the simulator's interface. */
+    FAILURE_STEP_LIMIT,     /* The run reached its limit of steps. */
+    FAILURE_TIME_LIMIT,     /* The run reached its virtual time limit. */
+    FAILURE_NOT_REPEATABLE, /* Two runs of one seed differed. */
+    FAILURE_DIED,           /* The process of the run ended early. */
+    FAILURE_VIOLATION,      /* A property was violated. */
 };
 
 /* How the process of a run ended before its report. */
@@ -62,35 +62,34 @@ enum failure_death {
 
 /* The kind of an expectation that a run did not meet. */
 enum failure_demand {
-    DEMAND_STEP,        /* A step of the script must happen. */
-    DEMAND_RULES,       /* No rule may be broken. */
+    DEMAND_STEP,        /* A scripted action of the scenario must happen. */
+    DEMAND_RULES,       /* No rule of Raft may be broken. */
     DEMAND_UPPER_BOUND, /* A run that does less meets it as well. */
-    DEMAND_OTHER,
+    DEMAND_OTHER,       /* Any other key of "expect". */
 };
 
-#define FAILURE_WHOLE_RUN UINT32_MAX
+#define FAILURE_WHOLE_RUN UINT32_MAX /* No time window: the whole run. */
 
 struct failure_expectation {
     enum failure_demand demand;
     uint32_t window; /* Index in /expect/during, or FAILURE_WHOLE_RUN. */
-    char key[32];    /* Key of the expectation, such as "log"; "" for a step. */
-    char within[32]; /* JSON pointer below the key ("/0"), or to a step. */
+    char key[32];    /* Its key, such as "log"; "" for DEMAND_STEP. */
+    char within[32]; /* JSON pointer below the key, or to the action. */
 };
 
 /* Decide by the enums, the flags and `unmet`. The texts are for files and
  * reports, and only failure_text.c makes or parses them. */
 struct failure {
     enum failure_type type;
-    enum failure_death death;
+    enum failure_death death;     /* DEATH_NONE unless FAILURE_DIED. */
     char what[FAILURE_WHAT_SIZE]; /* Property or type; "" for no failure. */
-    /* `check` ("contract.two_writes_in_step") and `rule` ("one_vote") are empty
-     * if there is none, or if it is unknown. */
+    /* Identifier of the failed check ("contract.two_writes_in_step"), or "". */
     char check[FAILURE_CHECK_SIZE];
-    char kind[FAILURE_KIND_SIZE];
-    char rule[FAILURE_WHAT_SIZE];
-    bool is_crash;         /* The node is a program, and has crashed. */
-    bool may_be_any_crash; /* From an old file; equals every crash. */
-    struct failure_expectation unmet[SIM_MAX_UNMET];
+    char kind[FAILURE_KIND_SIZE]; /* As in the table at the top. */
+    char rule[FAILURE_WHAT_SIZE]; /* Broken rule of Raft ("one_vote"), or "". */
+    bool is_crash;                /* The node is a program, and has crashed. */
+    bool may_be_any_crash;        /* From an old file; equals every crash. */
+    struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
     uint32_t n_unmet; /* 0 for other types, or if they are unknown. */
 };
 
@@ -134,7 +133,7 @@ const char *failure_check_name(const struct failure *failure);
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names);
 
-/* Adds a note to the run's report that --allow has waived this failure. */
+/* Adds to `remarks`, a run's notes, that --allow has waived this failure. */
 void failure_remark_allowed(const struct failure *failure,
                             struct sim_remarks *remarks);
 
@@ -142,8 +141,8 @@ void failure_remark_allowed(const struct failure *failure,
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule);
 
-/* Does the same for a report, which has failure_identifier() in place of check
- * and kind. */
+/* Like failure_read(), for a report, which has failure_identifier() in place of
+ * check and kind. */
 void failure_read_identifier(struct failure *failure, const char *what,
                              const char *identifier, const char *rule);
 
@@ -162,9 +161,7 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 enum exit_code failure_exit_code(enum failure_type type);
 
 /* Returns why the failure cannot be shrunk, as a literal without a full stop,
- * or NULL if it can. With `has_control`, a correct Raft (--control) has to pass
- * the shrunk scenario.
- */
+ * or NULL if it can. `has_control`: a correct Raft must pass the result. */
 const char *failure_unshrinkable(const struct failure *failure,
                                  bool has_control);
 

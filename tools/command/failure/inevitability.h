@@ -13,12 +13,12 @@
 
 struct inevitability {
     struct {
-        uint64_t time_us;           /* Time from which the choices change. */
-        uint32_t failed;            /* Runs that then failed in the same way. */
+        uint64_t time_us;           /* Virtual time when the choices change. */
+        uint32_t failed;            /* How many of `tries` runs failed alike. */
     } points[INEVITABILITY_POINTS]; /* Sorted by time. */
-    uint32_t count; /* Points; 0 if nothing failed, or the run is too long. */
-    uint32_t tries; /* Runs for each point. */
-    uint64_t always_us; /* Time from which all runs fail. */
+    uint32_t count;     /* Points used; 0 if the run passed, or is too long. */
+    uint32_t tries;     /* Runs for each point. */
+    uint64_t always_us; /* Earliest `time_us` from which all runs fail. */
 };
 
 /* Fills `inevitability`, with a budget of about `steps` steps for all runs, so
@@ -29,7 +29,7 @@ void inevitability_find(const struct sim_scenario *scenario,
                         const struct sim_result *result, uint64_t steps,
                         struct inevitability *inevitability);
 
-/* Prints a table with bars. */
+/* Prints each point's time and its percentage of failed runs, with a bar. */
 void inevitability_print(const struct inevitability *inevitability, FILE *out);
 
 #endif

@@ -17,7 +17,7 @@ struct isolated_work {
  * do, except in a worker process, under a debugger, or with threads. */
 bool isolation_is_needed(const struct runner_options *options);
 
-/* Returns the same, but always true for a saved failure that was a death. */
+/* Like isolation_is_needed(), but true if the saved run's process died. */
 bool isolation_is_needed_for(const struct artifact *artifact,
                              const struct runner_options *options);
 
@@ -40,8 +40,8 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
 const char *death_describe(const struct death *death,
                            char message[DEATH_TEXT_SIZE]);
 
-/* Prints how the run ended this time, and the last steps that were saved with
- * the failure. `implementation` names the Raft that ran. */
+/* Prints `failure`, the death in a replay of the saved failure `artifact`, and
+ * the last steps saved there. `implementation` names the Raft that ran. */
 void death_print(const struct artifact *artifact, const struct failure *failure,
                  const char *implementation, FILE *out);
 

@@ -14,16 +14,16 @@
 /* Raise it when runs with a kit get other hashes. Version 1 wrote no number. */
 #define MACHINE_VERSION 5u
 
-/* Returns whether a run of this type may differ from the one in a file because
- * raftsim has changed. The file names `node` (NULL: none), and has `version`
- * (0: none) and `scenario`. */
+/* Returns whether a run of the Raft `type` may differ from a saved run because
+ * the machine has changed. The saved file has `node`, the Raft's name (NULL:
+ * none), `version`, its MACHINE_VERSION (0: none), and `scenario`. */
 static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const char *node, uint64_t version,
                                        const struct sim_scenario *scenario)
 {
     /* Version 4 differs from 3 only in the service that raftsim plays for a
      * course's lab. Version 5 differs from 4 in the Go kit's draws, and in
-     * where the Python kit holds threads. No other kit declares both keys. */
+     * where the Python kit holds threads. Only it both watches and debugs. */
     bool preempts_python = scenario->preempts && type != NULL &&
                            program_declared(type).watches &&
                            program_declared(type).debugs;

@@ -8,21 +8,22 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A rate is usable from RATE_MIN_FAILED failures on. So many runs must then
- * pass that RATE_EXPECTED failures were to be expected among them. A defect
- * that keeps its true rate escapes that less than once in 1,000 times. */
+/* A rate is usable from RATE_MIN_FAILED failures on. A fix must then pass as
+ * many runs as would have had RATE_EXPECTED failures at that rate. A defect
+ * that is still there passes them less than once in 1,000 times. */
 #define RATE_MIN_FAILED 3u
 #define RATE_EXPECTED 20u
 
-/* `test` stops measuring after this many failures, or runs. */
+/* `raftsim test` stops measuring a rate at either of these counts. */
 #define RATE_ENOUGH_FAILED 5u
 #define RATE_MAX_RUNS 150u
 
 struct rate {
-    uint64_t runs;
-    uint64_t failed; /* Runs with the same failure, or its broken rule. */
-    /* Bits of the scripted and of the recurring faults that all those failed
-     * runs had, as in struct sim_struck. */
+    uint64_t runs;   /* Seeds that were run. */
+    uint64_t failed; /* Runs that failed alike, or broke the same rule. */
+    /* Masks of the faults that all failed runs had. Bit i of `steps` is item i
+     * of the scenario's "faults", and bit i of `nemeses` is that of
+     * "nemeses". */
     uint64_t steps, nemeses;
     /* Sum of the node's own shortest and longest election timeouts, or 0. */
     uint64_t timeouts_us;

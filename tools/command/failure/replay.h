@@ -1,5 +1,6 @@
-/* Runs a saved failure again from its recorded decisions, and searches other
- * seeds for it, to find out whether it is fixed (replay_state.h). */
+/* Runs a saved failure (an artifact) again from its recorded random decisions,
+ * and searches other seeds for it, to find out whether it is fixed. Its rate is
+ * how often other seeds failed alike when it was saved. */
 #ifndef TOOLS_REPLAY_H
 #define TOOLS_REPLAY_H
 
@@ -10,26 +11,28 @@
 
 /* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
-    uint64_t runs;            /* 0 if there was no search. */
-    uint64_t others;          /* Runs that failed another check. */
-    uint64_t unrelated;       /* Those of them with another failure_name(). */
+    uint64_t runs;      /* 0 if there was no search. */
+    uint64_t others;    /* Number of runs that failed another check. */
+    uint64_t unrelated; /* Those of `others` with another failure_name(). */
     uint64_t rule_violations; /* Runs that broke the root cause's rule. */
-    /* Runs that had the faults of the saved rate, and did not fail. */
+    /* Number of runs that passed with the faults that the rate's failures
+     * had. */
     uint64_t passed;
     bool found;             /* A run had the same failure. */
     uint64_t seed;          /* Seed of the last run. */
     enum failure_type type; /* Type of the failure that was found. */
-    char *saved;            /* Path of its file, or NULL. */
+    char *saved;            /* Path where that run was saved, or NULL. */
 };
 
 struct replay {
-    enum replay_end end;
+    enum replay_end end;           /* How the replay's own run ended. */
     struct failure failure;        /* Failure of the replay, if any. */
     bool has_recording;            /* The file has decisions to follow. */
     struct sim_parting divergence; /* Where the run left the recording. */
-    struct root_cause root_cause;  /* Saved one, if its rule is checked. */
+    /* The saved first step to break a rule; zero if that rule is unchecked. */
+    struct root_cause root_cause;
     uint64_t violation_step; /* First step to break that rule now, or 0. */
-    struct rate rate;        /* Saved one, if it still applies. */
+    struct rate rate;        /* The saved rate, if it still applies. */
     bool same_hash;          /* The replay is identical to the saved run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
@@ -42,9 +45,9 @@ struct replay {
     struct sim_difference difference; /* How they differed. */
 };
 
-/* Runs the saved failure from its decisions. A run that was not reproducible is
- * made twice from its seed instead. `options` say how the run is printed. The
- * caller clears `replay`. */
+/* Runs the saved failure from its decisions, or twice from its seed if it was
+ * not reproducible, and fills `outcome` and `replay`. `options` say how the run
+ * is printed. The caller calls replay_clear(). */
 void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 

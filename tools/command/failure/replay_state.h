@@ -1,5 +1,6 @@
 /* Decides whether a saved failure is fixed. `replay` and `sweep --corpus` both
- * give the facts of a replay to replay_decide(), and differ only in labels. */
+ * give the facts of a replay to replay_decide(), and differ only in labels. The
+ * search runs other seeds; the rate is how often those failed before. */
 #ifndef TOOLS_REPLAY_STATE_H
 #define TOOLS_REPLAY_STATE_H
 
@@ -13,7 +14,7 @@ enum replay_end {
     REPLAY_SAME,        /* Failed the same check. */
     REPLAY_OTHER,       /* Failed another check. */
     REPLAY_PASSED,      /* Passed, which alone does not show a fix. */
-    REPLAY_OUTDATED,    /* Passed, but raftsim has changed (machine.h). */
+    REPLAY_OUTDATED,    /* Passed, but raftsim has changed since. */
     REPLAY_INTERRUPTED, /* Did not end, so nothing is known. */
 };
 
@@ -23,13 +24,13 @@ struct replay_facts {
     /* First recorded step that the replay did not make, or 0. A replay that
      * goes on after the end of its recording has not diverged. */
     uint64_t diverged_at;
-    uint64_t guilty_step; /* First step to break a rule (root_cause.h), or 0. */
+    uint64_t guilty_step; /* First saved step to break a Raft rule, or 0. */
     bool breaks_rule;     /* The replay or the search broke that rule. */
     bool is_check_off;    /* The check that failed is off for this node. */
     bool was_searched;    /* Other seeds of the scenario were run. */
     bool found_again;     /* One of them had the same failure. */
     bool found_other;     /* One of them had another failure. */
-    bool is_rate_gone;    /* Enough passed to rule out the rate (rate.h). */
+    bool is_rate_gone;    /* So many passed that the rate is ruled out. */
 };
 
 /* A failure is fixed if its check is on, no run has it or breaks the guilty
@@ -39,16 +40,16 @@ struct replay_facts {
  * are undecided: the replay passed, but the defect may remain. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
-    REPLAY_STATE_FAILS_OTHERWISE,
+    REPLAY_STATE_FAILS_OTHERWISE, /* The replay failed another check. */
     REPLAY_STATE_FIXED,
     REPLAY_STATE_DIVERGED,    /* The replay left the recording. */
     REPLAY_STATE_UNRECORDED,  /* The file has no steps to compare it with. */
     REPLAY_STATE_BREAKS_RULE, /* A step still breaks the rule. */
     REPLAY_STATE_OTHER_SEEDS_FAIL, /* The defect may have another symptom. */
-    REPLAY_STATE_CHECK_OFF,
-    REPLAY_STATE_OUTDATED, /* raftsim has changed since the file was saved. */
+    REPLAY_STATE_CHECK_OFF, /* The check that failed is off for this node. */
+    REPLAY_STATE_OUTDATED,  /* raftsim has changed since the file was saved. */
     REPLAY_STATE_INTERRUPTED,
-    REPLAY_STATES,
+    REPLAY_STATES, /* The number of states. */
 };
 
 /* What a command calls one state. Each command has a table of these. */

@@ -9,16 +9,16 @@
 /* Before subject_read(), set `request` and any field of `runner` except
  * `simulation`, and leave the rest zero. */
 struct subject {
-    struct run_request request;
+    struct run_request request; /* The options of the command line. */
     const char *program; /* argv[0], for the commands that are printed. */
     char *path;          /* Path of a scenario or of a saved failure. */
     struct sim_scenario *scenario;
-    struct artifact artifact; /* All zero if `path` is a scenario. */
-    struct runner_options runner;
+    struct artifact artifact;     /* The saved failure; zero for a scenario. */
+    struct runner_options runner; /* How the run is made and printed. */
 };
 
-/* Reads the line's one operand, and loads the node. Returns EXIT_AS_EXPECTED,
- * or another exit code after printing why. */
+/* Reads the file that the one operand names, and loads the Raft to run. Returns
+ * EXIT_AS_EXPECTED, or another exit code after printing why. */
 enum exit_code subject_read(struct subject *subject,
                             const struct command_line *line);
 

@@ -6,7 +6,7 @@
  * error, ends all jobs, because every other one would refuse too.
  *
  * Outcomes of one job come in order; those of different jobs as they happen.
- * For a fixed order, see plan.h. */
+ * "Derive from" a struct means: embed it as the first member of another. */
 #ifndef TOOLS_DRIVER_H
 #define TOOLS_DRIVER_H
 
@@ -29,38 +29,38 @@ struct job {
     /* With a range of seeds, or one. With `until_failure`, the job ends at its
      * first failure or death, whatever the reason. */
     struct run_request request;
-    const char *executable;   /* what its workers run */
+    const char *executable;   /* the raftsim program of its workers */
     const char *const *files; /* scenarios, which take turns for each seed; more
                                  than one only with `until_failure` */
     uint32_t n_files;
-    bool replays;              /* the file is a saved failure of that seed */
-    bool is_scratch;           /* the file is gone when the command ends */
+    bool replays;              /* `files` is one saved failure, to replay */
+    bool is_scratch;           /* `files` are temporary */
     struct pool_limits limits; /* for each of its workers */
     /* Its worker may have done other jobs, and go on to more. Only for a node
      * that keeps nothing from one run to the next. */
     bool shares_worker;
     enum job_refusal refusal;
-    /* The seed of a death is run again, alone, to add the last steps to the
-     * failure. The job then has to keep the failure until its end. */
+    /* Whether the seed of a death is run again, alone, to add the end of its
+     * trace to the failure. The job then keeps the failure until its end. */
     bool wants_last_steps;
-    struct remark_counts *remarks; /* counts its runs' remarks; or NULL */
+    struct remark_counts *remarks; /* counts runs' warnings; or NULL */
 
-    /* Takes over an outcome. Returns false to end the job. */
+    /* Gets one seed's outcome, and owns it. Returns false to end the job. */
     bool (*take)(struct job *self, struct outcome *outcome);
     /* Called when no worker runs the job any more, also if it was cut short. */
     void (*end)(struct job *self);
 
     /* The rest belongs to the driver, and is zero at first. */
-    uint64_t n_done;     /* outcomes so far */
-    bool has_begun;      /* a worker of it was started, and has ended */
-    bool is_over;        /* no further outcome is to come */
-    bool was_terminated; /* the present run is a retry after a signal */
-    uint32_t n_workers;
-    char draws[DRAWS_SIZE]; /* the present run's (runner/draws.h) */
+    uint64_t n_done;        /* outcomes so far */
+    bool has_begun;         /* a worker of it was started, and has ended */
+    bool is_over;           /* no further outcome is to come */
+    bool was_terminated;    /* the present run is a retry after a signal */
+    uint32_t n_workers;     /* workers that run it now */
+    char draws[DRAWS_SIZE]; /* seeds of the present run's random choices */
 };
 
 enum driver_end {
-    DRIVER_DONE,     /* all jobs are done, or are still running */
+    DRIVER_DONE,     /* nothing has ended the jobs early */
     DRIVER_STOPPED,  /* by driver_stop() */
     DRIVER_GIVEN_UP, /* by driver_give_up() */
     DRIVER_INTERRUPTED,
@@ -68,25 +68,25 @@ enum driver_end {
 
 struct driver_worker;
 
-/* The caller sets the three fields after `client`, and leaves the others zero.
+/* The caller sets `n_workers`, `next` and `turn`, and leaves the rest zero.
  * Derive from it to add context. */
 struct driver {
-    struct pool_client client;
-    uint32_t n_workers; /* at the same time */
+    struct pool_client client; /* the callbacks that `pool` calls */
+    uint32_t n_workers;        /* the most that run at the same time */
     /* Returns a job for an idle worker, or NULL if there is none now. */
     struct job *(*next)(struct driver *self);
-    /* Called several times a second, to draw the bar. */
+    /* Called several times a second, to draw the progress bar. */
     void (*turn)(struct driver *self);
 
     struct progress_bar bar;   /* to be cleared before anything is printed */
     uint64_t n_runs, n_failed; /* in all jobs */
     enum driver_end end;
 
-    bool has_printed_problem;
-    struct pool *pool;
+    bool has_printed_problem;      /* driver_give_up() has printed its line */
+    struct pool *pool;             /* starts and watches the processes */
     struct driver_worker *workers; /* indexed by the pool's numbers */
-    size_t n_submitted, capacity;
-    uint32_t n_open;       /* workers that run or wait */
+    size_t n_submitted, capacity;  /* length and capacity of `workers` */
+    uint32_t n_open;               /* number of workers that have not ended */
     size_t first_reusable; /* workers before this one get no further job */
 };
 
