@@ -272,8 +272,9 @@ void why__put_members(struct sim_json_writer *json,
     sim_json_put_set(json, "witnesses", &members->witnesses);
 }
 
-void why__put_shares(struct sim_json_writer *json, const struct sim_set *nodes,
-                     const struct sim_configuration *members)
+void why__put_quorum_counts(struct sim_json_writer *json,
+                            const struct sim_set *nodes,
+                            const struct sim_configuration *members)
 {
     const struct sim_set *groups[] = {&members->voters, &members->old_voters};
     sim_json_open_list(json, "shares");
@@ -303,7 +304,7 @@ static void put_elections(const struct part *part, struct sim_json_writer *json)
         struct sim_set votes = sim_rec_votes(rec, i, NULL);
         sim_json_open_object(json, NULL);
         sim_json_put_number(json, "step", r->step);
-        why__put_shares(json, &votes, sim_rec_members_before(rec, i));
+        why__put_quorum_counts(json, &votes, sim_rec_members_before(rec, i));
         sim_json_close_object(json);
     }
     sim_json_close_list(json);

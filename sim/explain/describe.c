@@ -231,7 +231,7 @@ static void describe_vote(const struct why_walk *walk, uint32_t record,
             sim_phrase_end(sent->message.place).text,
             sim_phrase_end(sim_rec_view_before(rec, record).last).text);
     }
-    if (walk->lease) {
+    if (walk->has_wrong_lease) {
         add_last_heard(text, rec, record);
     }
 }
@@ -382,7 +382,7 @@ void why__describe(const struct why_walk *walk, const struct why_fact *fact,
         why__describe_event(rec, fact->record, text);
         break;
     case REC_FACT_STATE:
-        why__describe_state(rec, fact->number, text);
+        why__describe_final_state(rec, fact->number, text);
         break;
     case REC_FACT_KIND_COUNT:
         break;

@@ -190,8 +190,8 @@ static void add_warnings(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-void why__describe_state(const struct sim_recorder *rec, uint32_t node,
-                         struct sim_text *text)
+void why__describe_final_state(const struct sim_recorder *rec, uint32_t node,
+                               struct sim_text *text)
 {
     uint32_t record = sim_rec_at(rec, node, (uint32_t)rec->n_records);
     const struct rec_record *r = sim_rec_get(rec, record);

@@ -102,7 +102,7 @@ static void put_item(const struct why_case *failure,
     case SIM_EVIDENCE_TALLY:
         sim_json_put_set(json, "nodes", &item->nodes);
         why__put_members(json, &item->members);
-        why__put_shares(json, &item->nodes, &item->members);
+        why__put_quorum_counts(json, &item->nodes, &item->members);
         break;
     case SIM_EVIDENCE_OPERATION:
         put_operation(failure, &item->operation, json);
@@ -302,7 +302,7 @@ static void put_event(const struct sim_recorder *rec, uint32_t record,
                 sim_action_effect(event->action) == SIM_EFFECT_CUT;
     char caption[SIM_WHY_LINE_SIZE];
     struct sim_text text = sim_text_in(caption, sizeof caption);
-    why__caption_of_event(rec, record, &text);
+    why__describe_event_briefly(rec, record, &text);
     sim_json_put_text(json, "caption", caption);
     if (until_us != SIM_NEVER) {
         sim_json_put_number(json, "until_us", until_us);

@@ -29,9 +29,9 @@ static int compare_facts(const void *left, const void *right)
     if (stands_alone(a) != stands_alone(b)) {
         return stands_alone(a) ? -1 : 1;
     }
-    if (a->is_after != b->is_after && a->kind <= REC_FACT_COMMIT &&
+    if (a->follows_commit != b->follows_commit && a->kind <= REC_FACT_COMMIT &&
         b->kind <= REC_FACT_COMMIT) {
-        return a->is_after ? 1 : -1;
+        return a->follows_commit ? 1 : -1;
     }
     if (a->kind != b->kind) {
         return a->kind < b->kind ? -1 : 1;
@@ -194,7 +194,7 @@ static size_t count_lines(const struct why_walk *walk, uint32_t limit)
  */
 static struct choice choose(const struct why_walk *walk, size_t max)
 {
-    uint32_t cap = walk->has_violation ? MAX_COST_NEAR_VIOLATION : MAX_COST;
+    uint32_t cap = walk->has_broken_rule ? MAX_COST_NEAR_VIOLATION : MAX_COST;
     struct choice choice = {0, 0, 0};
     size_t n = count_lines(walk, 0);
     if (max == 0) {
@@ -248,7 +248,8 @@ static bool takes_blame(const struct why_walk *walk,
     }
     struct sim_why_line line = {.node = SIM_NONE};
     locate_line(walk, fact, &line);
-    return (line.node == walk->named || broken->node != walk->named) &&
+    return (line.node == walk->violating_node ||
+            broken->node != walk->violating_node) &&
            strcmp(why__rule_of(walk->rec, fact, NULL)->name, broken->rule) == 0;
 }
 
@@ -404,7 +405,8 @@ void why__explain(const struct sim_recorder *rec,
         .rec = rec, .clients = clients, .current = REC_NONE};
     *story = (struct sim_why_story){0};
     if (violation != NULL) {
-        walk.named = violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
+        walk.violating_node =
+            violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
         why__find_roots(&walk, violation);
     } else {
         add_last_step(&walk);
@@ -413,8 +415,8 @@ void why__explain(const struct sim_recorder *rec,
     why__walk(&walk);
     why__find_world(&walk);
     make_lines(&walk, max_lines, story);
-    if (!story->has_breach && walk.rule != NULL) {
-        story->rule = walk.rule;
+    if (!story->has_breach && walk.service_rule != NULL) {
+        story->rule = walk.service_rule;
     } else {
         why__add_rule_violation(rec, false, story);
     }

@@ -113,8 +113,7 @@ static bool reads_refused(const struct why_walk *walk,
     return kind == SIM_MISREAD_REFUSED || kind == SIM_MISREAD_DIRTY;
 }
 
-void why__depend_on_result(struct why_walk *walk, uint32_t number,
-                           uint32_t cost)
+void why__depend_on_result(struct why_walk *walk, uint32_t number, uint32_t gap)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct sim_history_operation *operation = operation_of(walk, number);
@@ -124,11 +123,11 @@ void why__depend_on_result(struct why_walk *walk, uint32_t number,
         return;
     }
     why__depend_on_number(walk, 0, REC_FACT_RESULT, record, number);
-    why__depend_on(walk, cost + 1, REC_FACT_ROLE, find_successor(rec, record));
+    why__depend_on(walk, gap + 1, REC_FACT_ROLE, find_successor(rec, record));
     uint32_t first =
         entry == SIM_NO_TIP ? REC_NONE : sim_rec_first_with(rec, entry);
     if (first != REC_NONE) {
-        why__depend_on_entry(walk, cost + 1, sim_rec_get(rec, first)->node,
+        why__depend_on_entry(walk, gap + 1, sim_rec_get(rec, first)->node,
                              entry, first);
     }
 }
