@@ -14,14 +14,14 @@
 struct sim_columns {
     const char *const *names; /* at most SIM_MAX_COLUMNS, ended by NULL; outlive
                                  the columns */
-    int64_t last[SIM_MAX_COLUMNS]; /* the latest row */
-    struct sim_json_writer lists[SIM_MAX_COLUMNS];
+    int64_t last[SIM_MAX_COLUMNS];                 /* the latest row */
+    struct sim_json_writer lists[SIM_MAX_COLUMNS]; /* each column so far */
 };
 
 /* Adds a row: a number for each name. */
 void sim_columns_add(struct sim_columns *columns, const int64_t *row);
 
-/* Writes all rows as an object, and frees what the columns own. */
+/* Writes all rows as the object `name`, and frees what the columns own. */
 void sim_columns_put(struct sim_columns *columns, struct sim_json_writer *json,
                      const char *name);
 

@@ -4,8 +4,9 @@
  * None of them is wrong, but a reader of "as expected" would think that it was
  * tested.
  *
- * Each remark has a location in the scenario, and a kind whose name never
- * changes. */
+ * Each remark has a location in the scenario, as a JSON pointer, and a kind
+ * whose name never changes. A step is one of the scenario's faults.
+ */
 #ifndef SIM_REMARKS_H
 #define SIM_REMARKS_H
 
@@ -26,8 +27,8 @@ enum sim_remark_kind {
     /* Other seeds may do better with these: */
     SIM_REMARK_NOT_NEEDED,   /* "not_needed": healing, or a request, that had
                                 nothing to do */
-    SIM_REMARK_NEVER_STRUCK, /* "never_struck": a random fault, a rule or leases
-                                never took effect */
+    SIM_REMARK_NEVER_STRUCK, /* "never_struck": a random fault, a message rule
+                                or leases had no effect */
     SIM_REMARK_LEFT_OUT,     /* "left_out": a random fault was disabled */
     /* The scenario allows these: */
     SIM_REMARK_OPTIONAL, /* "optional": a step that never happened, or changed

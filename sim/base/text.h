@@ -11,8 +11,8 @@
  * something is added; then they end with a NUL, and the owner frees them. */
 struct sim_text {
     char *bytes;
-    size_t size, capacity;
-    bool is_fixed; /* The buffer is the caller's, and cannot grow. */
+    size_t size, capacity; /* Bytes used, without the NUL, and allocated. */
+    bool is_fixed;         /* The buffer is the caller's, and cannot grow. */
 };
 
 /* Returns an empty text in the caller's buffer of at least 4 bytes. A text that

@@ -11,9 +11,9 @@
 
 /* A zeroed struct is an empty timetable. */
 struct sim_timetable {
-    struct sim_timetable_row *rows;
+    struct sim_timetable_row *rows; /* each item's number and start time */
     size_t count, capacity;
-    bool is_sorted;
+    bool is_sorted; /* `rows` are in the order of their start times */
 };
 
 /* A zeroed struct is a cursor before the first item. */
@@ -23,7 +23,8 @@ struct sim_timetable_cursor {
     size_t next; /* the first row that has not begun */
 };
 
-/* Adds the next item, numbered from 0. Call it before any cursor has moved. */
+/* Adds the next item, numbered from 0, which starts at the instant `begins` (in
+ * any unit, the same as `now`). Call it before any cursor has moved. */
 void sim_timetable_add(struct sim_timetable *table, uint64_t begins);
 
 /* Adds the items that begin by `now` to `cursor->begun`. Returns when the next

@@ -1,5 +1,6 @@
 /* checks.def lists the checks: every way in which a run can violate a property,
- * or a node can break the contract of sim/node.h.
+ * or a node can break the contract (the rules of its interface, sim/node.h). A
+ * headline states a failure in a line, and evidence is the values that show it.
  *
  * Two runs failed in the same way if the same check failed, so messages can be
  * reworded at any time. */
@@ -39,7 +40,7 @@ enum sim_property sim_check_property(enum sim_check check);
  * one. */
 const char *sim_check_kind(enum sim_check check);
 
-/* Returns the headline with its placeholders, or NULL if it has none. */
+/* Returns the headline, with placeholders such as {a} for a node, or NULL. */
 const char *sim_check_headline(enum sim_check check);
 
 /* Returns the headline and the evidence of the violation. A module that checks
@@ -56,8 +57,8 @@ struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
 
-/* Names the kind of stall behind a violation of Progress, and sets that kind's
- * headline. `node` is the subject of the headline, or SIM_NONE. */
+/* Sets the kind of stall behind a violation of Progress (liveness), and that
+ * kind's headline. `node` is the subject of the headline, or SIM_NONE. */
 void sim_checker_stall_is(struct sim_checker *checker, enum sim_stall_kind kind,
                           uint32_t node);
 

@@ -32,7 +32,7 @@ enum sim_evidence_kind {
 
 struct sim_evidence_item {
     enum sim_evidence_kind kind;
-    const char *label;
+    const char *label; /* what the value is: "its disk has" */
     union {
         struct sim_position position;
         uint64_t number;
@@ -53,8 +53,8 @@ struct sim_evidence_item {
 
 struct sim_evidence {
     char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
-    enum sim_stall_kind stall;        /* set for a violation of Progress */
-    uint32_t count;
+    enum sim_stall_kind stall;        /* what made no progress, if anything */
+    uint32_t count;                   /* the number of `items` */
     struct sim_evidence_item items[SIM_MAX_EVIDENCE];
 };
 

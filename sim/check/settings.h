@@ -1,10 +1,9 @@
-/* Checks that nodes obey the settings that their type promises to obey
- * (SIM_PROMISES_... and some SIM_FEATURE_... of sim/node.h).
+/* Checks that nodes obey the Raft settings, such as timeouts and limits, that
+ * their implementation (`type`) declares to obey.
  *
  * Each check asks for no more than can be seen from outside, and allows for any
  * way of counting that the setting's description allows. Times are by the
- * node's clock.
- */
+ * node's clock. */
 #ifndef SIM_CHECK_SETTINGS_H
 #define SIM_CHECK_SETTINGS_H
 
@@ -21,16 +20,17 @@ void sim_settings_free(struct sim_settings *settings);
  * clock, as a slow one measures it (dissertation, 6.4.1). */
 uint64_t sim_settings_lease_us(const struct sim_node_options *options);
 
-/* Notes a node's start. `options` must stay valid until its next start. */
+/* Notes a node's start, with the state (`view`) and `members` that it shows.
+ * `options` must stay valid until its next start. */
 void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_node_options *options,
                        const struct sim_view *view,
                        const struct sim_configuration *members);
 
-/* Check a step after the checker has seen it, then each message that it
- * made. */
+/* Checks a step (a node's handling of one input) after the checker has. */
 void sim_settings_step(struct sim_settings *settings,
                        const struct sim_observation *seen);
+/* Checks a message that the last step made. */
 void sim_settings_send(struct sim_settings *settings, uint32_t from,
                        uint32_t to, const struct sim_message *message);
 

@@ -11,18 +11,21 @@ struct settings_peer {
     uint64_t heard_us; /* time of its last response; 0: none */
     uint64_t asked_us; /* when the last request that it may answer was sent */
     bool is_opaque;    /* it has sent a message that cannot be read */
-    bool has_acknowledged; /* it has acknowledged entries since it joined */
-    uint64_t acknowledged_us, match_index;
-    uint64_t joined_index; /* the end of the leader's log when it joined */
-    /* Requests with consecutive entries since its last response. */
-    uint64_t messages, bytes, next_index;
+    bool has_acknowledged;    /* it has acknowledged entries since it joined */
+    uint64_t acknowledged_us; /* when it last did so */
+    uint64_t match_index;     /* the highest index that it acknowledged */
+    uint64_t joined_index;    /* the end of the leader's log when it joined */
+    /* The requests with consecutive entries since its last response: */
+    uint64_t messages, bytes; /* their number, and their size */
+    uint64_t next_index;      /* the index after their last entry */
 };
 
 /* What a node knows of another node that asks it for pre-votes. A request is
  * fair if the log that it names is at least as up-to-date as the node's own. */
 struct settings_asker {
-    uint64_t unanswered;      /* requests, at a node that batches events */
-    uint64_t fair_term;       /* highest term of a fair, perhaps open request */
+    uint64_t unanswered; /* its requests that await a response */
+    /* highest term of a fair one of those; 0: none; UINT64_MAX: unknown */
+    uint64_t fair_term;
     struct sim_position last; /* the log end in the latest request */
     struct sim_position own;  /* the node's own log end at that time */
     bool is_behind;           /* the latest request was not fair */
@@ -33,20 +36,20 @@ struct settings_asker {
 /* What is known of one node since its start. Times are by its own clock. */
 struct settings_node {
     const struct sim_node_options *options;
-    struct sim_configuration members;
-    bool saw_priorities; /* a member had a priority since its start */
-    sim_tip tip;
-    uint64_t now_us;
-    uint64_t pending_reads;
-    uint64_t write_id;   /* its latest write */
-    uint64_t written_id; /* its latest write that is durable */
-    uint64_t disk_us;    /* since when it has waited for a write to finish */
+    struct sim_configuration members; /* the configuration that it uses */
+    bool saw_priorities;    /* a member had a priority since its start */
+    sim_tip tip;            /* its log, by the last entry */
+    uint64_t now_us;        /* the time of its latest step */
+    uint64_t pending_reads; /* reads accepted and not yet answered */
+    uint64_t write_id;      /* its latest write */
+    uint64_t written_id;    /* its latest write that is durable */
+    uint64_t disk_us;       /* since when it has waited for a write to finish */
 
     uint32_t leader;          /* the leader that it knows, or SIM_NONE */
     uint64_t heard_leader_us; /* when it last heard from a leader */
     struct sim_set pre_votes; /* pre-votes got since its last campaign */
     bool may_campaign;        /* a leader may have told it to campaign */
-    uint64_t campaign_term;
+    uint64_t campaign_term;   /* the term of its last campaign, or its start */
     struct settings_asker *askers; /* indexed by node */
 
     /* As a leader: */
@@ -69,7 +72,7 @@ struct sim_settings {
     struct settings_node *nodes; /* indexed by node */
 };
 
-/* Return whether the nodes' type has this SIM_PROMISES_... or feature. */
+/* Returns whether the nodes' type declares the SIM_PROMISES_... bit `what`. */
 static inline bool promises(const struct sim_settings *settings, uint32_t what)
 {
     return (settings->type->promises & what) != 0;
@@ -89,23 +92,25 @@ static inline bool is_first_violation(struct sim_settings *settings,
     return is_wrong && !settings->checker->violated;
 }
 
-/* Check a step in which the node sets its timer, or in which that fires. */
+/* Checks that the timer that a step sets to `deadline_us` is not too late. */
 void settings__check_deadline(struct sim_settings *settings,
                               const struct sim_observation *seen,
                               uint64_t deadline_us);
+/* Checks heartbeats, campaigns and quorum when a node's timer fires. */
 void settings__take_timer(struct sim_settings *settings,
                           const struct sim_observation *seen);
 
-/* Checks that node `id`, if it `has_leader`, has not heard it for an election
- * timeout when it campaigns (`to` is SIM_NONE) or grants `to` a pre-vote. */
+/* Fails `check` if node `id` `has_leader` and heard it less than an election
+ * timeout before it campaigns (`to` is SIM_NONE) or grants `to` a pre-vote. */
 void settings__check_waited(struct sim_settings *settings, enum sim_check check,
                             uint32_t id, uint32_t to, bool has_leader);
 
-/* These check pre-votes. They are called for a received request for a vote or
- * pre-vote, a truncation of the log, and a response to such a request. */
+/* Notes a received request for a vote or a pre-vote. */
 void settings__take_candidate(struct sim_settings *settings,
                               const struct sim_observation *seen);
+/* Notes that node `id` truncated its log, so any open request may be fair. */
 void settings__forget_candidates(struct sim_settings *settings, uint32_t id);
+/* Fails if `id` refuses `to` the vote after granting it an unfair pre-vote. */
 void settings__check_response(struct sim_settings *settings, uint32_t id,
                               uint32_t to, const struct sim_message *response);
 

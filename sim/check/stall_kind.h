@@ -10,7 +10,7 @@ enum sim_stall_kind {
     SIM_STALL_NO_COMMIT,
     SIM_STALL_FOLLOWER_BEHIND,
     SIM_STALL_NEVER_CAUGHT_UP, /* A node still lagged after the run. */
-    SIM_STALL_NO_WRITE_SERVED, /* Used if nodes hide their commits. */
+    SIM_STALL_NO_WRITE_SERVED, /* As NO_COMMIT, if nodes hide commits. */
     SIM_STALL_OLD_LEADER,      /* A node still leads an old term. */
     SIM_STALL_KEEPS_EXITING,   /* A node exits after each start. */
     SIM_STALL_KINDS,

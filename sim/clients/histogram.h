@@ -10,8 +10,8 @@
 
 /* A zeroed struct is an empty histogram. */
 struct sim_histogram {
-    uint64_t *counts; /* indexed by bucket */
-    size_t capacity, n;
+    uint64_t *counts;    /* the number of durations in each bucket */
+    size_t capacity, n;  /* buckets allocated, and in use */
     uint64_t total;      /* the number of durations */
     uint64_t longest_us; /* exact */
 };

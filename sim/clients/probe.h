@@ -5,8 +5,8 @@
 
 #include "sim/clients/clients.h"
 
-/* Sends the probe's request to `node`, as sim_clients_probe_ask() does. From
- * now on the probe never times out, and any answer ends its request. */
+/* Sends the probe's request to `node`; `action` gets what the caller has to do.
+ * From now on the probe never times out, and any answer ends a request. */
 void sim_clients_probe_once(struct sim_clients *clients, uint64_t now_us,
                             enum sim_probe_request request, uint32_t node,
                             struct sim_client_action *action);

@@ -1,6 +1,8 @@
 /* Clients of nodes that answer reads and writes with a key-value service of
  * their own, and not with the simulator's. The "last reads" read back the
- * written keys after the run. */
+ * written keys after the run. The history records operations for the
+ * linearizability check. Each `action` gets what the caller must do next.
+ */
 #ifndef SIM_CLIENTS_SERVICE_H
 #define SIM_CLIENTS_SERVICE_H
 
@@ -15,9 +17,9 @@ void sim_clients_use_service(struct sim_clients *clients, bool reads);
 void sim_clients_allow_stale_reads(struct sim_clients *clients,
                                    uint64_t timeout_us);
 
-/* Declares whether the service `appends` and `deletes`, and sets the shares of
- * writes that are never overwritten. Call it after the two above, and before
- * the clients start. */
+/* Declares whether the service `appends` and `deletes`. `lasting` has the
+ * shares of appends, deletes and keys that are written once. Call it after the
+ * two above, and before the clients start. */
 void sim_clients_offer(struct sim_clients *clients,
                        const struct sim_lasting *lasting, bool appends,
                        bool deletes);
@@ -25,7 +27,7 @@ void sim_clients_offer(struct sim_clients *clients,
 /* Stops the workload after this number of responses. 0 means never. */
 void sim_clients_stop_after(struct sim_clients *clients, uint64_t answers);
 
-/* Starts a script's request as sim_clients_order() does, writing in `way`. */
+/* Starts a request of the scenario's script. `way`: set, append or delete. */
 void sim_clients_submit(struct sim_clients *clients, uint64_t now_us,
                         const struct sim_client_order *request,
                         enum sim_write_way way,

@@ -1,9 +1,9 @@
 /* Measures how long clients wait for an answer.
  *
- * A client of the workload or of the script waits from the moment it asks for
- * something until it has an answer, whatever it takes to get one: pauses, other
- * servers, retries. An operation that it gives up has no answer; if it asks for
- * the next one at once, it has gone on waiting.
+ * A client of the random workload or of the scenario's script waits from the
+ * moment it asks for something until it has an answer, whatever it takes to get
+ * one: pauses, other servers, retries. An operation that it gives up has no
+ * answer; if it asks for the next one at once, it has gone on waiting.
  */
 #ifndef SIM_WAITS_H
 #define SIM_WAITS_H
@@ -21,7 +21,7 @@ extern "C" {
 
 /* How long answers took. All fields are 0 if there were no answers. */
 struct sim_latency {
-    uint64_t count;
+    uint64_t count;             /* the number of answers */
     uint64_t median_us, p99_us; /* less than 1/128 too high */
     uint64_t longest_us;        /* exact */
 };
@@ -29,16 +29,13 @@ struct sim_latency {
 /* Why a client waited, as far as the simulator can tell: the condition that
  * held for most of its wait. */
 enum sim_wait_reason {
-    SIM_WAIT_NO_ANSWER,   /* the server did not answer; nothing was done to it
-                           */
-    SIM_WAIT_NO_LEADER,   /* there was no leader */
-    SIM_WAIT_DOWN,        /* the server was down */
-    SIM_WAIT_PAUSED,      /* it was paused */
-    SIM_WAIT_CLIENTS_CUT, /* it was cut off from clients */
-    SIM_WAIT_LEADER_CUT_OFF, /* the server led, but was cut off from a majority
-                              */
-    SIM_WAIT_CUT_OFF,        /* it did not lead, and was cut off from the leader
-                              */
+    SIM_WAIT_NO_ANSWER,      /* a healthy server did not answer */
+    SIM_WAIT_NO_LEADER,      /* there was no leader */
+    SIM_WAIT_DOWN,           /* the server was down */
+    SIM_WAIT_PAUSED,         /* it was paused */
+    SIM_WAIT_CLIENTS_CUT,    /* it was cut off from clients */
+    SIM_WAIT_LEADER_CUT_OFF, /* the server led, cut off from a majority */
+    SIM_WAIT_CUT_OFF,        /* a follower, cut off from the leader */
     SIM_WAIT_DISK,           /* disks that it needed were slow, or failed */
     SIM_WAIT_LINKS,          /* links that it needed were slow, or lossy */
     SIM_WAIT_BACKLOG,        /* others' commands were before it */
@@ -68,8 +65,8 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason);
 
 /* One client's wait. */
 struct sim_wait {
-    uint64_t waited_us; /* the part within the window; 0: no wait */
-    uint64_t from_us, until_us;
+    uint64_t waited_us;         /* the part within the window; 0: no wait */
+    uint64_t from_us, until_us; /* when the wait began and ended */
     uint32_t client;
     enum sim_wait_end end;
     uint32_t given_up;           /* operations abandoned during the wait */
@@ -80,7 +77,7 @@ struct sim_wait {
     uint32_t node;
     uint64_t asked_us, left_us;
 
-    /* struct sim_wait_judge fills in the rest. Capitals name the reasons. */
+    /* A sim_wait_judge sets the rest. Capitals: the reasons with a field. */
     enum sim_wait_reason reason;
     uint64_t leaderless_us; /* the time without a leader */
     /* LEADER_CUT_OFF: when that leadership or the wait ended */
@@ -148,8 +145,7 @@ void sim_clients_watch_requests(struct sim_clients *clients,
 /* Reports the open requests to the watcher as unanswered, and then no more. */
 void sim_clients_unwatch_requests(struct sim_clients *clients);
 
-/* Stops noting waits, unless a window is watched. Returns whether it
- * stopped. */
+/* Stops noting waits and returns true, unless a window is watched. */
 bool sim_clients_ignore_waits(struct sim_clients *clients);
 
 /* Also measures waits from `from_us` until `until_us`, and compares them with
@@ -159,7 +155,7 @@ bool sim_clients_ignore_waits(struct sim_clients *clients);
 uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,
                            uint64_t until_us, uint64_t limit_us);
 
-/* Counts of the operations that clients waited for in a window. */
+/* Counts of the operations that clients waited for in a time window. */
 struct sim_wait_counts {
     uint64_t all;
     uint64_t late; /* those that exceeded the limit or got no answer */
@@ -183,13 +179,12 @@ const struct sim_wait *sim_clients_longest_wait(struct sim_clients *clients,
                                                 uint32_t watched,
                                                 uint64_t now_us);
 
-/* Returns the longest wait that ended without an answer. */
+/* Returns the longest wait in the window `watched` that got no answer. */
 const struct sim_wait *
 sim_clients_longest_given_up(const struct sim_clients *clients,
                              uint32_t watched);
 
-/* Returns how many commands got no answer because their sessions were
- * closed. */
+/* Returns how many commands got no answer because their session was closed. */
 uint64_t sim_clients_expired(const struct sim_clients *clients);
 
 /* Returns how long answers of this kind (SIM_WAITS_FOR_...) took, from the

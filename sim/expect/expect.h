@@ -76,7 +76,7 @@ void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
                         const struct sim_expect_sample *sample);
 
 /* Checks the windows that last until the end of the scenario's duration.
- * `heals` says that faults end now. sim_expect_finish() calls it if need be. */
+ * `heals`: all faults end now. sim_expect_finish() calls it if need be. */
 void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
                     const struct sim_expect_sample *sample, bool heals);
 

@@ -21,12 +21,12 @@ enum late_kind {
 
 struct late {
     enum late_kind kind;
-    const struct sim_expect_window *window;
-    const char *what; /* The count's name in keys, such as "write_error". */
-    size_t field;     /* Its offset in struct sim_expect_sample. */
-    uint64_t needs;   /* The value that it has to reach. */
-    uint64_t number;  /* The rise that the window expected. */
-    uint32_t node, log;
+    const struct sim_expect_window *window; /* The one that was missed. */
+    const char *what;      /* LATE_COUNT: its name, such as "write_error". */
+    size_t field;          /* Its offset in struct sim_expect_sample. */
+    uint64_t needs;        /* The value that it has to reach. */
+    uint64_t number;       /* The rise that the window expected. */
+    uint32_t node, log;    /* For LATE_LEADER and for LATE_LOG. */
     uint64_t led_until_us; /* End of the leadership of `node`, or 0. */
     uint64_t due_us;       /* When it had to be true. */
     bool came;             /* It came true later, at `came_us`. */
@@ -41,25 +41,25 @@ enum phase { AHEAD, OPEN, CLOSED };
 
 struct window_state {
     const struct sim_expect_window *window;
-    /* `answers` is NULL if the window expects nothing of them. */
+    /* The limits on clients' waits in this window, or NULL. */
     const struct sim_expect_answers *answers;
     char pointer[32]; /* Such as "/expect" or "/expect/during/1". */
     enum phase phase;
     struct sim_expect_sample start; /* Sample at its start; numbers only. */
-    bool had_leader;
-    uint64_t leader_after_us; /* From the window's start. */
-    uint32_t first_leader;
+    bool had_leader;           /* There has been a leader since it began. */
+    uint64_t leader_after_us;  /* From its start until `first_leader` led. */
+    uint32_t first_leader;     /* The first leader, if it began without one. */
     bool awaits_election;      /* "new_leader_within" is still open. */
-    uint64_t elected_after_us; /* From the window's start. */
-    uint32_t elected;
-    uint64_t led_until_us; /* When the expected leader last led, or 0. */
-    uint32_t wait_window;  /* For sim_clients_longest_wait(), or 0 if unused. */
+    uint64_t elected_after_us; /* From its start until `elected` won. */
+    uint32_t elected;          /* The first leader elected within it. */
+    uint64_t led_until_us;     /* When the expected leader last led, or 0. */
+    uint32_t wait_window; /* Its number among the clients' windows, or 0. */
 };
 
 /* A miss, and what is needed to complete its text. */
 struct missed {
     struct sim_expect_miss miss;
-    struct late late;
+    struct late late;     /* How it may still come true. */
     uint32_t wait_window; /* Copied from its window. */
 };
 
@@ -67,25 +67,25 @@ struct sim_expect_tracker {
     const struct sim_expect *expect;
     const struct sim_log_tree *tree;
     struct sim_clients *clients;
-    struct window_state *windows; /* The whole run precedes /expect/during. */
-    uint32_t count;
-    struct sim_timetable by_start;
+    struct window_state *windows;  /* The whole run precedes /expect/during. */
+    uint32_t count;                /* The number of `windows`. */
+    struct sim_timetable by_start; /* The windows, by their start times. */
     struct sim_timetable_cursor cursor; /* The open windows. */
     uint64_t opens_us;                  /* Start of the next window. */
-    uint64_t next_us;
+    uint64_t next_us;                   /* When a window next begins or ends. */
     /* First leaders and elections that open windows await. */
     uint32_t n_awaiting;
     struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
     /* Misses that may still come true. Invariant: n_awaited <= n_missed. */
     uint32_t n_awaited;
-    uint64_t seen_us; /* Time of the last call. */
-    uint32_t leader;  /* The leader at that call. */
-    bool hides_state; /* Set by sim_expect_hide_state(). */
-    bool ended;       /* The scenario's duration is over. */
-    uint64_t ended_us;
-    uint32_t n_before; /* Misses before the end. */
-    bool healed;       /* All faults were ended at that time. */
+    uint64_t seen_us;  /* The time of the last sample. */
+    uint32_t leader;   /* The leader in that sample. */
+    bool hides_state;  /* Nodes hide leaders, terms, logs and members. */
+    bool ended;        /* The scenario's duration is over. */
+    uint64_t ended_us; /* When it was over. */
+    uint32_t n_before; /* Misses noted before `ended_us`. */
+    bool healed;       /* All faults were ended at `ended_us`. */
 };
 
 /* --- checks.c: the check of each key -------------------------------------- */

@@ -1,7 +1,8 @@
-/* Finds the step of a node that is to blame for a failure, and the suspect
- * state changes in it. A replay with tracing then finds the source statement
- * that made them. A kit is the adapter that runs one language's Rafts as
- * nodes. */
+/* Finds the step (a node's handling of one input, numbered through the run)
+ * that is to blame for a failure, and the suspect state changes in it. A replay
+ * with tracing then finds the source statement that made them. A kit is the
+ * adapter that runs one language's Rafts as nodes. A stall is a lack of
+ * progress. */
 #ifndef SIM_WHY_BLAME_H
 #define SIM_WHY_BLAME_H
 
@@ -48,7 +49,7 @@ struct sim_stall_summary {
 struct sim_blame {
     const char *rule; /* The broken rule's name, or NULL. */
     char headline[sizeof((struct sim_evidence *)0)->headline];
-    bool led_there; /* The failure was traced back to this step. */
+    bool led_there; /* The failure's chain of causes reaches `step`. */
     uint32_t node;  /* SIM_NONE if no step is to blame. */
     uint64_t step;
 
@@ -60,33 +61,32 @@ struct sim_blame {
     uint64_t from_step;   /* The first step in which they may have been made. */
     uint64_t until_step;  /* The last step in which they may have been saved. */
     bool was_lost;   /* They were right, but the restart in `step` lost them. */
-    bool kept_files; /* That crash has lost nothing that was written. */
+    bool kept_files; /* The crash before it lost no written data. */
     /* The node applied an index too early, so the first statement that applied
      * it is blamed, and not the last. */
     bool is_early;
     uint32_t client; /* The client that got the wrong response. */
     bool is_read;    /* Whether that was to a read. */
 
-    /* The sender, receiver and step of a message that may share the blame. It
-     * is an unreadable reply that the node wrongly counted to a majority, a
-     * wrong snapshot, or the node's own reply before the lost change was
-     * durable. */
-    uint32_t reply_node; /* SIM_NONE if there is no such message. */
-    uint32_t reply_to;
-    uint64_t reply_step;
+    /* A message that may share the blame: an unreadable reply that the node
+     * wrongly counted to a majority, a wrong snapshot, or the node's own reply
+     * before the lost change was durable. */
+    uint32_t reply_node; /* Its sender; SIM_NONE without such a message. */
+    uint32_t reply_to;   /* Its receiver. */
+    uint64_t reply_step; /* The step that made it. */
 
     /* A vote that was followed by a second one, or lost in a restart; else all
-     * zero. A kit may not show that the node has cleared it, so these steps are
-     * traced for a statement that does. */
+     * zero. A kit may not show that the node has cleared it, so a replay looks
+     * for the statement that does. */
     struct sim_hard_state voted;
-    uint64_t voted_step;
-    uint64_t vote_from_step;
-    uint64_t vote_until_step;
+    uint64_t voted_step;      /* The step that cast it. */
+    uint64_t vote_from_step;  /* The first step to trace for that statement. */
+    uint64_t vote_until_step; /* The last step to trace for it. */
 
     /* By node, the first of its last steps to trace after a stall or a node's
      * exit. It is 0 otherwise, and for a node that is down. */
     uint64_t last_steps[SIM_MAX_NODES + 1];
-    /* The time since which a held lock counts as stuck. */
+    /* A lock held since this instant is stuck. */
     uint64_t stuck_since_us;
 
     struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */
@@ -105,8 +105,9 @@ void sim_why_blame(const struct sim_recorder *rec,
                    const struct sim_violation *violation,
                    struct sim_blame *blame);
 
-/* Refines the result of sim_why_blame(). It blames a snapshot with a wrong term
- * or, if no step is blamed yet, a wrong apply or a wrong answer to a client. */
+/* Refines the result of sim_why_blame() by the failed check's values. It blames
+ * a snapshot with a wrong term or, if no step is blamed yet, a wrong apply or a
+ * wrong answer to a client. */
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
                         const struct sim_clients *clients,

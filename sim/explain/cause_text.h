@@ -8,8 +8,8 @@
 #include "sim/explain/blame.h"
 #include "sim/stall/causes.h"
 
-/* Adds all causes, without a full stop. With `in_line` the text follows the
- * time and the node of the first cause, as a line of an explanation does. */
+/* Adds all causes, without a full stop. Set `in_line` if the time and the node
+ * of the first cause are printed before the text already. */
 void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
                      const struct sim_diagnosis *diagnosis, bool in_line);
 
@@ -44,7 +44,7 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
 
 /* --- epochs.c ------------------------------------------------------------- */
 
-/* Adds what sim_epoch_has_faults() finds among these nodes at that time: "3 is
+/* Adds the faults that affect the nodes `among` at the instant `time_us`: "3 is
  * down; the network is split into 1, 2 | 4, 5". */
 void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
                      uint64_t time_us, const struct sim_set *among);

@@ -39,8 +39,8 @@ void sim_why_put_columns(const struct sim_recorder *rec,
                          const struct sim_clients *clients, uint64_t from_us,
                          uint64_t to_us, struct sim_json_writer *json);
 
-/* Writes the column "deadline_us" for all records: the virtual time at which
- * the node's timer is due if its clock runs right, or 0 without a timer. */
+/* Writes, as `name`, a column "deadline_us": by record, the virtual time at
+ * which the node's timer is due if its clock runs right, or 0 without one. */
 void sim_why_put_timers(const struct sim_recorder *rec,
                         struct sim_json_writer *json, const char *name);
 

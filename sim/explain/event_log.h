@@ -13,21 +13,22 @@ enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
 struct why_event_line {
     struct sim_why_line line;
     enum why_weight weight;
-    uint32_t record; /* the sort key; REC_NONE: last of its time */
-    uint32_t number; /* the sort key within that record */
+    uint32_t record; /* sorts by this record; REC_NONE: last of its time */
+    uint32_t number; /* the order of adding, which breaks ties */
 };
 
 struct why_event_log {
     const struct sim_recorder *rec;
-    const struct sim_stall_observer *observer;
-    struct sim_interval time;
+    const struct sim_stall_observer *observer; /* knows the run's campaigns */
+    struct sim_interval time;                  /* the time window to explain */
     bool brief;        /* whether to omit faults that ended before `time` */
     uint64_t began_us; /* the time of the earliest line that matters */
-    struct why_event_line *lines;
+    struct why_event_line *lines; /* the `n` lines so far */
     size_t n, capacity;
 };
 
-/* Adds a line, and returns it. It is valid until the next one is added. */
+/* Returns a new line about that record (a start, step, crash or event of the
+ * run, by its index). It is valid until the next one is added. */
 struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight);
 

@@ -28,8 +28,8 @@
 struct why_case {
     const struct sim_recorder *rec;
     const struct sim_clients *clients;
-    const struct sim_why_story *story;
-    struct sim_evidence evidence; /* the violation's, or empty */
+    const struct sim_why_story *story; /* the lines of the explanation */
+    struct sim_evidence evidence;      /* the violation's, or empty */
     /* what was observed in a stall; else NULL */
     const struct sim_symptom *symptom;
     const struct sim_diagnosis *diagnosis; /* the causes of that symptom */

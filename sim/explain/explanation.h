@@ -1,5 +1,6 @@
-/* Builds the explanation of a recorded run: the few steps that led to its
- * violation, as a struct sim_why_story (sim/explain/why.h). */
+/* Builds the explanation (`story`) of a recorded run: lines about the few steps
+ * that led to its violation of a property. A rule violation is a single step or
+ * message that breaks one of Raft's rules, and may be the cause. */
 #ifndef SIM_WHY_EXPLANATION_H
 #define SIM_WHY_EXPLANATION_H
 
@@ -19,11 +20,13 @@ void why__explain_first_violation(const struct sim_recorder *rec,
                                   struct sim_why_story *story);
 
 /* Blames the run's first step that breaks a rule (with `safety_only`, a safety
- * rule), on the path or not, unless the explanation blames a step already. */
+ * rule), whether it led to the failure or not, unless the explanation blames a
+ * step already. */
 void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
                              struct sim_why_story *story);
 
-/* Inserts the step to blame into the finished lines, unless they have it. */
+/* Inserts the step to blame into the finished lines, unless they have it. If
+ * there are `max_lines` (0: no limit) already, an early one is dropped. */
 void why__list_rule_violation(size_t max_lines, struct sim_why_story *story);
 
 /* Makes the line about the step, or the message, that breaks a rule. */

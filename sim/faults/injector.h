@@ -4,7 +4,7 @@
  * conditions, a slow disk, a drifting clock, machines down or paused "for" a
  * time) are remembered until they are undone or healed. Faults overlap freely:
  * a link is open when nothing blocks it any more. A request for other members
- * or another leader is not a fault: see sim/faults/operator.h.
+ * or another leader is not a fault.
  */
 #ifndef SIM_INJECTOR_H
 #define SIM_INJECTOR_H
@@ -20,7 +20,7 @@ struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);
 
-/* Returns the state that the injector shares with the cluster. */
+/* Returns what the cluster reads: the current action, and awaited events. */
 struct sim_fault_context *sim_injector_context(struct sim_injector *injector);
 
 enum sim_fault_outcome {
@@ -45,7 +45,8 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
 /* Stops the nodes that have transferred their leadership in the last event. */
 void sim_injector_look(struct sim_injector *injector);
 
-/* Handles a SIM_QUEUE_UNDO. Returns false if the fault was already healed. */
+/* Undoes a fault whose time is up. The queued event gives its `slot` in the
+ * injector and its unique `serial`. Returns false if it was already healed. */
 bool sim_injector_undo(struct sim_injector *injector, uint32_t slot,
                        uint64_t serial);
 
@@ -60,7 +61,7 @@ struct sim_set sim_injector_faulty_clocks(const struct sim_injector *injector);
 bool sim_injector_is_stopping(const struct sim_injector *injector,
                               uint32_t node);
 
-/* Returns whether links are cut, held or changed. */
+/* Returns whether any fault cuts a link, or holds or disturbs its messages. */
 bool sim_injector_has_links(const struct sim_injector *injector);
 
 /* Decides whether each fault that still lasts has made a difference. Call it

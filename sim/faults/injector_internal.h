@@ -24,11 +24,11 @@ struct active_fault {
     const struct sim_action *action; /* NULL: the slot is free */
     /* Its nodes and links. The slot owns it until it is taken again. */
     struct sim_world_event *event;
-    uint64_t serial;
-    uint64_t until_us;      /* SIM_UNLIMITED: until something heals it */
+    uint64_t serial;        /* unique, unlike the slot; counted from 1 */
+    uint64_t until_us;      /* its end; SIM_UNLIMITED: when it is healed */
     const char *idle;       /* why it has affected no node so far, or NULL */
     struct sim_set awaited; /* nodes that it affects if they start or write */
-    struct fault_use used;  /* the counts of `awaited` when it began */
+    struct fault_use used;  /* the use of `awaited` when it began */
 };
 
 /* What a lasting fault can do to a node. The latest fault decides each. */
@@ -36,12 +36,12 @@ enum node_setting {
     SETS_DOWN,
     SETS_PAUSED,
     SETS_CLOCK,
-    SETS_DISK, /* A fault of the disk may also have those below. */
+    SETS_DISK, /* Any disk fault; it may also have those below. */
     SETS_WRITE_LATENCY,
     SETS_FSYNC_LATENCY,
     SETS_FSYNC_ERRORS,
-    SETS_FULL,
-    SETS_HUNG,
+    SETS_FULL, /* The disk is full. */
+    SETS_HUNG, /* The disk does not complete writes. */
     NODE_SETTINGS
 };
 
@@ -50,8 +50,8 @@ enum node_setting {
  * Invariant: the last one has not ended. */
 struct fault_stack {
     struct stacked_fault {
-        uint32_t slot;
-        uint64_t serial;
+        uint32_t slot;   /* the fault's index in sim_injector.items */
+        uint64_t serial; /* the fault's; the slot may have been reused */
     } * items;
     size_t count, capacity;
     uint64_t until_us; /* The latest end of any of them. */
@@ -60,19 +60,20 @@ struct fault_stack {
 struct sim_injector {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    struct sim_fault_context context;
-    struct active_fault *items; /* the faults that last */
+    struct sim_fault_context context; /* what the cluster reads */
+    struct active_fault *items;       /* slots for the faults that last */
     size_t capacity;
-    uint32_t n_items;
+    uint32_t n_items;    /* slots, free ones included */
     uint32_t first_free; /* Invariant: no lower slot is free. */
-    uint32_t n_active, n_on_links;
+    uint32_t n_active;   /* lasting faults, except of down or paused nodes */
+    uint32_t n_on_links; /* lasting faults of links */
     struct fault_stack (*stacks)[NODE_SETTINGS]; /* The index is the node. */
     struct sim_set nodes[NODE_SETTINGS]; /* Those whose stack is not empty. */
-    uint64_t last_serial;
+    uint64_t last_serial;                /* that of the newest fault */
     struct sim_reach reach; /* the targets of the fault being applied */
     /* by node, the deadline of its pending stop, or 0 */
     uint64_t leaving[SIM_MAX_NODES + 1];
-    uint32_t n_leaving;
+    uint32_t n_leaving; /* nodes with a pending stop */
     /* one per script step, then one per random fault */
     struct fault_note *notes;
 };
@@ -88,7 +89,7 @@ struct fault_handler {
                   const struct active_fault *fault);
     void (*undo)(struct sim_injector *injector,
                  const struct active_fault *fault);
-    bool is_silent; /* the cluster reports an event of each node instead */
+    bool is_silent; /* not traced; the cluster traces each node instead */
 };
 
 /* Returns the handler of an action other than a change of members or leader. */
