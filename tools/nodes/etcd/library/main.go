@@ -28,7 +28,7 @@ import (
 
 var (
 	nodes      = map[C.uint64_t]*node{}
-	lastNumber C.uint64_t // the latest key of nodes
+	lastHandle C.uint64_t // the latest key of nodes
 )
 
 // abortOnPanic ends the process as a failed assertion in C would. Go's own exit code 2
@@ -51,9 +51,9 @@ func must(err error) {
 func EtcdCreate(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	image *C.struct_sim_image) {
 	defer abortOnPanic()
-	lastNumber++
-	out.number = lastNumber
-	nodes[lastNumber] = newNode(out, options, image)
+	lastHandle++
+	out.number = lastHandle
+	nodes[lastHandle] = newNode(out, options, image)
 }
 
 //export EtcdStep

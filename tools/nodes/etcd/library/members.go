@@ -20,7 +20,7 @@ type membership struct {
 	state    raftpb.ConfState
 }
 
-func (n *node) isVoter() bool {
+func (n *node) isOldOrNewVoter() bool {
 	state := n.storage.members
 	return contains(state.Voters, n.config.ID) || contains(state.VotersOutgoing, n.config.ID)
 }
@@ -29,11 +29,11 @@ func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
 	n.members = append(n.members, membership{at, state})
 	n.storage.members = state
 	n.out.view.configuration = at
-	n.showMembers(state)
+	n.publishMembers(state)
 }
 
-// showMembers publishes the members to raftsim's checks.
-func (n *node) showMembers(state raftpb.ConfState) {
+// publishMembers publishes the members to raftsim's checks.
+func (n *node) publishMembers(state raftpb.ConfState) {
 	members := &n.out.members
 	*members = C.struct_sim_configuration{}
 	addToSet(&members.voters, state.Voters)
@@ -66,13 +66,13 @@ func (n *node) membersAt(index uint64) *membership {
 // changeMembers applies a committed configuration entry.
 func (n *node) changeMembers(entry *raftpb.Entry) {
 	if entry.Index > 1 {
-		n.setMembers(position(entry.Term, entry.Index), *n.raft.ApplyConfChange(changeOf(entry)))
+		n.setMembers(position(entry.Term, entry.Index), *n.raft.ApplyConfChange(decodeChange(entry)))
 	} else if len(n.storage.members.Voters) == 0 {
 		n.addFirstMembers(firstMembers(entry))
 	}
 }
 
-func changeOf(entry *raftpb.Entry) (change raftpb.ConfChangeV2) {
+func decodeChange(entry *raftpb.Entry) (change raftpb.ConfChangeV2) {
 	must(change.Unmarshal(entry.Data))
 	return change
 }
@@ -80,7 +80,7 @@ func changeOf(entry *raftpb.Entry) (change raftpb.ConfChangeV2) {
 // firstMembers returns the members of a new cluster. Its first entry changes nothing, and
 // has them in its context.
 func firstMembers(entry *raftpb.Entry) (members raftpb.ConfState) {
-	must(members.Unmarshal(changeOf(entry).Context))
+	must(members.Unmarshal(decodeChange(entry).Context))
 	return members
 }
 
@@ -105,7 +105,7 @@ func (n *node) change(input *C.struct_etcd_input) {
 		Learners: idsOf(&input.members.learners),
 	}
 	now := n.storage.members
-	changes := n.difference(&now, &wanted)
+	changes := n.changesBetween(&now, &wanted)
 	transition := raftpb.ConfChangeTransitionAuto
 	if input.joint {
 		transition = raftpb.ConfChangeTransitionJointExplicit
@@ -124,15 +124,15 @@ func (n *node) change(input *C.struct_etcd_input) {
 	case n.catchUp && !n.areCaughtUp(changes), !n.proposeChange(transition, changes, wanted):
 		n.reject(input, C.SIM_LATER)
 	default:
-		n.accept(input)
+		n.acceptAtLastIndex(input)
 	}
 }
 
 // membersAfter returns the members after one change.
 func membersAfter(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.ConfState {
 	next := raftpb.ConfState{
-		Voters:   without(now.Voters, change.NodeID),
-		Learners: without(now.Learners, change.NodeID),
+		Voters:   withoutID(now.Voters, change.NodeID),
+		Learners: withoutID(now.Learners, change.NodeID),
 	}
 	if change.Type == raftpb.ConfChangeAddNode {
 		next.Voters = append(next.Voters, change.NodeID)
@@ -167,7 +167,7 @@ func (n *node) isChanging() bool {
 	return pending > n.raft.BasicStatus().Applied && pending <= n.lastIndex()
 }
 
-func (n *node) difference(now, wanted *raftpb.ConfState) (changes []raftpb.ConfChangeSingle) {
+func (n *node) changesBetween(now, wanted *raftpb.ConfState) (changes []raftpb.ConfChangeSingle) {
 	for id := uint64(1); id <= uint64(n.nNodes); id++ {
 		votes, learns := contains(now.Voters, id), contains(now.Learners, id)
 		change := raftpb.ConfChangeSingle{NodeID: id}
@@ -238,7 +238,7 @@ func contains(ids []uint64, id uint64) bool {
 	return false
 }
 
-func without(ids []uint64, id uint64) (left []uint64) {
+func withoutID(ids []uint64, id uint64) (left []uint64) {
 	for _, each := range ids {
 		if each != id {
 			left = append(left, each)

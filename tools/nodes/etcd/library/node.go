@@ -42,7 +42,7 @@ type node struct {
 	catchUp         bool // whether learners must catch up before they vote
 	maxReads        int
 	reads           []pendingRead
-	nReads          uint64            // a counter for unique read contexts, from a random start
+	readCounter     uint64            // a counter for unique read contexts, from a random start
 	snapshotsSentAt map[uint64]uint64 // the tick, by receiver
 }
 
@@ -55,7 +55,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 		nNodes:          uint32(options.n_nodes),
 		catchUp:         bool(options.catch_up),
 		maxReads:        int(options.max_pending_reads),
-		nReads:          uint64(options.random_seed),
+		readCounter:     uint64(options.random_seed),
 		snapshotsSentAt: map[uint64]uint64{},
 	}
 	electionUs := uint64(options.election_timeout_min_us)
@@ -100,7 +100,7 @@ func (n *node) load(image *C.struct_sim_image) {
 		n.keepSnapshot(loadSnapshot(snapshot))
 	}
 	if !n.answers.log_is_void && image.n_entries > 0 {
-		entries := entriesOf(image)
+		entries := logEntriesOf(image)
 		n.storage.Append(entries)
 		if start == 0 {
 			n.setMembers(position(1, 1), firstMembers(&entries[0]))
@@ -122,7 +122,7 @@ func (n *node) load(image *C.struct_sim_image) {
 	view.snapshot = snapshot.position
 }
 
-func entriesOf(image *C.struct_sim_image) []raftpb.Entry {
+func logEntriesOf(image *C.struct_sim_image) []raftpb.Entry {
 	items := unsafe.Slice(image.entries, int(image.n_entries))
 	entries := make([]raftpb.Entry, len(items))
 	for i := range items {
@@ -195,7 +195,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 	case C.SIM_INPUT_READ:
 		n.read(input)
 	case C.SIM_INPUT_SNAPSHOT:
-		n.takeSnapshot(input)
+		n.storeOwnSnapshot(input)
 	}
 	n.handleReadies()
 	if input.kind == C.SIM_INPUT_START || input.kind == C.SIM_INPUT_TIMER {
@@ -205,7 +205,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 
 // isRemovedLeader reports whether this is a leader that was removed.
 func (n *node) isRemovedLeader() bool {
-	return !n.isVoter() && n.raft.BasicStatus().RaftState == raft.StateLeader
+	return !n.isOldOrNewVoter() && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
 
 func (n *node) tick() {

@@ -50,14 +50,14 @@ func (n *node) handleReadies() {
 // beginReady issues the Ready's write, and the messages that leave after it.
 func (n *node) beginReady() {
 	ready := n.ready
-	n.showReady()
+	n.publishReady()
 	if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
 		n.write()
 		ready.awaitedWrite = uint64(n.answers.last_write)
 		ready.delaysMessages = ready.changesMembers()
 	}
 	if !ready.delaysMessages {
-		n.sendAll()
+		n.sendReadyMessages()
 	}
 	for _, state := range ready.ReadStates {
 		n.completeRead(state)
@@ -84,7 +84,7 @@ func (n *node) write() {
 	for i := range ready.Entries {
 		entry := &ready.Entries[i]
 		data, size := cBytes(entry.Data)
-		C.etcd_append(n.answers, C.uint64_t(entry.Term), kindOf(entry), data, C.uint32_t(size))
+		C.etcd_append(n.answers, C.uint64_t(entry.Term), simEntryKind(entry), data, C.uint32_t(size))
 	}
 }
 
@@ -108,7 +108,7 @@ func (p *pendingReady) changesMembers() bool {
 	return false
 }
 
-func (n *node) sendAll() {
+func (n *node) sendReadyMessages() {
 	for i := range n.ready.Messages {
 		message := &n.ready.Messages[i]
 		if message.Type == raftpb.MsgSnap {
@@ -135,7 +135,7 @@ func (n *node) written(id uint64) {
 		n.writeHardState(n.ready.state.Commit)
 		n.ready.awaitedWrite = uint64(n.answers.last_write)
 		n.ready.delaysMessages = false
-		n.sendAll()
+		n.sendReadyMessages()
 		return
 	}
 	n.finishReady()
@@ -149,12 +149,12 @@ func (n *node) finishReady() {
 	}
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		n.keepSnapshot(ready.Snapshot)
-		n.showMembers(n.libraryMembers())
+		n.publishMembers(n.libraryMembers())
 		n.restore()
 	}
 	n.storage.Append(ready.Entries)
 	n.storage.SetHardState(ready.state)
-	n.showDurable()
+	n.publishDurable()
 	for i := range ready.CommittedEntries {
 		n.apply(&ready.CommittedEntries[i])
 	}
@@ -186,15 +186,15 @@ func (n *node) apply(entry *raftpb.Entry) {
 		n.changeMembers(entry)
 	}
 	data, size := cBytes(entry.Data)
-	C.etcd_apply(n.out, C.uint64_t(entry.Term), C.uint64_t(entry.Index), kindOf(entry), data, C.uint32_t(size))
+	C.etcd_apply(n.out, C.uint64_t(entry.Term), C.uint64_t(entry.Index), simEntryKind(entry), data, C.uint32_t(size))
 	n.out.view.last_applied = C.uint64_t(entry.Index)
 }
 
 // --- what is shown -----------------------------------------------------------
 
-// showReady publishes a Ready's state to raftsim. An application cannot know of later changes
+// publishReady publishes a Ready's state to raftsim. An application cannot know of later changes
 // before the next Ready.
-func (n *node) showReady() {
+func (n *node) publishReady() {
 	view, ready := &n.out.view, n.ready
 	status := n.raft.BasicStatus()
 	n.ready.isSoleVoter = status.RaftState == raft.StateLeader && uint64(view.hard_state.term) != status.Term
@@ -202,7 +202,7 @@ func (n *node) showReady() {
 	view.hard_state.term = C.uint64_t(status.Term)
 	view.hard_state.vote = C.uint32_t(status.Vote)
 	view.leader = C.uint32_t(status.Lead)
-	view.role = roles[status.RaftState]
+	view.role = simRoleOfState[status.RaftState]
 	if ready.isSoleVoter {
 		view.role, view.leader = C.SIM_CANDIDATE, C.SIM_NONE
 	}
@@ -216,9 +216,9 @@ func (n *node) showReady() {
 	}
 }
 
-// showDurable publishes what an application learns when a Ready is durable. The library counts
+// publishDurable publishes what an application learns when a Ready is durable. The library counts
 // a leader's own entries, and its own vote, before that.
-func (n *node) showDurable() {
+func (n *node) publishDurable() {
 	view := &n.out.view
 	view.commit_index = C.uint64_t(max(uint64(view.commit_index), n.ready.state.Commit))
 	if n.ready.isSoleVoter {
@@ -226,7 +226,7 @@ func (n *node) showDurable() {
 	}
 }
 
-var roles = map[raft.StateType]uint32{
+var simRoleOfState = map[raft.StateType]uint32{
 	raft.StateFollower:     C.SIM_FOLLOWER,
 	raft.StatePreCandidate: C.SIM_PRE_CANDIDATE,
 	raft.StateCandidate:    C.SIM_CANDIDATE,
@@ -237,7 +237,7 @@ func position(term, index uint64) C.struct_sim_position {
 	return C.struct_sim_position{term: C.uint64_t(term), index: C.uint64_t(index)}
 }
 
-func kindOf(entry *raftpb.Entry) uint32 {
+func simEntryKind(entry *raftpb.Entry) uint32 {
 	switch {
 	case entry.Type != raftpb.EntryNormal:
 		return C.SIM_ENTRY_CONFIGURATION

@@ -17,7 +17,7 @@ func (n *node) leads() bool {
 	return n.out.view.role == C.SIM_LEADER && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
 
-func (n *node) accept(input *C.struct_etcd_input) {
+func (n *node) acceptAtLastIndex(input *C.struct_etcd_input) {
 	C.sim_answers_accept(n.answers, input.tag, position(n.raft.BasicStatus().Term, n.lastIndex()))
 }
 
@@ -37,7 +37,7 @@ func (n *node) propose(input *C.struct_etcd_input) {
 	} else if n.raft.Propose(bytesOf(input)) != nil {
 		n.reject(input, C.SIM_LATER)
 	} else {
-		n.accept(input)
+		n.acceptAtLastIndex(input)
 	}
 }
 
@@ -58,7 +58,7 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 	if to == raft.None || n.raft.BasicStatus().LeadTransferee != to {
 		n.reject(input, C.SIM_LATER)
 	} else {
-		n.accept(input)
+		n.acceptAtLastIndex(input)
 	}
 }
 
@@ -82,9 +82,9 @@ func (n *node) read(input *C.struct_etcd_input) {
 		return
 	}
 	context := make([]byte, 16) // no other read of any node has it
-	n.nReads++
+	n.readCounter++
 	binary.LittleEndian.PutUint64(context, n.config.ID)
-	binary.LittleEndian.PutUint64(context[8:], n.nReads)
+	binary.LittleEndian.PutUint64(context[8:], n.readCounter)
 	n.reads = append(n.reads, pendingRead{string(context), input.tag, status, n.ticks})
 	n.raft.ReadIndex(context)
 }

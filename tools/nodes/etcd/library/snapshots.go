@@ -22,7 +22,7 @@ const snapshotTimeouts = 5
 // precedes the members in the metadata instead.
 const positionSize = 16
 
-func positionIn(data []byte) C.struct_sim_position {
+func decodePosition(data []byte) C.struct_sim_position {
 	return position(binary.LittleEndian.Uint64(data), binary.LittleEndian.Uint64(data[8:]))
 }
 
@@ -57,7 +57,7 @@ func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 func (n *node) keepSnapshot(snapshot raftpb.Snapshot) {
 	n.storage.ApplySnapshot(snapshot)
 	n.members = nil
-	n.setMembers(positionIn(snapshot.Data), snapshot.Metadata.ConfState)
+	n.setMembers(decodePosition(snapshot.Data), snapshot.Metadata.ConfState)
 }
 
 // restore gives the latest snapshot to the state machine.
@@ -72,7 +72,7 @@ func (n *node) restore() {
 	n.out.view.last_applied = C.uint64_t(metadata.Index)
 }
 
-func snapshotOf(term, index uint64, members *membership, image []byte) raftpb.Snapshot {
+func buildSnapshot(term, index uint64, members *membership, image []byte) raftpb.Snapshot {
 	data := make([]byte, positionSize, positionSize+len(image))
 	binary.LittleEndian.PutUint64(data, uint64(members.position.term))
 	binary.LittleEndian.PutUint64(data[8:], uint64(members.position.index))
@@ -93,7 +93,7 @@ func (n *node) currentSnapshot() raftpb.Snapshot {
 		data, _ := cBytes(image)
 		C.etcd_image(n.out, data)
 	}
-	return snapshotOf(term, index, n.membersAt(index), image)
+	return buildSnapshot(term, index, n.membersAt(index), image)
 }
 
 // --- the node's own snapshots ---------------------------------------------
@@ -105,14 +105,14 @@ type ownSnapshot struct {
 	awaitedWrite uint64 // the write that makes it durable
 }
 
-func (n *node) takeSnapshot(input *C.struct_etcd_input) {
+func (n *node) storeOwnSnapshot(input *C.struct_etcd_input) {
 	index := uint64(input.index)
 	term, err := n.storage.Term(index)
 	if err != nil || index <= uint64(n.out.view.snapshot.index) {
 		return // a leader's snapshot covers more
 	}
 	own := ownSnapshot{keepFrom: max(1, uint64(input.keep_from))}
-	own.Snapshot = snapshotOf(term, index, n.membersAt(index), bytesOf(input))
+	own.Snapshot = buildSnapshot(term, index, n.membersAt(index), bytesOf(input))
 	n.writeSnapshot(&own.Snapshot, own.keepFrom)
 	own.awaitedWrite = uint64(n.answers.last_write)
 	n.snapshot = &own

@@ -21,7 +21,7 @@ const probeSteps = 4000
 const probeTimeout = 2 * time.Minute
 
 // The replies to the probe's calls, by name. Any other call gives EPERM.
-var probeReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
+var syscallReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
 
 // probe runs the probe program for some steps, and returns its outputs. With `disturbed`, it also changes the
 // environment and the program's name, which must not affect them.
@@ -48,7 +48,7 @@ func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	for step := 1; step <= steps; step++ {
 		line, err := reader.ReadBytes('\n')
 		for ; err == nil && line[0] == '['; line, err = reader.ReadBytes('\n') {
-			reply, found := probeReplies[strings.Split(string(line), `"`)[1]]
+			reply, found := syscallReplies[strings.Split(string(line), `"`)[1]]
 			if !found {
 				reply = "[-1,[]]"
 			}
@@ -85,12 +85,12 @@ func compareProbes(program string) error {
 	return err
 }
 
-func (t *toolchain) confirmationPath() string {
+func (t *toolchain) confirmedMarkerPath() string {
 	return filepath.Join(t.cache, "confirmed-"+digestOfFiles([]string{filepath.Join(t.sources, "probe")}, nil, time.Now()))
 }
 
 func (t *toolchain) isConfirmed() bool {
-	_, err := os.Stat(t.confirmationPath())
+	_, err := os.Stat(t.confirmedMarkerPath())
 	return err == nil
 }
 
@@ -110,5 +110,5 @@ func (t *toolchain) confirm() error {
 	if err != nil {
 		return t.refuse(err)
 	}
-	return replaceFile(t.confirmationPath(), nil, 0o666)
+	return replaceFile(t.confirmedMarkerPath(), nil, 0o666)
 }

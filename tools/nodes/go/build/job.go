@@ -240,8 +240,8 @@ import (
 func main() { raftsim.Fail("no init function of the package has called raftsim.Run") }
 `
 
-// lacksPackage matches Go's errors about a missing package.
-var lacksPackage = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
+// missingPackageError matches Go's errors about a missing package.
+var missingPackageError = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
 
 func (j *job) compile() error {
 	if j.inGopath {
@@ -259,7 +259,7 @@ func (j *job) compile() error {
 		j.marked = nil
 		_, err = j.goCommand("build", "-o", j.output)
 	}
-	if err != nil && !j.inGopath && lacksPackage.MatchString(err.Error()) {
+	if err != nil && !j.inGopath && missingPackageError.MatchString(err.Error()) {
 		return fmt.Errorf("%w\nraftsim builds without cgo, and downloads nothing. "+
 			"If a module is missing, run 'go mod download' first, or put its source into GOPATH.", err)
 	}

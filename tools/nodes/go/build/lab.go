@@ -20,13 +20,13 @@ import (
 // turns the year's folder layout into one module, and removes the course's tester.
 type lab struct {
 	*job
-	raft      []*source       // the solution's package
-	folder    string          // that package's folder
-	top, name string          // the module's folder and name
-	labrpc    string          // the folder of labrpc
-	external  bool            // a package of another module is imported
-	visited   map[string]bool // the folders that are already in the overlay
-	minor     int             // the minor version of Go that its go.mod asks for
+	raft               []*source       // the solution's package
+	folder             string          // that package's folder
+	top, name          string          // the module's folder and name
+	labrpc             string          // the folder of labrpc
+	importsOtherModule bool            // a package of another module is imported
+	visited            map[string]bool // the folders that are already in the overlay
+	minor              int             // the minor version of Go that its go.mod asks for
 }
 
 // labDepth is how far below the given folder a solution is looked for.
@@ -141,7 +141,7 @@ func (l *lab) locate(spelled string) {
 	}
 }
 
-func (l *lab) pathOf(folder string) string {
+func (l *lab) importPathOf(folder string) string {
 	below, _ := filepath.Rel(l.top, folder)
 	return path.Join(l.name, below)
 }
@@ -160,7 +160,7 @@ func (l *lab) folderOf(from *source, spelled string) string {
 	case isFolder(filepath.Join(l.top, spelled)):
 		return filepath.Join(l.top, spelled)
 	}
-	l.external = true
+	l.importsOtherModule = true
 	return ""
 }
 
@@ -172,8 +172,8 @@ func (l *lab) add(sources []*source) error {
 			if folder == "" {
 				continue
 			}
-			if l.pathOf(folder) != importPath(spec) {
-				s.replace(spec.Path, fmt.Sprintf("%q", l.pathOf(folder)))
+			if l.importPathOf(folder) != importPath(spec) {
+				s.replace(spec.Path, fmt.Sprintf("%q", l.importPathOf(folder)))
 			}
 			if l.visited[folder] {
 				continue
@@ -197,7 +197,7 @@ func (l *lab) add(sources []*source) error {
 	return nil
 }
 
-const labrpcText = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd = lab.ClientEnd\n"
+const labrpcStandIn = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd = lab.ClientEnd\n"
 
 // replaceLabrpc keeps only those constants of the real labrpc that the solution uses.
 func (l *lab) replaceLabrpc(sources []*source) []*source {
@@ -210,7 +210,7 @@ func (l *lab) replaceLabrpc(sources []*source) []*source {
 		}
 	}
 	keepOnly(sources, wanted)
-	l.files[filepath.Join(l.labrpc, "raftsim.go")] = []byte(labrpcText)
+	l.files[filepath.Join(l.labrpc, "raftsim.go")] = []byte(labrpcStandIn)
 	return sources
 }
 
@@ -231,7 +231,7 @@ func (l *lab) writeModule() error {
 	if l.inGopath {
 		l.withoutModule()
 		return nil
-	} else if l.external {
+	} else if l.importsOtherModule {
 		l.root, l.module = l.top, l.name
 	}
 	for folder := range l.visited { // some make a module of each package
@@ -239,8 +239,8 @@ func (l *lab) writeModule() error {
 			l.files[filepath.Join(folder, "go.mod")] = nil
 		}
 	}
-	if !l.external || findModule(l.folder) != file {
-		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.name, l.tool.minorOf(text, oldest)))
+	if !l.importsOtherModule || findModule(l.folder) != file {
+		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.name, l.tool.minorOf(text, oldestMinor)))
 		l.flags = append(l.flags, "-mod=mod") // not what is in vendor/
 	} else if work, err := findWorkspace(file); work != nil || err != nil {
 		return err // it may replace a library
@@ -276,7 +276,7 @@ func (l *lab) build() error {
 		return err
 	}
 	l.dir, l.target = l.folder, filepath.Join(l.folder, "raftsim-main", "main.go")
-	l.files[l.target] = []byte(fmt.Sprintf(labMain, l.pathOf(l.folder)))
+	l.files[l.target] = []byte(fmt.Sprintf(labMain, l.importPathOf(l.folder)))
 	padding := strings.Repeat("_", layoutBytes)
 	l.symbols = append(l.symbols, "raftsim/lab.surveyed="+padding)
 	if err := l.compile(); err != nil && l.minor > l.tool.minor {

@@ -223,7 +223,7 @@ func (s *source) mentions(root ast.Node) (names []string) {
 	return names
 }
 
-func isAnnotation(name string) bool {
+func isTesterAnnotation(name string) bool {
 	return strings.Contains(name, "Annotat") || strings.HasPrefix(name, "COLOR_")
 }
 
@@ -231,7 +231,7 @@ func isAnnotation(name string) bool {
 // package than a Raft needs, or a type from one of the known tester files.
 func (s *source) isTester(testers []*source) bool {
 	for _, name := range append(s.namesUsedFromFolder("labrpc"), s.namesUsedFromFolder(testerFolder)...) {
-		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isAnnotation(name) {
+		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isTesterAnnotation(name) {
 			return true
 		}
 	}
@@ -272,7 +272,7 @@ func keepOfTester(tester, solution []*source) {
 	}
 	for _, s := range tester {
 		for _, name := range wanted {
-			if found := s.Scope.Lookup(name); found != nil && found.Kind == ast.Fun && isAnnotation(name) {
+			if found := s.Scope.Lookup(name); found != nil && found.Kind == ast.Fun && isTesterAnnotation(name) {
 				function := found.Decl.(*ast.FuncDecl)
 				var zeros []string
 				for i := 0; function.Type.Results != nil && i < len(function.Type.Results.List); i++ {

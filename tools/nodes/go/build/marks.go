@@ -99,7 +99,7 @@ func (m *marker) markList(list []ast.Stmt) {
 			m.after[statement.End()] += "; " + m.markAfter(statement)
 		}
 		m.markSite(statement)
-		if follows = changes; isLocking(statement) && !m.isGlue() {
+		if follows = changes; isLockCall(statement) && !m.isGlue() {
 			location := fmt.Sprint(m.line(statement.Pos()), " ", declaredName(m.function), " ", m.real)
 			m.after[statement.End()] += fmt.Sprintf("; raftsimTracing.Locked(%q)", location)
 		}
@@ -173,7 +173,7 @@ func (m *marker) mayChange(statement ast.Stmt) (may bool) {
 	case *ast.IncDecStmt:
 		targets = []ast.Expr{s.X}
 	case *ast.ExprStmt:
-		if isPanic(s.X) { // it may have to be the last statement of its function
+		if isPanicCall(s.X) { // it may have to be the last statement of its function
 			return false
 		}
 	default:
@@ -194,12 +194,12 @@ func (m *marker) mayChange(statement ast.Stmt) (may bool) {
 	return may
 }
 
-func isPanic(x ast.Expr) bool {
+func isPanicCall(x ast.Expr) bool {
 	call, is := x.(*ast.CallExpr)
 	return is && fmt.Sprint(call.Fun) == "panic"
 }
 
-func isLocking(statement ast.Stmt) bool {
+func isLockCall(statement ast.Stmt) bool {
 	if s, is := statement.(*ast.ExprStmt); is {
 		if call, is := s.X.(*ast.CallExpr); is {
 			method, is := call.Fun.(*ast.SelectorExpr)

@@ -19,9 +19,9 @@ import (
 
 // A requiredModule is a module that the sources ask for.
 type requiredModule struct {
-	version string // "" if no go.mod names one
-	folder  string // where it is, or will be when it is downloaded
-	pinned  string // why it cannot be substituted; "" if it can
+	version   string // "" if no go.mod names one
+	folder    string // where it is, or will be when it is downloaded
+	whyPinned string // why it cannot be substituted; "" if it can
 }
 
 type moduleVersion struct{ Path, Version string }
@@ -138,7 +138,7 @@ func (t *toolchain) readRequired(goMod string) (map[string]requiredModule, error
 	}
 	for _, file := range own {
 		folder := filepath.Dir(file.path)
-		all[file.Module.Path] = requiredModule{folder: folder, pinned: fmt.Sprintf("%s is the module in %s", file.Module.Path, folder)}
+		all[file.Module.Path] = requiredModule{folder: folder, whyPinned: fmt.Sprintf("%s is the module in %s", file.Module.Path, folder)}
 	}
 	return all, nil
 }
@@ -239,12 +239,12 @@ func (j *job) findSubstituted() (texts []string, err error) {
 			continue
 		case isOwn && (name == "" || name == j.module): // a lab may have no go.mod, or no folder for labrpc
 			continue
-		case w.pinned != "" && !isFolder(w.folder):
+		case w.whyPinned != "" && !isFolder(w.folder):
 			return nil, fmt.Errorf("%s, which is missing, and raftsim takes no other copy in its place. "+
-				"Correct the path, or run 'go mod download'.", w.pinned)
-		case w.pinned != "" && p.Dir != "":
+				"Correct the path, or run 'go mod download'.", w.whyPinned)
+		case w.whyPinned != "" && p.Dir != "":
 			folder, _ := filepath.EvalSymlinks(p.Dir)
-			return nil, fmt.Errorf("%s, so raftsim does not take the package %s from %s.", w.pinned, importPath, folder)
+			return nil, fmt.Errorf("%s, so raftsim does not take the package %s from %s.", w.whyPinned, importPath, folder)
 		case p.Dir == "":
 			continue // the compiler says that it is missing
 		case name == "":

@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-var isGeneratedOrTagged = regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.|^//go:build .*raftsim`)
+var generatedOrRaftsimOnly = regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.|^//go:build .*raftsim`)
 
 // isOwn reports whether the file is part of the Raft itself: not the adapter, generated, or from MIT's
 // course.
@@ -23,7 +23,7 @@ func (s *source) isOwn() bool {
 		return false
 	}
 	isPersister := filepath.Base(s.path) == "persister.go" && s.Scope.Lookup("Persister") != nil
-	return !s.isGlue() && !s.hasRemovals && !isPersister && !isGeneratedOrTagged.Match(s.text)
+	return !s.isGlue() && !s.hasRemovals && !isPersister && !generatedOrRaftsimOnly.Match(s.text)
 }
 
 // table returns the name of the file's array of sites.
@@ -54,7 +54,7 @@ func (m *marker) markSite(statement ast.Stmt) {
 	if _, starts := statement.(*ast.GoStmt); m.isOwn && !isLabeled {
 		has("StartsGoroutine", starts)
 		has("SharesData", usesChannel || shares && !bytes.HasPrefix(m.textOf(statement), []byte("time.Sleep(")))
-		has("Locks", isLocking(statement))
+		has("Locks", isLockCall(statement))
 		fields = append(fields, fmt.Sprint("Line: ", m.line(at)))
 	}
 	if fields != nil {

@@ -13,7 +13,7 @@ import (
 )
 
 // oldest is the oldest supported minor version of Go.
-const oldest = 19
+const oldestMinor = 19
 
 // A toolchain is the installed Go, with the overlay: the files that raftsim changes in its standard library.
 type toolchain struct {
@@ -59,8 +59,8 @@ func findToolchain(sources, cache string) (*toolchain, error) {
 	lines := strings.Split(string(output), "\n")
 	t := &toolchain{version: lines[0], root: lines[1], gopath: lines[2], downloads: lines[4], sources: sources}
 	experiments := lines[3]
-	if fmt.Sscanf(t.version, "go1.%d", &t.minor); t.minor < oldest {
-		return nil, fmt.Errorf("%s is not supported; install Go 1.%d or newer", t.version, oldest)
+	if fmt.Sscanf(t.version, "go1.%d", &t.minor); t.minor < oldestMinor {
+		return nil, fmt.Errorf("%s is not supported; install Go 1.%d or newer", t.version, oldestMinor)
 	}
 	if runtime.GOOS != "linux" || runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		return nil, fmt.Errorf("nodes in Go need Linux on amd64 or arm64")

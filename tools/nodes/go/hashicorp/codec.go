@@ -8,11 +8,11 @@ import (
 // This file encodes the RPCs of hashicorp/raft compactly: put appends the values of a struct's fields, and
 // get reads them back. With the names and types that JSON and gob repeat, a run would take a quarter longer.
 
-func encode(value interface{}) []byte { return put(nil, reflect.ValueOf(value)) }
+func encode(value interface{}) []byte { return appendValue(nil, reflect.ValueOf(value)) }
 
-func decode(b []byte, pointer interface{}) { get(b, reflect.ValueOf(pointer).Elem()) }
+func decode(b []byte, pointer interface{}) { readValue(b, reflect.ValueOf(pointer).Elem()) }
 
-func put(b []byte, v reflect.Value) []byte {
+func appendValue(b []byte, v reflect.Value) []byte {
 	switch v = reflect.Indirect(v); {
 	case v.CanUint():
 		return binary.AppendUvarint(b, v.Uint())
@@ -25,7 +25,7 @@ func put(b []byte, v reflect.Value) []byte {
 	case v.Kind() == reflect.Struct:
 		for i := 0; i < v.NumField(); i++ {
 			if field := v.Field(i); field.CanInterface() {
-				b = put(b, field)
+				b = appendValue(b, field)
 			}
 		}
 		return b
@@ -35,13 +35,13 @@ func put(b []byte, v reflect.Value) []byte {
 		return append(b, v.Bytes()...)
 	}
 	for i := 0; i < v.Len(); i++ {
-		b = put(b, v.Index(i))
+		b = appendValue(b, v.Index(i))
 	}
 	return b
 }
 
 // get decodes the start of b into v, and returns the remaining bytes.
-func get(b []byte, v reflect.Value) []byte {
+func readValue(b []byte, v reflect.Value) []byte {
 	if v.Kind() == reflect.Ptr {
 		v.Set(reflect.New(v.Type().Elem()))
 		v = v.Elem()
@@ -49,7 +49,7 @@ func get(b []byte, v reflect.Value) []byte {
 	if v.Kind() == reflect.Struct {
 		for i := 0; i < v.NumField(); i++ {
 			if field := v.Field(i); field.CanSet() {
-				b = get(b, field)
+				b = readValue(b, field)
 			}
 		}
 		return b
@@ -69,7 +69,7 @@ func get(b []byte, v reflect.Value) []byte {
 	default:
 		v.Set(reflect.MakeSlice(v.Type(), int(n), int(n)))
 		for i := 0; i < v.Len(); i++ {
-			b = get(b, v.Index(i))
+			b = readValue(b, v.Index(i))
 		}
 	}
 	return b

@@ -9,21 +9,21 @@ import (
 )
 
 // machine is the raft.FSM of the hashicorp/raft adapter. raftsim keeps the real state machine, so the state,
-// and its snapshot (image), is only the index up to which entries are applied.
+// and its snapshot, is only the index up to which entries are applied.
 type machine struct {
-	node    *raftsim.Node
-	given   uint64 // the last entry that the library has handed over
-	applied uint64 // given, advanced over the following entries without a command
+	node          *raftsim.Node
+	lastDelivered uint64 // the last entry that the library has handed over
+	applied       uint64 // lastDelivered, advanced over the following entries without a command
 }
 
 func (m *machine) Apply(l *raft.Log) interface{} {
 	m.node.Applied(l.Index, string(l.Data))
-	m.given, m.applied = l.Index, l.Index
+	m.lastDelivered, m.applied = l.Index, l.Index
 	return nil
 }
 
 // StoreConfiguration lets the library take a snapshot that ends with a change.
-func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.given = index }
+func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.lastDelivered = index }
 
 // skipTo advances applied over entries without a command, up to index, and returns it.
 func (m *machine) skipTo(index uint64, s *store) uint64 {
@@ -33,20 +33,20 @@ func (m *machine) skipTo(index uint64, s *store) uint64 {
 	return m.applied
 }
 
-func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return image(m.given), nil }
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return indexSnapshot(m.lastDelivered), nil }
 
 func (m *machine) Restore(source io.ReadCloser) error {
-	_, err := fmt.Fscan(source, &m.given)
-	m.applied = m.given
-	m.node.Restored(m.given)
+	_, err := fmt.Fscan(source, &m.lastDelivered)
+	m.applied = m.lastDelivered
+	m.node.Restored(m.lastDelivered)
 	return err
 }
 
-type image uint64
+type indexSnapshot uint64
 
-func (i image) Persist(sink raft.SnapshotSink) error {
+func (i indexSnapshot) Persist(sink raft.SnapshotSink) error {
 	_, err := fmt.Fprint(sink, uint64(i))
 	return err
 }
 
-func (image) Release() {}
+func (indexSnapshot) Release() {}

@@ -16,8 +16,8 @@ import (
 )
 
 var (
-	verbose  = flag.Bool("v", false, "print the library's log")
-	fastPath = flag.Bool("fast-heartbeats", true, "handle heartbeats beside the main loop, as NetworkTransport does")
+	verbose        = flag.Bool("v", false, "print the library's log")
+	fastHeartbeats = flag.Bool("fast-heartbeats", true, "handle heartbeats beside the main loop, as NetworkTransport does")
 )
 
 // The features that raftsim may test, and a setter for pre-vote. pre_vote.go extends both.
@@ -49,19 +49,19 @@ func must(err error) {
 	}
 }
 
-func number(name string) int {
+func parseOrZero(name string) int {
 	id, _ := strconv.Atoi(name)
 	return id
 }
 
-func names(id int) (raft.ServerID, raft.ServerAddress) {
+func serverIDAndAddress(id int) (raft.ServerID, raft.ServerAddress) {
 	return raft.ServerID(strconv.Itoa(id)), raft.ServerAddress(strconv.Itoa(id))
 }
 
-func configuration(m raftsim.Members) (c raft.Configuration) {
+func toConfiguration(m raftsim.Members) (c raft.Configuration) {
 	for i, id := range append(append([]int{}, m.Voters...), m.Learners...) {
 		server := raft.Server{Suffrage: raft.Voter}
-		if server.ID, server.Address = names(id); i >= len(m.Voters) {
+		if server.ID, server.Address = serverIDAndAddress(id); i >= len(m.Voters) {
 			server.Suffrage = raft.Nonvoter
 		}
 		c.Servers = append(c.Servers, server)
@@ -69,10 +69,10 @@ func configuration(m raftsim.Members) (c raft.Configuration) {
 	return c
 }
 
-func members(c raft.Configuration) *raftsim.Members {
+func toMembers(c raft.Configuration) *raftsim.Members {
 	var m raftsim.Members
 	for _, server := range c.Servers {
-		if id := number(string(server.ID)); server.Suffrage == raft.Voter {
+		if id := parseOrZero(string(server.ID)); server.Suffrage == raft.Voter {
 			m.Voters = append(m.Voters, id)
 		} else {
 			m.Learners = append(m.Learners, id)
@@ -82,7 +82,7 @@ func members(c raft.Configuration) *raftsim.Members {
 }
 
 // missing returns one of ids that is in none of the lists, or 0.
-func missing(ids []int, lists ...[]int) int {
+func firstMissing(ids []int, lists ...[]int) int {
 	found := map[int]bool{}
 	for _, list := range lists {
 		for _, id := range list {
@@ -106,7 +106,7 @@ func (s *server) state() raftsim.State {
 	if state.Role == "candidate" && s.transport.preVoteTerm > state.Term {
 		state.Role = "pre-candidate"
 	}
-	state.Leader = number(string(s.raft.Leader()))
+	state.Leader = parseOrZero(string(s.raft.Leader()))
 	state.Commit = s.commit.Uint()
 	state.Applied = s.machine.skipTo(s.raft.AppliedIndex(), s.store)
 	return state
@@ -128,19 +128,19 @@ func (s *server) change(wanted raftsim.Members) bool {
 	if !s.leads() {
 		return false
 	}
-	now := members(s.raft.GetConfiguration().Configuration())
+	now := toMembers(s.raft.GetConfiguration().Configuration())
 	var future raft.Future
-	if id := missing(wanted.Voters, now.Voters); id != 0 {
-		name, address := names(id)
+	if id := firstMissing(wanted.Voters, now.Voters); id != 0 {
+		name, address := serverIDAndAddress(id)
 		future = s.raft.AddVoter(name, address, 0, changeTimeout)
-	} else if id := missing(wanted.Learners, now.Voters, now.Learners); id != 0 {
-		name, address := names(id)
+	} else if id := firstMissing(wanted.Learners, now.Voters, now.Learners); id != 0 {
+		name, address := serverIDAndAddress(id)
 		future = s.raft.AddNonvoter(name, address, 0, changeTimeout)
-	} else if id := missing(wanted.Learners, now.Learners); id != 0 {
-		name, _ := names(id)
+	} else if id := firstMissing(wanted.Learners, now.Learners); id != 0 {
+		name, _ := serverIDAndAddress(id)
 		future = s.raft.DemoteVoter(name, 0, changeTimeout)
-	} else if id := missing(append(now.Voters, now.Learners...), wanted.Voters, wanted.Learners); id != 0 {
-		name, _ := names(id)
+	} else if id := firstMissing(append(now.Voters, now.Learners...), wanted.Voters, wanted.Learners); id != 0 {
+		name, _ := serverIDAndAddress(id)
 		future = s.raft.RemoveServer(name, 0, changeTimeout)
 	}
 	return future != nil && future.Error() == nil
@@ -152,13 +152,13 @@ func (s *server) transfer(to int) bool {
 	} else if to == 0 {
 		return s.raft.LeadershipTransfer().Error() == nil
 	}
-	voters := members(s.raft.GetConfiguration().Configuration()).Voters
-	return missing([]int{to}, voters) == 0 && s.raft.LeadershipTransferToServer(names(to)).Error() == nil
+	voters := toMembers(s.raft.GetConfiguration().Configuration()).Voters
+	return firstMissing([]int{to}, voters) == 0 && s.raft.LeadershipTransferToServer(serverIDAndAddress(to)).Error() == nil
 }
 
 func configure(n *raftsim.Node) *raft.Config {
 	c := raft.DefaultConfig()
-	c.LocalID, _ = names(n.ID)
+	c.LocalID, _ = serverIDAndAddress(n.ID)
 	c.LeaderLeaseTimeout = c.HeartbeatTimeout
 	c.CommitTimeout = c.HeartbeatTimeout / 3 // an idle leader's messages cost steps
 	if c.MaxAppendEntries = n.MaxEntries; c.MaxAppendEntries > 1024 {
@@ -180,8 +180,8 @@ func start(n *raftsim.Node) raftsim.Raft {
 	c.NotifyCh = s.notices
 	if len(n.Initial.Log) > 0 {
 		s.store.initialize()
-	} else if n.Life == 1 && missing([]int{n.ID}, n.Members.Voters, n.Members.Learners) == 0 {
-		must(raft.BootstrapCluster(c, s.store, s.store, s.store, t, configuration(n.Members)))
+	} else if n.Life == 1 && firstMissing([]int{n.ID}, n.Members.Voters, n.Members.Learners) == 0 {
+		must(raft.BootstrapCluster(c, s.store, s.store, s.store, t, toConfiguration(n.Members)))
 	}
 	var err error
 	s.raft, err = raft.NewRaft(c, s.machine, s.store, s.store, s.store, t)

@@ -19,5 +19,5 @@ func (t *transport) RequestPreVote(to raft.ServerID, _ raft.ServerAddress,
 func init() {
 	features = append(features, "pre_vote")
 	setPreVote = func(c *raft.Config, on bool) { c.PreVoteDisabled = !on }
-	requestOfKind["pre_vote_request"] = func() interface{} { return new(raft.RequestPreVoteRequest) }
+	newRequestOfKind["pre_vote_request"] = func() interface{} { return new(raft.RequestPreVoteRequest) }
 }

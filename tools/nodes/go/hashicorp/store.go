@@ -31,9 +31,9 @@ type store struct {
 	node   *raftsim.Node
 	writer chan struct{}
 
-	term, voteTerm uint64
-	vote           int
-	voting         bool // the vote's term is written, and its candidate not yet
+	term, voteTerm    uint64
+	vote              int
+	isVoteHalfWritten bool // the vote's term is written, and its candidate not yet
 
 	logs        map[uint64]*entry
 	first, last uint64
@@ -44,7 +44,7 @@ type store struct {
 
 type entry struct {
 	raft.Log
-	shown raftsim.Entry
+	reported raftsim.Entry
 }
 
 type snapshot struct {
@@ -57,14 +57,14 @@ func loadStore(n *raftsim.Node) *store {
 	s := &store{node: n, writer: make(chan struct{}, 1), logs: map[uint64]*entry{}, snapshots: map[string]*snapshot{}}
 	for _, key := range n.Keys(logKey) {
 		b := n.Load(key)
-		s.put(&raft.Log{Index: uint64(number(key[len(logKey):])), Term: binary.BigEndian.Uint64(b),
+		s.cacheEntry(&raft.Log{Index: uint64(parseOrZero(key[len(logKey):])), Term: binary.BigEndian.Uint64(b),
 			Type: raft.LogType(b[8]), Data: b[9:]})
 	}
 	if b := n.Load(snapshotKey); b != nil {
 		must(json.Unmarshal(b, &s.latest))
 		s.snapshots[s.latest.SnapshotMeta.ID] = s.latest
 	}
-	s.remember()
+	s.cacheTermAndVote()
 	return s
 }
 
@@ -79,7 +79,7 @@ func (s *store) initialize() {
 	for i, e := range initial.Log {
 		l := &raft.Log{Index: uint64(i + 1), Term: e.Term, Data: []byte(e.Command)}
 		if e.Members != nil {
-			l.Type, l.Data = raft.LogConfiguration, raft.EncodeConfiguration(configuration(*e.Members))
+			l.Type, l.Data = raft.LogConfiguration, raft.EncodeConfiguration(toConfiguration(*e.Members))
 		} else if e.Command == "" {
 			l.Type = raft.LogNoop
 		}
@@ -88,8 +88,8 @@ func (s *store) initialize() {
 }
 
 func (s *store) state() raftsim.State {
-	state := raftsim.State{Term: s.term, Entry: func(index uint64) raftsim.Entry { return s.logs[index].shown }}
-	if s.voteTerm == s.term && !s.voting {
+	state := raftsim.State{Term: s.term, Entry: func(index uint64) raftsim.Entry { return s.logs[index].reported }}
+	if s.voteTerm == s.term && !s.isVoteHalfWritten {
 		state.Vote = s.vote
 	}
 	if s.latest != nil {
@@ -111,17 +111,17 @@ func (s *store) write(change func() []raftsim.Change) error {
 
 // --- the stable store
 
-func (s *store) remember() {
+func (s *store) cacheTermAndVote() {
 	s.term, _ = s.GetUint64([]byte(termKey))
 	s.voteTerm, _ = s.GetUint64([]byte(voteTermKey))
-	s.vote = number(string(s.node.Load(voteKey)))
+	s.vote = parseOrZero(string(s.node.Load(voteKey)))
 }
 
 func (s *store) Set(key, value []byte) error {
 	return s.write(func() []raftsim.Change {
 		s.node.Store(raftsim.Set(string(key), value))
-		s.voting = string(key) == voteTermKey || s.voting && string(key) != voteKey
-		s.remember()
+		s.isVoteHalfWritten = string(key) == voteTermKey || s.isVoteHalfWritten && string(key) != voteKey
+		s.cacheTermAndVote()
 		return nil
 	})
 }
@@ -139,17 +139,17 @@ func (s *store) SetUint64(key []byte, value uint64) error {
 
 func (s *store) GetUint64(key []byte) (uint64, error) {
 	value, err := s.Get(key)
-	return uint64(number(string(value))), err
+	return uint64(parseOrZero(string(value))), err
 }
 
 // --- the log store
 
-func (s *store) put(l *raft.Log) {
-	e := &entry{Log: *l, shown: raftsim.Entry{Term: l.Term}}
+func (s *store) cacheEntry(l *raft.Log) {
+	e := &entry{Log: *l, reported: raftsim.Entry{Term: l.Term}}
 	if l.Type == raft.LogConfiguration {
-		e.shown.Members = members(raft.DecodeConfiguration(l.Data))
+		e.reported.Members = toMembers(raft.DecodeConfiguration(l.Data))
 	} else {
-		e.shown.Command = string(l.Data)
+		e.reported.Command = string(l.Data)
 	}
 	if s.logs[l.Index] = e; s.first == 0 || l.Index < s.first {
 		s.first = l.Index
@@ -174,7 +174,7 @@ func (s *store) GetLog(index uint64, l *raft.Log) error {
 func (s *store) StoreLogs(logs []*raft.Log) error {
 	return s.write(func() (changes []raftsim.Change) {
 		for _, l := range logs {
-			s.put(l)
+			s.cacheEntry(l)
 			b := append(append(binary.BigEndian.AppendUint64(nil, l.Term), byte(l.Type)), l.Data...)
 			changes = append(changes, raftsim.Set(logKey+strconv.FormatUint(l.Index, 10), b))
 		}

@@ -20,14 +20,14 @@ type transport struct {
 	preVoteTerm uint64 // the last term for which the node has asked for pre-votes
 }
 
-type install struct {
+type snapshotRequest struct {
 	*raft.InstallSnapshotRequest
 	Data []byte
 }
 
 func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
 	m.Body = encode(args)
-	got := t.node.Call(number(string(to)), m, 0)
+	got := t.node.Call(parseOrZero(string(to)), m, 0)
 	if got == nil {
 		return raftsim.ErrNoReply
 	} else if got.Body == nil {
@@ -53,7 +53,7 @@ func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress,
 	a *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, source io.Reader) error {
 	data, _ := io.ReadAll(source)
 	return t.call(to, &raftsim.Message{Kind: "install_request", Term: a.Term, LastTerm: a.LastLogTerm,
-		LastIndex: a.LastLogIndex}, install{a, data}, r)
+		LastIndex: a.LastLogIndex}, snapshotRequest{a, data}, r)
 }
 
 // The library's TimeoutNow has no term; the one here is only for the trace.
@@ -67,7 +67,7 @@ func (t *transport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (ra
 }
 
 func (t *transport) LocalAddr() raft.ServerAddress {
-	_, address := names(t.node.ID)
+	_, address := serverIDAndAddress(t.node.ID)
 	return address
 }
 
@@ -76,27 +76,27 @@ func (t *transport) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { r
 func (t *transport) DecodePeer(b []byte) raft.ServerAddress                  { return raft.ServerAddress(b) }
 func (t *transport) SetHeartbeatHandler(handler func(raft.RPC))              { t.heartbeat = handler }
 
-var requestOfKind = map[string]func() interface{}{
+var newRequestOfKind = map[string]func() interface{}{
 	"append_request": func() interface{} { return new(raft.AppendEntriesRequest) },
 	"vote_request":   func() interface{} { return new(raft.RequestVoteRequest) },
 	"timeout_now":    func() interface{} { return new(raft.TimeoutNowRequest) },
 }
 
-func unpack(m *raftsim.Message) (rpc raft.RPC) {
+func decodeRPC(m *raftsim.Message) (rpc raft.RPC) {
 	if m.Kind == "install_request" {
-		var request install
+		var request snapshotRequest
 		decode(m.Body, &request)
 		return raft.RPC{Command: request.InstallSnapshotRequest, Reader: bytes.NewReader(request.Data)}
 	}
-	rpc.Command = requestOfKind[m.Kind]()
+	rpc.Command = newRequestOfKind[m.Kind]()
 	decode(m.Body, rpc.Command)
 	return rpc
 }
 
 func (t *transport) serve(_ int, m *raftsim.Message) *raftsim.Message {
-	rpc, done := unpack(m), make(chan raft.RPCResponse, 1)
+	rpc, done := decodeRPC(m), make(chan raft.RPCResponse, 1)
 	rpc.RespChan = done
-	if *fastPath && m.Kind == "append_request" && m.PrevIndex == 0 && m.Entries == 0 && m.Commit == 0 {
+	if *fastHeartbeats && m.Kind == "append_request" && m.PrevIndex == 0 && m.Entries == 0 && m.Commit == 0 {
 		t.heartbeat(rpc)
 	} else {
 		t.rpcs <- rpc

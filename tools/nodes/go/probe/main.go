@@ -18,11 +18,11 @@ import (
 )
 
 var (
-	digest uint64
-	mutex  sync.RWMutex
-	kept   [64][]*int
-	pool   = sync.Pool{New: func() interface{} { mix(1); return new(int) }}
-	early  = time.Now().UnixNano() + rand.Int63()
+	digest            uint64
+	mutex             sync.RWMutex
+	liveSlices        [64][]*int
+	pool              = sync.Pool{New: func() interface{} { mix(1); return new(int) }}
+	initTimeAndRandom = time.Now().UnixNano() + rand.Int63()
 )
 
 func init() {
@@ -38,7 +38,7 @@ func must(err error) {
 	}
 }
 
-func orders(id int) {
+func mixSelectAndMapOrder(id int) {
 	a, b := make(chan int), make(chan int)
 	close(a)
 	close(b)
@@ -60,18 +60,18 @@ func orders(id int) {
 }
 
 // garbage makes collections and work for the scavenger.
-func garbage() {
-	slot := &kept[rand.Intn(len(kept))]
+func makeGarbage() {
+	slot := &liveSlices[rand.Intn(len(liveSlices))]
 	*slot = make([]*int, 1+rand.Intn(4000))
 	mix(int(uintptr(unsafe.Pointer(&(*slot)[0]))))
 	pool.Put(pool.Get())
 	runtime.SetFinalizer(new([4]int), func(*[4]int) { mix(2) })
 }
 
-func work(id int) {
+func mixForever(id int) {
 	for range time.Tick(20 * time.Millisecond) { // all at the same time
-		orders(id)
-		garbage()
+		mixSelectAndMapOrder(id)
+		makeGarbage()
 		var bytes [1]byte
 		crand.Read(bytes[:])
 		mix(int(bytes[0]) + rand.Int() + time.Now().Nanosecond())
@@ -88,7 +88,7 @@ func work(id int) {
 
 // system fails unless system calls reach the simulator, which build/confirm.go plays here, and the
 // simulator's events wake Go's network poller.
-func system() {
+func checkSystemCalls() {
 	if _, err := net.Listen("tcp4", ":0"); !errors.Is(err, syscall.EPERM) {
 		raftsim.Fail("sockets are not simulated")
 	}
@@ -104,10 +104,10 @@ func system() {
 
 func main() {
 	raftsim.Run(raftsim.Options{}, func(n *raftsim.Node) raftsim.Raft {
-		mix(int(early) + os.Getpid() + runtime.NumCPU() + len(os.Environ()))
-		system()
+		mix(int(initTimeAndRandom) + os.Getpid() + runtime.NumCPU() + len(os.Environ()))
+		checkSystemCalls()
 		for id := 0; id < 8; id++ {
-			go work(id)
+			go mixForever(id)
 		}
 		return raftsim.Raft{
 			State: func() raftsim.State {

@@ -13,7 +13,7 @@ const (
 	garbageBytes = 4 << 20
 
 	// The default for clock.day, in microseconds since 1970.
-	usualDay = 1.6e15
+	defaultDayUs = 1.6e15
 )
 
 // clock is the node's simulated clock and timers, in nanoseconds. It stands still within a step, which is the
@@ -26,7 +26,7 @@ type clock struct {
 
 	longest, reportedLongest int64 // the longest wait so far, and what raftsim knows of it
 
-	idle          int   // steps in a row in which only timers ran, without any effect
+	idleSteps     int   // steps in a row in which only timers ran, without any effect
 	deferredUntil int64 // the runtime's timers wait until then
 }
 
@@ -40,7 +40,7 @@ type alarm struct {
 // begin sets the clock from the start input. It adds random nanoseconds, because programs seed from them.
 func (c *clock) begin(start *input) {
 	c.wall = start.Now*1000 - boot + int64(start.Seed%1000)
-	c.setDay(usualDay)
+	c.setDay(defaultDayUs)
 	c.setDay(start.Day)
 	c.set(boot)
 }
@@ -119,12 +119,12 @@ func (c *clock) next() int64 {
 func (c *clock) deadline(isIdle bool) int64 {
 	wait := shortestSleep()
 	if !isIdle {
-		c.idle = 0
-	} else if c.idle < 2 {
-		c.idle++
+		c.idleSteps = 0
+	} else if c.idleSteps < 2 {
+		c.idleSteps++
 	}
-	if c.idle > 0 { // a random time, or different timeouts would end together
-		wait <<= 2*c.idle - 1
+	if c.idleSteps > 0 { // a random time, or different timeouts would end together
+		wait <<= 2*c.idleSteps - 1
 		wait += theNode.scheduler.draws.idle.Int63n(wait + 1)
 	}
 	if c.deferredUntil = c.now + wait; c.timer >= c.deferredUntil {
