@@ -13,13 +13,10 @@ const PALETTE = [
   ["#f0e442", "#000000"],
 ];
 
-/**
- * The index into PALETTE that chooseColours() assigned to each term.
- * @type {Map<number, number>}
- */
+/** @type {Map<number, number>} The index into PALETTE that chooseColours() gave each term. */
 const paletteIndexes = new Map();
 
-/** @param {number} term */
+/** Returns a term's index into PALETTE. @param {number} term */
 const paletteIndexOf = (term) => paletteIndexes.get(term) ?? (term - 1) % PALETTE.length;
 
 /**
@@ -78,7 +75,7 @@ export function readTheme() {
     CSS_COLOURS.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])));
 }
 
-/** @type {Map<string, CanvasPattern | null>} */
+/** @type {Map<string, CanvasPattern | null>} The results of stripes(), by "colour gap width". */
 const patternCache = new Map();
 
 /**
@@ -86,7 +83,7 @@ const patternCache = new Map();
  * @param {CanvasRenderingContext2D} context
  * @param {string} colour
  * @param {number} gap between stripes, in pixels
- * @param {number} width of a stripe
+ * @param {number} width of a stripe, in pixels
  * @returns {CanvasPattern | string}
  */
 export function stripes(context, colour, gap, width) {

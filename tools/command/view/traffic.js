@@ -1,9 +1,12 @@
-/** Makes the table of how many messages of each kind crossed each link during a stall. */
+/** Makes the table of the messages that crossed each link while a run made no progress. */
 
 import { nameOf } from "view/captions";
 import { make } from "view/dom";
 
-/** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link Its message counts. */
+/**
+ * The number of messages from one node to another: in all (`count`), and by caption (`kinds`).
+ * @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link
+ */
 
 /** The most links that the table lists. */
 const MAX_LINKS = 8;
@@ -38,11 +41,11 @@ function linksOf({ run: { messages, names, records }, received, stepRecords }, f
 }
 
 /**
- * Returns the table. It prefers links between nodes that `facts` name, then the busiest.
- * @param {Recording} recording
- * @param {Fact[]} facts
- * @param {number} from_us
- * @param {number} until_us
+ * Returns the table's element. It prefers links between nodes that `facts` name, then the busiest.
+ * @param {Recording} recording the run that the page shows
+ * @param {Fact[]} facts the evidence for the failure
+ * @param {number} from_us the start of the time span, in simulated time
+ * @param {number} until_us its end, exclusive
  */
 export function trafficOf(recording, facts, from_us, until_us) {
   const named = facts.flatMap((fact) => (fact.kind === "nodes" ? fact.nodes : []));
