@@ -21,7 +21,7 @@ type lockedRand struct {
 }
 
 // globalRand is the generator from which the library draws election timeouts for all
-// nodes. useRandomSource points it to the generator of the node that takes a step.
+// nodes. useRandomSource points it to the generator of the node that handles an input.
 //
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer

@@ -1,5 +1,6 @@
 // The Go half of the adapter that runs etcd's Raft library as a raftsim node (../node.h).
-// Each call from C passes one input to one node; nothing runs between two calls.
+// EtcdCreate makes a node from the image of its disk, EtcdStep passes it one input, and EtcdDestroy
+// forgets it. Their `out` is the state shared with C. Nothing runs between two calls.
 //
 //	main.go      the functions that C calls
 //	node.go      a node's start and its inputs
@@ -27,8 +28,8 @@ import (
 )
 
 var (
-	nodes      = map[C.uint64_t]*node{}
-	lastHandle C.uint64_t // the latest key of nodes
+	nodes      = map[C.uint64_t]*node{} // the running nodes, by handle (etcd_adapter.number)
+	lastHandle C.uint64_t               // the latest key of nodes
 )
 
 // abortOnPanic ends the process as a failed assertion in C would. Go's own exit code 2

@@ -25,6 +25,7 @@ func (n *node) isOldOrNewVoter() bool {
 	return contains(state.Voters, n.config.ID) || contains(state.VotersOutgoing, n.config.ID)
 }
 
+// setMembers adopts the configuration of the entry at the log position `at`.
 func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
 	n.members = append(n.members, membership{at, state})
 	n.storage.members = state
@@ -42,8 +43,7 @@ func (n *node) publishMembers(state raftpb.ConfState) {
 	addToSet(&members.learners, state.LearnersNext)
 }
 
-// libraryMembers returns the members as the library has them. After a snapshot, they can differ from
-// the snapshot's.
+// libraryMembers returns the members as the library has them, which can differ from a restored snapshot's.
 func (n *node) libraryMembers() raftpb.ConfState {
 	config := n.raft.Status().Config
 	return raftpb.ConfState{
@@ -77,8 +77,7 @@ func decodeChange(entry *raftpb.Entry) (change raftpb.ConfChangeV2) {
 	return change
 }
 
-// firstMembers returns the members of a new cluster. Its first entry changes nothing, and
-// has them in its context.
+// firstMembers returns a new cluster's members, from the context of its first entry, which changes nothing.
 func firstMembers(entry *raftpb.Entry) (members raftpb.ConfState) {
 	must(members.Unmarshal(decodeChange(entry).Context))
 	return members
@@ -97,8 +96,7 @@ func (n *node) addFirstMembers(members raftpb.ConfState) {
 
 // --- requested changes -------------------------------------------------------
 
-// change proposes a joint configuration, or the first of several changes. The requester has
-// to ask again for the others.
+// change proposes a joint configuration, or only the first single-server change toward the requested members.
 func (n *node) change(input *C.struct_etcd_input) {
 	wanted := raftpb.ConfState{
 		Voters:   idsOf(&input.members.voters),
@@ -142,7 +140,7 @@ func membersAfter(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.
 	return next
 }
 
-// proposeChange reports whether the library has appended the change.
+// proposeChange proposes changes that lead to `members`, and reports whether the library has appended them.
 func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	changes []raftpb.ConfChangeSingle, members raftpb.ConfState) bool {
 	context, err := members.Marshal()
@@ -153,7 +151,7 @@ func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	return err == nil && !dropped
 }
 
-// pendingChange returns the index of the latest change that the library has accepted.
+// pendingChange returns the log index of the latest change that the library has accepted.
 func (n *node) pendingChange() uint64 {
 	index := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("pendingConfIndex")
 	return index.Uint()
@@ -161,7 +159,7 @@ func (n *node) pendingChange() uint64 {
 
 // isChanging reports whether the library would turn a change into an empty entry, because
 // an earlier one is not applied. It also does so after a change that it dropped, until an
-// entry has that index; the adapter has to propose that entry.
+// entry has the change's index; the adapter has to propose that entry.
 func (n *node) isChanging() bool {
 	pending := n.pendingChange()
 	return pending > n.raft.BasicStatus().Applied && pending <= n.lastIndex()
@@ -199,8 +197,7 @@ func enterJoint(now, wanted *raftpb.ConfState) raftpb.ConfState {
 	return joint
 }
 
-// leaveJoint ends a joint configuration. If the library did that by itself, its entry would
-// not name the members.
+// leaveJoint proposes to end a joint configuration. The library's own entry would not name the members.
 func (n *node) leaveJoint() {
 	now := n.storage.members
 	if len(now.VotersOutgoing) == 0 || !n.leads() || n.isChanging() {
@@ -212,8 +209,7 @@ func (n *node) leaveJoint() {
 	})
 }
 
-// areCaughtUp reports whether all new voters are learners that have nine tenths of the log, as
-// etcd requires.
+// areCaughtUp reports whether all new voters are learners with nine tenths of the log, as etcd requires.
 func (n *node) areCaughtUp(changes []raftpb.ConfChangeSingle) bool {
 	last := n.lastIndex()
 	ready := true

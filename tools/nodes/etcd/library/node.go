@@ -16,34 +16,33 @@ import (
 // The fewest ticks in an election timeout, as the library advises.
 const electionTicks = 10
 
-// node is one incarnation of a server.
+// node is one incarnation of a server: it lasts from a start to a crash.
 type node struct {
 	out     *C.struct_etcd_adapter // the state shared with C, in C's memory
-	answers *C.struct_sim_answers  // the outputs of a step
+	answers *C.struct_sim_answers  // the outputs for the current input
 	config  raft.Config
 	storage *disk
 	raft    *raft.RawNode
-	random  *rand.Rand
+	random  *rand.Rand // draws the election timeouts
 
-	tickUs, nextTickUs uint64
-	ticks              uint64
-	leaderHeardTick    uint64 // the tick when it last heard its leader
-	stepDownTick       uint64 // the tick when it steps down, after it was removed
-	nNodes             uint32
+	tickUs          uint64 // the duration of a tick, in microseconds
+	nextTickUs      uint64 // the node's clock when the next tick is due
+	ticks           uint64 // the ticks since the start
+	leaderHeardTick uint64 // the tick when it last heard its leader
+	stepDownTick    uint64 // the tick when it steps down, after it was removed; 0: none
+	nNodes          uint32 // all nodes of the run, members or not
 
 	ready  *pendingReady // the Ready in progress, or nil
 	commit uint64        // the commit index that is written, or being written
 
-	// The configuration of each change, from the latest snapshot on.
-	members []membership
-
+	members  []membership // the configuration of each change, from the latest snapshot on
 	snapshot *ownSnapshot // being written, or nil
 
-	catchUp         bool // whether learners must catch up before they vote
-	maxReads        int
-	reads           []pendingRead
+	catchUp         bool              // whether learners must catch up before they vote
+	maxReads        int               // the limit on len(reads)
+	reads           []pendingRead     // the reads that wait for their read index
 	readCounter     uint64            // a counter for unique read contexts, from a random start
-	snapshotsSentAt map[uint64]uint64 // the tick, by receiver
+	snapshotsSentAt map[uint64]uint64 // by receiver: the tick when a snapshot was last sent to it
 }
 
 func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
@@ -151,8 +150,7 @@ func (n *node) start(commit uint64) {
 	n.restore()
 }
 
-// boot restarts the library from the durable state. The state machine stays, and gets no
-// entry twice.
+// boot restarts the library from the durable state. The state machine stays, and gets no entry twice.
 func (n *node) boot() {
 	var err error
 	useRandomSource(n.random)
@@ -165,6 +163,7 @@ func (n *node) boot() {
 	n.rejectStaleReads(n.raft.BasicStatus())
 }
 
+// step handles one input from raftsim, and leaves the outputs in n.answers.
 func (n *node) step(input *C.struct_etcd_input) {
 	now := uint64(input.now_us)
 	useRandomSource(n.random)
@@ -203,11 +202,12 @@ func (n *node) step(input *C.struct_etcd_input) {
 	}
 }
 
-// isRemovedLeader reports whether this is a leader that was removed.
+// isRemovedLeader reports whether the node still leads although it is not a voter any more.
 func (n *node) isRemovedLeader() bool {
 	return !n.isOldOrNewVoter() && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
 
+// tick advances the library's clock by one tick, and handles the adapter's own timeouts.
 func (n *node) tick() {
 	n.ticks++
 	if n.stepDownTick != 0 && n.ticks >= n.stepDownTick && n.ready == nil {

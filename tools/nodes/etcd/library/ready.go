@@ -24,13 +24,13 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 	return state, d.members, err
 }
 
-// pendingReady is a Ready, with the state that the library was in.
+// pendingReady is a Ready, with what is needed to finish it after its write.
 type pendingReady struct {
 	raft.Ready
-	state          raftpb.HardState
-	awaitedWrite   uint64 // the write that must be durable first, or 0
-	delaysMessages bool   // whether the messages wait for one more write
-	isSoleVoter    bool   // whether the node leads by its own vote, which is written only now
+	state          raftpb.HardState // the library's when it made the Ready
+	awaitedWrite   uint64           // the ID of the write that must be durable first, or 0
+	delaysMessages bool             // whether the messages wait for one more write
+	isSoleVoter    bool             // whether the node leads by its own vote, which this Ready writes
 }
 
 // handleReadies handles one Ready after the other, until one of them waits for the disk. The
@@ -64,6 +64,7 @@ func (n *node) beginReady() {
 	}
 }
 
+// write issues one disk write with the Ready's hard state, snapshot and entries.
 func (n *node) write() {
 	ready := n.ready
 	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
@@ -122,7 +123,7 @@ func (n *node) sendReadyMessages() {
 	}
 }
 
-// written is called when this write and all before it are durable.
+// written continues the work that waited for the write with this ID, or an earlier one, to be durable.
 func (n *node) written(id uint64) {
 	C.sim_answers_written(n.answers, C.uint64_t(id))
 	if n.snapshot != nil && id >= n.snapshot.awaitedWrite {
@@ -181,6 +182,7 @@ func (n *node) waitsForCommit() bool {
 	return false
 }
 
+// apply applies a committed entry: to the members if it changes them, and to the state machine.
 func (n *node) apply(entry *raftpb.Entry) {
 	if entry.Type != raftpb.EntryNormal {
 		n.changeMembers(entry)
@@ -190,10 +192,9 @@ func (n *node) apply(entry *raftpb.Entry) {
 	n.out.view.last_applied = C.uint64_t(entry.Index)
 }
 
-// --- what is shown -----------------------------------------------------------
+// --- the state that raftsim's checks see -------------------------------------
 
-// publishReady publishes a Ready's state to raftsim. An application cannot know of later changes
-// before the next Ready.
+// publishReady shows a Ready's state to raftsim. An application sees no later change before the next Ready.
 func (n *node) publishReady() {
 	view, ready := &n.out.view, n.ready
 	status := n.raft.BasicStatus()
@@ -217,7 +218,7 @@ func (n *node) publishReady() {
 }
 
 // publishDurable publishes what an application learns when a Ready is durable. The library counts
-// a leader's own entries, and its own vote, before that.
+// a leader's own entries, and its own vote, before they are durable.
 func (n *node) publishDurable() {
 	view := &n.out.view
 	view.commit_index = C.uint64_t(max(uint64(view.commit_index), n.ready.state.Commit))

@@ -17,12 +17,13 @@ func (n *node) leads() bool {
 	return n.out.view.role == C.SIM_LEADER && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
 
+// acceptAtLastIndex tells raftsim that the request is accepted, with the position of the log's last entry.
 func (n *node) acceptAtLastIndex(input *C.struct_etcd_input) {
 	C.sim_answers_accept(n.answers, input.tag, position(n.raft.BasicStatus().Term, n.lastIndex()))
 }
 
-// reject refuses a request. It names the leader only if it was heard lately, because a
-// learner that was removed never times out.
+// reject refuses a request for a reason such as SIM_LATER. It names the leader only if it was
+// heard within two election timeouts, because a learner that was removed never times out.
 func (n *node) reject(input *C.struct_etcd_input, reason uint32) {
 	leader := n.raft.BasicStatus().Lead
 	if leader == n.config.ID || n.ticks-n.leaderHeardTick > 2*uint64(n.config.ElectionTick) {
@@ -65,10 +66,10 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 // --- reads -------------------------------------------------------------------
 
 type pendingRead struct {
-	context string
-	tag     C.uint64_t
+	context string           // identifies the read to the library
+	tag     C.uint64_t       // identifies the request to raftsim
 	status  raft.BasicStatus // the status when the read was requested
-	tick    uint64           // the tick at that time
+	tick    uint64           // node.ticks when the read was requested
 }
 
 // read asks the leader for a read index. The answer comes with a Ready, or never.
@@ -89,6 +90,7 @@ func (n *node) read(input *C.struct_etcd_input) {
 	n.raft.ReadIndex(context)
 }
 
+// completeRead gives raftsim the read index that the library has found for a pending read.
 func (n *node) completeRead(state raft.ReadState) {
 	for i, each := range n.reads {
 		if each.context == string(state.RequestCtx) {
@@ -111,7 +113,7 @@ func (n *node) rejectReads(isLost func(each *pendingRead) bool) {
 	n.reads = left
 }
 
-// rejectStaleReads rejects the reads that were sent to another leader.
+// rejectStaleReads rejects the reads that were requested under another term or leader than `now` has.
 func (n *node) rejectStaleReads(now raft.BasicStatus) {
 	n.rejectReads(func(each *pendingRead) bool { return each.status.Term != now.Term || each.status.Lead != now.Lead })
 }

@@ -15,7 +15,7 @@ import (
 // useRandomSource replaces crypto/rand, from which the library draws election timeouts.
 func useRandomSource(source *rand.Rand) { secure.Reader = source }
 
-// lastIndex returns the last log index. A leader's own progress has only durable entries.
+// lastIndex returns the last log index, durable or not. A leader's own Progress counts only durable entries.
 func (n *node) lastIndex() uint64 {
 	log := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("raftLog").Elem()
 	unstable := log.FieldByName("unstable")

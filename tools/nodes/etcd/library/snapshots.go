@@ -13,12 +13,11 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// The election timeouts after which a snapshot without a reply counts as lost. etcd's own
-// transport gives up after five seconds, with timeouts of one.
+// The election timeouts after which a snapshot without a reply counts as lost, as in etcd's own transport.
 const snapshotTimeouts = 5
 
-// positionSize is the size of a term and an index. A snapshot's Data has the position of
-// its configuration entry, then the state machine's image. On the disk, that position
+// positionSize is the bytes of a position: a term and an index. A snapshot's Data has the position of
+// its configuration entry, then the serialized state machine (image). On the disk, that position
 // precedes the members in the metadata instead.
 const positionSize = 16
 
@@ -26,6 +25,7 @@ func decodePosition(data []byte) C.struct_sim_position {
 	return position(binary.LittleEndian.Uint64(data), binary.LittleEndian.Uint64(data[8:]))
 }
 
+// loadSnapshot converts a snapshot on raftsim's disk to the library's form.
 func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
 	meta := C.GoBytes(unsafe.Pointer(from.meta), C.int(from.meta_size))
 	image := C.GoBytes(unsafe.Pointer(from.image), C.int(from.image_size))
@@ -102,9 +102,10 @@ func (n *node) currentSnapshot() raftpb.Snapshot {
 type ownSnapshot struct {
 	raftpb.Snapshot
 	keepFrom     uint64 // the first log index to keep
-	awaitedWrite uint64 // the write that makes it durable
+	awaitedWrite uint64 // the ID of the write that makes it durable
 }
 
+// storeOwnSnapshot writes the snapshot that raftsim has taken of the state machine, and passes as the input.
 func (n *node) storeOwnSnapshot(input *C.struct_etcd_input) {
 	index := uint64(input.index)
 	term, err := n.storage.Term(index)
@@ -118,7 +119,7 @@ func (n *node) storeOwnSnapshot(input *C.struct_etcd_input) {
 	n.snapshot = &own
 }
 
-// compact drops the log once the snapshot is durable, unless a leader's has replaced it.
+// compact drops the log once the snapshot is durable, unless a leader's snapshot has replaced it.
 func (n *node) compact() {
 	metadata := &n.snapshot.Metadata
 	if _, err := n.storage.CreateSnapshot(metadata.Index, &metadata.ConfState, n.snapshot.Data); err == nil {
@@ -127,8 +128,7 @@ func (n *node) compact() {
 	n.snapshot = nil
 }
 
-// giveUpSnapshots reports lost snapshots to the library, which sends their receivers
-// nothing else until then.
+// giveUpSnapshots reports timed-out snapshots as failed, so that the library sends to their receivers again.
 func (n *node) giveUpSnapshots() {
 	for id := uint64(1); len(n.snapshotsSentAt) > 0 && id <= uint64(n.nNodes); id++ {
 		at, sent := n.snapshotsSentAt[id]

@@ -14,16 +14,16 @@ import (
 	"time"
 )
 
-// probeSteps is the length of a run of the probe, in which it collects garbage about 60 times.
+// probeSteps is the number of inputs in a run of the probe (that test node), which collects garbage about 60 times.
 const probeSteps = 4000
 
 // probeTimeout limits a run of the probe, which takes half a second on an idle machine.
 const probeTimeout = 2 * time.Minute
 
-// The replies to the probe's calls, by name. Any other call gives EPERM.
+// The replies to the probe's system calls, by name. Any other call gives EPERM.
 var syscallReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
 
-// probe runs the probe program for some steps, and returns its outputs. With `disturbed`, it also changes the
+// probe runs the probe program for `steps` inputs, and returns its outputs. With `disturbed`, it also changes the
 // environment and the program's name, which must not affect them.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	command := exec.Command(program)
@@ -89,12 +89,13 @@ func (t *toolchain) confirmedMarkerPath() string {
 	return filepath.Join(t.cache, "confirmed-"+digestOfFiles([]string{filepath.Join(t.sources, "probe")}, nil, time.Now()))
 }
 
+// isConfirmed reports whether this Go has already passed the check.
 func (t *toolchain) isConfirmed() bool {
 	_, err := os.Stat(t.confirmedMarkerPath())
 	return err == nil
 }
 
-// confirm makes sure, once for each Go, that a run depends on its seed only.
+// confirm makes sure, once for each Go, that a run depends on its seed only. A marker file records success.
 func (t *toolchain) confirm() error {
 	if t.isConfirmed() {
 		return nil

@@ -2,14 +2,13 @@ package main
 
 import "runtime"
 
-// An edit is a patch to Go's standard library that makes a program deterministic, or hands control to
-// raftsim. Edits are applied through "go build -overlay". None adds a line, so tracebacks match the installed
-// source.
+// An edit is a patch to Go's standard library that makes a program deterministic, or hands control to raftsim.
+// Edits are applied through "go build -overlay". None adds a line, so tracebacks match the installed source.
 type edit struct {
-	file         string
+	file         string // the path below GOROOT/src
 	old          string // must be in the file exactly once
-	new          string // "@" stands for old
-	since, until int    // the minor versions of Go that need it; 0: no limit
+	new          string // the text that replaces old; "@" in it stands for old
+	since, until int    // the range of Go's minor versions that need it, inclusive; 0: no limit
 }
 
 // The functions that begin with "sim" are in ../src.
@@ -27,7 +26,7 @@ var edits = []edit{
 	{file: "runtime/cgroup_linux.go", old: "func defaultGOMAXPROCSInit() {", new: "@ return;", since: 25},
 	{file: "os/signal/signal.go", old: "func Notify(c chan<- os.Signal, sig ...os.Signal) {", new: "@ return;"},
 
-	// A step ends when nothing can run. The scavenger's timer would be a deadline.
+	// A step (the handling of one input) ends when nothing can run. The scavenger's timer would be a deadline.
 	{file: "runtime/proc.go", old: "beforeIdle(now, pollUntil)", new: "simIdle()"},
 	{file: "runtime/mgcscavenge.go", old: "func (s *scavengerState) wake() {", new: "@ return;"},
 	{file: "runtime/signal_unix.go", old: "func sighandler(sig uint32, info *siginfo, ctxt unsafe.Pointer, gp *g) {",
@@ -120,10 +119,10 @@ var edits = []edit{
 		new: "@ return simAddresses(), nil;"},
 }
 
-// An addition is a function of the runtime whose text depends on the version.
+// An addition is code that is added to package runtime, and that depends on Go's version.
 type addition struct {
-	text         string
-	since, until int
+	text         string // Go declarations
+	since, until int    // the range of Go's minor versions that get it, inclusive; 0: no limit
 }
 
 var additions = []addition{

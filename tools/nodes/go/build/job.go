@@ -15,31 +15,30 @@ import (
 // debianLibraries is where Debian's golang-*-dev packages are.
 const debianLibraries = "/usr/share/gocode"
 
-// A job builds the Go package in one folder as a node program for raftsim. It writes nothing into that
-// folder.
+// A job builds the Go package in one folder as a node program for raftsim. It writes nothing into that folder.
 type job struct {
-	tool     *toolchain
-	givenDir string   // the folder that the user gave; dir may become another
-	dir      string   // the folder in which Go runs
-	fields   []string // the values of --field
+	tool     *toolchain // the installed Go
+	givenDir string     // the folder that the user gave; dir may become another
+	dir      string     // the folder in which Go runs
+	fields   []string   // each MEANING=NAME of --field, which names a field of an MIT lab's Raft
 
-	files      map[string][]byte // laid over the real ones, by absolute path; nil hides one
+	files      map[string][]byte // the overlay: what Go sees in place of real files, by absolute path; nil hides one
 	marked     map[string][]byte // the same files with tracing calls inserted (marks.go); laid over files
-	env, flags []string          // more for "go build"
+	env, flags []string          // extra environment variables and flags for Go
 	symbols    []string          // NAME=VALUE for each string that the linker sets
 	target     string            // the package or file that Go builds
 	tags       string            // further build tags, each after a comma
 
-	root, module string // the folder and name of its module, if that needs others
-	inGopath     bool   // see moveToGopath
-	hasNoModules bool   // see withoutModule
+	root, module string // the folder and name of the package's module; "" unless it requires other modules
+	inGopath     bool   // whether it is built in a GOPATH, because required modules are not downloaded
+	hasNoModules bool   // whether Go runs with GO111MODULE=off
 
-	// In a GOPATH: see modules.go.
-	required    map[string]requiredModule
-	roots       []string // the roots with links to the modules that are on this machine
-	substituted []string // a description of each library that replaces a missing module
+	// Set only if inGopath.
+	required    map[string]requiredModule // what go.mod and go.work ask for, by module path
+	roots       []string                  // the GOPATH entries with links to the modules that are on this machine
+	substituted []string                  // a description of each library that replaces a missing module
 
-	home   string // its folder in the cache
+	home   string // the job's folder in the cache
 	output string // the path of the built program
 	isNew  bool   // whether this process has built the program
 }
@@ -92,6 +91,7 @@ func (j *job) writeOverlay() (string, error) {
 	return path, replaceFile(path, list, 0o666)
 }
 
+// goCommand runs "go VERB" on the target with the job's overlay and flags, and returns its output.
 func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
 	overlay, err := j.writeOverlay()
 	if err != nil {
@@ -129,7 +129,7 @@ func findModule(dir string) string {
 	}
 }
 
-// moduleName returns "" if the text of a go.mod has none.
+// moduleName returns the module path in the text of a go.mod, or "".
 func moduleName(text []byte) string {
 	if name := regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`).FindSubmatch(text); name != nil {
 		return string(name[1])
@@ -243,6 +243,7 @@ func main() { raftsim.Fail("no init function of the package has called raftsim.R
 // missingPackageError matches Go's errors about a missing package.
 var missingPackageError = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
 
+// compile builds the prepared target into j.output. If that fails, it tries again without tracing calls.
 func (j *job) compile() error {
 	if j.inGopath {
 		if err := j.declareSubstituted(); err != nil {
@@ -288,14 +289,14 @@ func digestOfFiles(folders, files []string, until time.Time) string {
 	return digest(text.String())
 }
 
-// A stamp records the inputs of a built program, so that a worker can tell that it is current without running
-// Go.
+// A stamp records the inputs of a built program, to check without running Go that it is up to date.
 type stamp struct {
 	Folders, Files []string // the inputs, which need not exist
 	State          string   // their digestOfFiles
-	Substituted    []string
+	Substituted    []string // a copy of job.substituted
 }
 
+// stamp writes the stamp for a build that started at the instant `began`.
 func (j *job) stamp(began time.Time) error {
 	all, err := j.list()
 	if err != nil {
@@ -327,7 +328,7 @@ func (j *job) stamp(began time.Time) error {
 	return replaceFile(filepath.Join(j.home, "stamp.json"), text, 0o666)
 }
 
-// isFresh reports whether the program is up to date, and then takes over its stamp.
+// isFresh reports whether the program is up to date, and if so loads j.substituted from its stamp.
 func (j *job) isFresh() bool {
 	var s stamp
 	text, _ := os.ReadFile(filepath.Join(j.home, "stamp.json"))

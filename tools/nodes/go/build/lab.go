@@ -23,17 +23,16 @@ type lab struct {
 	raft               []*source       // the solution's package
 	folder             string          // that package's folder
 	top, name          string          // the module's folder and name
-	labrpc             string          // the folder of labrpc
+	labrpc             string          // the folder of labrpc, the course's RPC package
 	importsOtherModule bool            // a package of another module is imported
 	visited            map[string]bool // the folders that are already in the overlay
 	minor              int             // the minor version of Go that its go.mod asks for
 }
 
-// labDepth is how far below the given folder a solution is looked for.
+// labDepth is how many levels below the given folder a solution is looked for.
 const labDepth = 5
 
-// findLab returns the solution in or below the folder, or nil. It prefers the lab's usual path, then the
-// nearest.
+// findLab returns the solution in or below j.dir, or nil. It prefers the lab's usual path, then the nearest.
 func (j *job) findLab() (*lab, error) {
 	own, _ := parseFolder(j.dir)
 	for _, s := range own {
@@ -89,7 +88,7 @@ func subfolders(folders []string) (below []string) {
 	return below
 }
 
-// labIn returns nil unless the folder has the lab's function Make.
+// labIn returns the solution in the folder, or nil unless the folder has the lab's function Make.
 func (j *job) labIn(folder string) *lab {
 	l := &lab{job: j, folder: folder, visited: map[string]bool{}}
 	l.raft, _ = parseFolder(folder)
@@ -199,7 +198,7 @@ func (l *lab) add(sources []*source) error {
 
 const labrpcStandIn = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd = lab.ClientEnd\n"
 
-// replaceLabrpc keeps only those constants of the real labrpc that the solution uses.
+// replaceLabrpc swaps labrpc for labrpcStandIn, and keeps only the real constants that the solution uses.
 func (l *lab) replaceLabrpc(sources []*source) []*source {
 	var wanted []string
 	for _, s := range l.raft {
@@ -214,8 +213,7 @@ func (l *lab) replaceLabrpc(sources []*source) []*source {
 	return sources
 }
 
-// writeModule puts a go.mod into the overlay. It keeps requirements only if the solution imports another
-// module.
+// writeModule puts a go.mod into the overlay, with requirements only if the solution imports another module.
 func (l *lab) writeModule() error {
 	file := filepath.Join(l.top, "go.mod")
 	text, _ := os.ReadFile(findModule(l.folder))
@@ -260,9 +258,10 @@ import (
 func main() { lab.Main(solution.Make) }
 `
 
-// layoutBytes is the space reserved in the program for the survey's result, which saves linking it again.
+// layoutBytes is the space reserved in the program for the result of lab.survey, which saves a second link.
 const layoutBytes = 1 << 14
 
+// build compiles the solution, surveys its fields, and patches the result into the program.
 func (l *lab) build() error {
 	if _, err := parseFolder(l.folder); err != nil {
 		return err
@@ -299,7 +298,7 @@ func (l *lab) build() error {
 }
 
 // survey runs the program without raftsim to learn which fields hold the Raft's state, and returns that
-// layout in base 64. If the Raft crashes or hangs, it returns what was found until then, so that a run can
+// layout in base 64. If the Raft crashes or hangs, it returns what was found before, so that a run can
 // show why.
 func (l *lab) survey() (layout string, err error) {
 	limit, cancel := context.WithTimeout(context.Background(), lockTimeout)

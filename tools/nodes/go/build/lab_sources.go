@@ -16,20 +16,20 @@ import (
 	"strings"
 )
 
-// testerFolder has the lab's tester, and its Persister, since 2025.
+// testerFolder is the name of the folder with the lab's tester, and its Persister, since 2025.
 const testerFolder = "tester1"
 
 // A source is a parsed file with pending edits, none of which moves a line.
 type source struct {
 	*ast.File
 	path        string
-	text        []byte
-	files       *token.FileSet
+	text        []byte              // the file's content, unedited
+	files       *token.FileSet      // turns positions in this file into lines
 	edits       map[ast.Node]string // the new text of each replaced node
 	hasRemovals bool                // declarations were removed, so imports may be unused
 }
 
-// parseFolder returns the files of a package, also if there is an error.
+// parseFolder returns the files of a package, even if some fail to parse, and the first error.
 func parseFolder(folder string) (sources []*source, first error) {
 	entries, first := os.ReadDir(folder)
 	target := build.Default
@@ -55,11 +55,12 @@ func parseFolder(folder string) (sources []*source, first error) {
 
 func (s *source) textOf(n ast.Node) []byte { return s.text[n.Pos()-1 : n.End()-1] }
 
+// replace records an edit that swaps a node for the text, padded to the same number of lines.
 func (s *source) replace(n ast.Node, text string) {
 	s.edits[n] = text + strings.Repeat("\n", bytes.Count(s.textOf(n), []byte("\n")))
 }
 
-// edited returns the new text, for which the compiler names the user's file in its errors.
+// edited returns the text with its edits, and with `inserts` at their positions. Errors name the user's file.
 func (s *source) edited(inserts map[token.Pos]string) []byte {
 	text := []byte("//line " + s.path + ":1:1\n")
 	var nodes []ast.Node
@@ -82,7 +83,7 @@ func (s *source) edited(inserts map[token.Pos]string) []byte {
 
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
 
-// overlaySources puts the edited files, with their loops counted and their statements marked, over the real ones.
+// overlaySources makes Go compile the edited files, with calls inserted that yield in loops and trace statements.
 func (j *job) overlaySources(sources []*source) {
 	for _, s := range sources {
 		inserts := s.loopInserts()
@@ -209,7 +210,7 @@ func keepOnly(sources []*source, wanted []string) {
 	}
 }
 
-// mentions returns the names in a node that may be of its package.
+// mentions returns the identifiers below root that may refer to top-level names of the file's package.
 func (s *source) mentions(root ast.Node) (names []string) {
 	unresolved := map[*ast.Ident]bool{}
 	for _, name := range s.Unresolved {
@@ -223,12 +224,13 @@ func (s *source) mentions(root ast.Node) (names []string) {
 	return names
 }
 
+// isTesterAnnotation reports whether a name belongs to the tester's API for annotating its timeline of a test.
 func isTesterAnnotation(name string) bool {
 	return strings.Contains(name, "Annotat") || strings.HasPrefix(name, "COLOR_")
 }
 
 // isTester reports whether the file belongs to the course's tester: it uses more of labrpc or of the tester's
-// package than a Raft needs, or a type from one of the known tester files.
+// package than a Raft needs, or a type from `testers`, the tester's files found so far.
 func (s *source) isTester(testers []*source) bool {
 	for _, name := range append(s.namesUsedFromFolder("labrpc"), s.namesUsedFromFolder(testerFolder)...) {
 		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isTesterAnnotation(name) {
@@ -264,7 +266,7 @@ func dropTester(sources []*source) {
 	keepOnly(testers, wanted)
 }
 
-// keepOfTester strips the tester's package to what the solution uses, and empties its annotation functions.
+// keepOfTester strips the tester's package to what the solution uses, and empties its timeline annotations.
 func keepOfTester(tester, solution []*source) {
 	var wanted []string
 	for _, s := range solution {

@@ -42,7 +42,7 @@ func (s *source) loopInserts() map[token.Pos]string {
 	return inserts
 }
 
-// overlayOwnPackages calls overlaySources for the packages in the module or folder of the job.
+// overlayOwnPackages inserts loop yields and tracing calls into those of `all` below `top` that are not libraries.
 func (j *job) overlayOwnPackages(all []listedPackage, top string) {
 	for _, p := range all {
 		below, _ := filepath.Rel(top, p.Dir)

@@ -1,9 +1,9 @@
-// Builds a package in Go as a node for raftsim. go.kit compiles and runs this.
+// Builds a package in Go as a node for raftsim. The script go.kit compiles and runs this.
 //
 //	build SOURCES CACHE [--output FILE] [--field MEANING=NAME]... FOLDER
 //
 // SOURCES is the folder above this one. Without --output, the program stays in
-// the cache and its path is printed.
+// the folder CACHE and its path is printed. --field names a field of an MIT lab's Raft.
 package main
 
 import (
@@ -21,7 +21,7 @@ import (
 // lockTimeout limits the wait for another build, which can take minutes on a loaded machine.
 const lockTimeout = 15 * time.Minute
 
-// build builds the program. If its modules are not downloaded, it tries installed libraries: see modules.go.
+// build builds the program. If its modules are not downloaded, it tries again with installed libraries.
 func (j *job) build() error {
 	first := j.buildOnce()
 	if j.root == "" || !errors.As(first, new(goError)) || !j.lacksModules() {
@@ -40,6 +40,7 @@ func (j *job) build() error {
 	return nil
 }
 
+// buildOnce makes one attempt: as a solution of MIT's Raft lab if it finds one, or else as a plain package.
 func (j *job) buildOnce() error {
 	if l, err := j.findLab(); err != nil {
 		return err
@@ -100,7 +101,7 @@ func checkOutput(path string) error {
 		"choose another name, or remove the file first", path)
 }
 
-// writeOutput replaces only a regular file, and writes into a device, a FIFO or a link's target.
+// writeOutput writes the program to path. It replaces a regular file, but writes into a device, FIFO or link.
 func writeOutput(path string, program []byte) error {
 	if info, err := os.Lstat(path); err != nil || info.Mode().IsRegular() {
 		return replaceFile(path, program, 0o777)
@@ -141,6 +142,7 @@ func (j *job) update() error {
 	return j.stamp(began)
 }
 
+// run does the command's work. Its parameters are those of the usage above; output is "" without --output.
 func run(sources, cache, folder, output string, fields []string) error {
 	dir, err := filepath.Abs(folder)
 	if err == nil {

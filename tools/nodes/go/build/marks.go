@@ -9,19 +9,20 @@ import (
 )
 
 // A marker instruments one source file. Around each statement that may change the Raft's state, it inserts
-// "marks": calls of package raftsim/tracing, which can then name the statement behind a change. Outside a
-// traced step, a mark only tests a flag. A change by unmarked code counts for a marked caller, if any.
+// "marks": calls of package raftsim/tracing, which can then name the statement behind a change. Unless tracing
+// is on, a mark only tests a flag. A change by unmarked code counts for a marked caller, if any.
 type marker struct {
 	*source
-	real          string               // the file's path without links
-	function      *ast.FuncDecl        // nil outside of one
-	before, after map[token.Pos]string // the code to insert at each position
+	real     string               // the file's path without links
+	function *ast.FuncDecl        // the function being marked, or nil
+	before   map[token.Pos]string // the code to insert before what starts at a position
+	after    map[token.Pos]string // the code to insert after what ends at a position
 
 	isOwn bool     // whether the file is part of the Raft itself
-	sites []string // a Go literal for each site: see sites.go
+	sites []string // a Go literal for each site: a statement that records coverage or may be preempted
 }
 
-// withMarks returns the inserts together with the marks.
+// withMarks returns all code to insert into the file, by position: `inserts` and the marks.
 func (s *source) withMarks(inserts map[token.Pos]string, isOwn bool) map[token.Pos]string {
 	m := &marker{source: s, real: s.path, isOwn: isOwn, before: map[token.Pos]string{}, after: map[token.Pos]string{}}
 	if folder, err := filepath.EvalSymlinks(filepath.Dir(s.path)); err == nil {
@@ -72,7 +73,7 @@ func (s *source) isGlue() bool {
 	return false
 }
 
-// declaredName returns "Raft.lead" for a method.
+// declaredName returns a function's name, such as "Raft.lead" for a method, or "" for nil.
 func declaredName(function *ast.FuncDecl) string {
 	if function == nil {
 		return ""
@@ -84,6 +85,7 @@ func declaredName(function *ast.FuncDecl) string {
 
 func (m *marker) line(at token.Pos) int { return m.files.Position(at).Line }
 
+// markList marks the statements of one block, without those of nested blocks.
 func (m *marker) markList(list []ast.Stmt) {
 	follows := false // a mark
 	for _, statement := range list {
@@ -134,7 +136,7 @@ func (m *marker) markAfter(statement ast.Stmt) string {
 	return fmt.Sprintf("raftsimTracing.After(%d)", m.line(statement.Pos()))
 }
 
-// pointerParameterOf returns "reply" for a target such as reply.Term, or "".
+// pointerParameterOf returns the pointer parameter that an assignment writes through ("reply" for reply.Term), or "".
 func (m *marker) pointerParameterOf(target ast.Expr) string {
 	var inner ast.Expr
 	switch target := target.(type) {
@@ -209,6 +211,7 @@ func isLockCall(statement ast.Stmt) bool {
 	return false
 }
 
+// markReturns inserts a call of the tracing function named `mark` before each return of a function's body.
 func (m *marker) markReturns(body *ast.BlockStmt, mark string) {
 	ast.Inspect(body, func(n ast.Node) bool {
 		if _, is := n.(*ast.ReturnStmt); is {

@@ -21,14 +21,14 @@ import (
 type requiredModule struct {
 	version   string // "" if no go.mod names one
 	folder    string // where it is, or will be when it is downloaded
-	whyPinned string // why it cannot be substituted; "" if it can
+	whyPinned string // why it is pinned, that is, cannot be substituted; "" if it can
 }
 
 type moduleVersion struct{ Path, Version string }
 
 // A moduleFile is a go.mod or a go.work, as Go prints it.
 type moduleFile struct {
-	path    string
+	path    string // the file's own path
 	Module  moduleVersion
 	Require []moduleVersion
 	Replace []struct{ Old, New moduleVersion }
@@ -143,7 +143,7 @@ func (t *toolchain) readRequired(goMod string) (map[string]requiredModule, error
 	return all, nil
 }
 
-// applyReplacements pins the modules that a file, or nil, replaces. It returns their folders.
+// applyReplacements pins in `all` the modules that a file (may be nil) replaces, and returns their new folders.
 func (t *toolchain) applyReplacements(file *moduleFile, all map[string]requiredModule) (folders []string) {
 	if file == nil {
 		return nil
@@ -267,7 +267,7 @@ func (j *job) findSubstituted() (texts []string, err error) {
 	return texts, nil
 }
 
-// libraryOf names a package that no go.mod asks for after its own module, if it has one.
+// libraryOf returns the path of the module that has the package in dir, or else importPath.
 func libraryOf(importPath, dir string) string {
 	text, _ := os.ReadFile(findModule(dir))
 	if name := moduleName(text); name != "" && strings.HasPrefix(importPath+"/", name+"/") {
@@ -276,7 +276,7 @@ func libraryOf(importPath, dir string) string {
 	return importPath
 }
 
-const insteadOf = " instead of "
+const insteadOf = " instead of " // precedes the required version in describeSubstitute's text
 
 // describeSubstitute returns a text such as "a.org/b 1.1.2-1 from Debian instead of v1.7.0".
 func describeSubstitute(name, version string, p listedPackage, isVendored bool) string {
@@ -292,7 +292,7 @@ func describeSubstitute(name, version string, p listedPackage, isVendored bool) 
 	return text
 }
 
-// debianVersion returns the version of Debian's package with this one in it, or "".
+// debianVersion returns the version of the Debian package that has installed the Go package, or "".
 func debianVersion(p listedPackage) string {
 	folder, err := filepath.EvalSymlinks(p.Dir)
 	if err != nil || len(p.GoFiles) == 0 {
@@ -307,7 +307,7 @@ func debianVersion(p listedPackage) string {
 	return string(version)
 }
 
-// isRelease tells whether a version of Debian, such as "1:1.1.2+dfsg-3", is of a module's version.
+// isRelease tells whether a Debian version, such as "1:1.1.2+dfsg-3", packages a module version, such as "v1.1.2".
 func isRelease(debian, module string) bool {
 	number := regexp.QuoteMeta(strings.TrimSuffix(strings.TrimPrefix(module, "v"), "+incompatible"))
 	return regexp.MustCompile(`^(\d+:)?` + number + `(\+(dfsg|ds)[^-]*)?-`).MatchString(debian)
@@ -322,7 +322,7 @@ func (j *job) declareSubstituted() (err error) {
 	return err
 }
 
-// bothErrors returns the errors of the build as a module and of that in a GOPATH.
+// bothErrors combines the error of the first build, as a module, with that of the second, in a GOPATH.
 func (j *job) bothErrors(first, second error) error {
 	if !errors.As(second, new(goError)) {
 		return second

@@ -15,8 +15,7 @@ import (
 
 var generatedOrRaftsimOnly = regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.|^//go:build .*raftsim`)
 
-// isOwn reports whether the file is part of the Raft itself: not the adapter, generated, or from MIT's
-// course.
+// isOwn reports whether the file is part of the Raft itself: not the adapter, generated, or from MIT's course.
 func (s *source) isOwn() bool {
 	switch filepath.Base(filepath.Dir(s.path)) {
 	case "labgob", "labrpc", testerFolder:
@@ -29,7 +28,7 @@ func (s *source) isOwn() bool {
 // table returns the name of the file's array of sites.
 func (m *marker) table() string { return "raftsimSites" + digest(filepath.Base(m.path)) }
 
-// markSite makes the statement a site of package raftsim/sites. Its mark comes before all others.
+// markSite adds the statement to the table, and inserts a call of Site.Reach ahead of other inserted code.
 func (m *marker) markSite(statement ast.Stmt) {
 	switch statement.(type) {
 	case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
@@ -92,7 +91,7 @@ func mayLoopOverEvents(statement ast.Stmt) bool {
 	return false
 }
 
-// sitesText declares the file's sites. They are static data, so an incarnation allocates nothing for them.
+// sitesText returns Go code that declares the file's sites as static data, so a start allocates nothing.
 func (m *marker) sitesText() string {
 	path, _ := json.Marshal(m.real)
 	return fmt.Sprintf("var %[1]s = [...]raftsimSites.Site{\n%[2]s}\n"+

@@ -9,11 +9,10 @@ import (
 )
 
 // Go has no build tags for the versions of a library, and one adapter has to fit several.
-// So a tag such as raft.WithPreVote is set if an imported package of that name declares it.
+// So a build tag such as raft.WithPreVote is set if an imported package of that name declares it.
 var declarationTag = regexp.MustCompile(`(?m)^//go:build (?:raftsim && )?((\w+)\.([A-Z]\w*))$`)
 
-// setDeclarationTags adds each such tag that applies, given the target's packages, and reports whether any
-// does.
+// setDeclarationTags adds to j.tags each declarationTag that holds in `all` (target last); true if any does.
 func (j *job) setDeclarationTags(all []listedPackage) bool {
 	for _, file := range all[len(all)-1].IgnoredGoFiles {
 		text, _ := os.ReadFile(filepath.Join(j.dir, file))

@@ -17,17 +17,18 @@ const oldestMinor = 19
 
 // A toolchain is the installed Go, with the overlay: the files that raftsim changes in its standard library.
 type toolchain struct {
-	version   string // "go1.19.8"
-	minor     int
-	root      string // GOROOT
-	links     string // the GOROOT of builds: see link
-	gopath    string
+	version   string            // "go1.19.8"
+	minor     int               // 19 for that version
+	root      string            // GOROOT
+	links     string            // the GOROOT of builds: a folder of symbolic links into root
+	gopath    string            // GOPATH
 	downloads string            // GOMODCACHE
 	sources   string            // the folder tools/nodes/go
 	cache     string            // the cache folder for this Go and this overlay
-	overlay   map[string][]byte // the key is the path below GOROOT/src
+	overlay   map[string][]byte // the files' contents, by path below GOROOT/src
 }
 
+// digest returns a hash of the values, as 16 hexadecimal digits.
 func digest(parts ...interface{}) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(fmt.Sprintf("%q", parts))))
 }
@@ -51,6 +52,7 @@ func goCommand(dir string, env []string, arguments ...string) ([]byte, error) {
 	return output, nil
 }
 
+// findToolchain describes the Go on the PATH. `cache` is the folder below which all builds are kept.
 func findToolchain(sources, cache string) (*toolchain, error) {
 	output, err := goCommand("/", nil, "env", "GOVERSION", "GOROOT", "GOPATH", "GOEXPERIMENT", "GOMODCACHE")
 	if err != nil {
@@ -103,6 +105,7 @@ func (t *toolchain) refuse(reason interface{}) error {
 		"Put another Go first on the PATH. Go 1.19, 1.22, 1.24 and 1.26 are known to work.", t.version, t.root, reason)
 }
 
+// isInRange reports whether Go's minor version is from since to until, inclusive. 0 means no limit.
 func (t *toolchain) isInRange(since, until int) bool {
 	return t.minor >= since && (until == 0 || t.minor <= until)
 }
@@ -132,6 +135,7 @@ func (t *toolchain) makeOverlay() error {
 	})
 }
 
+// runtimeAdditions returns the text of the file that raftsim adds to package runtime for this Go.
 func (t *toolchain) runtimeAdditions() []byte {
 	folders := []string{"raftsim"}
 	entries, _ := os.ReadDir(filepath.Join(t.root, "src"))

@@ -12,9 +12,9 @@ import (
 // modules ignores that line, so this file passes its effects on to the compiler and the linker.
 
 const (
-	assumedMinor    = 16 // the minor version of Go for a go.mod without that line
-	godebugMinor    = 21 // the first Go whose defaults depend on it
-	sharedLoopMinor = 21 // the last language with one variable for all turns of a loop
+	assumedMinor    = 16 // the minor version of Go for a go.mod without a "go" line
+	godebugMinor    = 21 // the first minor version whose GODEBUG defaults depend on the "go" line
+	sharedLoopMinor = 21 // the last minor version with one variable for all turns of a loop
 )
 
 var (
@@ -23,7 +23,7 @@ var (
 	debugComments = regexp.MustCompile(`(?m)^//go:debug[ \t].*`)
 )
 
-// requestedMinor returns the version of Go in a go.mod or a go.work.
+// requestedMinor returns the minor version of Go in the text of a go.mod or a go.work.
 func requestedMinor(text []byte) int {
 	minor := assumedMinor
 	if line := goLine.FindSubmatch(text); line != nil {
@@ -42,7 +42,7 @@ func (t *toolchain) minorOf(text []byte, least int) int {
 	return least
 }
 
-// keepVersions makes a build without modules behave like one with them.
+// keepVersions adds flags so that a build without modules follows each go.mod's "go" line.
 func (j *job) keepVersions() error {
 	if j.tool.minor < godebugMinor {
 		return nil
@@ -84,8 +84,7 @@ func (j *job) readMainModule() ([]byte, error) {
 	return os.ReadFile(goMod)
 }
 
-// godebugDefaults returns the program's default GODEBUG, by asking Go about an empty one with the same
-// settings.
+// godebugDefaults returns the program's default GODEBUG, by asking Go about an empty program with its settings.
 func (j *job) godebugDefaults(program listedPackage) (string, error) {
 	text, err := j.readMainModule()
 	if err != nil {

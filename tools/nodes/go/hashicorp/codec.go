@@ -5,8 +5,8 @@ import (
 	"reflect"
 )
 
-// This file encodes the RPCs of hashicorp/raft compactly: put appends the values of a struct's fields, and
-// get reads them back. With the names and types that JSON and gob repeat, a run would take a quarter longer.
+// This file encodes the RPCs of hashicorp/raft compactly, as the values of a struct's fields in order. With
+// the names and types that JSON and gob repeat, a run would take a quarter longer.
 
 func encode(value interface{}) []byte { return appendValue(nil, reflect.ValueOf(value)) }
 
@@ -40,7 +40,7 @@ func appendValue(b []byte, v reflect.Value) []byte {
 	return b
 }
 
-// get decodes the start of b into v, and returns the remaining bytes.
+// readValue decodes the start of b into v, and returns the remaining bytes.
 func readValue(b []byte, v reflect.Value) []byte {
 	if v.Kind() == reflect.Ptr {
 		v.Set(reflect.New(v.Type().Elem()))

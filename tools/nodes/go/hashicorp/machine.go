@@ -12,7 +12,7 @@ import (
 // and its snapshot, is only the index up to which entries are applied.
 type machine struct {
 	node          *raftsim.Node
-	lastDelivered uint64 // the last entry that the library has handed over
+	lastDelivered uint64 // the index of the last entry that the library has handed over
 	applied       uint64 // lastDelivered, advanced over the following entries without a command
 }
 
@@ -22,10 +22,10 @@ func (m *machine) Apply(l *raft.Log) interface{} {
 	return nil
 }
 
-// StoreConfiguration lets the library take a snapshot that ends with a change.
+// StoreConfiguration lets the library take a snapshot that ends with a configuration entry.
 func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.lastDelivered = index }
 
-// skipTo advances applied over entries without a command, up to index, and returns it.
+// skipTo advances applied over entries without a command, up to index, and returns applied.
 func (m *machine) skipTo(index uint64, s *store) uint64 {
 	for m.applied < index && s.logs[m.applied+1] != nil && s.logs[m.applied+1].Type != raft.LogCommand {
 		m.applied++
@@ -42,6 +42,7 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	return err
 }
 
+// An indexSnapshot is a raft.FSMSnapshot that holds only the last index that it covers.
 type indexSnapshot uint64
 
 func (i indexSnapshot) Persist(sink raft.SnapshotSink) error {

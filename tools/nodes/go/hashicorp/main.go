@@ -29,9 +29,10 @@ var (
 // A change of members that the main loop does not take within this time is rejected.
 const changeTimeout = time.Millisecond
 
-// The capacity of NotifyCh. No step has more changes of leadership, so the library never blocks on it.
+// The capacity of NotifyCh. No input from raftsim causes more changes of leadership, so the library never blocks on it.
 const noticesInStep = 16
 
+// A server is a running node: the library, and the parts that this adapter gives it.
 type server struct {
 	raft      *raft.Raft
 	store     *store
@@ -81,7 +82,7 @@ func toMembers(c raft.Configuration) *raftsim.Members {
 	return &m
 }
 
-// missing returns one of ids that is in none of the lists, or 0.
+// firstMissing returns the first of ids that is in none of the lists, or 0.
 func firstMissing(ids []int, lists ...[]int) int {
 	found := map[int]bool{}
 	for _, list := range lists {
@@ -124,6 +125,7 @@ func (s *server) propose(command string) bool {
 	return err != raft.ErrNotLeader && err != raft.ErrLeadershipTransferInProgress
 }
 
+// change makes one single-server change toward the wanted members, and reports whether it has succeeded.
 func (s *server) change(wanted raftsim.Members) bool {
 	if !s.leads() {
 		return false
@@ -146,6 +148,7 @@ func (s *server) change(wanted raftsim.Members) bool {
 	return future != nil && future.Error() == nil
 }
 
+// transfer transfers leadership to a node (0: the library chooses), and reports whether it has succeeded.
 func (s *server) transfer(to int) bool {
 	if !s.leads() {
 		return false
@@ -173,6 +176,7 @@ func configure(n *raftsim.Node) *raft.Config {
 	return c
 }
 
+// start starts the library from the node's disk, and returns the functions that raftsim calls.
 func start(n *raftsim.Node) raftsim.Raft {
 	s := &server{store: loadStore(n), machine: &machine{node: n}}
 	c, t := configure(n), &transport{node: n, store: s.store, rpcs: make(chan raft.RPC)}

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// The library has pre-vote since version 1.7, and uses it if the transport has this method.
+// RequestPreVote sends a pre-vote RPC. hashicorp/raft, from 1.7 on, uses pre-vote if its transport has this method.
 func (t *transport) RequestPreVote(to raft.ServerID, _ raft.ServerAddress,
 	a *raft.RequestPreVoteRequest, r *raft.RequestPreVoteResponse) error {
 	t.preVoteTerm = a.Term

@@ -13,44 +13,43 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// The library's keys of its stable store, and the adapter's.
+// Keys on raftsim's disk.
 const (
 	termKey     = "CurrentTerm"
-	voteTermKey = "LastVoteTerm"
-	voteKey     = "LastVoteCand"
-	logKey      = "log "
-	snapshotKey = "snapshot"
+	voteTermKey = "LastVoteTerm" // the term of the last vote
+	voteKey     = "LastVoteCand" // the candidate of the last vote
+	logKey      = "log "         // a prefix, followed by the entry's index
+	snapshotKey = "snapshot"     // the latest snapshot, in JSON
 )
 
 var errNotFound = errors.New("not found") // the library compares the text
 
 // store is hashicorp/raft's log store, stable store and snapshot store, on raftsim's disk. As in BoltDB, each
-// write is atomic, has to wait for the one before (the channel writer is the lock), and blocks until it is
-// durable.
+// write is atomic, has to wait for the one before, and blocks until it is durable.
 type store struct {
 	node   *raftsim.Node
-	writer chan struct{}
+	writer chan struct{} // a lock: full during a write
 
-	term, voteTerm    uint64
-	vote              int
-	isVoteHalfWritten bool // the vote's term is written, and its candidate not yet
+	term, voteTerm    uint64 // cached values of termKey and voteTermKey
+	vote              int    // the node ID under voteKey, or 0
+	isVoteHalfWritten bool   // the vote's term is written, and its candidate not yet
 
-	logs        map[uint64]*entry
-	first, last uint64
+	logs        map[uint64]*entry // the log entries, by index
+	first, last uint64            // the range of indexes in logs; 0 if it is empty
 
-	snapshots map[string]*snapshot // those of this incarnation, by ID
-	latest    *snapshot
+	snapshots map[string]*snapshot // those loaded or written since the node's start, by ID
+	latest    *snapshot            // the one on the disk, or nil
 }
 
 type entry struct {
 	raft.Log
-	reported raftsim.Entry
+	reported raftsim.Entry // the entry as raftsim's checks see it
 }
 
 type snapshot struct {
 	raft.SnapshotMeta
-	Data  []byte
-	store *store
+	Data  []byte // the serialized state machine
+	store *store // the store that Close saves it in
 }
 
 func loadStore(n *raftsim.Node) *store {
@@ -68,7 +67,7 @@ func loadStore(n *raftsim.Node) *store {
 	return s
 }
 
-// initialize stores the log that a scenario gives.
+// initialize stores the term, vote and log with which a test scenario starts the node.
 func (s *store) initialize() {
 	initial := &s.node.Initial
 	s.SetUint64([]byte(termKey), initial.Term)
@@ -87,6 +86,7 @@ func (s *store) initialize() {
 	}
 }
 
+// state returns the term, vote, log and snapshot position to report to raftsim.
 func (s *store) state() raftsim.State {
 	state := raftsim.State{Term: s.term, Entry: func(index uint64) raftsim.Entry { return s.logs[index].reported }}
 	if s.voteTerm == s.term && !s.isVoteHalfWritten {
@@ -101,6 +101,7 @@ func (s *store) state() raftsim.State {
 	return state
 }
 
+// write calls `change` under the lock, stores the changes that it returns, and waits until they are durable.
 func (s *store) write(change func() []raftsim.Change) error {
 	s.writer <- struct{}{}
 	s.node.Store(change()...)

@@ -14,17 +14,18 @@ import (
 type transport struct {
 	node      *raftsim.Node
 	store     *store
-	rpcs      chan raft.RPC
-	heartbeat func(raft.RPC)
+	rpcs      chan raft.RPC  // incoming requests, for the library's main loop
+	heartbeat func(raft.RPC) // the library's handler for heartbeats, which bypasses that loop
 
 	preVoteTerm uint64 // the last term for which the node has asked for pre-votes
 }
 
 type snapshotRequest struct {
 	*raft.InstallSnapshotRequest
-	Data []byte
+	Data []byte // the whole snapshot
 }
 
+// call sends args as the body of m, which describes the RPC to raftsim, and waits to decode the reply.
 func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
 	m.Body = encode(args)
 	got := t.node.Call(parseOrZero(string(to)), m, 0)
@@ -93,6 +94,7 @@ func decodeRPC(m *raftsim.Message) (rpc raft.RPC) {
 	return rpc
 }
 
+// serve passes a request from another node to the library, and returns its reply.
 func (t *transport) serve(_ int, m *raftsim.Message) *raftsim.Message {
 	rpc, done := decodeRPC(m), make(chan raft.RPCResponse, 1)
 	rpc.RespChan = done

@@ -18,9 +18,9 @@ import (
 )
 
 var (
-	digest            uint64
-	mutex             sync.RWMutex
-	liveSlices        [64][]*int
+	digest            uint64       // a hash of all values passed to mix
+	mutex             sync.RWMutex // makes the goroutines contend
+	liveSlices        [64][]*int   // keeps some allocations reachable
 	pool              = sync.Pool{New: func() interface{} { mix(1); return new(int) }}
 	initTimeAndRandom = time.Now().UnixNano() + rand.Int63()
 )
@@ -59,7 +59,7 @@ func mixSelectAndMapOrder(id int) {
 	}
 }
 
-// garbage makes collections and work for the scavenger.
+// makeGarbage allocates memory, so that the garbage collector and the scavenger run.
 func makeGarbage() {
 	slot := &liveSlices[rand.Intn(len(liveSlices))]
 	*slot = make([]*int, 1+rand.Intn(4000))
@@ -86,7 +86,7 @@ func mixForever(id int) {
 	}
 }
 
-// system fails unless system calls reach the simulator, which build/confirm.go plays here, and the
+// checkSystemCalls fails unless system calls reach the simulator, which build/confirm.go plays here, and the
 // simulator's events wake Go's network poller.
 func checkSystemCalls() {
 	if _, err := net.Listen("tcp4", ":0"); !errors.Is(err, syscall.EPERM) {

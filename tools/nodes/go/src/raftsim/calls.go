@@ -16,15 +16,16 @@ const longestTrip = 4
 
 // calls is a node's state for the RPCs that it makes and serves.
 type calls struct {
-	count    uint64 // the calls made so far
-	waiting  map[uint64]*call
-	served   map[[2]uint64]bool // the key is the caller and the call's number
+	count    uint64             // the calls made so far
+	waiting  map[uint64]*call   // the calls that wait for a reply, by number
+	served   map[[2]uint64]bool // whether a request was served, by {caller, call's number}
 	slowest  time.Duration      // the longest recent round trip, including late replies
 	exported reflect.Value      // the value given to Export
 }
 
+// A call is an RPC that waits for its reply.
 type call struct {
-	timeout *alarm
+	timeout *alarm // fires at the timeout, or early when the reply arrives
 	reply   *Message
 }
 
@@ -34,7 +35,7 @@ var ErrNoReply = errors.New("raftsim: no reply")
 // Send sends a message, which may be lost, overtaken or delivered twice.
 func (n *Node) Send(to int, m *Message) { n.send(&packet{To: to, Message: *m}) }
 
-// Call sends a request, which is served at most once in an incarnation of the receiver.
+// Call sends a request, which is served at most once between restarts of the receiver.
 // It returns the reply, or nil after the timeout. A timeout of 0 follows the speed
 // of the network: a third of the election timeout, or twice a recent round trip.
 func (n *Node) Call(to int, request *Message, timeout time.Duration) *Message {
@@ -157,6 +158,7 @@ func (n *Node) serveInvoke(request *Message) *Message {
 	return m
 }
 
+// describe returns the message, without a body, that shows a request (reply is nil) or a reply to raftsim.
 func (n *Node) describe(method string, args, reply interface{}) *Message {
 	var m Message
 	if n.options.Describe != nil {

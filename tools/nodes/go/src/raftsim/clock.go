@@ -9,7 +9,7 @@ const (
 	boot  = int64(time.Second) // the monotonic clock when the process starts
 	never = int64(1) << 62     // an instant that is not reached
 
-	// The heap may grow by this, and by what is live, before it is collected.
+	// The heap is collected when it exceeds twice its live bytes by this.
 	garbageBytes = 4 << 20
 
 	// The default for clock.day, in microseconds since 1970.
@@ -17,21 +17,22 @@ const (
 )
 
 // clock is the node's simulated clock and timers, in nanoseconds. It stands still within a step, which is the
-// handling of one input from raftsim. Only the program's readings differ: see time_now in the runtime.
+// handling of one input from raftsim. Only time.Now moves, by a nanosecond for each reading.
 type clock struct {
-	now, wall int64 // the monotonic time, and the offset from it to the time of day
-	day       int64 // raftsim's own offset to the time of day (day_us), in microseconds
-	timer     int64 // the runtime's next timer, when it was last idle
-	alarms    []*alarm
+	now    int64    // the monotonic time
+	wall   int64    // the time of day minus now
+	day    int64    // raftsim's own offset to the time of day (day_us), in microseconds
+	timer  int64    // the instant of the runtime's next timer, read when all goroutines last blocked
+	alarms []*alarm // those that have not fired
 
-	longest, reportedLongest int64 // the longest wait so far, and what raftsim knows of it
+	longest         int64 // the longest duration of any sleep, timer or alarm so far
+	reportedLongest int64 // the value of longest that raftsim last got
 
 	idleSteps     int   // steps in a row in which only timers ran, without any effect
-	deferredUntil int64 // the runtime's timers wait until then
+	deferredUntil int64 // the instant to which the runtime's timers are put off
 }
 
-// An alarm is a timer that closes rung at the instant at. Unlike the runtime's, it costs no step once
-// stopped.
+// An alarm is a timer that closes rung at the instant at. Unlike the runtime's, it costs no step once stopped.
 type alarm struct {
 	at   int64
 	rung chan struct{}
@@ -45,6 +46,7 @@ func (c *clock) begin(start *input) {
 	c.set(boot)
 }
 
+// setDay sets c.day and shifts the time of day with it. 0 changes nothing.
 func (c *clock) setDay(day int64) {
 	if day != 0 {
 		c.wall, c.day = c.wall+(day-c.day)*1000, day
@@ -58,6 +60,7 @@ func (c *clock) alarm(after time.Duration) *alarm {
 	return a
 }
 
+// noteWait raises c.longest to this duration.
 func (c *clock) noteWait(wait int64) {
 	if wait > c.longest {
 		c.longest = wait
@@ -81,6 +84,7 @@ func (c *clock) ring(alarms ...*alarm) {
 	c.set(c.now)
 }
 
+// set sets the monotonic time, and fires the alarms that are due.
 func (c *clock) set(now int64) {
 	c.now = now
 	setClock(now, c.wall)
@@ -97,7 +101,7 @@ func (c *clock) set(now int64) {
 
 func (c *clock) runUntilIdle() { c.timer = awaitIdle() }
 
-// next returns when a goroutine wakes by itself, or never.
+// next returns the instant of the earliest timer or alarm, or never.
 func (c *clock) next() int64 {
 	next := never
 	if c.timer < next {
@@ -111,8 +115,7 @@ func (c *clock) next() int64 {
 	return next
 }
 
-// deadline returns when the next step is wanted, or never.
-//
+// deadline returns the instant of the next step, or never. isIdle: this step ran only timers, to no effect.
 // Many Rafts poll with sleeps of a millisecond, and nearly all steps would be theirs. So
 // the timers of an idle node are put off, by up to a sixteenth of the election timeout, and
 // then run in one step. To other nodes, that is a late message.
@@ -135,11 +138,10 @@ func (c *clock) deadline(isIdle bool) int64 {
 	return late.next()
 }
 
-// shortestSleep returns the shortest sleep. A real one takes about a millisecond, too.
+// shortestSleep returns the least duration of a sleep: 1/256 of the election timeout, in nanoseconds.
 func shortestSleep() int64 { return int64(theNode.ElectionMin/256) + 1 }
 
-// advance moves the clock to now. Deferred timers run at their own times; later ones fire late, as after a
-// pause.
+// advance moves the clock to now. Deferred timers run at their own times; later ones late, as after a pause.
 func (c *clock) advance(now int64) {
 	for {
 		next := c.timer
