@@ -1,7 +1,6 @@
-/* The shrinker's engine for changing single values anywhere in a scenario.
- *
- * A rule (edit_rule) gets one value and the definition of its key, and proposes
- * a replacement. So a new key of the format needs no code here. */
+/* The shrinker's engine for changing single values anywhere in a failing
+ * scenario. A rule (edit_rule) gets one value and the definition of its key,
+ * and proposes a replacement. So a new key of the format needs no code here. */
 #ifndef TOOLS_SHRINK_EDITS_H
 #define TOOLS_SHRINK_EDITS_H
 
@@ -11,8 +10,8 @@
 /* One value in a scenario, as a rule sees it. */
 struct edit_site {
     const struct shrink *shrink;
-    uint64_t parameter; /* Argument of the rule. */
-    const cJSON *item;
+    uint64_t parameter;  /* As passed to edits_try() or edits_draw(). */
+    const cJSON *item;   /* The value itself. */
     struct sim_key key;  /* Definition of the value's key. */
     const char *section; /* Top-level key at or above the value. */
     unsigned depth;      /* Nesting depth; 1 for a top-level key. */
@@ -23,8 +22,9 @@ struct edit_site {
  * nothing to try. The values within one that is changed are not visited. */
 typedef cJSON *edit_rule(const struct edit_site *site);
 
-/* Applies as many of the rule's changes to `shrink->best` as keep it failing,
- * and removes emptied lists and sections. Returns whether it applied any. */
+/* Applies as many of the rule's changes to `shrink->best` as keep it failing
+ * and achieve `gain`, the required improvement. Removes emptied lists and
+ * sections. Returns whether it applied any change. */
 bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
                enum shrink_gain gain);
 

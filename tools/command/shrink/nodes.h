@@ -1,5 +1,5 @@
-/* The shrinker's passes that remove nodes from a scenario. Each returns true if
- * it changed the best reproducer. */
+/* The shrinker's passes that remove nodes from the smallest failing scenario so
+ * far, `shrink->best`. Those that return a bool say whether they changed it. */
 #ifndef TOOLS_SHRINK_NODES_H
 #define TOOLS_SHRINK_NODES_H
 
@@ -8,9 +8,9 @@
 /* Returns the cluster size of a scenario in which that size is not random. */
 unsigned shrink_nodes_of(const struct cJSON *scenario);
 
-/* Removes the steps, random faults, members, links and clocks that name only
- * nodes from `first` to `last`, and renumbers the higher nodes to close the
- * gap. It does not change the key "nodes". */
+/* Removes the timed and random faults, members, links and clocks that name only
+ * nodes from `first` to `last`, inclusive, and renumbers the higher nodes to
+ * close the gap. It does not change the key "nodes". */
 void shrink_remove_nodes(struct cJSON *scenario, unsigned first, unsigned last);
 
 /* Keeps only the first `count` nodes, unless the Raft needs more. */

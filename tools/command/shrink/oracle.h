@@ -20,8 +20,8 @@ enum seed_goal {
     GOAL_EVERY,    /* Every seed has to fail; the result is the first run. */
 };
 
-/* A scenario to try, with its seeds and limits. Costs are in units of about the
- * time of one step. */
+/* A scenario to try, with its seeds and limits. A step is one input to a node.
+ * A cost estimates processor time, in units of about one step. */
 struct candidate {
     const struct cJSON *scenario; /* If it is invalid, it does not fail. */
     enum seed_goal goal;
@@ -32,37 +32,36 @@ struct candidate {
     uint64_t run_cost; /* Expected cost of a run; 0 if unknown. */
     uint64_t max_failing_step; /* Last step at which a failure counts. */
     uint64_t max_steps;        /* Step at which a run is stopped. */
-    uint64_t wait_us; /* Upper limit on "progress_within"; 0 for none. */
+    uint64_t wait_us; /* Cap on the time allowed for progress; 0: none. */
 };
 
 /* The size of a run that failed. Times are virtual. */
 struct failing_run {
     uint64_t seed;
     bool stalls;             /* Whether something failed to happen in time. */
-    uint64_t steps, time_us; /* Where it failed, or its stall began. */
+    uint64_t steps, time_us; /* When it failed or began to stall. */
     uint64_t total_steps, end_us; /* Where the whole run ended. */
     uint64_t actions; /* Faults, and requests of clients and the operator. */
-    uint64_t cost;
-    uint64_t events; /* Events before its process died; 0 if it did not. */
-    char message[SIM_VIOLATION_TEXT_SIZE];
-    enum sim_stall_kind stall;
+    uint64_t cost;    /* What the run cost, in the unit of `run_cost`. */
+    uint64_t events;  /* Events before its process died; 0 if it did not. */
+    char message[SIM_VIOLATION_TEXT_SIZE]; /* Says what failed. */
+    enum sim_stall_kind stall;             /* What failed to happen. */
 };
 
 /* Returns a run's size for a reader: its steps, plus ten for each action. */
 uint64_t run_weight(uint64_t steps, uint64_t actions);
 
 struct oracle {
-    /* The oracle's options and state. The caller sets the first four fields. */
-    const struct sim_node_type *node_type;
+    /* The caller sets the fields from `node_type` to `max_runs`. */
+    const struct sim_node_type *node_type; /* The Raft under test. */
     uint32_t workers;     /* Parallel processes; 0 runs in this process. */
-    uint64_t deadline_us; /* Wall-clock time after which nothing is found. */
+    uint64_t deadline_us; /* The wall_clock_us() at which work stops. */
     uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
 
     struct failure wanted; /* The failure that a candidate has to reproduce. */
-    /* Whether `stall`, the kind of stall to reproduce, is set. Until the first
-     * run sets it, any kind counts. */
+    /* Whether `stall` is set; if not, any kind counts. */
     bool knows_stall;
-    enum sim_stall_kind stall;
+    enum sim_stall_kind stall; /* The kind of stall to reproduce. */
     uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */
     uint64_t n_runs, spent; /* Runs so far, and the sum of their costs. */
     int error;              /* errno if no process could be started, or 0. */
@@ -77,15 +76,15 @@ bool oracle_find_failure(struct oracle *oracle,
                          struct failure *failure);
 
 /* Runs one candidate, or `n` with GOAL_FIRST side by side. Returns the first
- * that reaches its goal; NULL if none does, time is up, or an interrupt came.
- */
+ * that reaches its goal, and stores its run in `result`. Returns NULL if none
+ * does, time is up, or an interrupt came. */
 const struct candidate *oracle_test(struct oracle *oracle,
                                     const struct candidate *candidates,
                                     uint32_t n, struct failing_run *result);
 
-/* Repeats `run`, the run of the candidate's first seed, and returns its
- * script_log(), to be freed, or NULL. If `recording` is not NULL, it is
- * replayed in place of the seed, and `run->end_us` is set. */
+/* Repeats `run`, the run of the candidate's first seed, and returns a log of
+ * its faults, requests and messages, to be freed, or NULL. A `recording` that
+ * is not NULL is replayed in place of the seed. Sets `run->end_us`. */
 struct cJSON *oracle_record(struct oracle *oracle,
                             const struct candidate *candidate,
                             struct sim_recording *recording,

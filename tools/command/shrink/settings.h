@@ -5,8 +5,8 @@
 
 #include "tools/command/shrink/edits.h"
 
-/* Gives as many of these settings as possible their simplest value (`choice` 0)
- * or their second simplest (1). Returns whether it changed any. */
+/* Gives as many of these settings as keep the scenario failing their simplest
+ * value (`choice` 0) or second simplest (1). Returns whether it changed any. */
 bool settings_simplify(struct shrink *shrink, uint64_t choice);
 
 /* Takes over the scenario, and returns it with each of these settings at its

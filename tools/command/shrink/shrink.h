@@ -8,14 +8,14 @@
  *   1. As it came. Several seeds are tried for each change, because what
  *      matters is that the failure can still happen.
  *   2. As a script of its run: each fault that struck, and each command of a
- *      client, is a step at its time, with its nodes.
+ *      client, is an action at its time, with its nodes.
  *   3. With the remaining randomness scripted too: elections, and the delay or
  *      loss of each message. Now every seed has to fail.
  *
  * That is one round (rounds.c). The first has few seeds for each change, so
  * that there is a result early; later ones have more, while the result is large
- * and still improves. Effort is counted in steps, so the result does not depend
- * on speed.
+ * and still improves. Effort is counted in steps (inputs to nodes), so the
+ * result does not depend on speed.
  *
  * A control is an implementation without the defect. With one, a change stays
  * only if the control passes it, so that the result is a regression test.
@@ -28,8 +28,7 @@
 #include "sim/random/prng.h"
 #include "tools/command/shrink/oracle.h"
 
-/* A run with at most this many steps and actions (faults and requests) is
- * small. */
+/* A small run has at most this many steps, and actions (faults, requests). */
 #define SHRINK_FEW_STEPS 300u
 #define SHRINK_FEW_ACTIONS 12u
 
@@ -53,18 +52,18 @@ enum control_result {
     CONTROL_STOPPED,  /* Time ran out, or an interrupt came. */
 };
 
-/* The shrinker's state. The caller sets the options of `oracle` and the three
- * fields after it, and may embed the struct to give the callbacks context. */
+/* The shrinker's state. The caller sets the options of `oracle`, and the fields
+ * up to `needs_control`. It may embed the struct to give callbacks context. */
 struct shrink {
     struct oracle oracle;
-    /* Runs the control with a range of seeds; NULL if there is no control. */
+    /* Runs the control with seeds `first` to `last`; NULL if there is none. */
     enum control_result (*run_control)(const struct shrink *self,
                                        const struct cJSON *scenario,
                                        uint64_t first, uint64_t last);
     void (*on_progress)(struct shrink *self); /* Optional; after each change. */
     bool needs_control; /* Whether shrinking this failure requires a control. */
 
-    enum control_result control_result; /* Result for the original scenario. */
+    enum control_result control_result; /* The control's, for the input. */
     struct failing_run original; /* The input's run; no result is larger. */
     uint64_t n_original_values;  /* JSON values in the input's scenario. */
     uint64_t max_actions;        /* Limit on the actions of a result. */
@@ -75,24 +74,26 @@ struct shrink {
 
     /* A stall (a failure to make progress) is costly to wait for. So changes
      * are tried with a short wait, and `best` is verified now and then: it has
-     * to stall for all of "progress_within". If it does not, the changes since
-     * the last verification are undone, and the wait becomes longer. */
+     * to stall for all the time that the scenario allows. If it does not, the
+     * changes since the last verification are undone, and the wait becomes
+     * longer. */
     uint64_t wait_us;        /* The short wait; 0 for that of the scenario. */
     struct repro verified;   /* The best at the last verification. */
-    uint64_t verified_spent; /* Value of `oracle.spent` at that time. */
-    bool is_verified;        /* Whether the best is unchanged since then. */
+    uint64_t verified_spent; /* `oracle.spent` at the last verification. */
+    bool is_verified;        /* Whether `best` still equals `verified`. */
 
     uint32_t seeds_per_change; /* Seeds for a short run; long ones get fewer. */
     uint64_t fresh_seed;       /* First seed that was never tried. */
     struct sim_prng prng;      /* Source of random variants. */
     const char *stage;         /* Current stage, in words for the user. */
     uint64_t stage_limit;      /* Value of `oracle.spent` that ends it. */
-    uint64_t n_tried, n_accepted; /* Counts of changes. */
+    uint64_t n_tried, n_accepted; /* Changes tried, and kept. */
 };
 
 /* --- rounds.c ------------------------------------------------------------- */
 
-/* Sets the input: a text from sim_scenario_expand(), and how its seed fails. */
+/* Sets the input: the scenario's text with its seed's random choices written
+ * out (`expanded`), that seed, and how the run fails. */
 void shrink_init(struct shrink *shrink, const char *expanded, uint64_t seed,
                  const struct failure *failure);
 
@@ -107,9 +108,10 @@ void shrink_free(struct shrink *shrink);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* What a change has to achieve, in terms of repro_weight(). */
+/* What a change has to achieve. Lighter means a lower repro_weight(). */
 enum shrink_gain {
-    SHRINK_SIMPLER, /* A simpler text; the run may grow while seeds vary. */
+    /* Any simpler text; heavier is fine, except with ANY_SEED. */
+    SHRINK_SIMPLER,
     SHRINK_NO_HEAVIER,
     SHRINK_LIGHTER,
     SHRINK_ROUNDER, /* Rounder numbers, for up to a few more steps. */
@@ -118,11 +120,11 @@ enum shrink_gain {
 /* Returns whether the scenario has neither random faults nor a workload. */
 bool repro_is_script(const struct repro *repro);
 
-/* Returns the steps and rules of a script, or else the actions that took effect
- * in the run. */
+/* Returns a script's timed actions and message rules. For another scenario, it
+ * returns the actions that took effect in the run, if those are more. */
 uint64_t repro_actions(const struct repro *repro);
 
-/* Returns run_weight() of the reproducer's steps and actions. */
+/* Returns the size for a reader: its steps, plus ten for each action. */
 uint64_t repro_weight(const struct repro *repro);
 
 bool repro_is_small(const struct repro *repro);
@@ -140,7 +142,7 @@ uint64_t shrink_effort(const struct shrink *shrink);
 /* Names the next stage, and gives its passes a budget. */
 void shrink_begin_stage(struct shrink *shrink, const char *stage);
 
-/* Returns whether that budget is spent, time is up, or an interrupt came. */
+/* Returns whether the stage's budget or the time is up, or on an interrupt. */
 bool shrink_is_over(const struct shrink *shrink);
 
 /* Returns a copy of the scenario of `best`, for the caller to change. */
@@ -155,9 +157,9 @@ bool shrink_try(struct shrink *shrink, struct cJSON *changed,
 bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form, enum shrink_gain gain);
 
-/* Tries this many scenarios (taken over) side by side, each with a few fresh
- * seeds. The first that fails becomes the best if it is lighter.
- * SHRINK_ANY_SEED has no variants. */
+/* Tries SHRINK_VARIANTS scenarios (taken over) side by side, each with a few
+ * fresh seeds. The first that fails becomes `best` if it is lighter; returns
+ * whether it did. Not for the form SHRINK_ANY_SEED. */
 #define SHRINK_VARIANTS 8u
 bool shrink_try_variants(struct shrink *shrink,
                          struct cJSON *variants[SHRINK_VARIANTS]);
@@ -174,7 +176,7 @@ bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario);
 /* A set of independent changes. Derive from the struct to add context. */
 struct shrink_changes {
     size_t count;
-    /* Returns the scenario with the changes that are `chosen`, to be freed. */
+    /* Returns a new scenario with each change i for which `chosen[i]`. */
     struct cJSON *(*apply)(const struct shrink_changes *self,
                            const bool *chosen);
 };
@@ -184,14 +186,15 @@ struct shrink_changes {
 bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
                     enum shrink_gain gain);
 
-/* Returns the scenario with changes that are drawn, each with this chance. */
+/* Returns a new scenario, with each change at a chance of `ppm` in a
+ * million. */
 struct cJSON *shrink_draw(struct shrink *shrink,
                           const struct shrink_changes *changes, uint32_t ppm);
 
 /* Returns whether each change has to pass the control. */
 bool shrink_is_controlled(const struct shrink *shrink);
 
-/* Returns whether the control passes with these seeds, or is not in use. */
+/* Returns whether the control is unused, or passes `n_seeds` from `seed` on. */
 bool shrink_control_passes(const struct shrink *shrink,
                            const struct cJSON *scenario, uint64_t seed,
                            uint64_t n_seeds);
@@ -220,7 +223,7 @@ void shrink_finish_results(struct shrink *shrink);
 
 /* --- passes.c, variants.c, resolve.c, expectations.c ---------------------- */
 
-/* Runs all passes, until none changes the best. */
+/* Runs all passes (kinds of simplification), until none changes `best`. */
 void shrink_reduce(struct shrink *shrink);
 
 /* Rounds the times of `best`, and removes settings that make no difference. */
@@ -233,9 +236,9 @@ bool variants_try(struct shrink *shrink);
 /* Replaces each "one_of" with the alternative that was drawn. */
 void shrink_resolve(struct cJSON *scenario);
 
-/* Leaves out what the scenario expects, except for progress, promises and what
- * `failure` is about, because a run that does less may miss the rest. It
- * updates the positions in `failure`. */
+/* Removes the scenario's expectations, which a shorter run may miss, except for
+ * progress, the Raft's promises and the one that `failure` is about. It updates
+ * the list indexes by which `failure` names that expectation. */
 void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
 /* --- write.c -------------------------------------------------------------- */
@@ -245,10 +248,11 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
                          struct sim_recording *recording);
 
-/* Rewrites a `best` that is a script in the form SHRINK_ANY_SEED, if it can. */
+/* Rewrites the script `best` in the form SHRINK_ANY_SEED; false if it
+ * cannot. */
 bool shrink_rewrite_script(struct shrink *shrink);
 
-/* Writes elections as steps if that is lighter, and returns whether it was. */
+/* Scripts the elections if that is lighter, and returns whether it was. */
 bool shrink_write_elections(struct shrink *shrink);
 
 /* Returns whether the best is a script that fails with each of many seeds, if
@@ -258,9 +262,9 @@ bool shrink_confirm_any_seed(struct shrink *shrink);
 /* --- describe.c ----------------------------------------------------------- */
 
 /* Gives the result its description (what happens in it, and what goes wrong)
- * and the seed that it needs, and puts its keys in the order in which a person
- * would. `file` and `seed` are where the failure came from, and `node` is the
- * word of --node that it was shrunk with. */
+ * and the seed that it needs, and sorts its keys for reading. `file` and `seed`
+ * are where the failure came from, and `node` is the value of --node that it
+ * was shrunk with. */
 void shrink_describe(struct shrink *shrink, const char *file,
                      unsigned long long seed, const char *node);
 

@@ -1,11 +1,12 @@
-/* The shrinker's passes that shorten the run, and move the steps of a script
- * closer together. Each returns true if it changed the best reproducer. */
+/* The shrinker's passes that shorten the run, and move the steps (timed faults
+ * and requests) of a script closer together. Those that return a bool say
+ * whether they changed `shrink->best`, the smallest failing scenario so far. */
 #ifndef TOOLS_SHRINK_TIMES_H
 #define TOOLS_SHRINK_TIMES_H
 
 #include "tools/command/shrink/shrink.h"
 
-/* The time that the effects of one step are given on a fast network. */
+/* Virtual time that is left after a step, for its effects on a fast network. */
 #define BEAT_US UINT64_C(10000)
 
 /* Sets the duration, and leaves out what would come after it. */

@@ -31,7 +31,7 @@ static inline void put_time(cJSON *object, const char *key, uint64_t us)
     put(object, key, cJSON_CreateString(sim_duration(us).text));
 }
 
-/* Returns the duration at the key, or 0 if there is none. */
+/* Returns the duration at the key in microseconds, or 0 if there is none. */
 static inline uint64_t time_of(const cJSON *object, const char *key)
 {
     uint64_t us = 0;
@@ -56,6 +56,7 @@ static inline void drop_setting(cJSON *scenario, const char *section,
     }
 }
 
+/* Returns the scenario's duration in microseconds, or the default. */
 static inline uint64_t duration_of(const cJSON *scenario)
 {
     return get(scenario, "duration") != NULL

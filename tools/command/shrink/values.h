@@ -1,14 +1,16 @@
-/* The shrinker's rules for single values of a scenario (edits.h). None changes
+/* The shrinker's rules for single values of a failing scenario. A rule proposes
+ * a replacement for one value, and may use a number, `parameter`. None changes
  * what the scenario expects, or makes a fault permanent. */
 #ifndef TOOLS_SHRINK_VALUES_H
 #define TOOLS_SHRINK_VALUES_H
 
 #include "tools/command/shrink/edits.h"
 
-/* Replaces a nemesis, a recurring fault, with a placeholder (tree.h). */
+/* Replaces a nemesis, a recurring fault, with one that never strikes. */
 edit_rule values_drop_nemesis;
 
-/* Leaves out a step of the script, or a rule for a message. */
+/* Removes an action (a timed fault or request), or a message's delay or
+ * loss. */
 edit_rule values_drop_action;
 
 /* Removes a section, key or list item at the nesting depth `parameter`. */
@@ -29,7 +31,7 @@ edit_rule values_make_certain;
 /* Halves a time within a nemesis, an action or a rule for a message. */
 edit_rule values_halve;
 
-/* Rounds such a time to the nearest multiple of `parameter` microseconds. */
+/* Rounds the times that values_halve covers to multiples of `parameter` us. */
 edit_rule values_round;
 
 #endif

@@ -5,11 +5,11 @@
 #include "sim/base/text.h"
 #include "tools/command/statistics/statistics.h"
 
-/* Returns an estimate with three digits or more: "287", "35.1", ">58,000", "-".
- */
+/* Returns three digits or more: "35.1", ">58,000" (lower bound), "-" (none). */
 struct sim_phrase format_rounded(struct estimate estimate);
 
-/* Returns the interval of a median: "281..295". */
+/* Returns the median's 95% confidence interval, "281..295". `estimates` is
+ * indexed by enum statistic. */
 struct sim_phrase format_interval(const struct estimate *estimates);
 
 /* Returns all digits of a value: "287.125". */

@@ -13,14 +13,13 @@
 #define PLOT_COLOURS 12u
 
 struct plot_tick {
-    uint64_t value;
-    unsigned box_class; /* Narrowest plot size that labels it; 0: none. */
+    uint64_t value;     /* In thousandths of the axis's unit. */
+    unsigned box_class; /* Least width class (1 to 4) with a label; 0: none. */
 };
 
 enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };
 
-/* The data of one curve and one histogram. Values are in thousandths of the
- * unit. */
+/* One curve and its histogram. Values are in thousandths of the unit. */
 struct plot_series {
     const struct summary *summary;
     struct estimate baseline; /* A median from another source, to be marked. */
@@ -30,8 +29,8 @@ struct plot_series {
 struct plot_axis {
     const struct plot_series *series; /* Borrowed. */
     size_t n_series;
-    enum plot_unit unit;
-    uint64_t low, high;
+    enum plot_unit unit; /* PLOT_RATE is per second. */
+    uint64_t low, high;  /* Its ends, in thousandths of the unit. */
     bool is_logarithmic;
     struct plot_tick ticks[PLOT_MAX_TICKS];
     size_t n_ticks;

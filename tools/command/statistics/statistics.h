@@ -24,8 +24,8 @@
 
 struct estimate {
     enum {
-        ESTIMATE_NONE,
-        ESTIMATE_EXACT,
+        ESTIMATE_NONE,  /* Too few samples; `value` is unused. */
+        ESTIMATE_EXACT, /* `value` is the estimate itself. */
         ESTIMATE_ABOVE, /* Censored samples give only a lower bound. */
     } kind;
     uint64_t value;
@@ -36,15 +36,15 @@ enum statistic {
     STATISTIC_MEDIAN_LOW, /* Ends of its 95% confidence interval. */
     STATISTIC_MEDIAN_HIGH,
     STATISTIC_P99,
-    STATISTIC_WORST,
+    STATISTIC_WORST, /* The largest sample, or least with `lower_is_worse`. */
     STATISTIC_MEAN,
-    STATISTIC_COUNT,
+    STATISTIC_COUNT, /* The number of statistics above. */
 };
 
 /* A point mass: a value, and the share of all samples that have it. */
 struct mass {
     uint64_t value;
-    double share;
+    double share; /* From 0 to 1. */
 };
 
 /* The statistics of a set of samples; all zero if there were none. */
@@ -61,17 +61,15 @@ struct sample_point;
 struct sample_entry;
 
 /* A collection of samples. A point counts equal samples, and an entry those of
- * one point in one group. The set is empty if all fields but the first are
- * 0. */
+ * one point in one group. The set is empty if all but `lower_is_worse` is 0. */
 struct sample_set {
     bool lower_is_worse; /* If true, no sample may be censored. */
     struct sample_point *points;
     size_t n_points, points_capacity;
-    /* Each value's point number, from 1. */
-    struct sim_intern *keys;
+    struct sim_intern *keys; /* Maps a sample to its point's number, from 1. */
     struct sample_entry *entries;
     size_t n_entries, entries_capacity;
-    uint32_t n_groups;
+    uint32_t n_groups; /* Groups of runs (sample_origin) so far. */
 };
 
 /* The run that samples come from. To bound the memory, several runs may be one
