@@ -6,9 +6,9 @@
 
 #include "sim/explain/why.h"
 
-/* Prints the steps of `narrative`, which may be NULL, with a column for each
- * node. The name `implementation` is a note above them, and `message`, which
- * says what went wrong or is "", is a note below. */
+/* Prints `narrative`, the events that led to the failure (NULL: none), with a
+ * column for each node. The Raft's name, `implementation`, is a note above
+ * them, and `message`, which says what went wrong or is "", is a note below. */
 void explain_print_mermaid(const char *message, const char *implementation,
                            const struct sim_why_story *narrative, FILE *out);
 

@@ -8,8 +8,9 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Returns the names, such as "tutorial", to be freed. A page is left out if a
- * command or a help page has its name, because that name prints it. */
+/* Returns the pages' names, such as "tutorial", to be freed. It omits a name
+ * that a command or a built-in help page has, because `help` prints that
+ * one. */
 struct strvec manual_names(void);
 
 /* Returns whether the name is an alias of a page or section, as "seeds" is. */

@@ -4,7 +4,7 @@
 
 #include "tools/command/cli/help.h"
 
-#define HELP_MAX_PAGES 32u
+#define HELP_MAX_PAGES 32u /* Upper bound on the length of help_pages. */
 
 /* The page of `raftsim --help`, which also defines --version. */
 extern const struct help_page help_overview;
@@ -16,8 +16,8 @@ extern const struct help_page *const help_pages[];
  * this name, and suggests the most similar name. */
 void help_refuse(const char *name, bool commands_only);
 
-/* Describes the check, property or rule of this name. The name of a check may
- * lack its property. Returns false if nothing has the name. */
+/* Prints a description of the simulator's check, property or rule of this name.
+ * A check's name may omit its property. Returns false for an unknown name. */
 bool help_describe_check(const char *name, FILE *out);
 
 #endif

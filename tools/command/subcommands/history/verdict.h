@@ -6,21 +6,23 @@
 #include "sim/base/text.h"
 #include "sim/history_formats/operations.h"
 
-/* The options of a check. A zeroed struct has the defaults. */
+/* The options of a check. A zeroed struct has the defaults. `listener` is told
+ * of a violation at once, before the proof is built. */
 struct verdict_options {
-    uint64_t max_steps;        /* Limit on the search for each key. */
+    uint64_t max_steps;        /* Search steps for each key; 0: the default. */
     struct data_value initial; /* Value that each key starts with. */
-    struct sim_linearizability_listener *listener; /* Early notice, or NULL. */
+    struct sim_linearizability_listener *listener; /* Or NULL. */
 };
 
 struct verdict {
     struct operations operations; /* With a `problem` if the file is refused. */
     bool is_read;                 /* Whether the whole file was read. */
     struct sim_history *history;  /* NULL if nothing was checked. */
-    struct sim_linearizability found;       /* The checker's result. */
-    struct sim_linearizability_proof proof; /* Only a failure has one. */
-    uint32_t *numbers; /* Index in `operations` for each id of `history`. */
-    uint64_t max_steps;
+    struct sim_linearizability found; /* The checker's result. */
+    /* Evidence of a violation, if any. */
+    struct sim_linearizability_proof proof;
+    uint32_t *numbers;  /* Index in `operations` for each id of `history`. */
+    uint64_t max_steps; /* The limit on search steps that was used. */
 };
 
 /* --- check.c -------------------------------------------------------------- */
@@ -43,21 +45,22 @@ void verdict_add_reason(struct sim_text *text, const struct verdict *verdict);
 /* Adds hints to the operations' notes, such as to try --initial-value. */
 void verdict_hint(struct verdict *verdict);
 
-/* --- verdict.c: for people; `name` is the file's -------------------------- */
+/* --- verdict.c: text for people ------------------------------------------- */
 
-/* Adds "client 2 read 5". */
+/* Appends what the operation did, such as "client 2 read 5". */
 void verdict_add_action(struct sim_text *text,
                         const struct operations *operations,
                         const struct operation *operation);
 
-/* Appends the report, without the line "not linearizable" of the listener. */
+/* Appends the report on the file `name`, except the line "not linearizable". */
 void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
                       const char *name);
 
 /* --- verdict_json.c: one line for programs -------------------------------- */
 
-/* Both return JSON, to be freed: the verdict, or why a file is unreadable. */
+/* Returns the verdict on the file at `path` as JSON, to be freed. */
 char *verdict_json(const struct verdict *verdict, const char *path);
+/* Returns JSON, to be freed, that says `why` the file could not be read. */
 char *verdict_json_unopened(const char *path, const char *why);
 
 #endif

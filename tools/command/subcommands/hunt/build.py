@@ -21,10 +21,8 @@ from pathlib import Path
 from changes import Change, Source, draw, patch_of
 from programs import Program
 
-TOP = Path(__file__).resolve().parents[4]
-
-# The library and its adapter.
-SOURCES = ["raft/*.c", "sim/builtin/*.c"]
+TOP = Path(__file__).resolve().parents[4]  # the root of the source tree
+SOURCES = ["raft/*.c", "sim/builtin/*.c"]  # the Raft library and its adapter
 
 
 def read(path: Path) -> str:
@@ -52,7 +50,7 @@ class Builder:
                               capture_output=True, check=True).stdout
 
     def compile(self, source: str, changed: Path = TOP) -> str:
-        """Compiles a file. Those below `changed` come before the checkout's."""
+        """Compiles a file. Returns the object's path. Files below `changed` win."""
         text = self.call("-E", "-P", f"-I{changed}", f"-I{TOP}",
                          "-Dsim_raft_node_type=raftsim_node_type", source,
                          top=changed if (changed / source).exists() else TOP)
@@ -69,7 +67,7 @@ class Builder:
                   str(self.archive), "-o", str(self.folder / f"{name}.so"))
 
     def build(self, name: str, files: dict[str, str]) -> bool:
-        """Builds with these texts in place of files, such as "raft/log.c"."""
+        """Builds NAME.so with `files` (new texts by path). Returns whether it can."""
         (self.folder / f"{name}.so").unlink(missing_ok=True)
         (self.folder / f"{name}.patch").write_text("".join(
             patch_of(file, read(TOP / file), text) for file, text in files.items()),
@@ -99,6 +97,7 @@ def patched_files(patch: Path) -> dict[str, str]:
 
 
 def select_changes(changes: list[Change], options: argparse.Namespace) -> list[Change]:
+    """Returns the mutations that --draw and --only select; none without either."""
     if options.draw is not None:
         changes = draw(changes, options.draw, options.seed)
     if options.only is None:
@@ -116,11 +115,13 @@ def select_changes(changes: list[Change], options: argparse.Namespace) -> list[C
 
 
 def describe(c: Change, file: str, built: bool) -> dict[str, object]:
+    """Returns a mutant's entry in the JSON. `built` says whether it compiled."""
     return {"name": c.name, "file": file, "line": c.line, "function": c.function,
             "old": " ".join(c.old.split()), "new": c.new, "built": built}
 
 
 def build_programs(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
+    """Builds the mutants of a Raft in Python or Go, and returns the JSON to print."""
     program = Program(options.node, options.source, options.folder.resolve())
     changes = program.changes()
     chosen = select_changes(changes, options)
@@ -135,6 +136,7 @@ def build_programs(options: argparse.Namespace, pool: ThreadPoolExecutor) -> obj
 
 
 def build_library(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
+    """Builds the mutants of raft/, and returns the JSON to print."""
     texts = {path.name: read(path) for path in sorted(TOP.glob("raft/*.[ch]"))}
     changes = [c for file, text in texts.items() for c in Source(file, text).changes()]
     chosen = select_changes(changes, options)

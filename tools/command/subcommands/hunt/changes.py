@@ -1,8 +1,8 @@
 """Generates the mutations of a C file: one operator, condition or statement each.
 
-Only the bodies of functions change, and no assertion. The file is read as tokens,
-not parsed. That is enough for the layout of this project, in which a binary operator
-has a space on both sides and each branch has braces."""
+Only the bodies of functions change, and no assertion. The file is split into C tokens
+(`at` is an index into them), not parsed. That is enough for this project's layout, in
+which a binary operator has a space on both sides and each branch has braces."""
 
 import difflib
 import hashlib
@@ -46,16 +46,16 @@ UNARY_AND_BOOLEAN = {
 ASSERTIONS = {"assert", "_Static_assert", "static_assert"}
 JUMPS = {"return", "break", "continue"}
 KEYWORDS = JUMPS | {"if", "else", "for", "while", "do", "switch", "case", "default"}
-CLOSING = {"(": ")", "[": "]", "{": "}"}
+CLOSING = {"(": ")", "[": "]", "{": "}"}  # the closing bracket of each opening one
 
 
 @dataclass(frozen=True)
 class Change:
     """One mutation: the text `old` at the offset `start` is replaced by `code`."""
     file: str  # "election.c"
-    function: str
-    line: int
-    column: int
+    function: str  # the name of the function that is changed
+    line: int  # from 1
+    column: int  # from 1
     start: int  # the first character that is replaced
     old: str
     new: str  # as reports show it: "true"
@@ -73,11 +73,13 @@ class Change:
 
 def change_at(file: str, text: str, function: str, start: int, end: int, new: str,
               label: str, code: str) -> Change:
+    """Returns the Change that replaces text[start:end]; the rest are its fields."""
     line, column = text.count("\n", 0, start) + 1, start - text.rfind("\n", 0, start)
     return Change(file, function, line, column, start, text[start:end], new, label, code)
 
 
 def patch_of(file: str, old: str, new: str) -> str:
+    """Returns the unified diff from the file's `old` text to its `new` one."""
     lines = difflib.unified_diff(old.splitlines(True), new.splitlines(True),
                                  f"a/{file}", f"b/{file}")
     return "".join(line if line.endswith("\n") else
@@ -164,8 +166,8 @@ class Source:
 
 
 def draw(changes: list[Change], count: int, seed: int) -> list[Change]:
-    """Returns `count` changes in their order, the same on every machine and with
-    every Python. A larger draw of a seed contains the smaller ones."""
+    """Returns a sample of `count` changes in their order, the same on every machine
+    and with every Python. A larger sample of a seed contains the smaller ones."""
     def rank(change: Change) -> bytes:
         return hashlib.sha256(f"{seed} {change.name}".encode()).digest()
 

@@ -1,7 +1,7 @@
 """Generates the mutations of a Go file: one operator, condition or statement each.
 
-The file is read as tokens, in the layout of gofmt. What is dropped stays in the text as
-dead code, because Go refuses variables and imports that are not used."""
+The file is split into Go tokens (`at` indexes them), and must be in gofmt's layout. A
+dropped statement stays as dead code, because Go refuses unused variables and imports."""
 
 import re
 from collections.abc import Iterator
@@ -14,6 +14,7 @@ TOKEN = re.compile(
       | \w+ | <- | \+\+ | -- | && | \|\| | <<=? | >>=? | &\^=? | [-+*/%&|^<>=!:]= | \S""",
     re.VERBOSE | re.DOTALL,
 )
+# A token that gives a statement an effect: an assignment, a channel operation, a call.
 SIDE_EFFECT = re.compile(r"([-+*/%&|^]|<<|>>|&\^)?=|\+\+|--|<-|\(")
 JUMPS = {"return", "break", "continue"}
 KEYWORDS = JUMPS | {"if", "else", "for", "switch", "select", "case", "default", "var",
@@ -28,6 +29,7 @@ PREFIXES = {"*", "&"}
 
 
 class GoSource:
+    """A Go file as tokens, whose changes() yields all its mutations."""
     def __init__(self, file: str, text: str) -> None:
         self.file, self.text = file, text
         self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
@@ -114,7 +116,7 @@ class GoSource:
         return "\n" in self.text[self.tokens[at - 1].end():self.tokens[at].start()]
 
     def after(self, at: int) -> int:
-        """Returns the next token, or that after the bracket which closes this one."""
+        """Returns the next token's index; at an opening bracket, skips the pair."""
         depth = 0
         while True:
             depth += (self.texts[at] in CLOSING) - (self.texts[at] in CLOSING.values())

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from changes import BINARY_SWAPS, Change, change_at
 
+# An operator, what it becomes, and the label for that in the name of the mutant.
 OPERATORS = BINARY_SWAPS | {
     "and": ("or", "or"),
     "or": ("and", "and"),
@@ -17,15 +18,17 @@ OPERATORS = BINARY_SWAPS | {
     "//": ("*", "times"),
 }
 
-# What stands between two operands, beside brackets and comments.
+# Matches the operator after an operand, skipping brackets and comments.
 OPERATOR = re.compile(r"(?:[\s()\\]|#.*\n)*((?:is not|not in)|\w+|[^\s\w()\\#]+)")
 
+# Statements that a mutant may leave out.
 DROPPABLE_NODES = (ast.Assign, ast.AugAssign, ast.Delete, ast.Break, ast.Continue)
 
-# The positions within an f-string depend on the version of Python.
+# Left alone: assertions, and f-strings, whose positions depend on Python's version.
 UNMUTATED_NODES = (ast.Assert, ast.JoinedStr)
 
-Edit = tuple[int, int, str, str, str]  # start, end, new text, label, and code
+# Start and end offset, new text for reports, end of the mutant's name, new code.
+Edit = tuple[int, int, str, str, str]
 
 
 def operands(node: ast.AST) -> list[ast.expr]:
@@ -46,6 +49,7 @@ def can_be_dropped(node: ast.AST) -> bool:
 
 
 class PythonSource:
+    """A Python file's path and text, whose changes() yields all its mutations."""
     def __init__(self, file: str, text: str) -> None:
         self.file, self.text = file, text
         self.code = text.removeprefix("\ufeff")

@@ -1,6 +1,7 @@
 /* Internal interface of a hunt, a mutation test. A "start" is one search for
- * one mutant, a "ground" is the scenarios that it runs, the "control" is the
- * unmutated build, and an "ablation" omits a nemesis (a random fault). */
+ * one mutant, which either finds it (a run fails) or lets it escape. A "ground"
+ * is the scenarios that it runs, the "control" is the unmutated build, and an
+ * "ablation" repeats a find without one nemesis (a random fault). */
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 
@@ -12,20 +13,21 @@
 
 /* The state of a running hunt. */
 struct hunter {
-    struct driver driver;
-    struct hunt *hunt;
-    size_t n_first;              /* Starts that need no earlier result. */
+    struct driver driver;        /* Runs the jobs in worker processes. */
+    struct hunt *hunt;           /* Options and results. */
+    size_t n_first;              /* Starts that wait for no other start. */
     size_t next;                 /* Index of the next of them to begin. */
     uint32_t n_found, n_escaped; /* Counts of starts, by their result. */
-    uint32_t n_tasks, n_done;
+    uint32_t n_tasks, n_done;    /* Tasks made so far, and those that ended. */
 };
 
-/* One worker's job: a start, a run of the control, or an ablation. */
+/* One worker's job: a start, a run of the control, or an ablation. `take` is
+ * called with the outcome of each of its runs. */
 struct task {
     struct job job;
     struct hunter *hunter;
-    uint32_t mutant; /* Index in the corpus; NO_MUTANT for the control. */
-    uint32_t ground, start;
+    uint32_t mutant; /* Index of the mutant; NO_MUTANT for the control. */
+    uint32_t ground, start; /* Indexes, from 0. */
     uint32_t nemesis; /* Index that an ablation leaves out, or ALL_NEMESES. */
     char *without;    /* Owned value of --without, or NULL. */
     void (*take)(struct task *task, const struct outcome *outcome);
@@ -34,6 +36,7 @@ struct task {
 
 /* --- hunt.c --------------------------------------------------------------- */
 
+/* Returns the control's result for this ground and start. */
 struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
                                       uint32_t start);
 
@@ -55,16 +58,16 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground,
 
 /* --- jobs (jobs.c) -------------------------------------------------------- */
 
-/* Returns the job of a copy of `task`, which frees itself at its end. It runs
- * all seeds of the start through the scenarios of the ground, for `cpu_us` (0:
- * without end). */
+/* Returns the job of a copy of `task`, which frees itself at its end. The
+ * executable `program` runs the start's seeds through the ground's scenarios,
+ * for `cpu_us` of processor time (0: without end). */
 struct job *hunt__seeds_job(const struct task *task, const char *program,
                             uint64_t cpu_us);
 
 /* Like hunt__seeds_job(), for only the run that found the mutant. */
 struct job *hunt__single_job(const struct task *task, const char *program);
 
-/* Writes a word for how a run ended (hunt.h), or "" if it was as expected. */
+/* Writes how a run failed, such as "crash" or a property's name; else "". */
 void hunt__name_outcome(const struct outcome *outcome,
                         char what[FAILURE_WHAT_SIZE]);
 
@@ -74,24 +77,25 @@ bool hunt__has_quit(const struct outcome *outcome);
 /* --- grounds (grounds.c) -------------------------------------------------- */
 
 /* Gives each mutant its ground, and reads their scenarios. Returns false, after
- * printing why, if one is not valid. The caller frees them in any case. */
+ * printing why, if one is not valid. The caller always frees the grounds. */
 bool hunt__assign_grounds(struct hunt *hunt);
 void hunt__free_grounds(struct hunt *hunt);
 
 /* --- scenarios (scenarios.c) ---------------------------------------------- */
 
+/* Reads the file with the request's options; false after printing why not. */
 bool hunt__read_scenario(struct hunt_scenario *scenario,
                          const struct run_request *request, const char *path);
 
-/* Sets `drawn[i]` to whether nemesis i was on in the run that found a
- * mutant. */
+/* Sets `drawn[i]` to whether nemesis i was on in the run with which `at` found
+ * its mutant. */
 void hunt__draw(const struct hunt_scenario *scenario,
                 const struct hunt_start *at, bool *drawn);
 void hunt__free_scenario(struct hunt_scenario *scenario);
 
 /* --- metrics (metrics.c) -------------------------------------------------- */
 
-/* A cell of a table, or a metric, fits into this size. */
+/* Buffer size, in bytes, for the text of a table cell or a metric. */
 #define HUNT_CELL_SIZE 256u
 
 enum hunt_metric { METRIC_RUNS, METRIC_STEPS, METRIC_TIME };
@@ -103,7 +107,8 @@ bool hunt__is_found(const struct hunt_start *start);
 uint32_t hunt__count_shared(const struct hunt *hunt);
 
 /* Computes the median and the maximum of a metric over a mutant's finished
- * starts. An escape counts as UINT64_MAX. */
+ * starts. Time is processor time in microseconds. An escape counts as
+ * UINT64_MAX. */
 void hunt__measure(const struct hunt *hunt, size_t mutant,
                    enum hunt_metric metric, uint64_t *median, uint64_t *worst);
 

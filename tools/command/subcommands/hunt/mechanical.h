@@ -10,7 +10,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/hunt/hunt.h"
 
-#define MECHANICAL_MAX_RUNS 10000000u
+#define MECHANICAL_MAX_RUNS 10000000u /* Upper bound on `runs` below. */
 
 struct mechanical_options {
     const struct hunt_options *common; /* Options of both kinds of hunts. */
@@ -19,7 +19,7 @@ struct mechanical_options {
     struct strvec sources;     /* Its files to mutate. */
     uint64_t count;            /* Mutants to sample; with 0, `only` decides. */
     struct option_number seed; /* Seed that selects that sample. */
-    const char *only; /* Names with commas between them; NULL for all. */
+    const char *only; /* Mutants to keep, as "NAME,NAME"; NULL for all. */
     uint64_t runs;    /* Limit on the runs of each mutant. */
 };
 
@@ -29,38 +29,39 @@ enum mechanical_result {
     MECHANICAL_DIED,      /* It crashed or hung before a check failed. */
     MECHANICAL_UNNOTICED, /* Runs changed, but all passed. */
     MECHANICAL_NO_EFFECT, /* All runs were the same as without it. */
-    MECHANICAL_NOT_BUILT,
-    MECHANICAL_RESULTS,
+    MECHANICAL_NOT_BUILT, /* It does not compile. */
+    MECHANICAL_RESULTS,   /* The number of results above. */
 };
 
 struct mechanical_mutant {
-    struct job job;
+    struct job job; /* Its runs, in a worker process. */
     struct mechanical *hunt;
     const cJSON *change; /* Description from build.py; NULL for the control. */
     char *path;          /* Value for --node. */
     enum mechanical_result result;
-    char found_by[FAILURE_CHECK_SIZE];
-    uint64_t n_changed; /* Runs that passed with another hash. */
+    char found_by[FAILURE_CHECK_SIZE]; /* Failed check, "crash", ..., or "". */
+    uint64_t n_changed;                /* Runs that passed with another hash. */
     /* The run that failed, or else the first with another hash. */
     const char *scenario; /* NULL if there is no such run. */
     uint64_t seed;
 };
 
 struct mechanical {
-    struct driver driver;
+    struct driver driver; /* Runs the jobs in worker processes. */
     struct mechanical_options options;
     cJSON *built;      /* Output of build.py. */
     uint64_t possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
     char (*hashes)[RUN_HASH_SIZE]; /* Hashes of the control's runs. */
-    /* When the control's last run ended, and how long its longest run took. */
+    /* Wall clock: the instant at which the control's last run ended, and the
+     * duration of its longest run. */
     uint64_t last_run_us, longest_us;
-    enum driver_end end;
+    enum driver_end end; /* Why the hunt ended. */
 };
 
-/* Draws and builds the mutants. Returns false after printing why not. The
- * caller frees the hunt in any case. */
+/* Samples and builds the mutants. Returns false after printing why not. The
+ * caller frees the hunt, whatever is returned. */
 bool mechanical_init(struct mechanical *hunt,
                      const struct mechanical_options *options);
 

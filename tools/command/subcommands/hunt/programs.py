@@ -12,7 +12,7 @@ from changes_python import PythonSource
 LANGUAGES: dict[str, type[PythonSource | GoSource]] = {".py": PythonSource,
                                                        ".go": GoSource}
 
-# This file marks a copy, which the next hunt may replace.
+# This file marks a mutant's copy, which the next `raftsim hunt` may replace.
 MARKER_FILE = ".raftsim-mutant"
 
 
@@ -24,7 +24,8 @@ def is_left_out(path: Path) -> bool:
 
 
 class Program:
-    """The Raft to mutate. `node` is a .py file or the folder of a Go package."""
+    """The Raft to mutate. `node` is a .py file or the folder of a Go package,
+    `sources` are its files to change, and `folder` receives the copies."""
 
     def __init__(self, node: Path, sources: list[Path], folder: Path) -> None:
         self.folder = folder
@@ -63,7 +64,8 @@ class Program:
         return [path.name for path in paths if path == self.folder or is_left_out(path)]
 
     def build(self, raftsim: str, change: Change | None) -> str | None:
-        """Builds a mutant, and returns its --node value, or None if it cannot compile."""
+        """Builds a mutant, or for None an unchanged copy, with the command `raftsim`.
+        Returns its --node value, or None if it does not compile."""
         copy = self.folder / (change.name if change else "control")
         if (copy / MARKER_FILE).exists():
             shutil.rmtree(copy)

@@ -1,4 +1,4 @@
-/* The grid of scenario settings (runner/settings.h) that `raftsim measure`
+/* The grid of scenario settings (KEY=VALUE) that `raftsim measure`
  * varies. Each varied key is a column on an axis. The columns of one axis
  * change together, and each combination of the axes' positions is a row. */
 #ifndef TOOLS_AXES_H
@@ -12,7 +12,7 @@
 #define AXES_MAX_ROWS 1000u
 
 struct axes_column {
-    char *key;
+    char *key;              /* The scenario's key that is varied. */
     struct strvec settings; /* KEY=VALUE for each position on its axis. */
     bool shares_axis;       /* Whether it has the axis of the column before. */
     bool is_distinguishing; /* Whether row labels need it. */
@@ -24,7 +24,7 @@ struct axes {
     size_t count, capacity;
 };
 
-/* Option parsers for --vary and --with. Both fill the same struct axes. */
+/* Parsers that add a column: --vary on a new axis, --with on the latest one. */
 extern const struct option_type axes_vary, axes_with;
 
 /* Returns a new column without settings, valid until the next one is added. */
@@ -38,7 +38,7 @@ size_t axes_count_rows(const struct axes *axes);
  * least often. */
 const char *axes_setting(const struct axes *axes, size_t row, size_t column);
 
-/* Returns the part of that setting after the key. */
+/* Returns the VALUE of what axes_setting() returns. */
 const char *axes_value(const struct axes *axes, size_t row, size_t column);
 
 /* Returns the settings of a row as an object of JSON, to be deleted. */

@@ -10,8 +10,8 @@
 #include "tools/command/statistics/plot.h"
 #include "tools/command/subcommands/measure/axes.h"
 
-/* The measured quantities. The waiting times of sim/run/samples.h take the
- * first numbers. Values are in thousandths of the unit. */
+/* The measured quantities, in thousandths of their unit. The first numbers are
+ * the waits for a leader and for a response, and the latency. */
 enum quantity {
     QUANTITY_COMMITS = SIM_SAMPLED_COUNT, /* Commits per second. */
     QUANTITY_NEEDLESS,                    /* Elections despite a good leader. */
@@ -34,33 +34,34 @@ extern const char *const statistic_names[STATISTIC_COUNT];
 
 /* The runs of a row that failed in the same way. */
 struct row_failure {
-    struct failed_run first;
+    struct failed_run first; /* The earliest of them. */
     uint64_t count;
 };
 
-/* One combination of settings and Raft, with the results of its runs. */
+/* One combination of settings and Raft, with the results of its runs. Its
+ * `baseline` has the earlier results (--beside) that it is compared with. */
 struct row {
     size_t grid_index;          /* Index of its settings in the grid. */
-    struct run_request request; /* Its `set` is owned. */
+    struct run_request request; /* Options; it owns their `set`. */
     char *text;                 /* The scenario as it is run. */
     uint64_t n_runs, n_failed;
-    /* Runs that ended before recovering from a fault. */
-    uint64_t n_unrecovered;
-    uint32_t lacks; /* SIM_FEATURE_... wanted, but not in the node. */
+    uint64_t n_unrecovered; /* Runs that ended unrecovered from a fault. */
+    uint32_t lacks; /* SIM_FEATURE_... bits wanted, but not in the node. */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
     struct estimate baseline[QUANTITY_COUNT][STATISTIC_COUNT];
-    struct row_failure *failures;
+    struct row_failure *failures; /* One for each way in which runs failed. */
     size_t n_failures, failures_capacity;
 };
 
 struct measurement {
-    /* The plan comes first, so that its callback can find the measurement. */
+    /* The runs for the workers; first, so that callbacks find the
+     * measurement. */
     struct plan plan;
-    /* The command line sets these fields. */
-    struct run_request request;
-    struct axes axes;
-    struct strvec nodes; /* If empty, the built-in node is measured. */
+    /* The command line sets the fields from here to `command`. */
+    struct run_request request; /* Options that all rows share. */
+    struct axes axes;           /* The settings that are varied. */
+    struct strvec nodes; /* Values of --node; empty for the built-in Raft. */
     struct option_seeds seeds;
     const char *failures; /* Directory for saved failures. */
     const char *program;  /* Name of raftsim, as typed. */
@@ -68,7 +69,7 @@ struct measurement {
     char *command;        /* Command line that repeats the measurement. */
 
     char *path, *description; /* Path and description of the scenario. */
-    char *baseline_name;      /* Name of the baseline (baseline.c), or NULL. */
+    char *baseline_name;      /* Name of the earlier results, or NULL. */
     char *baseline_source;    /* Its citation, or NULL. */
     struct row *rows;         /* Rows by grid index, then by node. */
     size_t n_rows;
@@ -77,11 +78,11 @@ struct measurement {
 
 /* Makes the rows, loads their nodes and reads their scenarios. Returns
  * EXIT_AS_EXPECTED, or another code after printing why. The caller clears the
- * measurement in any case. */
+ * measurement, whatever is returned. */
 enum exit_code measure_prepare(struct measurement *measurement);
 
-/* Calls measure_prepare(), and reads the baseline: the earlier results that
- * --beside names. If nothing is varied, the baseline's rows are measured. */
+/* Calls measure_prepare(), and reads the baseline that `operand`, the value of
+ * --beside, names. If nothing is varied, the baseline's rows are measured. */
 enum exit_code baseline_prepare(struct measurement *measurement,
                                 const char *operand);
 
@@ -100,12 +101,13 @@ char *measure_command(const struct measurement *measurement,
                       const struct row *row, uint64_t seed,
                       bool prefers_viewer);
 
-/* Returns the row's values in the distinguishing columns, or in all, and its
- * node if needed. For a NULL `row`, it returns their keys. The caller frees. */
+/* Returns the row's values of the varied keys that tell rows apart (of all,
+ * with `all_columns`), and its node if needed. For a NULL `row`, it returns the
+ * keys. The caller frees the list. */
 struct strvec measure_keys(const struct measurement *measurement,
                            const struct row *row, bool all_columns);
 
-/* Returns those values as one text, to be freed: "300ms, 5, etcd". */
+/* Returns the row's measure_keys() as one text, to be freed: "300ms, 5". */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 
@@ -117,7 +119,7 @@ char *measure_implementations(const struct measurement *measurement);
 char *measure_missing_features(const struct measurement *measurement,
                                size_t node);
 
-/* Return whether any row has samples of the quantity, or a baseline for it. */
+/* Return whether any row has samples (or a baseline) of an enum quantity. */
 bool measure_has_samples(const struct measurement *measurement,
                          size_t quantity);
 bool measure_has_baseline(const struct measurement *measurement,
@@ -127,7 +129,7 @@ bool measure_has_baseline(const struct measurement *measurement,
  * first that has samples, or QUANTITY_COUNT. */
 size_t measure_main_quantity(const struct row *row);
 
-/* --- the outputs; texts are to be freed ----------------------------------- */
+/* --- the outputs: table, CSV, JSON and HTML; texts are to be freed -------- */
 
 void measure_print(const struct measurement *measurement, FILE *out);
 char *measure_csv(const struct measurement *measurement);

@@ -1,5 +1,6 @@
-/* `raftsim replay --debug` finds the step that caused a saved failure, and
- * stops there in gdb, or in the debugger of a node that is a child process. */
+/* `raftsim replay --debug` finds the step (an input to a node) that caused a
+ * saved failure, and stops there in gdb, or in the node's own debugger.
+ */
 #ifndef TOOLS_REPLAY_DEBUG_H
 #define TOOLS_REPLAY_DEBUG_H
 
@@ -7,10 +8,10 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/program/program.h"
 
-/* Sets a breakpoint for the next run with `options`. `stop` is zeroed, except
- * for a step that the user named. For gdb, it first replaces this process by
- * gdb, which runs `program` (raftsim) on `path` (the file of `artifact`) again.
- * Returns EXIT_AS_EXPECTED, or another code after printing why. */
+/* Fills in the breakpoint `stop` for the next run with `options`. The caller
+ * zeroes it, except for a step that the user named. For gdb, this process first
+ * becomes gdb, which runs `program` (raftsim) on `path`, the file of the saved
+ * failure `artifact`. Returns EXIT_AS_EXPECTED, or prints an error. */
 enum exit_code debug_begin(struct program_breakpoint *stop,
                            struct artifact *artifact,
                            struct runner_options *options, const char *program,

@@ -17,33 +17,33 @@
 /* The run in progress. It is in memory that a child process shares, so that it
  * can be reported if a node ends that process. */
 struct run_state {
-    const char *path; /* Path of its scenario. */
-    const struct input_text *text;
+    const char *path;              /* Path of its scenario. */
+    const struct input_text *text; /* Text of its scenario. */
     uint64_t seed;
-    char draws[DRAWS_SIZE];    /* Its value of --draws, or "". */
+    char draws[DRAWS_SIZE]; /* Seeds of its random choices (--draws), or "". */
     uint64_t n_done, n_passed; /* Counts of the earlier runs. */
     bool io_failed;            /* Whether some output could not be written. */
 };
 
 struct run {
     const char *program;        /* raftsim's name, as typed. */
-    struct run_request request; /* The options, with the current run's draws. */
+    struct run_request request; /* The current run's options. */
     enum sim_trace_format trace_format;
     const char *junit;   /* Path of --junit, or NULL. */
     bool many;           /* Whether --seeds or --until-failure was given. */
-    struct guide *guide; /* Guided search of the current file, or NULL. */
+    struct guide *guide; /* Search that learns from coverage, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
     struct remark_counts *remarks; /* The file's untested parts, or NULL. */
     struct duplicates duplicates;  /* Counts of equal failures. */
     struct failure_list *failures; /* Failures to list at the end. */
-    struct run_state *state;
-    struct progress_bar bar;  /* For many runs together, or for each. */
-    char *first_repeat;       /* With `many`: command for the first failure. */
+    struct run_state *state;       /* The run in progress. */
+    struct progress_bar bar;  /* Progress of all runs, or of the current one. */
+    char *first_repeat;       /* With `many`: repeats the first failure. */
     char *first_explain;      /* Command that explains it, or NULL. */
-    bool repeat_reads_stream; /* Whether both commands need the same input. */
-    struct sim_text origins;  /* See run_add_origin(). */
-    struct strvec guesses;    /* Assumptions about the node, for --junit. */
-    struct runner_options runner;
+    bool repeat_reads_stream; /* Whether those two need the same piped input. */
+    struct sim_text origins;  /* Warnings that run_add_origin() collected. */
+    struct strvec guesses;    /* What raftsim assumed about the node. */
+    struct runner_options runner; /* Options of the simulation itself. */
 };
 
 /* --- run_scenario.c ------------------------------------------------------- */
@@ -57,7 +57,7 @@ bool run_open_trace(struct run *run);
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
 /* Collects a warning if the scenario was shrunk with another Raft or raftsim
- * (origin.h). run_print_origins() prints these warnings before the totals. */
+ * version. run_print_origins() prints these warnings before the totals. */
 void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
@@ -88,8 +88,8 @@ bool run_isolated(struct run *run, struct isolated_work *work,
 /* Prints a line for a run among many, unless it was as expected. */
 void run_print_short(struct run *run, const struct report *report);
 
-/* Runs all files with the first seed, then all with the next, until the last
- * seed or, if that is wanted, the first failure. */
+/* Runs all `count` scenario files with the first seed, then all with the next,
+ * until the last seed or, with --until-failure, the first failure. */
 enum exit_code run_seeds(struct run *run, const char *const *files, int count);
 
 /* Acts as a worker of `raftsim sweep`: calls run_seeds() for each request on

@@ -1,6 +1,6 @@
 /* The report of a sweep, or of several merged ones, says which seeds of which
- * scenarios were run, and which of them failed. It is written as JSON and read
- * back, and all other output of a sweep is made from it.
+ * scenarios were run, and which failed. It is written as JSON and read back,
+ * and all other output is made from it. A shard is one machine's share.
  *
  * Nothing in it depends on the number of workers, on time or on the machine.
  * The same seeds of the same scenarios give the same report, byte for byte,
@@ -22,7 +22,7 @@
 #include "tools/command/subcommands/sweep/kept.h"
 #include "tools/command/subcommands/sweep/ranges.h"
 
-/* A hash of how the runs of a whole batch ended. */
+/* The hash (`value`) of how the runs of batch number `batch` ended. */
 struct sweep_digest {
     uint64_t batch, value;
 };
@@ -31,10 +31,10 @@ struct sweep_scenario {
     char *path;               /* Path as the user gave it. */
     uint64_t hash;            /* Hash of the file's bytes. */
     char *shrunk_with;        /* The Raft that it was shrunk with, or NULL. */
-    uint32_t machine_version; /* That key of a shrunk file; not in JSON. */
-    bool preempts;            /* Its /host/preempts; not in JSON either. */
+    uint32_t machine_version; /* Machine model when shrunk; not in JSON. */
+    bool preempts;            /* Whether threads get held up; not in JSON. */
     struct ranges done;       /* Seeds that were run. */
-    uint32_t lacks;           /* SIM_FEATURE_... that its runs could not use. */
+    uint32_t lacks;           /* SIM_FEATURE_... bits that the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* Ordered by batch. */
@@ -45,15 +45,15 @@ struct sweep_scenario {
 struct sweep_report {
     struct ranges seeds;       /* Requested seeds; without end if `by_time`. */
     bool by_time;              /* Whether only --time limited the seeds. */
-    struct shards shards;      /* `shards.has` matters only with `by_time`. */
-    uint64_t max_steps;        /* SIM_UNLIMITED means no limit. */
-    uint64_t max_time_us;      /* Limit of virtual time, or 0. */
+    struct shards shards;      /* Shards covered; `has` only if `by_time`. */
+    uint64_t max_steps;        /* Limit for each run, or SIM_UNLIMITED. */
+    uint64_t max_time_us;      /* Limit on a run's virtual time, or 0. */
     uint64_t double_check;     /* Seeds divisible by this ran twice; 0: none. */
     bool guided;               /* Whether runs learnt from each other. */
     bool single;               /* Whether each batch has only one seed. */
     char *node;                /* Value of --node; never NULL. */
     struct strvec substituted; /* Libraries that the node's build replaced. */
-    struct strvec guesses;     /* Assumptions made about the node. */
+    struct strvec guesses;     /* What raftsim assumed about the node. */
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
     struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;
@@ -78,7 +78,7 @@ void sweep_scenario_digest(struct sweep_scenario *scenario,
 
 /* --- questions ------------------------------------------------------------ */
 
-/* These count all runs, the runs that were made twice, and the failed runs. */
+/* These count runs; sweep_report_twice() those repeated for a comparison. */
 uint64_t sweep_report_runs(const struct sweep_report *report);
 uint64_t sweep_report_twice(const struct sweep_report *report);
 uint64_t sweep_report_failed(const struct sweep_report *report);
@@ -115,7 +115,7 @@ extern const struct field sweep_report_fields[], sweep_limit_fields[],
 char *sweep_report_json(const struct sweep_report *report);
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if
- * it is not the report of a sweep. The caller clears the report anyway. */
+ * it is not the report of a sweep. The caller always clears the report. */
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size);
 
@@ -139,7 +139,7 @@ struct sweep_summary {
     const char *program;              /* raftsim's name, as typed. */
     const struct sim_node_type *type; /* Type of the nodes, or NULL. */
     uint64_t max_alike; /* Most failures of one kind that were listed. */
-    bool saved;         /* Whether they were saved too. */
+    bool saved;         /* Whether the listed failures were saved too. */
     bool strict;        /* Whether to name each fault that never took place. */
     bool quiet;         /* Whether to leave out all that went well. */
 };
@@ -159,7 +159,7 @@ bool sweep_scenario_is_idle(const struct sweep_report *report,
 /* Prints a line for each untested part or scenario (idle.c). */
 void sweep_print_idle(const struct sweep_report *report, FILE *out);
 
-/* Returns `code`, raised with a message if any scenario is idle (idle.c). */
+/* Returns `code`; if a scenario is idle, prints that and returns a failure. */
 enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
                                       enum exit_code code, FILE *out);
 

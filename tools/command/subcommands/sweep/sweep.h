@@ -1,8 +1,7 @@
 /* A sweep runs many seeds of some scenarios in worker processes.
  *
- * It is a plan (jobs/plan.h) with an item for each scenario, so what is
- * printed and reported is the same whatever the number of workers. A failure is
- * on disk before it is printed.
+ * Outcomes are taken in a fixed order, so the output is the same for any number
+ * of workers. A failure is on disk before it is printed.
  *
  * A corpus is a folder of saved failures. They are replayed before the first
  * seed, a worker each. */
@@ -13,13 +12,13 @@
 #include "tools/command/subcommands/sweep/report.h"
 
 struct sweep_options {
-    struct run_request request; /* Includes the node and failure folder. */
+    struct run_request request;       /* Options of each run, such as --node. */
     const struct sim_node_type *type; /* Type of that node. */
     struct plan plan;    /* The workers and their limits, without items. */
     const char *program; /* raftsim's name, as typed. */
     const char *const *scenarios; /* Paths. */
     uint32_t n_scenarios;
-    struct seeds seeds;
+    struct seeds seeds;  /* The seeds to run with each scenario. */
     bool by_time;        /* Whether only --time limits the seeds. */
     uint64_t stop_after; /* Number of failures that ends the sweep, or 0. */
     bool corpus;         /* Whether the saved failures are replayed first. */
@@ -38,7 +37,7 @@ struct sweep {
 };
 
 /* Reads the scenarios. Returns false, after printing why, if one is not valid.
- * The caller frees the sweep in any case. */
+ * The caller frees the sweep, whatever is returned. */
 bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
 
 /* Runs the sweep until it ends or is interrupted. It shows a progress bar on a
@@ -53,16 +52,16 @@ const char *sweep_first_saved(const struct sweep *sweep,
  * Returns false, after printing why, if one cannot be made (pictures.c). */
 bool sweep_make_pages(const struct sweep *sweep, const char *folder);
 
-/* Returns the first such failure as a Mermaid diagram, which the caller frees,
- * or NULL (pictures.c). */
+/* Returns the first replayable failure as a Mermaid diagram, which the caller
+ * frees, or NULL (pictures.c). */
 char *sweep_draw_first(const struct sweep *sweep);
 
 void sweep_free(struct sweep *sweep);
 
-/* The files that stream.c has made for scenarios from standard input. */
+/* The files that were made for scenarios from streams (stdin or a pipe). */
 struct sweep_streams {
     struct strvec paths;
-    bool made_folder;
+    bool made_folder; /* Whether their folder had to be created. */
 };
 
 /* Replaces each stream in `files` by a saved file. Returns false, after
@@ -70,7 +69,7 @@ struct sweep_streams {
 bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
                         const struct run_request *request);
 
-/* Frees `streams`. Without `keep`, it removes the files and a new `folder`. */
+/* Frees `streams`. Unless `keep`, removes the files, and `folder` if new. */
 void sweep_streams_end(struct sweep_streams *streams, const char *folder,
                        bool keep);
 

@@ -6,14 +6,14 @@
 #include "tools/command/verdict/test.h"
 
 /* Prints the first failure on stderr during the search. With `may_explain`,
- * workers first locate it in the source. It leaves no file and no result. */
+ * workers first find its lines in the Raft's source. Nothing is kept. */
 void test_preview(struct test *test, bool may_explain);
 
 /* Saves and explains the examples, and groups them by cause. Returns false,
  * after printing why, if a file could not be written. */
 bool test_explain_findings(struct test *test);
 
-/* Shrinks the causes as far as the time allows, and makes their web pages. */
+/* Shrinks each cause's example, as time allows, and makes its web page. */
 void test_shrink_and_draw(struct test *test);
 
 #endif

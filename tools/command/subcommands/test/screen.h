@@ -1,6 +1,8 @@
 /* Prints the verdict of `raftsim test` for people. The web page and the reports
- * for CI use the same parts. A cause is a group of failures with one defect, a
- * topic is a group of scenarios, and `program` is raftsim's name, as typed. */
+ * for CI use the same parts. A finding is all runs that failed one check, and a
+ * cause is the finding that stands for all with the same defect. Its example is
+ * one of its runs. A `topic` is the index of a group of scenarios. `program` is
+ * raftsim's name, as typed. */
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 
@@ -9,17 +11,18 @@
 
 /* --- screen.c ------------------------------------------------------------- */
 
-/* Prints all causes, topics and caveats. */
+/* Prints all causes and topics, and what the test could not check. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 
 /* Appends a count such as "1,200 runs". */
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun);
 
-/* Prints the text, unless it is empty, and empties it. */
+/* Prints the text, if any, wrapped and indented by columns, and empties it. */
 void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out);
 
-/* Ends a capture, and returns how many rows its text takes in 80 columns. */
+/* Ends a capture of output, and returns the rows that it takes in 80
+ * columns. */
 size_t test_count_rows(struct output_capture *capture);
 
 /* --- screen_short.c ------------------------------------------------------- */
@@ -27,15 +30,15 @@ size_t test_count_rows(struct output_capture *capture);
 /* Returns a cause's title: the Raft's mistake if known, else the failure. */
 const char *test_title_of(const struct test_finding *cause);
 
-/* These print the short verdict in two parts, before and after the failures are
- * shrunk. The first has the causes of a failed test. With `is_quiet`, they
- * print only what keeps the test from passing, and the last line. */
+/* The short verdict has two parts: _causes() prints a failed test's causes
+ * before they are shrunk, and _rest() prints all else afterwards. With
+ * `is_quiet`, they print only what prevents a pass, and the last line. */
 void test_print_short_causes(const struct test_verdict *verdict,
                              const char *program, bool is_quiet, FILE *out);
 void test_print_short_rest(const struct test_verdict *verdict,
                            const char *program, bool is_quiet, FILE *out);
 
-/* Prints a cause with its source, but without its files. */
+/* Prints a cause with the Raft's source lines, but without its saved files. */
 void test_print_preview(const struct test_verdict *verdict,
                         const struct test_finding *cause, const char *program,
                         FILE *out);
@@ -61,12 +64,12 @@ void test_print_source(const struct diagnosis *diagnosis, size_t rows,
 
 /* The closing line of the verdict, as test_last_line_of() builds it. */
 struct test_last_line {
-    size_t width;     /* Columns that it may take. */
-    const char *word; /* Its first word, such as "PASSED". */
-    enum terminal_style style;
-    struct sim_text line;  /* The text after that word. */
-    struct sim_text above; /* Remarks that did not fit into it. */
-    bool names_raft;       /* Whether it had room for the Raft's name. */
+    size_t width;              /* Columns that it may take. */
+    const char *word;          /* Its first word, such as "PASSED". */
+    enum terminal_style style; /* Colour of `word`. */
+    struct sim_text line;      /* The text after that word. */
+    struct sim_text above;     /* What did not fit; it is printed above. */
+    bool names_raft;           /* Whether it had room for the Raft's name. */
 };
 
 struct test_last_line test_last_line_of(const struct test_verdict *verdict,
@@ -86,7 +89,7 @@ void test_print_cause(const struct test_verdict *verdict,
 bool test_is_warning(const struct test_verdict *verdict,
                      const struct test_finding *finding);
 
-/* Returns what CI shows for such a finding, to be freed. */
+/* Returns what CI shows for a finding of test_is_warning(), to be freed. */
 char *test_warning(const struct test_finding *finding);
 
 /* Returns the number that the cause is printed with, counted from 1. */
@@ -103,8 +106,8 @@ char *test_next_command(const struct test_verdict *verdict,
                         const struct test_finding *cause, const char *program);
 
 /* Returns the command that repeats the example from its scenario and seed, to
- * be freed. If an attack has made the scenario, the command replays the saved
- * file, and is NULL without one. */
+ * be freed. If raftsim made the scenario to exploit a broken rule, the command
+ * replays the saved file, and is NULL without one. */
 char *test_repeat_command(const struct test_verdict *verdict,
                           const struct test_finding *finding,
                           const char *program);
@@ -123,14 +126,14 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 /* --- unreached.c and page.c ----------------------------------------------- */
 
 /* Prints the Raft's line coverage, and with `lists_unreached` the lines that
- * never ran. This and the next add nothing if the node reports no coverage. */
+ * never ran. Prints nothing if the node reports no coverage. */
 void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
                               FILE *out);
 
-/* Appends an HTML section with the source of the lines that never ran. */
+/* Appends an HTML section with the lines that never ran, if they are known. */
 void test_add_unreached(struct sim_text *html, const struct lines *lines);
 
-/* Appends a line of source as HTML. `style` is a class of page.css, or NULL. */
+/* Appends source line number `line` as HTML, with a CSS class or NULL. */
 void test_add_source_line(struct sim_text *html, uint64_t line,
                           const char *text, const char *style);
 
@@ -141,10 +144,10 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
 struct strvec test_caveats(const struct test_verdict *verdict,
                            bool lists_rules_off);
 
-/* Prints the same in a few lines, with counts in place of names. */
+/* Prints test_caveats() in a few lines, with counts in place of names. */
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);
 
-/* Appends which shards the verdict covers, unless it covers all. */
+/* Appends which shards (shares of the runs) the verdict covers, if not all. */
 void test_add_shards(struct sim_text *text, const struct test_verdict *verdict);
 
 /* --- publish.c, junit.c and page.c ---------------------------------------- */
@@ -154,14 +157,14 @@ void test_add_shards(struct sim_text *text, const struct test_verdict *verdict);
 bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program);
 
-/* These return the verdict as JUnit XML and as a web page, to be freed. */
+/* These return the verdict as JUnit XML or as a web page, to be freed. */
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program);
 char *test_verdict_page(const struct test_verdict *verdict,
                         const char *program);
 
-/* Prints the manual's table "floor" or "attacks". Returns false, after printing
- * why, for any other name (help.c). */
+/* Prints the manual's table "floor" (required runs) or "attacks" (scenarios
+ * that exploit broken rules). Returns false, with an error, for other names. */
 bool test_print_table(const char *name, FILE *out);
 
 #endif
