@@ -1,24 +1,25 @@
 /* A run may break a safety rule of Raft without any harm. An attack then tries
  * to cause harm. It is a shipped scenario, test/NAME.json, of one of two kinds:
  *
- * - Most are appended to the run, at the step that broke the rule. Their steps
- *   all have "at", counted from there, and all numbers in them are nodes. Node
- *   1 stands for the node that broke the rule, and node 2 for each other one.
+ * - Most are appended to the run, at the step that broke the rule. Their
+ * actions have times ("at") counted from there, and all numbers in them are
+ * nodes. Node 1 stands for the node that broke the rule, and node 2 for each
+ * other one.
  * - Some harm needs a state that cannot be reached afterwards, such as a rival
  *   that is still in an older term. Such an attack runs on a new cluster, and
- *   provokes the violation again. The first kind then follows that one too. */
+ *   provokes the violation again. Appended attacks then follow it. */
 #ifndef TOOLS_TEST_ATTACKS_H
 #define TOOLS_TEST_ATTACKS_H
 
 #include "tools/command/jobs/outcome.h"
 
-#define TEST_MAX_ATTACKED_RULES 6u
+#define TEST_MAX_ATTACKED_RULES 6u /* Most rules that one attack names. */
 
 struct test_attack {
     const char *name;
     uint32_t new_cluster_nodes; /* Least cluster size; 0 if it is appended. */
-    uint32_t needs;             /* SIM_FEATURE_... that a new cluster needs. */
-    const char *rules[TEST_MAX_ATTACKED_RULES]; /* Its targets; empty: all. */
+    uint32_t needs;             /* SIM_FEATURE_... bits for a new cluster. */
+    const char *rules[TEST_MAX_ATTACKED_RULES]; /* Names; none means all. */
 };
 
 extern const struct test_attack test_attacks[];

@@ -7,15 +7,16 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/compose/compose.h"
 
-/* All zero if the test has no composed runs (compose/compose.h). */
+/* All zero if the test has no composed runs. */
 struct test_pairs {
     uint64_t n_kinds; /* Number of kinds of fault that the node can get. */
     /* For each kind, a bit for each kind that has followed it. */
     uint64_t followers[COMPOSE_MAX_KINDS];
-    uint64_t runs_for_all; /* A value of --runs that tries every pair. */
+    uint64_t runs_for_all; /* A number of runs that tries every pair. */
 };
 
-/* Adds the pairs of a run, in which the faults in `struck` took place. */
+/* Adds the pairs of a run of the generated scenario `composition`. `struck` has
+ * a bit for each of its faults that took place. */
 void test_pairs_add_run(struct test_pairs *pairs,
                         const struct composition *composition,
                         struct sim_struck struck);
@@ -25,9 +26,10 @@ void test_pairs_merge(struct test_pairs *pairs, const struct test_pairs *other);
 /* Returns the number of different ordered pairs that have occurred. */
 uint64_t test_pairs_reached(const struct test_pairs *pairs);
 
-/* These write and read the member "pairs" of a report. It may be missing. */
+/* Writes the member "pairs" of a JSON report, unless `pairs` is all zero. */
 void test_pairs_put(struct sim_json_writer *json,
                     const struct test_pairs *pairs);
+/* Reads the member "pairs" of a report; all zero if it is missing. */
 struct test_pairs test_pairs_read(const cJSON *report);
 
 #endif

@@ -8,31 +8,32 @@
 
 /* All that the plan needs to know about the Raft under test. */
 struct test_target {
-    uint32_t features;             /* SIM_FEATURE_... */
-    uint64_t min_nodes, max_nodes; /* Sizes that it supports; 0 means any. */
+    uint32_t features;             /* SIM_FEATURE_... bits that it supports. */
+    uint64_t min_nodes, max_nodes; /* Its cluster sizes; 0 means any. */
     struct scope scope;            /* What it hides from the checks. */
-    uint64_t compose_support;      /* See compose_support(). */
+    uint64_t compose_support;      /* Ability bits that select random faults. */
     bool is_program;               /* Whether its nodes are processes. */
     bool cuts_large_values; /* Whether its adapter truncates large values. */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
 };
 
-/* One scenario of a topic (topics.h), or a swarm: a fully random scenario. */
+/* One scenario of a topic (a group of scenarios about one part of Raft), or a
+ * swarm (a fully random scenario). */
 struct test_entry {
     struct test_scenario scenario; /* Its `needs` include the topic's. */
-    uint32_t topic;
-    enum test_omission omission;
-    uint32_t required_seeds; /* A pass needs the seeds from 1 to this. */
+    uint32_t topic;                /* Index into test_topics. */
+    enum test_omission omission;   /* Why it is not run, if it is not. */
+    uint32_t required_seeds;       /* A pass needs the seeds from 1 to this. */
     /* Number of its latest runs in a row that only repeated a known failure. */
     uint32_t repeats;
 };
 
 struct test_plan {
-    /* The caller sets these four. */
+    /* The caller sets the fields from `target` to `swarms`. */
     struct test_target target;
-    const struct strvec *set; /* Values of --set. */
+    const struct strvec *set; /* KEY=VALUE overrides of scenarios (--set). */
     char *folder;             /* Owned path of the shipped scenarios. */
-    struct strvec swarms;     /* Names of the swarms there. */
+    struct strvec swarms;     /* Names of the swarms in `folder`. */
 
     struct test_entry *entries; /* In the order of the topics. */
     size_t count, capacity;

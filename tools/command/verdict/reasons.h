@@ -5,12 +5,13 @@
 
 #include "tools/command/verdict/verdict.h"
 
-/* For each reason to omit scenarios: its name in JSON, and its wording. */
+/* For each reason to omit scenarios: its `name` in JSON, and the `clause` that
+ * states it in a sentence. */
 extern const struct test_omission_text {
     const char *name, *clause;
 } test_omission_texts[TEST_OMISSIONS];
 
-/* Appends why a topic has no runs. */
+/* Appends why a topic (the index of a group of scenarios) has no runs. */
 void test_add_why_untested(struct sim_text *text,
                            const struct test_verdict *verdict, uint32_t topic);
 
@@ -18,7 +19,8 @@ void test_add_why_untested(struct sim_text *text,
 void test_add_why_undecided(struct sim_text *text,
                             const struct test_verdict *verdict);
 
-/* Appends the coverage of fault pairs, except for a shard or a failed test. */
+/* Appends how many ordered pairs of fault kinds the runs have tried. Appends
+ * nothing for a failed test, or for a shard (a part of a test). */
 void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict);
 
 #endif

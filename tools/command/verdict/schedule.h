@@ -1,6 +1,7 @@
 /* Turns the plan and budget of `raftsim test` into the runs of one shard (one
- * machine's share). Required runs come first, then rounds in which scenarios
- * take turns with further seeds. Runs go to the shards round-robin. */
+ * machine's share). The runs that a pass requires come first, then rounds in
+ * which scenarios take turns with further seeds. Runs go to the shards
+ * round-robin. */
 #ifndef TOOLS_TEST_SCHEDULE_H
 #define TOOLS_TEST_SCHEDULE_H
 
@@ -9,13 +10,13 @@
 
 struct test_budget {
     uint64_t runs;          /* For all shards together; 0 means no limit. */
-    uint64_t first_seed;    /* Value of --start-from, or 1. */
+    uint64_t first_seed;    /* First seed of the optional random runs. */
     uint32_t shard, shards; /* This shard, counted from 1, and their number. */
 };
 
 /* Consecutive seeds of one scenario. */
 struct test_slice {
-    size_t entry; /* Index into the plan. */
+    size_t entry; /* Index of the scenario in the plan's `entries`. */
     uint64_t first_seed, n_seeds;
     uint32_t batch_size;     /* Number of seeds in one turn. */
     struct plan_turns turns; /* Rounds in which it has a turn. */
@@ -24,7 +25,7 @@ struct test_slice {
 struct test_schedule {
     struct test_slice *slices; /* The caller frees them. */
     size_t count, capacity;
-    /* Budget that tries each pair of faults (pairs.h); 0 if none does. */
+    /* Runs needed to try each kind of fault after each kind; 0 if none do. */
     uint64_t runs_for_pairs;
 };
 

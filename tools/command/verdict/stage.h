@@ -1,6 +1,7 @@
 /* A stage is a set of runs that `raftsim test` gives to its worker processes
  * together, and that the time limit may cut short. Outcomes come in the same
- * order for any number of workers (jobs/plan.h). Helpers for stages follow. */
+ * order for any number of workers. An attack is a run that tries to turn a
+ * harmlessly broken rule of Raft into harm. */
 #ifndef TOOLS_TEST_STAGE_H
 #define TOOLS_TEST_STAGE_H
 
@@ -8,7 +9,7 @@
 
 /* A stage. A callback that needs more context embeds it as the first member. */
 struct test_stage {
-    struct plan plan;
+    struct plan plan; /* The workers and their limits. */
     struct test *test;
     /* Whether a pass needs it. While nothing has failed, it then gets all of
      * --time, and without a budget as much as it needs. */
@@ -19,15 +20,15 @@ struct test_stage {
     bool (*take)(struct test_stage *self, const struct test_source *source,
                  const struct outcome *outcome);
 
-    struct plan_item *items;
-    struct test_source *sources; /* One for each item. */
+    struct plan_item *items; /* Each is one scenario with a range of seeds. */
+    struct test_source *sources; /* The scenario of each item. */
     uint64_t *n_seeds_done; /* For each item, the seeds run or passed over. */
     size_t items_capacity, sources_capacity;
     bool can_pause; /* Whether a pause leaves the order of the runs as it is. */
-    bool is_paused; /* Whether it was stopped to show the first cause. */
+    bool is_paused; /* Whether it was stopped to show the first failure. */
 };
 
-/* Returns a stage without runs. All of its runs are made by this shard. */
+/* Returns a stage without runs. Its runs are not divided among machines. */
 struct test_stage test_stage_new(struct test *test, bool is_required);
 
 /* Adds runs with `count` seeds, at least one, from `first` up to at most
@@ -49,23 +50,23 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
-/* Notes the rules that a run has broken, for test_follow_up(). The run must
- * already be in the verdict as a deviation (verdict.h). */
+/* Notes the rules that a run has broken, so that they are attacked later. The
+ * verdict must already count the run as one that broke a rule. */
 void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome);
 
-/* Notes a passed run for test_try_posix(), if it left a folder unsynced. */
+/* Notes a passed run that left a folder unsynced, to retry on a POSIX disk. */
 void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 
 /* Returns the text of a scenario as the test runs it with this seed, to be
- * freed; NULL after printing why not. */
+ * freed; NULL after printing why not. `with_set` applies the user's --set. */
 char *test_read_adapted(const struct test *test,
                         const struct test_source *source, uint64_t seed,
                         bool with_set);
 
 /* Returns a folder that lives as long as the test; NULL, after printing why, if
- * it cannot be made. Each file in it has to be in `scratch_files`. */
+ * it cannot be made. Each file in it has to be in `test->scratch_files`. */
 const char *test_scratch_folder(struct test *test);
 
 /* Returns the path of a new file with this text, which lives as long as the
@@ -73,12 +74,11 @@ const char *test_scratch_folder(struct test *test);
 const char *test_write_scratch(struct test *test, const char *name,
                                const char *text);
 
-/* Returns what is left of the test's time by the wall clock; UINT64_MAX without
- * a limit. */
+/* Returns the test's remaining wall-clock time; UINT64_MAX without a limit. */
 uint64_t test_left_us(const struct test *test);
 
-/* Returns the time to keep for saving, explaining and shrinking the findings so
- * far, and with `for_follow_ups` also for their pending attacks. */
+/* Returns the wall-clock time to keep for saving, explaining and shrinking the
+ * failures so far, and with `for_follow_ups` also for their pending attacks. */
 uint64_t test_reserve_us(const struct test *test, bool for_follow_ups);
 
 #endif

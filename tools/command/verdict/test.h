@@ -1,5 +1,6 @@
 /* The state of `raftsim test` while it runs. It searches for failures, and
- * attacks the runs that broke a rule, to see whether that can do harm. */
+ * attacks the runs that broke a rule of Raft: it adds faults to provoke
+ * harm. */
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
@@ -13,7 +14,7 @@
 
 /* The scenario that a run uses. Its strings are borrowed for the search. */
 struct test_source {
-    uint32_t topic;
+    uint32_t topic;   /* Index of its group of scenarios in test_topics. */
     size_t entry;     /* Index into the plan; 0 for an attack. */
     const char *name; /* Name of the shipped scenario. */
     const char *file; /* Path of a changed copy that is run instead, or NULL. */
@@ -23,44 +24,43 @@ struct test_source {
 struct test_unsynced_run {
     struct test_source source;
     uint64_t seed;
-    char folder[64];
+    char folder[64]; /* Path of that folder on the node's disk. */
 };
 
 struct test {
-    /* The options. */
-    struct run_request request; /* Includes the node and failure folder. */
+    struct run_request request; /* Options of each run, such as --node. */
     struct plan workers;        /* Worker count, limits and shard. */
-    struct test_budget budget;
-    uint64_t time_us;           /* Wall-clock limit, or 0. */
-    struct option_number start; /* --start-from */
+    struct test_budget budget;  /* Number of runs, and this machine's share. */
+    uint64_t time_us;           /* Longest wall-clock duration, or 0. */
+    struct option_number start; /* --start-from: first seed of random runs. */
     uint64_t stop_after;        /* Failed runs that end the search, or 0. */
     bool no_shrink, verbose;
-    struct report_files files;
-    const char *pages; /* Folder of --html, or NULL. */
-    char *index_page;  /* Path of the verdict's page in it. */
+    struct report_files files; /* Paths of the JSON and JUnit reports. */
+    const char *pages;         /* Folder of --html, or NULL. */
+    char *index_page;          /* Path of the verdict's page in it. */
 
     const char *program; /* Name of this command, as it was typed. */
-    const struct sim_node_type *type;
+    const struct sim_node_type *type; /* The Raft under test. */
     /* Callback that shows the first failure while a long search goes on. With
      * `may_explain`, no run is under way, so it may start workers. */
     void (*preview)(struct test *test, bool may_explain);
-    bool has_previewed;
-    bool has_budget; /* Whether --time or --runs was given. */
-    struct test_plan plan;
-    char *scratch;                         /* Temporary folder, or NULL. */
-    struct strvec scratch_files;           /* Paths of all files in it. */
+    bool has_previewed;          /* Whether the first failure has been shown. */
+    bool has_budget;             /* Whether --time or --runs was given. */
+    struct test_plan plan;       /* The scenarios and seeds to run. */
+    char *scratch;               /* Temporary folder, or NULL. */
+    struct strvec scratch_files; /* Paths of all files in it. */
     struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];
     uint32_t n_unsynced_runs, n_unsynced_retried;
-    struct progress progress;
-    struct progress_bar bar; /* Its start time is also the test's. */
-    enum driver_end end;     /* DRIVER_DONE while the test may go on. */
-    struct test_verdict verdict;
+    struct progress progress;    /* Counts of runs and failures so far. */
+    struct progress_bar bar;     /* Its start time is also the test's. */
+    enum driver_end end;         /* DRIVER_DONE while the test may go on. */
+    struct test_verdict verdict; /* The results so far. */
 };
 
 /* Makes the plan, and runs it as far as the budget allows. Returns false, after
- * printing why, if --set allows no test (search.c). */
+ * printing why, if no scenario fits the user's --set (search.c). */
 bool test_search(struct test *test);
 
 /* Measures the Raft's own election timeout. Returns 0 if it obeys the one that
@@ -70,7 +70,7 @@ uint64_t test_find_timeout_us(struct test *test);
 /* Returns whether a run that broke a rule is still to be attacked. */
 bool test_has_attacks(const struct test *test);
 
-/* Runs the pending attacks (attacks.h, follow_up.c). */
+/* Runs the pending attacks (follow_up.c). */
 void test_follow_up(struct test *test);
 
 /* Repeats `unsynced_runs` on a disk with only POSIX's guarantees (posix.c). */

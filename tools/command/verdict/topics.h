@@ -1,6 +1,6 @@
 /* The table of all that `raftsim test` can run. A topic is a group of scenarios
- * about one part of Raft, and has one line in the verdict. plan.h selects the
- * scenarios that suit the Raft under test. */
+ * about one part of Raft, and has one line in the verdict. A test passes only
+ * after the required runs: a set number of seeds of each scenario. */
 #ifndef TOOLS_TEST_TOPICS_H
 #define TOOLS_TEST_TOPICS_H
 
@@ -8,13 +8,13 @@
 #include <stdint.h>
 
 #define TEST_MAX_TOPICS 40u
-#define TEST_MAX_OWNED_CHECKS 4u
-#define TEST_LARGE_VALUE_BYTES 40960u
+#define TEST_MAX_OWNED_CHECKS 4u      /* Most `owned_checks` of a topic. */
+#define TEST_LARGE_VALUE_BYTES 40960u /* Size of a client's large value. */
 
 /* Scenarios of a higher rank come earlier among the required runs. */
 enum test_rank {
-    TEST_ORDINARY,
-    TEST_COMPOSED, /* Generated from the seed (compose/compose.h). */
+    TEST_ORDINARY, /* Any scenario that is none of the following. */
+    TEST_COMPOSED, /* Generated from the seed: a "composed" run. */
     TEST_EARLY,    /* Short, and covers what no dense scenario does. */
     TEST_DENSE,    /* Finds most defects per step, so gets most seeds. */
     TEST_RANKS
@@ -34,7 +34,7 @@ enum test_visibility {
  * 3, 4 and 5 nodes. */
 struct test_scenario {
     const char *name;
-    uint32_t needs;                /* SIM_FEATURE_... beyond its topic's. */
+    uint32_t needs; /* SIM_FEATURE_... bits beyond its topic's. */
     uint32_t min_nodes, max_nodes; /* Size of its cluster; 0 means any. */
     /* Number of seeds that a pass requires. The default is 1 for a fixed size,
      * 6 for a dense scenario, and otherwise 3. */
@@ -52,7 +52,7 @@ struct test_scenario {
 enum test_topic_kind {
     TOPIC_SCRIPTED,  /* Scenarios that were written for it. */
     TOPIC_COMPOSED,  /* Scenarios that are generated from a seed. */
-    TOPIC_FOLLOW_UP, /* Attacks on broken rules (attacks.h). */
+    TOPIC_FOLLOW_UP, /* Faults that try to turn a broken rule into harm. */
     TOPIC_SWARMS,    /* The shipped swarm*.json: fully random scenarios. */
 };
 
@@ -60,14 +60,14 @@ struct test_topic {
     const char *name;
     const char *about; /* One sentence on what happens in its runs. */
     enum test_topic_kind kind;
-    uint32_t needs; /* SIM_FEATURE_... */
+    uint32_t needs; /* SIM_FEATURE_... bits that the node must have. */
     /* List that ends at a NULL name. The follow-up and the swarms have none. */
     const struct test_scenario *scenarios;
     /* Checks and properties that are about its feature alone. Other topics use
      * that feature too, and are not blamed for these. */
     const char *owned_checks[TEST_MAX_OWNED_CHECKS];
     bool runs_twice;       /* Whether each run is repeated and compared. */
-    bool proves_tolerance; /* Whether fault tolerance is untested without it. */
+    bool proves_tolerance; /* Whether a verdict on fault tolerance needs it. */
     const char *note;      /* Text that is added to its failures, or NULL. */
 };
 
@@ -85,7 +85,8 @@ const char *test_topic_folder(uint32_t topic);
 uint32_t test_required_seeds(const struct test_scenario *scenario,
                              bool has_composed_runs);
 
-/* Returns how many seeds a swarm runs at each of its turns. */
+/* Returns how many seeds the swarm `name` runs before the next scenario's
+ * turn. */
 uint32_t test_swarm_batch_size(const char *name);
 
 #endif

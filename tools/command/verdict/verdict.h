@@ -1,14 +1,14 @@
 /* The result of `raftsim test`, or of its shards together: the runs of each
- * topic, and a finding for each check that failed. All that is printed or
- * written is made from it.
+ * topic (a group of scenarios), and a finding for each check that failed. All
+ * output is made from it. A shard is one machine's share of the runs.
  *
  * It depends neither on the order of the runs nor on time, so the same runs
  * give the same verdict, in one test or in shards that were merged. Only the
  * attacks differ, because each shard makes its own.
  *
- * A pass needs all required runs (plan.h), which the output calls the floor.
- * It also needs a follow-up of each deviation, which is a broken rule of Raft
- * that did no harm in its own run. */
+ * A pass needs all required runs, and attacks on each deviation. A deviation is
+ * a broken rule of Raft that did no harm in its run, and an attack adds faults
+ * to provoke harm. A composed run has a scenario generated from its seed. */
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
 
@@ -29,11 +29,11 @@
 enum test_result {
     TEST_NOT_TESTED,
     TEST_PASSED,
-    TEST_ALLOWED,  /* All findings of the topic are waived. */
+    TEST_ALLOWED,  /* --allow waives all findings of the topic. */
     TEST_DEVIATES, /* A rule was broken, and no harm followed. */
     /* A flood of messages ended a run, and is not proved to be a stall. */
     TEST_UNDECIDED,
-    /* The node died, hung or broke the contract, or a run did not repeat. */
+    /* The node died, hung or misused its interface, or a run did not repeat. */
     TEST_BROKEN,
     TEST_DISOBEYS, /* The node ignored a setting, such as pre-vote. */
     TEST_STALLS,   /* The cluster made no progress. */
@@ -49,7 +49,7 @@ enum test_property_result {
     TEST_PROPERTY_RESULTS,
 };
 
-/* How far a failure was made smaller. */
+/* How far a failure was made smaller, in steps (inputs to nodes) of its run. */
 struct test_shrinking {
     uint64_t steps_before, steps; /* Zero if shrinking gave no result. */
     bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
@@ -58,38 +58,38 @@ struct test_shrinking {
 /* An example is the run that stands for a finding: the shortest one of the
  * easiest scenario. It owns its texts, which are NULL if they are unknown. */
 struct test_example {
-    struct failed_run run;
+    struct failed_run run; /* Its seed, its failure and its saved file. */
     uint32_t topic;
-    uint64_t position; /* Rank of its scenario; the lower is the easier. */
-    char *scenario;
+    uint64_t position;   /* Rank of its scenario; the lower is the easier. */
+    char *scenario;      /* Name of its scenario. */
     char *text;          /* Sentence that says what failed. */
     char *faults;        /* Line that names the faults of a composed run. */
     char *rule;          /* Broken rule that led to the failure. */
     char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
-    struct diagnosis diagnosis;
+    struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
     struct test_shrinking shrinking;
     const char *file; /* Scenario that an attack made, or NULL. Not owned. */
     bool is_on_new_cluster; /* Whether it is an attack on a new cluster. */
 };
 
-/* A follow-up is the series of attacks on a deviation (attacks.h). */
+/* A follow-up is the series of attacks on one deviation. */
 struct test_follow_up {
-    uint64_t runs;
-    bool is_over; /* Whether all attacks were made, or one did harm. */
-    char *harm;   /* Owned name of the check that an attack failed, or NULL. */
+    uint64_t runs; /* Attacks made so far. */
+    bool is_over;  /* Whether all attacks were made, or one did harm. */
+    char *harm;    /* Owned name of the check that an attack failed, or NULL. */
 };
 
 /* All runs that failed in the same way. */
 struct test_finding {
-    struct failure id;
+    struct failure id; /* What failed; it identifies the finding. */
     /* First rule that its runs broke, or "". */
     char first_rule[FAILURE_WHAT_SIZE];
     enum test_result result;
-    bool is_allowed; /* Whether --allow waives it. */
-    uint64_t runs[TEST_MAX_TOPICS];
+    bool is_allowed;                /* Whether --allow waives it. */
+    uint64_t runs[TEST_MAX_TOPICS]; /* Its runs, by topic. */
     struct test_example example;
     struct test_follow_up follow_up;
-    size_t cause; /* Index of the first finding with the same cause. */
+    size_t cause; /* Index of the first finding with the same defect. */
 };
 
 /* Why the plan leaves a scenario out. A topic that loses all of its scenarios
@@ -100,9 +100,9 @@ enum test_omission {
     OMITTED_FOR_SHOWN_STATE,  /* It is for nodes that hide their state. */
     OMITTED_FOR_HIDDEN_STATE, /* The node hides state that it needs. */
     OMITTED_FOR_WIPES,        /* The node must not lose its disk. */
-    OMITTED_FOR_VALUE_SIZE,
-    OMITTED_FOR_FEATURE,
-    OMITTED_FOR_OWN_LEASES, /* No scenario can switch the node's leases. */
+    OMITTED_FOR_VALUE_SIZE,   /* The node cannot take its large values. */
+    OMITTED_FOR_FEATURE,      /* The node lacks a feature that it needs. */
+    OMITTED_FOR_OWN_LEASES,   /* No scenario can switch the node's leases. */
     OMITTED_FOR_CLUSTER_SIZE,
     OMITTED_FOR_UPGRADE,    /* The node has no version to upgrade to. */
     OMITTED_FOR_CORRUPTION, /* The node does not detect corruption. */
@@ -112,7 +112,7 @@ enum test_omission {
 
 struct test_omitted {
     uint32_t topic;
-    struct sim_phrase scenario;
+    struct sim_phrase scenario; /* Name of the scenario that is left out. */
     enum test_omission reason;
 };
 
@@ -120,35 +120,36 @@ struct test_omitted {
 struct test_verdict {
     char *node;                   /* Value of --node. */
     struct strvec substituted;    /* Libraries that its build replaced. */
-    struct strvec guesses;        /* What raftsim guessed about the node. */
-    struct strvec set;            /* Values of --set. */
+    struct strvec guesses;        /* What raftsim assumed about the node. */
+    struct strvec set;            /* KEY=VALUE overrides (--set). */
     struct strvec left_out;       /* Scenarios that --set does not fit. */
     struct test_omitted *omitted; /* Each scenario that is not run. */
     size_t n_omitted, omitted_capacity;
     /* For each topic, why none of its scenarios is run, if that is so. */
     enum test_omission skipped[TEST_MAX_TOPICS];
     struct scope scope; /* What no run can test with this node. */
-    uint32_t lacks;     /* SIM_FEATURE_... of topics that the node lacks. */
+    uint32_t lacks; /* SIM_FEATURE_... bits that topics need, but it lacks. */
     uint32_t unchecked; /* A bit for each property that the node hides. */
-    uint64_t election_timeout_us; /* Timeout that all was scaled to, or 0. */
-    bool cuts_commands; /* Whether its adapter truncates large values. */
-    bool limits_values; /* Whether it declares a limit below large values. */
-    bool rules;         /* Whether a deviation fails the test (--rules). */
-    uint64_t settings;  /* Hash of the options that shards must share. */
-    struct shards shards;
+    /* The Raft's own, if times were scaled; or 0. */
+    uint64_t election_timeout_us;
+    bool cuts_commands;   /* Whether its adapter truncates large values. */
+    bool limits_values;   /* Whether it declares a limit below large values. */
+    bool rules;           /* Whether a deviation fails the test (--rules). */
+    uint64_t settings;    /* Hash of the options that shards must share. */
+    struct shards shards; /* The shards that it covers. */
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
-    bool has_error;    /* Whether it was an error, such as a bad file. */
-    uint64_t runs[TEST_MAX_TOPICS];
-    struct property_counts properties; /* Sums over runs, without attacks. */
-    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS]; /* See run_counts.h. */
-    uint64_t required[TEST_MAX_TOPICS]; /* Runs of all shards together. */
-    uint64_t required_made;             /* Number of those that were made. */
+    bool has_error;    /* Whether an error, such as a bad file, ended it. */
+    uint64_t runs[TEST_MAX_TOPICS];    /* Runs made, by topic. */
+    struct property_counts properties; /* Evaluations, without attacks. */
+    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS]; /* By RUN_COUNT_ and topic. */
+    uint64_t required[TEST_MAX_TOPICS]; /* Required runs, of all shards. */
+    uint64_t required_made;             /* Required runs that were made. */
     uint64_t digest;                    /* Sum of a hash of each run. */
     struct lines lines;                 /* Line coverage, without attacks. */
-    struct test_pairs pairs;
+    struct test_pairs pairs;       /* Which kind of fault has followed which. */
     struct test_finding *findings; /* The worst first, once sorted. */
-    size_t n_findings, capacity;
+    size_t n_findings, capacity;   /* Used and allocated `findings`. */
 };
 
 /* Each result has a name in reports, and a word and a style on the screen. */
@@ -199,7 +200,7 @@ bool test_finding_fails(const struct test_verdict *verdict,
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
 
-/* Returns whether the finding is the first with its cause, and stands for it.
+/* Returns whether the finding is the first with its cause (defect).
  */
 static inline bool test_is_cause(const struct test_verdict *verdict,
                                  const struct test_finding *finding)
@@ -219,7 +220,7 @@ uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 uint64_t test_cause_runs(const struct test_verdict *verdict,
                          const struct test_finding *cause, uint32_t topic);
 
-/* These return the worst result of a topic, and of a sim_property. */
+/* Returns the worst result of a topic. */
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic);
 
@@ -248,15 +249,15 @@ size_t test_verdict_failures(const struct test_verdict *verdict);
 
 /* The reason why a test in which nothing failed is not a pass. */
 enum test_undecided_reason {
-    TEST_DECIDED, /* The test has passed or failed. */
-    TEST_CUT_SHORT,
+    TEST_DECIDED,   /* The test has passed or failed. */
+    TEST_CUT_SHORT, /* An interrupt or an error ended it. */
     TEST_SHARDS_MISSING,
-    TEST_OLD_REPORT, /* Its release had no required runs. */
+    TEST_OLD_REPORT, /* Its raftsim version had no required runs. */
     TEST_REQUIRED_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
-    TEST_RUN_UNDECIDED,
+    TEST_RUN_UNDECIDED,   /* A finding has the result TEST_UNDECIDED. */
     TEST_SERVED_TOO_LATE, /* Most runs served no write in time to count. */
-    TEST_EMPTY_SHARD,
+    TEST_EMPTY_SHARD,     /* No run was made. */
 };
 
 enum test_undecided_reason
@@ -279,7 +280,7 @@ extern const struct field test_verdict_fields[], test_shrinking_fields[],
 extern const char test_other_node[];
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if
- * it is not such a report. The caller clears the verdict in both cases. */
+ * it is not such a report. The caller always clears the verdict. */
 bool test_verdict_parse(struct test_verdict *verdict, const char *path,
                         const char *text, size_t size);
 

@@ -11,7 +11,7 @@ import json
 import pathlib
 import sys
 
-FOLDER = pathlib.Path(__file__).parent
+FOLDER = pathlib.Path(__file__).parent  # has page.html, the styles and the modules
 STYLES = ["page.css", "cause.css"]
 
 
@@ -22,7 +22,7 @@ def module_url(path: pathlib.Path) -> str:
 
 
 def assemble(extra_folders: dict[str, pathlib.Path]) -> str:
-    """Returns the page in ASCII, with the modules of `extra_folders` by their keys."""
+    """Returns the page in ASCII. `extra_folders` adds modules, named KEY/NAME."""
     modules = {
         f"{name}/{path.stem}": module_url(path)
         for name, folder in {"view": FOLDER, **extra_folders}.items()

@@ -14,7 +14,7 @@ const ROOM_PER_TENFOLD = 0.45;
 export class Axis {
   /**
    * @param {number[]} times rising, in us
-   * @param {number[]} positions rising, of these times
+   * @param {number[]} positions where each time lies, rising, in arbitrary units
    */
   constructor(times, positions) {
     this.times = times;
@@ -23,19 +23,16 @@ export class Axis {
     this.folded = times.length > 2;
   }
 
-  /**
-   * @param {number} end_us
-   * @param {number} [from_us]
-   */
+  /** Returns a linear axis between two instants. @param {number} end_us */
   static even(end_us, from_us = 0) {
     const end = Math.max(end_us, from_us + 1);
     return new Axis([from_us, end], [0, end - from_us]);
   }
 
   /**
-   * @param {number[]} instants in us
+   * Returns a folded axis from the instant `from_us` to the instant `end_us`.
+   * @param {number[]} instants the times that get room, in us
    * @param {number} end_us
-   * @param {number} [from_us]
    */
   static folded(instants, end_us, from_us = 0) {
     const end = Math.max(end_us, from_us + 1);
@@ -88,12 +85,12 @@ export class Window {
     this.to = axis.end;
   }
 
-  /** @param {number} time_us */
+  /** Returns an instant's distance from the left edge, in pixels. @param {number} time_us */
   x(time_us) {
     return ((this.axis.positionOf(time_us) - this.from) / (this.to - this.from)) * this.width;
   }
 
-  /** @param {number} x */
+  /** Returns the instant, in us, at `x` pixels from the left edge. @param {number} x */
   time(x) {
     return this.axis.timeOf(this.from + (x / this.width) * (this.to - this.from));
   }
@@ -107,6 +104,7 @@ export class Window {
   }
 
   /**
+   * Shows the part between two positions, as far as the axis allows.
    * @param {number} from
    * @param {number} to
    */
@@ -137,7 +135,7 @@ export class Window {
     this.show(fixed - share * size, fixed + (1 - share) * size);
   }
 
-  /** @param {number} pixels to the left */
+  /** Scrolls towards later times, or earlier ones if negative. @param {number} pixels */
   move(pixels) {
     const by = (pixels / this.width) * (this.to - this.from);
     this.show(this.from + by, this.to + by);
@@ -147,7 +145,7 @@ export class Window {
 /**
  * Returns the instants to label on the visible axis, with their x coordinates.
  * @param {Window} window
- * @param {number} room between two labels, in pixels
+ * @param {number} room the least distance between two labels, in pixels
  * @returns {{x: number, time_us: number}[]}
  */
 export function ticksOf(window, room) {
@@ -179,7 +177,7 @@ export function ticksOf(window, room) {
 }
 
 /**
- * Returns "1.25 s", with all digits that matter.
+ * Returns an instant as text, such as "1.25 s", exact to the microsecond.
  * @param {number} time_us
  */
 export function secondsOf(time_us) {

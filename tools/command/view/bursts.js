@@ -1,23 +1,23 @@
 /**
  * Draws bursts in the timeline. A burst is a time span with too many messages to draw each one.
- * It is drawn as pale stripes, with a label that counts its messages.
+ * It is drawn as pale stripes, with a label that counts its messages. A `Scene` holds the recorded
+ * run, its visible window, the colours and the lanes (one row for each node).
  */
 
 import { durationOf } from "view/axis";
 
-/** @typedef {{left: number, right: number, messages: number[]}} Burst */
+/** @typedef {{left: number, right: number, messages: number[]}} Burst Edges in pixels; message indexes. */
 
-/** A stripe stands for the messages that leave in a column of this width, in pixels. */
+/** A stripe stands for the messages that are sent in a column of this width, in pixels. */
 const COLUMN_WIDTH = 8;
 
-/** A burst has at least this many columns, with this many messages in each. */
-const MIN_COLUMNS = 4;
-const MIN_IN_COLUMN = 16;
+const MIN_COLUMNS = 4; // Fewest adjacent columns that make a burst.
+const MIN_IN_COLUMN = 16; // Fewest messages in each column of a burst.
 
 /**
  * Returns the bursts among these messages.
  * @param {Scene} scene
- * @param {number[]} messages
+ * @param {number[]} messages indexes into the run's messages
  * @returns {Burst[]}
  */
 export function burstsOf({ window, recording }, messages) {
@@ -41,7 +41,7 @@ export function burstsOf({ window, recording }, messages) {
 }
 
 /**
- * Draws a stripe in each column, as far as its messages reach.
+ * Draws a stripe in each column, across the lanes of its senders and receivers.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Burst} burst

@@ -1,9 +1,12 @@
-/** Writes the captions of the steps that led to a failure. */
+/**
+ * Writes the captions of the steps (inputs to nodes, faults, client operations) that led to a
+ * failure. A `Part` is a text or DOM element, and `before` and `after` are the node's states.
+ */
 
 import { range, termChip } from "view/chips";
 
 /**
- * The name of each kind of message. A pair is for a refused and a granted response.
+ * The name of each kind of message. A response has two: [if refused, if granted].
  * @type {Record<string, string[]>}
  */
 const MESSAGE_NAMES = {
@@ -55,7 +58,7 @@ export function contentOf(message) {
   return end > 0 ? `${nameOf(message)} up to ${end}` : nameOf(message);
 }
 
-/** @param {string | null | undefined} value */
+/** Returns a stored value as text. @param {string | null | undefined} value */
 const describeValue = (value) => value ?? "no value";
 
 /**
@@ -96,7 +99,7 @@ function describeRoleChange(before, after) {
 /**
  * Describes a configuration entry, such as " (voters 1 2)".
  * @param {Recording} recording
- * @param {number} entry An entry with a configuration.
+ * @param {number} entry Its index in `recording.run.entries`.
  */
 function describeConfiguration(recording, entry) {
   const { voters, old_voters: old, learners } = recording.membersOf(entry);
@@ -150,6 +153,7 @@ function describeCommit(recording, before, after) {
 }
 
 /**
+ * Describes the message or other input that the node got.
  * @param {Step} step
  * @returns {Part[]}
  */
@@ -159,7 +163,7 @@ function describeInput({ received, input = "" }) {
     : [`gets ${contentOf(received)} of `, termChip(received.term)];
 }
 
-/** @param {Step} step */
+/** Describes the snapshot that a step writes or restores. @param {Step} step */
 function describeSnapshot({ writes_snapshot: writes, restores, received }) {
   const verb = received === undefined ? "takes" : "writes";
   return writes ? `${verb} a snapshot up to ${writes}` : `restores the state after ${restores}`;
