@@ -13,8 +13,8 @@ const BOX_SIZE = 16;
 const MAX_ENTRIES = 6;
 
 /** In pixels: the free margin beside a log, and the spacing of logs drawn at intervals. */
-const GAP = 5;
-const WIDE_GAP = 16;
+const MARGIN = 5;
+const SAMPLE_GAP = 16;
 
 /** A log begins this many pixels right of its step, clear of a line through the step. */
 const X_OFFSET = 3;
@@ -106,11 +106,11 @@ export function paintLogs(ctx, scene, lane) {
       paintIfFree(window.x(time_us[mark.record]) + X_OFFSET, mark.record, 1);
     }
   }
-  const step = MAX_ENTRIES * BOX_SIZE + WIDE_GAP;
+  const step = MAX_ENTRIES * BOX_SIZE + SAMPLE_GAP;
   for (let right = window.width; right > 0; right -= step) {
     const last = lastUpTo(changes, recording.recordAt(window.time(right - step)));
     if (last >= 0 && recording.up[changes[last]] === 1) {
-      paintIfFree(Math.max(window.x(time_us[changes[last]]), 0) + X_OFFSET, changes[last], GAP);
+      paintIfFree(Math.max(window.x(time_us[changes[last]]), 0) + X_OFFSET, changes[last], MARGIN);
     }
   }
 }
