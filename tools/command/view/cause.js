@@ -1,7 +1,8 @@
 /**
  * Draws the page's view of a failure: a sequence diagram of the steps that led to it, beside
- * cards (boxes) with evidence. The cause is the step that first broke a rule of Raft; the
- * failure is the violation, stall or missed expectation that followed.
+ * cards (boxes) with facts (labelled values). A step is a node's handling of one input, a fault
+ * or a client's operation. The cause is the step that first broke a rule of Raft; the failure is
+ * the violated property, stall (time without progress) or missed expectation that followed.
  */
 
 import { durationOf, secondsOf } from "view/axis";
@@ -18,12 +19,13 @@ import { faultNotes } from "view/spans";
 import { headlineOf, unmetOf } from "view/summary";
 import { trafficOf } from "view/traffic";
 
-/** @typedef {import("view/evidence").Finding} Finding */
-/** @typedef {import("view/grid").LogRow} LogRow */
-/** @typedef {import("view/sequence").Row} Row */
+/** @typedef {import("view/evidence").Finding} Finding A cause or failure, with its facts. */
+/** @typedef {import("view/grid").LogRow} LogRow One node's log in a card. */
+/** @typedef {import("view/sequence").Row} Row One step in the sequence diagram. */
 
-/** The most steps and faults in the diagram, and the most logs in a card. */
-const [MAX_STEPS, MAX_FAULTS, MAX_LOGS] = [17, 4, 7];
+const MAX_STEPS = 17; /* in the diagram */
+const MAX_FAULTS = 4; /* among the diagram's steps */
+const MAX_LOGS = 7; /* in one card */
 
 /** A card has this many pixels of padding, on both sides together. */
 const PADDING = 30;
@@ -119,7 +121,8 @@ function rowsOf(scene, evidence) {
 /* --- the cards ------------------------------------------------------------ */
 
 /**
- * Returns extra log rows for the step's node: its earlier log, the request's, and its disk's.
+ * Returns extra log rows for the step's node: the log that an append request implies and the
+ * log before the step go `above` its row, and the log on its disk `below`.
  * @param {Scene} scene
  * @param {Step} step
  * @param {State} state The state of the step's node.
@@ -150,7 +153,7 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
  * @param {Finding} finding
  * @param {number[]} marked The log indexes to highlight.
  * @param {Step} step The step of the finding.
- * @param {number} width
+ * @param {number} width The card's inner width in pixels, as in the functions below.
  */
 function logsOf(scene, finding, marked, step, width) {
   const { recording } = scene;
@@ -294,7 +297,7 @@ function failureCard(scene, evidence, { step }, width) {
 /**
  * Draws the failure for the page's current width. A click on a step calls `choose`.
  * @param {Scene} scene
- * @param {Evidence} found
+ * @param {Evidence} found The cause, the failure and the steps that led to it.
  * @param {(step: Step) => void} choose
  */
 export function showCause(scene, found, choose) {

@@ -3,10 +3,10 @@
 import { make } from "view/dom";
 import { colourOf } from "view/theme";
 
-/** @typedef {string | Node} Part A piece of a caption. */
+/** @typedef {string | Node} Part A piece of a caption: text, or a DOM node such as a chip. */
 
 /**
- * Gives an element the colours of a term, and returns the element.
+ * Gives an element the colours of a Raft term, as CSS variables, and returns the element.
  * @param {HTMLElement} element
  * @param {number} term
  */
@@ -18,12 +18,13 @@ export function tint(element, term) {
   return element;
 }
 
-/** @param {number} term */
+/** @param {number} term The Raft term that the chip names and takes its colour from. */
 export function termChip(term) {
   return tint(make("span.term", `term ${term}`), term);
 }
 
 /**
+ * Returns a chip with a node's number.
  * @param {number} node
  * @param {string} [look] A CSS class.
  */

@@ -10,10 +10,10 @@ import { FONT } from "view/lanes";
 import { lastUpTo } from "view/recording";
 import { stripes } from "view/theme";
 
-/** The number of rows of bars. An operation that finds no free row is not drawn. */
+/** The number of rows of bars in the strip. An operation that finds no free row is not drawn. */
 const BAR_ROWS = 6;
 
-/** A silence is shown if it lasts this many times longer than the median wait. */
+/** A silence is shown if it lasts this many times as long as the median wait for an answer. */
 const SILENCE_FACTOR = 8;
 
 /** The operations of a run, each assigned to a row of the strip, and the silences. */
@@ -24,7 +24,7 @@ export class Requests {
     this.operations = operations;
     /** The row of each operation; BAR_ROWS: there was no row left. */
     this.row = new Uint8Array(operations.count);
-    this.longest_us = 0;
+    this.longest_us = 0; /* The duration of the longest operation. */
     const free = new Float64Array(BAR_ROWS).fill(-1);
     for (let i = 0; i < operations.count; i++) {
       const end = operations.answered_us[i] || end_us;
@@ -66,7 +66,7 @@ function findSilences({ count, called_us, answered_us }) {
 }
 
 /**
- * Draws the strip, from the y coordinate `top` down.
+ * Draws the strip from the y coordinate `top` down, `height` pixels high.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Requests} requests
@@ -116,7 +116,7 @@ export function paintClients(ctx, scene, requests, top, height) {
 }
 
 /**
- * Draws the operations that contradict each other, with their values.
+ * Draws the operations that show a failure, such as a stale read and the write that it missed.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number} top

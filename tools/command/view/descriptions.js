@@ -1,12 +1,13 @@
 /**
- * Describes the timeline's steps and messages in short texts. A `record` or `message` is a row
- * number in the run's tables, and `previous` is the same node's record before.
+ * Describes a simulated run in short texts. A record is a start, a crash, a step (a node handles
+ * one input), a finished disk write or an event (such as a fault). The parameters `record` and
+ * `message` are row numbers in the run's tables; `previous` is the same node's preceding record.
  */
 
 /** The weights of a node's state changes. If room is scarce, heavier ones are shown first. */
-export const MAJOR = 3;
-export const USEFUL = 2;
-const ROUTINE = 1;
+export const MAJOR = 3; /* such as an election, a crash or a truncated log */
+export const USEFUL = 2; /* such as an append, or a leader's commit */
+const ROUTINE = 1; /* a follower learns of a commit */
 
 /**
  * Formats a range of log indexes: "3", or "3 to 5".
@@ -33,7 +34,7 @@ function describeMembers({ voters, old_voters: old, learners }) {
 }
 
 /**
- * Returns " with 1 vote of 2" if a node leads without votes from a majority.
+ * Returns a text like " with 1 vote of 3" if the record elects a leader without a quorum; else "".
  * @param {Recording} recording
  * @param {number} record
  */
@@ -124,7 +125,7 @@ function changesOfLog(recording, record, previous) {
 }
 
 /**
- * Returns what a record changed at its node.
+ * Returns a text and a weight for each change that a record made to its node's state.
  * @param {Recording} recording
  * @param {number} record
  * @returns {{text: string, weight: number}[]}

@@ -1,4 +1,4 @@
-/** Draws the space-time diagram: time runs from left to right, and each node has a lane. */
+/** Draws the space-time diagram: time runs from left to right, and each node has a lane (row). */
 
 import { secondsOf, ticksOf } from "view/axis";
 import { nameBurst } from "view/bursts";
@@ -13,12 +13,12 @@ import { paintOverview } from "view/overview";
 import { BAR } from "view/scene";
 import { readTheme } from "view/theme";
 
-/** Sizes in pixels. GUTTER is the width of the names at the left; SPACE separates strips. */
-export const GUTTER = 62;
-const AXIS_HEIGHT = 46;
-const CLIENTS_HEIGHT = 54;
-const OVERVIEW_HEIGHT = 46;
-const SPACE = 10;
+/** Sizes in pixels. */
+export const GUTTER = 62; /* the width of the column of names at the left */
+const AXIS_HEIGHT = 46; /* the time axis, above the lanes */
+const CLIENTS_HEIGHT = 54; /* the strip of client operations, below the lanes */
+const OVERVIEW_HEIGHT = 46; /* the small picture of the whole run, at the bottom */
+const SPACE = 10; /* the vertical gap between strips */
 
 /** The canvas with the time axis, the lanes, the clients' strip and the overview. */
 export class Diagram {
@@ -32,19 +32,19 @@ export class Diagram {
     this.ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     /** A cached canvas with all that stays the same from step to step. */
     this.background = document.createElement("canvas");
-    this.drawnKey = "";
-    this.index = new MessageIndex(scene.recording);
-    this.requests = new Requests(scene.recording.run);
+    this.drawnKey = ""; /* The #cacheKey() for which `background` was drawn. */
+    this.index = new MessageIndex(scene.recording); /* Finds the messages in a time span. */
+    this.requests = new Requests(scene.recording.run); /* The clients' operations. */
     /**
-     * The numbered steps of the explanation that are in sight.
+     * The visible circles that number the steps ("marks") of a failure's explanation.
      * @type {{mark: Mark, x: number, y: number}[]}
      */
     this.badges = [];
-    this.isScheduled = false;
-    this.lanesEnd = 0;
-    this.clientsTop = 0;
-    this.overviewTop = 0;
-    this.scale = 1;
+    this.isScheduled = false; /* Whether refresh() has a redraw pending. */
+    this.lanesEnd = 0; /* The y below the last lane. */
+    this.clientsTop = 0; /* The y of the clients' strip. */
+    this.overviewTop = 0; /* The y of the overview. */
+    this.scale = 1; /* Device pixels per CSS pixel. */
   }
 
   /** Schedules a redraw, so that several changes cause only one. */
@@ -58,7 +58,7 @@ export class Diagram {
     }
   }
 
-  /** Takes the size that the page gives it. */
+  /** Fits the canvas to its parent element, lays out the strips, and redraws. */
   resize() {
     const box = /** @type {HTMLElement} */ (this.canvas.parentElement);
     const { clientWidth, clientHeight } = box;
@@ -97,6 +97,7 @@ export class Diagram {
     ].join(" ");
   }
 
+  /** Redraws at once; `background` is repainted only if it is out of date. */
   paint() {
     const { canvas, background, ctx } = this;
     const key = this.#cacheKey();
@@ -116,7 +117,7 @@ export class Diagram {
     ctx.restore();
   }
 
-  /** @param {CanvasRenderingContext2D} ctx */
+  /** @param {CanvasRenderingContext2D} ctx Gets x = 0 at the lanes; the caller restores it. */
   #clipToLanes(ctx) {
     ctx.save();
     ctx.translate(GUTTER, 0);
@@ -311,7 +312,7 @@ export class Diagram {
   }
 
   /**
-   * Locates a point: its x in the lanes, its lane's node or 0, and if it is in the overview.
+   * Returns a canvas point's `x` past the gutter, its `lane`'s node or 0, and if in the `overview`.
    * @param {number} x
    * @param {number} y
    * @returns {{x: number, lane: number, overview: boolean}}

@@ -28,7 +28,7 @@ export function get(id) {
 }
 
 /**
- * Creates an SVG element.
+ * Creates an SVG element with this tag name, attributes and text content.
  * @param {string} name
  * @param {Record<string, string | number>} attributes
  * @param {string} [text]

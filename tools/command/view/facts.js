@@ -1,6 +1,6 @@
 /**
  * Draws the facts of a failure, which are the labelled values that a failed check is about:
- * entries, terms, quorum tallies and client operations.
+ * entries, terms, client operations, and tallies (which nodes count toward a quorum).
  */
 
 import { durationOf } from "view/axis";
@@ -8,12 +8,12 @@ import { describeOperation } from "view/captions";
 import { nodeChip, termChip, tint } from "view/chips";
 import { make } from "view/dom";
 
-/** @type {Record<string, string>} */
+/** @type {Record<string, string>} The end of a read's caption, by how the read was served. */
 const READ_PATH_TEXTS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
 
 /**
  * Returns a row of node labels, with a column for each node of `all` so that rows align.
- * @param {number[]} all
+ * @param {number[]} all The ids of the nodes that any fact mentions, ascending.
  * @param {(node: number) => string | undefined} lookOf A CSS class, or undefined for a gap.
  */
 function nodeRow(all, lookOf) {
@@ -25,8 +25,8 @@ function nodeRow(all, lookOf) {
 
 /**
  * Returns a table of the nodes that count toward each quorum, and whether they suffice.
- * @param {Members & {nodes: number[], shares: Share[]}} tally
- * @param {number[]} all
+ * @param {Members & {nodes: number[], shares: Share[]}} tally `shares`: a count per set of voters.
+ * @param {number[]} all The nodes that get a column.
  */
 function tallyOf(tally, all) {
   const { nodes, shares, witnesses, learners } = tally;
@@ -53,7 +53,7 @@ function tallyOf(tally, all) {
 /**
  * Returns a table of a configuration, with a row for each kind of member.
  * @param {Members} members
- * @param {number[]} all
+ * @param {number[]} all The nodes that get a column.
  * @param {Members} [other] A configuration from which differences are marked.
  */
 function membersOf(members, all, other) {
@@ -119,7 +119,7 @@ function valueOf(fact, facts) {
 }
 
 /**
- * Returns a row for each fact except operations.
+ * Returns a <dl> with the label and value of each fact, except client operations.
  * @param {Fact[]} facts
  */
 export function factList(facts) {
@@ -132,8 +132,8 @@ export function factList(facts) {
 }
 
 /**
- * Returns where each call and each answer is, from 0 to 1. Only their order counts, so
- * time is not to scale. An answer comes before a call of the same microsecond.
+ * Returns where each operation's bar begins and ends, as fractions of the width. Only the order
+ * counts, so time is not to scale. An answer comes before a call of the same microsecond.
  * @param {Operation[]} operations
  * @returns {{from: number, to: number}[]}
  */

@@ -1,12 +1,12 @@
-/** The timeline's text search, over the descriptions of a run's records (steps and events). */
+/** The timeline's text search, over the descriptions of a run's records (steps, crashes, faults). */
 
 import { changesOf, describeInput } from "view/descriptions";
 
 /**
- * Returns the next record after `from` whose description contains the text, or -1.
+ * Returns the number of the nearest record whose description has `text`, in any case; or -1.
  * @param {Recording} recording
  * @param {string} text
- * @param {number} from
+ * @param {number} from The number of the record beside which the search starts.
  * @param {number} by 1 searches forward and -1 backward. Both wrap around.
  */
 export function findText(recording, text, from, by) {
@@ -25,7 +25,7 @@ export function findText(recording, text, from, by) {
 }
 
 /**
- * Returns all text about a record, with the commands that it appended.
+ * Returns the description of a record, and the last command of its node's log if that changed.
  * @param {Recording} recording
  * @param {number} record
  */

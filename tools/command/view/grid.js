@@ -7,16 +7,16 @@ import { nodeChip, tint } from "view/chips";
 import { make } from "view/dom";
 
 /**
- * @typedef {Object} LogRow
- * @property {State} state
+ * @typedef {Object} LogRow One row of the grid.
+ * @property {State} state The node's role, term, commit index and log.
  * @property {string} [name]  A heading that replaces the node and its role.
  * @property {number} [first] The first log index to show.
  * @property {string} [note]  A line of text below the row.
  * @property {boolean} [blamed] Whether this node is blamed for the failure.
  */
 
-/** The room of a row's name, and of what follows its entries, in pixels. */
-const [NAME_WIDTH, END_WIDTH] = [128, 60];
+const NAME_WIDTH = 128; /* of a row's heading, in pixels */
+const END_WIDTH = 60; /* of the text after a row's entries, such as "ends at 9", in pixels */
 
 /**
  * Returns a node's membership, such as "old voter" or "learner"; "" for an ordinary voter.
@@ -54,7 +54,7 @@ function columnsOf(wanted, last, count) {
  * Returns the box of one log entry.
  * @param {Recording} recording
  * @param {LogRow} row
- * @param {number} entry
+ * @param {number} entry A row number in the run's table of entries, not a log index.
  * @param {Set<string>} used Collects the box's CSS classes, for the legend.
  */
 function boxOf(recording, { state }, entry, used) {
@@ -71,7 +71,7 @@ function boxOf(recording, { state }, entry, used) {
   return box;
 }
 
-/** @param {Set<string>} used */
+/** @param {Set<string>} used The CSS classes of the drawn boxes; only they are explained. */
 function legendOf(used) {
   const signs = Object.entries({
     committed: "committed", open: "not committed", volatile: "not on disk", members: "new members",
@@ -84,6 +84,7 @@ function legendOf(used) {
 }
 
 /**
+ * Returns the row's first cell: its `name`, or else its node, role, term and membership.
  * @param {LogRow} row
  * @param {Members} members
  */

@@ -3,10 +3,10 @@
 import { get, make } from "view/dom";
 
 /**
- * @typedef {Object} Command
+ * @typedef {Object} Command An action that the user starts by a key or a button.
  * @property {string} name  The value of the data-do attribute of its button.
  * @property {string[]} keys Values of KeyboardEvent.key.
- * @property {string} help
+ * @property {string} help Its description in the help dialog.
  */
 
 /** @type {Command[]} */
@@ -35,7 +35,7 @@ export const COMMANDS = [
 
 const ARROW_SYMBOLS = { ArrowLeft: "\u2190", ArrowRight: "\u2192", ArrowUp: "\u2191", ArrowDown: "\u2193" };
 
-/** @param {string} key */
+/** @param {string} key A key's name, which is returned with arrows as symbols. */
 function keyLabel(key) {
   return Object.entries(ARROW_SYMBOLS).reduce((text, [name, sign]) => text.replace(name, sign), key);
 }

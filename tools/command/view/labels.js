@@ -3,7 +3,7 @@
  * that finds no free box is not drawn.
  */
 
-/** @typedef {{x: number, y: number, width: number, height: number}} Box */
+/** @typedef {{x: number, y: number, width: number, height: number}} Box Pixels, from top left. */
 
 /** The smallest horizontal gap between two labels, in pixels. */
 const GAP = 2;
@@ -13,11 +13,11 @@ export class Labels {
   /** @param {number} width of the picture, beyond which nothing is placed */
   constructor(width) {
     this.width = width;
-    /** @type {Box[]} */
+    /** @type {Box[]} The boxes that are reserved so far. */
     this.taken = [];
   }
 
-  /** @param {Box} box */
+  /** @param {Box} box Is free if it is within the width and overlaps no reserved box. */
   isFree({ x, y, width, height }) {
     return x >= 0 && x + width <= this.width && !this.taken.some((other) =>
       x < other.x + other.width + GAP && other.x < x + width + GAP &&
@@ -40,7 +40,7 @@ export class Labels {
    * Writes one line in the current font, at the first of these positions that has room.
    * @param {CanvasRenderingContext2D} ctx
    * @param {string} text
-   * @param {[number, number][]} candidates where its baseline begins
+   * @param {[number, number][]} candidates Each [x, y] at which its baseline may begin.
    * @param {string} colour
    * @param {string} [halo] The colour of an outline, which keeps it readable over lines.
    */

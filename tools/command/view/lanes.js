@@ -1,6 +1,7 @@
 /**
  * Draws a lane, which is one node's horizontal strip in the timeline: a bar for its role and
- * term, its faults, its pending writes, and labels for its state changes.
+ * term, its faults, its pending writes, and labels for its state changes. A step is the handling
+ * of one input by a node; a record is a step, start, crash or finished write, by its number.
  */
 
 import { changesOf, MAJOR, USEFUL } from "view/descriptions";
@@ -8,7 +9,7 @@ import { lastUpTo } from "view/recording";
 import { BAR, HIGH_LANE } from "view/scene";
 import { colourOf, stripes } from "view/theme";
 
-export const FONT = "11px system-ui, sans-serif";
+export const FONT = "11px system-ui, sans-serif"; /* of the timeline's labels */
 
 /**
  * The height of the bar for each role, as a fraction of the full height.
@@ -16,7 +17,7 @@ export const FONT = "11px system-ui, sans-serif";
  */
 const ROLE_THICKNESS = { follower: 0.42, "pre-candidate": 0.75, candidate: 1, leader: 1 };
 
-/** Changes of each `weight` (importance) are labelled if at most `steps` steps are visible. */
+/** Changes of a `weight` (importance) get labels while a lane shows at most `steps` records. */
 const LABEL_LIMITS = [
   { weight: MAJOR, steps: 20000 },
   { weight: USEFUL, steps: 150 },
@@ -89,10 +90,7 @@ export function paintRoles(ctx, scene, lane) {
   }
 }
 
-/**
- * Draws a thin line under the bar where the disk has not caught up.
- * @type {LanePainter}
- */
+/** @type {LanePainter} Draws a thin line under the bar where the disk has not caught up. */
 export function paintWrites(ctx, scene, lane) {
   const writes = scene.writes[lane.node];
   const { window, theme } = scene;
@@ -132,7 +130,7 @@ function visibleRange(scene, node) {
 }
 
 /**
- * Labels the node's state changes: the steps of the explanation first, then by weight.
+ * Labels the node's state changes: those that led to the failure first, then by weight.
  * @type {LanePainter}
  */
 export function paintChanges(ctx, scene, lane) {

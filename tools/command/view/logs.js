@@ -1,25 +1,27 @@
 /**
  * Draws a node's log in its lane (its strip of the timeline), as in Figure 8 of the Raft paper:
  * a box for each entry, with its term, and its index above. A box is filled once the node knows
- * that the entry is committed, and dashed until the entry is on disk.
+ * that the entry is committed, and dashed until the entry is on disk. A `record` is the number
+ * of a recorded step, start, crash or finished write of a node, and has the node's state after it.
  */
 
 import { lastUpTo } from "view/recording";
 import { BAR } from "view/scene";
 import { colourOf } from "view/theme";
 
-/** The side of an entry's box in pixels, and the most entries that are drawn of a log. */
-const BOX_SIZE = 16;
-const MAX_ENTRIES = 6;
+const BOX_SIZE = 16; /* the side of an entry's box, in pixels */
+const MAX_ENTRIES = 6; /* drawn from the end of a log */
 
-/** In pixels: the free margin beside a log, and the spacing of logs drawn at intervals. */
-const MARGIN = 5;
+/** A lane is sampled for logs at intervals of a full log's width plus this many pixels. */
 const SAMPLE_GAP = 16;
+
+const MARGIN = 5; /* the pixels that must be free on each side of a sampled log */
 
 /** A log begins this many pixels right of its step, clear of a line through the step. */
 const X_OFFSET = 3;
 
 /**
+ * Returns the ids of the last entries of the node's log after `record`, the oldest first.
  * @param {Scene} scene
  * @param {number} record
  */
@@ -33,8 +35,8 @@ function lastEntriesAt(scene, record) {
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number} record
- * @param {number} x
- * @param {number} y of the boxes
+ * @param {number} x The left edge of the boxes, in pixels.
+ * @param {number} y Their top edge.
  */
 function paintLog(ctx, scene, record, x, y) {
   const { recording, theme } = scene;
@@ -80,7 +82,7 @@ function paintLog(ctx, scene, record, x, y) {
 
 /**
  * Draws the log each time that it changed, as far as there is room: at the failure first,
- * then at the explained steps, then from the right.
+ * then at the steps that led to it, then at samples from right to left.
  * @type {LanePainter}
  */
 export function paintLogs(ctx, scene, lane) {

@@ -1,6 +1,8 @@
 /**
  * The entry point of the page that 'raftsim view' writes. It decodes the embedded run, shows
- * its timeline or the cause of its failure, and carries out the user's commands.
+ * its timeline or the cause of its failure, and carries out the user's commands. A record is a
+ * numbered row of the run: a step (a node handles one input), start, crash, write or fault. The
+ * narrative is the list of steps that led to the failure, and a mark is one of them.
  */
 
 import { Axis, Window } from "view/axis";
@@ -17,7 +19,7 @@ import { Scene } from "view/scene";
 import { axisOf, marksOf, omissionOf, recordOf, headlineOf, showHeadline, frameNarrative } from "view/summary";
 import { chooseColours } from "view/theme";
 
-/** The kinds of message that the command "routine" hides or shows. */
+/** The frequent kinds of message that the user can hide or show with one key. */
 const ROUTINE_MESSAGES = ["append_response", "pre_vote_response", "read_response", "install_response"];
 
 /** The commands that work in the view of a failure. Any other switches to the timeline. */
@@ -32,16 +34,16 @@ export class Page {
     const recording = new Recording(data.run);
     const marks = marksOf(recording, data.explanation);
     this.recording = recording;
-    this.window = new Window(axisOf(recording, marks), 800);
-    this.scene = new Scene(recording, this.window, marks, data);
+    this.window = new Window(axisOf(recording, marks), 800); /* The visible span of time. */
+    this.scene = new Scene(recording, this.window, marks, data); /* Shared by all views. */
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
     this.diagram = new Diagram(canvas, this.scene);
-    this.listeners = new AbortController();
+    this.listeners = new AbortController(); /* Aborting it removes the event listeners. */
     const { good, text } = headlineOf(data.explanation, data.evidence);
-    this.headline = { text, look: good ? "good" : "wrong" };
-    /** Whether the timeline has been given its first view. */
+    this.headline = { text, look: good ? "good" : "wrong" }; /* `look` is a CSS class. */
+    /** Whether the timeline has been zoomed to its initial span of time. */
     this.isFramed = false;
-    /** @type {(record: number) => void} */
+    /** @type {(record: number) => void} Is called when the user selects a record. */
     this.onChoice = () => {};
   }
 
@@ -50,7 +52,10 @@ export class Page {
     this.listeners.abort();
   }
 
-  /** @param {boolean} [showsEnd] If false, the view of the failure stays hidden. */
+  /**
+   * Fills the page, installs its listeners, and shows the first view.
+   * @param {boolean} [showsEnd] If false, the view of the failure stays hidden.
+   */
   start(showsEnd = true) {
     const { scene, diagram, recording } = this;
     const { explanation, description, implementation, note = "" } = this.data;
@@ -111,7 +116,7 @@ export class Page {
     }
   }
 
-  /** @param {"cause" | "timeline"} view */
+  /** @param {"cause" | "timeline"} view The view to switch to. */
   showView(view) {
     document.body.dataset.view = view;
     get("to-cause").ariaPressed = `${view === "cause"}`;
@@ -130,7 +135,7 @@ export class Page {
   }
 
   /**
-   * Returns where the timeline opens: at a broken rule, or else at the failure or the
+   * Returns the record at which the timeline opens: at a broken rule, or else at the failure or the
    * first leader.
    */
   firstRecord() {
@@ -159,7 +164,7 @@ export class Page {
     return record < 0 ? null : record;
   }
 
-  /** @param {number} record */
+  /** @param {number} record Is shown in the timeline as the user's choice; calls onChoice. */
   choose(record) {
     if (this.showsCause) {
       this.showView("timeline");
@@ -168,7 +173,7 @@ export class Page {
     this.onChoice(record);
   }
 
-  /** @param {number} record */
+  /** @param {number} record Becomes the selected one, in the diagram, panels and URL. */
   showRecord(record) {
     const { scene, window } = this;
     const { step, time_us } = this.recording.run.records;
@@ -186,8 +191,8 @@ export class Page {
 
   /**
    * Selects the next or the previous step, if there is one.
-   * @param {number} by 1 or -1
-   * @param {number} node 0: any
+   * @param {number} by 1 for the next step, -1 for the previous one.
+   * @param {number} node Only this node's steps count; 0 for any node.
    */
   step(by, node) {
     const { records } = this.recording.run;
@@ -205,7 +210,7 @@ export class Page {
     }
   }
 
-  /** @param {number} by */
+  /** @param {number} by 1 selects the narrative's next step, and -1 its previous one. */
   stepInNarrative(by) {
     const { marks, record } = this.scene;
     const next = by > 0
@@ -216,7 +221,7 @@ export class Page {
     }
   }
 
-  /** @param {number} by lanes down */
+  /** @param {number} by Moves the selection down by this many nodes; up if negative. */
   changeNode(by) {
     const { lanes, record } = this.scene;
     const here = lanes.findIndex(({ node }) => node === this.recording.run.records.node[record]);
@@ -227,6 +232,7 @@ export class Page {
     }
   }
 
+  /** Switches the axis between linear time and "folded" time, which gives each mark equal room. */
   fold() {
     const { window, scene } = this;
     const from = window.from_us;
@@ -237,7 +243,7 @@ export class Page {
     get("fold").textContent = isFolded ? "Story time" : "Even time";
   }
 
-  /** @param {string} name */
+  /** @param {string} name The user's command to carry out: a key of `commands` below. */
   act(name) {
     if (this.showsCause && !CAUSE_VIEW_COMMANDS.includes(name)) {
       this.showView("timeline");
@@ -278,7 +284,7 @@ export class Page {
     this.diagram.refresh();
   }
 
-  /** @param {number} node */
+  /** @param {number} node Is hidden if it is shown, and shown if it is hidden. */
   toggleNode(node) {
     const { hiddenNodes } = this.scene;
     if (node <= this.recording.run.nodes && !hiddenNodes.delete(node)) {
@@ -288,7 +294,7 @@ export class Page {
     this.diagram.resize();
   }
 
-  /** @param {string[]} kinds */
+  /** @param {string[]} kinds Kinds of message to hide, or to show if all are hidden. */
   toggleKinds(kinds) {
     const { hiddenKinds } = this.scene;
     const isHidden = kinds.every((kind) => hiddenKinds.has(kind));
@@ -297,6 +303,7 @@ export class Page {
     this.diagram.refresh();
   }
 
+  /** Fills the menu of checkboxes that hide nodes and kinds of message. */
   buildFilter() {
     const { scene } = this;
     /** @param {string} text @param {boolean} on @param {() => void} change */
@@ -319,7 +326,7 @@ export class Page {
   }
 }
 
-/* The playground has no run in its page. */
+/** The element with the embedded run; null in the interactive page, which simulates its own. */
 const runElement = document.getElementById("run");
 if (runElement !== null) {
   readRunData(runElement.textContent ?? "").then(

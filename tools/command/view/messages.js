@@ -1,14 +1,14 @@
 /**
  * Draws the timeline's messages as lines between the nodes' lanes. The line's width shows the
  * kind. A lost message ends with a cross, a duplicate is dotted, and a message that a later one
- * overtook is dashed.
+ * overtook is dashed. A `message` is a row number in the run's table of messages.
  */
 
 import { burstsOf, paintBurst } from "view/bursts";
 import { lastUpTo } from "view/recording";
 import { colourOf } from "view/theme";
 
-/** The number of messages in a block of MessageIndex. */
+/** MessageIndex keeps one time span for each block of this many consecutive messages. */
 const BLOCK_SIZE = 256;
 
 /** If more messages are visible, heartbeats and responses are omitted and others thinned. */
@@ -16,8 +16,8 @@ const MAX_LINES = 2500;
 
 /**
  * @typedef {Object} Style How one class of messages is drawn.
- * @property {number} width
- * @property {number} alpha
+ * @property {number} width The line's width in pixels.
+ * @property {number} alpha Its opacity, from 0 to 1.
  * @property {boolean} routine Whether they are omitted when too many are visible.
  */
 
@@ -28,7 +28,7 @@ const STYLES = [
   { width: 1.4, alpha: 0.65, routine: false }, /* entries */
   { width: 1.5, alpha: 0.85, routine: false }, /* vote */
 ];
-/** Indexes into STYLES. */
+/** Indexes into STYLES. VOTE includes timeout_now; ENTRIES is every other request with content. */
 const [HEARTBEAT, RESPONSE, ENTRIES, VOTE] = [0, 1, 2, 3];
 
 /** Finds the messages in flight in a time span, and holds the line style of each. */
@@ -38,10 +38,10 @@ export class MessageIndex {
     const { messages, names, end_us } = recording.run;
     this.messages = messages;
     const blocks = Math.ceil(messages.count / BLOCK_SIZE);
-    this.from = new Float64Array(blocks).fill(Infinity);
-    this.to = new Float64Array(blocks).fill(-Infinity);
-    this.style = new Uint8Array(messages.count);
-    this.late = new Uint8Array(messages.count);
+    this.from = new Float64Array(blocks).fill(Infinity); /* By block: the first departure, in us. */
+    this.to = new Float64Array(blocks).fill(-Infinity); /* By block: the last arrival or loss. */
+    this.style = new Uint8Array(messages.count); /* By message: an index into STYLES. */
+    this.late = new Uint8Array(messages.count); /* By message: 1 if it was overtaken. */
     /** The latest arrival so far, by link, of a message that left later. */
     const seen = new Float64Array((recording.run.nodes + 1) ** 2).fill(Infinity);
     for (let i = messages.count - 1; i >= 0; i--) {
@@ -66,7 +66,7 @@ export class MessageIndex {
   }
 
   /**
-   * Calls `visit` for each message that is under way in that time.
+   * Calls `visit` for each message that is in flight between the two virtual times.
    * @param {number} from_us
    * @param {number} to_us
    * @param {(message: number) => void} visit
@@ -88,7 +88,7 @@ export class MessageIndex {
 }
 
 /**
- * Returns where the line of a message runs, or null if one of its lanes is hidden.
+ * Returns the ends of a message's line in pixels, or null if one of its lanes is hidden.
  * @param {Scene} scene
  * @param {number} message
  * @returns {{x0: number, y0: number, x1: number, y1: number, lost: boolean} | null}
@@ -214,7 +214,7 @@ export function paintMessages(ctx, scene, index) {
  * Draws a dotted line for each repeated delivery of a message.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {Set<number>} drawn Only these, and messages left of the window, get duplicates.
+ * @param {Set<number>} drawn The drawn messages. Only they and earlier ones get duplicates.
  */
 function paintDuplicates(ctx, scene, drawn) {
   const { window, recording, theme } = scene;
@@ -239,7 +239,7 @@ function paintDuplicates(ctx, scene, drawn) {
 /**
  * Returns the message that a step received, and those that it sent.
  * @param {Scene} scene
- * @param {number} record
+ * @param {number} record The row of the step, in which a node handled one input.
  * @returns {number[]}
  */
 export function messagesOf(scene, record) {
@@ -260,8 +260,8 @@ export function messagesOf(scene, record) {
  * Highlights these messages, in the colour of their term.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {number[]} chosen
- * @param {number} width
+ * @param {number[]} chosen The messages to highlight.
+ * @param {number} width The lines' width in pixels.
  * @param {boolean} [areWrong] If true, they have the colour of errors instead.
  */
 export function paintChosen(ctx, scene, chosen, width, areWrong = false) {

@@ -1,13 +1,14 @@
-/** Draws the strip below the diagram: the whole run, with a frame around the visible part. */
+/** Draws a miniature of the whole run below the timeline, with a frame around the visible part. */
 
 import { colourOf } from "view/theme";
 
 /**
- * Plots the share of reruns that fail if the random choices change from each instant on.
+ * Plots, for each instant, the fraction of reruns that still fail when they repeat the run up to
+ * that instant and make other random choices after it. Draws nothing if there were no reruns.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {(time_us: number) => number} xOf
- * @param {number} height
+ * @param {(time_us: number) => number} xOf Converts a virtual time to pixels.
+ * @param {number} height The strip's height in pixels.
  */
 function paintFailureRate(ctx, { theme, explanation }, xOf, height) {
   const { decided } = explanation;
@@ -28,7 +29,7 @@ function paintFailureRate(ctx, { theme, explanation }, xOf, height) {
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {import("view/clients").Requests} requests Has the times in which clients got no answer.
- * @param {number} height
+ * @param {number} height The strip's height in pixels.
  */
 export function paintOverview(ctx, scene, requests, height) {
   const { window, theme, recording, explanation } = scene;

@@ -7,8 +7,8 @@
 
 #include <stddef.h>
 
-/* Returns the page with these `size` bytes of JSON, to be freed. It has
- * `*made_size` bytes, and a NUL after them. */
+/* Returns the page that embeds `size` bytes of `json`; the caller frees it.
+ * Stores its length, without the final NUL, in `*made_size`. */
 char *page_make(const char *json, size_t size, size_t *made_size);
 
 /* Returns about how many bytes page_make() would produce for this JSON. */

@@ -1,6 +1,7 @@
 /**
  * Fills the panels beside the timeline: the selected step, the nodes' logs at that step, and
- * the narrative, which is the explanation of the failure with its numbered steps.
+ * the narrative, which is the explanation of the failure with its numbered steps. A step is a
+ * node's handling of one input, a record is a row of the run, and a fact is a labelled value.
  */
 
 import { secondsOf } from "view/axis";
@@ -44,7 +45,7 @@ export function showStep(scene) {
 }
 
 /**
- * Returns the evidence for the selected step, if it is the failure or its cause.
+ * Returns the facts that show what is wrong at the selected step, if it is the failure or cause.
  * @param {Scene} scene
  */
 function factsNow({ evidence, recording, record, failed }) {
@@ -88,7 +89,7 @@ export function showLogs(scene) {
 }
 
 /**
- * Fills the narrative's panel. A click on one of its steps calls `choose`.
+ * Fills the narrative's panel. A click on a step calls `choose` with the step's record number.
  * @param {Scene} scene
  * @param {(record: number) => void} choose
  */
@@ -154,7 +155,7 @@ export function buildNarrative(scene, choose) {
   get("narrative").replaceChildren(...parts);
 }
 
-/** Gives the class "repeated" to the narrative's paragraphs that the failure's view shows too. */
+/** Gives the CSS class "repeated" to each narrative paragraph whose text is also in #cards. */
 export function markRepeated() {
   const shown = [...get("cards").querySelectorAll("p")].map((one) => one.textContent);
   for (const paragraph of get("narrative").querySelectorAll("h2 + p")) {

@@ -1,6 +1,7 @@
 /**
  * Handles the mouse on the timeline: tooltips, clicks, dragging and zooming. A record is a row
- * in the run's table of steps and events, and a lane is one node's strip.
+ * number in the run's table of steps (a node handles one input) and other events. A lane is one
+ * node's strip, with a bar for its role. Each x and y is in pixels, x from the lanes' left edge.
  */
 
 import { changesOf, describeDelivery, describeInput } from "view/descriptions";
@@ -14,7 +15,7 @@ import { lastUpTo } from "view/recording";
 const HIT_DISTANCE = 14;
 
 /**
- * Returns the node's step nearest to `x`, or -1. For node 0, returns the record at that time.
+ * Returns the record of the node's step nearest to `x`, or -1. Node 0 means any node's record.
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} node
@@ -47,7 +48,7 @@ function recordNear({ scene }, x, node) {
 }
 
 /**
- * Returns the message whose line runs nearest to a point, or -1.
+ * Returns the number of the message whose line runs nearest to a point, or -1.
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} y
@@ -72,11 +73,11 @@ function messageNear({ scene, index }, x, y) {
 }
 
 /**
- * Returns the hint for a point under the mouse, or "" if there is nothing.
+ * Returns the tooltip's text for a point under the mouse, or "" if there is nothing.
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} y
- * @param {number} node
+ * @param {number} node The node whose lane has the point, or 0.
  */
 function hintAt(diagram, x, y, node) {
   const { recording, laneOf, window } = diagram.scene;

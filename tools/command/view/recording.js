@@ -1,7 +1,8 @@
 /**
- * Indexes the records of a run (its starts, crashes, steps, finished writes and events), to
- * look up a node's state, its log and the faults at any time. Records and entries are row
- * numbers in the tables of records.js, and a log is the number of its last entry.
+ * Indexes the records of a run to look up a node's state, its log and the faults at any time. A
+ * record is a node's start, crash, step (it handles one input) or finished disk write, or an
+ * event such as a fault. Records, messages and log entries are named by their row numbers in
+ * the run's tables, and a log by the row of its last entry; 0 is the empty log.
  */
 
 /**
@@ -26,47 +27,45 @@ export function lastUpTo(list, value) {
 /**
  * The records of one node.
  * @typedef {Object} NodeRecords
- * @property {Int32Array} records  all of them
- * @property {Int32Array} changes  those that change its log or commit index
+ * @property {Int32Array} records All its records, ascending.
+ * @property {Int32Array} changes Those that change its log, its commit index or whether it is up.
  */
 
+/** A run, with indexes for looking things up in it. */
 export class Recording {
   /** @param {Run} run */
   constructor(run) {
     this.run = run;
     this.nodeIds = Array.from({ length: run.nodes }, (_, i) => i + 1);
     const { records, names } = run;
+    /** The codes of kinds of record. DURABLE is a finished disk write. */
     this.START = names.record.indexOf("life");
     this.CRASH = names.record.indexOf("crash");
     this.STEP = names.record.indexOf("step");
     this.DURABLE = names.record.indexOf("durable");
     this.EVENT = names.record.indexOf("event");
+    /** The codes of roles. */
     this.LEADER = names.role.indexOf("leader");
     this.FOLLOWER = names.role.indexOf("follower");
+    /** The codes of kinds of log entry. */
     this.CONFIGURATION = names.entry.indexOf("configuration");
     this.COMMAND = names.entry.indexOf("command");
 
-    /** The record of the same node before each; -1: none. */
+    /** By record: the same node's preceding record, or -1. */
     this.previous = new Int32Array(records.count).fill(-1);
-    /** Whether the node is up after the record. */
+    /** By record: 1 if its node is running afterwards, else 0. */
     this.up = new Uint8Array(records.count);
-    /** The record of each step. */
+    /** By step number: the step's record, or -1. */
     this.stepRecords = new Int32Array(
       records.count > 0 ? records.step[records.count - 1] + 1 : 1,
     ).fill(-1);
-    /**
-     * The text of each event.
-     * @type {Map<number, string>}
-     */
+    /** @type {Map<number, string>} The text of each event, by record. */
     this.events = new Map();
-    /**
-     * The text of each command.
-     * @type {Map<number, string>}
-     */
+    /** @type {Map<number, string>} The text of each client command, by entry. */
     this.commands = new Map();
-    /** @type {NodeRecords[]} */
+    /** @type {NodeRecords[]} By node id. */
     this.nodes = this.#sort();
-    /** The message that each step was given; -1: none. */
+    /** By step number: the message that the step received, or -1. */
     this.received = new Int32Array(this.stepRecords.length).fill(-1);
     for (let i = 0; i < run.messages.count; i++) {
       if (run.messages.arrived[i] > 0) {
@@ -77,9 +76,9 @@ export class Recording {
       this.received[run.repeats.step[i]] = run.repeats.message[i];
     }
     const commands = run.commands[Symbol.iterator]();
-    /** The last change of the members in the log that ends with each entry. */
+    /** By log: its latest configuration entry, or 0. */
     this.memberships = new Int32Array(run.entries.count);
-    /** @type {Map<number, Members>} */
+    /** @type {Map<number, Members>} The configuration that each such entry holds. */
     this.members = new Map(run.members.map((known) => [known.entry, known]));
     for (let i = 1; i < run.entries.count; i++) {
       this.memberships[i] =
@@ -88,15 +87,9 @@ export class Recording {
         this.commands.set(i, commands.next().value ?? "");
       }
     }
-    /**
-     * The entry that was first committed at each index, by any node.
-     * @type {number[]}
-     */
+    /** @type {number[]} The entry that was first committed at each index, by any node. */
     this.committed = [0];
-    /**
-     * The record in which each index was first committed.
-     * @type {number[]}
-     */
+    /** @type {number[]} The record in which each index was first committed. */
     this.committedIn = [-1];
     this.#findCommitted();
   }
@@ -266,7 +259,7 @@ export class Recording {
   }
 
   /**
-   * Returns the members according to a log.
+   * Returns the latest configuration in a log, or else the initial one.
    * @param {number} log
    */
   membersOf(log) {
@@ -274,7 +267,7 @@ export class Recording {
   }
 
   /**
-   * Returns the faults in effect at a time, or null before the first such row.
+   * Returns the faults in effect at a time, or null if none were recorded by then.
    * @param {number} time_us
    */
   conditionsAt(time_us) {

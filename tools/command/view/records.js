@@ -1,54 +1,56 @@
 /**
  * The types of the recorded run that the page draws, and their decoding. A table has an array
- * for each column. sim/explain/columns.h and sim/run/records.h explain the fields.
+ * for each column, and `count` rows. A step is a node's handling of one input; steps are numbered
+ * across all nodes. Nodes count from 1. Each `_us` is a virtual time since the run began.
  */
 
 /**
- * @typedef {Object} Records Each start, crash, step, finished write and event, in order.
+ * @typedef {Object} Records Each start, crash, step, finished write and event (such as a
+ *   fault), in order. The columns from `role` on are the node's state afterwards.
  * @property {number} count
  * @property {Int32Array} kind      An index into names.record.
  * @property {Int32Array} node      The node, or 0 for an event of the whole cluster.
- * @property {Float64Array} step
+ * @property {Float64Array} step The number of the latest step by then.
  * @property {Float64Array} time_us
- * @property {Int32Array} input     An index into names.input.
+ * @property {Int32Array} input What a step handled: an index into names.input.
  * @property {Int32Array} client    The asking client plus one, or 0 for none.
  * @property {Int32Array} role      An index into names.role.
  * @property {Float64Array} term
- * @property {Int32Array} vote
- * @property {Float64Array} commit
- * @property {Float64Array} applied
- * @property {Float64Array} snapshot
- * @property {Int32Array} log       The last entry in memory.
- * @property {Int32Array} disk      The last entry on disk.
- * @property {Float64Array} disk_term
- * @property {Int32Array} disk_vote
+ * @property {Int32Array} vote The node that it voted for, or 0.
+ * @property {Float64Array} commit Its commit index.
+ * @property {Float64Array} applied The index of its last applied entry.
+ * @property {Float64Array} snapshot The last index that its snapshot covers, or 0.
+ * @property {Int32Array} log Its last entry in memory, as a row of Entries.
+ * @property {Int32Array} disk Its last entry on disk, as a row of Entries.
+ * @property {Float64Array} disk_term The term on its disk.
+ * @property {Int32Array} disk_vote The vote on its disk.
  */
 
 /**
- * @typedef {Object} Messages
+ * @typedef {Object} Messages The table of the messages between nodes.
  * @property {number} count
  * @property {Int32Array} from
  * @property {Int32Array} to
  * @property {Float64Array} made     The step that made the message.
- * @property {Float64Array} left_us
+ * @property {Float64Array} left_us When it left its sender.
  * @property {Float64Array} arrived  The step in which it arrived, or 0.
  * @property {Float64Array} end_us   The time of its arrival or loss, or 0.
- * @property {Int32Array} outcome       An index into names.outcome.
+ * @property {Int32Array} outcome Whether it arrived, or why not: an index into names.outcome.
  * @property {Int32Array} kind       An index into names.message.
  * @property {Float64Array} term
- * @property {Int32Array} granted
- * @property {Float64Array} match
- * @property {Float64Array} entries
- * @property {Float64Array} commit
- * @property {Float64Array} log_term
- * @property {Float64Array} log_index The previous entry in an append, or the last one in a vote request.
+ * @property {Int32Array} granted 1 if a response grants the vote or acknowledges the request.
+ * @property {Float64Array} match The index up to which a response acknowledges, or 0.
+ * @property {Float64Array} entries How many entries an append request carries.
+ * @property {Float64Array} commit The sender's commit index, in an append request.
+ * @property {Float64Array} log_term The term that goes with `log_index`.
+ * @property {Float64Array} log_index Raft's prevLogIndex or lastLogIndex, or a snapshot's index.
  */
 
 /**
- * @typedef {Object} Entries All log entries as a tree; `parent` is the entry before.
+ * @typedef {Object} Entries The entries of all logs of the run, as a tree. Row 0 is the empty log.
  * @property {number} count
- * @property {Int32Array} parent
- * @property {Float64Array} index
+ * @property {Int32Array} parent The row of the preceding entry in the log.
+ * @property {Float64Array} index The entry's log index.
  * @property {Float64Array} term
  * @property {Int32Array} kind       An index into names.entry.
  */
@@ -56,10 +58,10 @@
 /**
  * @typedef {Object} Operations The clients' requests.
  * @property {number} count
- * @property {Int32Array} client
- * @property {Float64Array} called_us
+ * @property {Int32Array} client The client's number.
+ * @property {Float64Array} called_us When the client began the request.
  * @property {Float64Array} answered_us  The time of the response, or 0.
- * @property {Int32Array} node
+ * @property {Int32Array} node The node that responded, or 0.
  */
 
 /**
@@ -67,28 +69,31 @@
  * @property {number[]} voters
  * @property {number[]} old_voters
  * @property {number[]} learners
- * @property {number[]} witnesses
+ * @property {number[]} witnesses The voters that store no commands.
  */
 
-/** @typedef {{voters: number[], count: number, needed: number}} Share A count against one quorum. */
+/**
+ * A count of votes or copies: `count` of these `voters` gave one, and a quorum is `needed`.
+ * @typedef {{voters: number[], count: number, needed: number}} Share
+ */
 
 /**
  * @typedef {Object} Conditions The faults that hold from a time on, as lists of nodes.
  * @property {number} time_us
- * @property {number[]} down
- * @property {number[]} paused
- * @property {number[]} hung
- * @property {number[]} disks
- * @property {number[]} clocks
- * @property {number[]} no_clients
- * @property {[number, number][]} blocked
+ * @property {number[]} down The crashed nodes.
+ * @property {number[]} paused The nodes whose process is suspended.
+ * @property {number[]} hung The nodes whose disk does not respond.
+ * @property {number[]} disks The nodes whose disk is slow or failing.
+ * @property {number[]} clocks The nodes whose clock is wrong.
+ * @property {number[]} no_clients The nodes that clients cannot reach.
+ * @property {[number, number][]} blocked The cut links, as [sender, receiver].
  */
 
 /**
- * @typedef {Object} Run
+ * @typedef {Object} Run A recorded run, or the part of it that fits into the page.
  * @property {{record: string[], outcome: string[], entry: string[], input: string[],
- *   role: string[], message: string[]}} names
- * @property {number} nodes
+ *   role: string[], message: string[]}} names The names of the codes in the tables' columns.
+ * @property {number} nodes The number of nodes.
  * @property {boolean} hidesRoles     Whether the nodes hide their roles and terms.
  * @property {boolean} hidesLogs      Whether they hide their logs and commit indexes.
  * @property {boolean} hidesMessages  Whether their messages are opaque.
@@ -96,56 +101,60 @@
  * @property {number} end_us    The time at which the records end.
  * @property {number} whole_us  The length of the whole run.
  * @property {Records} records
- * @property {string[]} events
+ * @property {string[]} events The text of each event among the records, in order.
  * @property {Messages} messages
- * @property {{count: number, step: Float64Array, message: Int32Array}} repeats
- * @property {{step: number, shares: Share[]}[]} elections
+ * @property {{count: number, step: Float64Array, message: Int32Array}} repeats Duplicate deliveries:
+ *   each `step` that received a `message` (a row of Messages) again.
+ * @property {{step: number, shares: Share[]}[]} elections Steps that made a leader, and its votes.
  * @property {Entries} entries
- * @property {string[]} commands
- * @property {(Members & {entry: number})[]} members Each with the entry that holds it.
- * @property {Conditions[]} conditions
+ * @property {string[]} commands The text of each client command among the entries, in order.
+ * @property {(Members & {entry: number})[]} members Each configuration, and its row of Entries.
+ * @property {Conditions[]} conditions The faults over time; each item holds until the next.
  * @property {Operations} operations
  */
 
 /**
  * @typedef {Object} NarrativeLine A step in the explanation of a failure.
- * @property {number} step
+ * @property {number} step The number of the latest step by then.
  * @property {number} time_us
- * @property {number | null} node
- * @property {boolean} breach Whether the step violates a rule.
- * @property {string} text
+ * @property {number | null} node Null for an event outside the nodes.
+ * @property {boolean} breach Whether the step breaks a rule of Raft.
+ * @property {string} text What happened, as a sentence.
  */
 
 /**
- * 'raftsim explain --json' prints this; `raftsim help explain` describes it.
+ * How a run ended and why, as 'raftsim explain --json' prints it.
  * @typedef {Object} Explanation
- * @property {string} file
- * @property {string} seed
- * @property {string} verdict
- * @property {number} run_steps
- * @property {number} run_time_us
+ * @property {string} file The file of the scenario, which defines the run.
+ * @property {string} seed The seed of the run's random choices.
+ * @property {string} verdict How the run ended, such as "as_expected" or "interrupted".
+ * @property {number} run_steps The number of steps in the run.
+ * @property {number} run_time_us The duration of the run.
  * @property {{property: string, step: number, time_us: number, nodes: number[],
- *   text: string, headline: string} | null} [violation]
- * @property {string | null} [property]
- * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet]
- * @property {string} [contract]
- * @property {string} [headline]
- * @property {string} [in_the_way]
- * @property {NarrativeLine[]} [steps]
- * @property {string | null} [rule]
+ *   text: string, headline: string} | null} [violation] The violated property, if any.
+ * @property {string | null} [property] What the violated property promises.
+ * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet] The scenario's missed
+ *   expectations: each one's JSON `pointer` in the scenario, what was missed, and what blocked it.
+ * @property {string} [contract] How a node broke the rules of its interface to the simulator.
+ * @property {string} [headline] A one-line summary of `contract`.
+ * @property {string} [in_the_way] What kept the cluster from making progress.
+ * @property {NarrativeLine[]} [steps] The steps that led to the failure.
+ * @property {string | null} [rule] The rule of Raft that a step broke.
  * @property {{always_us: number, tries: number,
- *   moments: {time_us: number, failed: number}[]}} [decided]
- * @property {string | null} repeat
+ *   moments: {time_us: number, failed: number}[]}} [decided] When the failure became inevitable:
+ *   of `tries` reruns with other random choices from `time_us` on, `failed` failed; from
+ *   `always_us` on, all did.
+ * @property {string | null} repeat The shell command that repeats the run.
  */
 
 /**
  * @typedef {Object} RunData All data that is embedded in the page.
- * @property {string} description
- * @property {string} [implementation] The name of the Raft, except in the playground.
- * @property {string} [note] Lines of remarks on the implementation.
+ * @property {string} description The scenario's description.
+ * @property {string} [implementation] The name of the tested Raft implementation.
+ * @property {string} [note] Text about the implementation, for the top of the page.
  * @property {Explanation} explanation
- * @property {Evidence} [evidence] The evidence of a failure.
- * @property {import("view/source").Diagnosis} [diagnosis]
+ * @property {Evidence} [evidence] The steps and values that show a failure.
+ * @property {import("view/source").Diagnosis} [diagnosis] The source lines to blame for it.
  * @property {Run} run
  */
 
@@ -178,7 +187,7 @@ export function decodeDeltas(columns) {
   return table;
 }
 
-/** The page says this in place of logs that are hidden. */
+/** The page shows this in place of the logs if the tested nodes do not report their state. */
 export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
 
 /**

@@ -1,4 +1,7 @@
-/** The state that all parts of the page share: the run, the visible part, and the lanes. */
+/**
+ * The state that all parts of the page share: the run, the visible part, and the lanes. A record
+ * is a row number in the run's table of steps (a node handles one input), crashes and faults.
+ */
 
 import { Labels } from "view/labels";
 import { roleSpansOf, faultsOf, writesOf } from "view/spans";
@@ -6,36 +9,37 @@ import { readTheme } from "view/theme";
 
 /**
  * @typedef {Object} Lane One node's horizontal strip in the timeline, in pixels.
- * @property {number} node
- * @property {number} top
+ * @property {number} node The node's id.
+ * @property {number} top The y of its upper edge.
  * @property {number} height
  * @property {number} bar    The y of the middle of the bar that shows the node's role.
- * @property {boolean} wide  whether there is room for text and logs
+ * @property {boolean} wide Whether it is tall enough for text and logs.
  */
 
 /**
  * A numbered step of the failure's explanation, as the timeline marks it.
  * @typedef {Object} Mark
- * @property {number} number  in the narrative, from 1
- * @property {number} record
- * @property {number} time_us
+ * @property {number} number Its position in the explanation, from 1.
+ * @property {number} record The record of the step.
+ * @property {number} time_us Its virtual time.
  * @property {number} node    0 for a fault or another event of the whole cluster
- * @property {boolean} violates
+ * @property {boolean} violates Whether the step breaks a rule of Raft.
  * @property {string} text    the line of the explanation
  */
 
-/** Heights in pixels: the role's bar, and the smallest lane with and without text. */
-export const BAR = 15;
-export const WIDE_LANE = 90;
-const NARROW_LANE = 24;
+/** Heights in pixels. */
+export const BAR = 15; /* the bar that shows a node's role, at its thickest */
+export const WIDE_LANE = 90; /* the smallest lane with text and logs */
+const NARROW_LANE = 24; /* the smallest lane without them */
 
 /** The height from which a lane has room for two lines of text. */
 export const HIGH_LANE = 104;
 
+/** A run, and the user's current view of it. */
 export class Scene {
   /**
-   * @param {Recording} recording
-   * @param {import("view/axis").Window} window
+   * @param {Recording} recording The run, with its indexes.
+   * @param {import("view/axis").Window} window The visible span of time.
    * @param {Mark[]} marks
    * @param {RunData} data
    */
@@ -43,37 +47,29 @@ export class Scene {
     this.recording = recording;
     this.window = window;
     this.marks = marks;
-    this.explanation = explanation;
-    this.evidence = evidence;
-    this.diagnosis = diagnosis;
+    this.explanation = explanation; /* How the run ended. */
+    this.evidence = evidence; /* The steps and values that show a failure, if any. */
+    this.diagnosis = diagnosis; /* The source lines to blame, if known. */
     /** The boxes that the diagram's labels occupy. */
     this.labels = new Labels(0);
-    this.theme = readTheme();
-    /** The chosen record. */
+    this.theme = readTheme(); /* The page's colours. */
+    /** The record that the user has selected. */
     this.record = 0;
-    /**
-     * Nodes that are not shown.
-     * @type {Set<number>}
-     */
+    /** @type {Set<number>} Nodes that are not shown. */
     this.hiddenNodes = new Set();
-    /**
-     * Kinds of messages that are not shown.
-     * @type {Set<string>}
-     */
+    /** @type {Set<string>} Kinds of messages that are not shown. */
     this.hiddenKinds = new Set();
-    /** @type {Lane[]} */
+    /** @type {Lane[]} The shown lanes, from the top down. */
     this.lanes = [];
-    /**
-     * The lane of each node.
-     * @type {(Lane | undefined)[]}
-     */
+    /** @type {(Lane | undefined)[]} By node id; undefined if the node is hidden. */
     this.laneOf = [];
 
     const nodes = recording.nodeIds;
+    /** By node id: the time spans of its roles, its faults, and its unfinished disk writes. */
     this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(recording, node))];
     this.faults = [[], ...nodes.map((node) => faultsOf(recording, node))];
     this.writes = [null, ...nodes.map((node) => writesOf(recording, node))];
-    /** The record of the violation; -1: there is none. */
+    /** The record of the step that violated a property, or -1. */
     this.failed = explanation.violation
       ? recording.stepRecords[explanation.violation.step] ?? -1
       : -1;
@@ -82,7 +78,7 @@ export class Scene {
   }
 
   /**
-   * Gives the nodes that are shown their lanes.
+   * Divides `height` pixels, from the y `top` down, into lanes for the shown nodes.
    * @param {number} top
    * @param {number} height
    */

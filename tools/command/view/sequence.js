@@ -1,6 +1,7 @@
 /**
  * Draws the steps that led to a failure as a sequence diagram: a line for each node, with time
- * from top to bottom. Each step has its own row, so captions do not overlap.
+ * from top to bottom. Each step (a node's handling of an input, a fault or a client's
+ * operation) has its own row, so captions do not overlap. All positions and sizes are in pixels.
  */
 
 import { captionOf, nameOf } from "view/captions";
@@ -11,10 +12,11 @@ import { Labels } from "view/labels";
 import { colourOf } from "view/theme";
 
 /**
- * @typedef {Object} Row
+ * @typedef {Object} Row One step in the diagram.
  * @property {Step} step
  * @property {number} number The step's number in the explanation, from 1; or 0 for none.
- * @property {("cause" | "violation" | "failure")[]} tags
+ * @property {("cause" | "violation" | "failure")[]} tags Badges: the step is to blame ("cause"),
+ *   violates a property ("violation"), or is where the run failed in another way ("failure").
  * @property {string} [caption] A text that replaces the step's own caption.
  */
 
@@ -24,12 +26,12 @@ const CAPTION_OFFSET = 15;
 /** The padding of a caption, on both sides together. */
 const PADDING = 19;
 
-const [NARROWEST_LANE, WIDEST_LANE] = [32, 130];
+const [NARROWEST_LANE, WIDEST_LANE] = [32, 130]; /* distances between two nodes' lines */
 
 /** With more nodes than this, only those that take part have a line. */
 const MAX_NODES_TO_SHOW_ALL = 7;
 
-/** @param {Step} step */
+/** @param {Step} step Is drawn at its own node, or at the node that answered its operation. */
 const nodeOf = (step) => step.operation?.node ?? step.node;
 
 /**
@@ -66,7 +68,7 @@ class Sequence {
     this.scene = scene;
     this.rows = rows;
     this.width = container.clientWidth;
-    this.gutter = this.width < 480 ? 24 : 88;
+    this.gutter = this.width < 480 ? 24 : 88; /* The width of the column of times. */
     const { nodeIds } = scene.recording;
     const steps = [...rows].reverse().sort((a, b) => b.tags.length - a.tags.length).map((row) => row.step);
     const wanted = new Set([
@@ -77,19 +79,16 @@ class Sequence {
     wanted.delete(0);
     const room = Math.floor((this.width - this.gutter) / NARROWEST_LANE) - 1;
     this.nodes = [...wanted].slice(0, room).sort((a, b) => a - b);
-    this.picture = draw("svg", { "aria-hidden": "true" });
-    this.notes = draw("svg", { "aria-hidden": "true" });
+    this.picture = draw("svg", { "aria-hidden": "true" }); /* The lines and arrows. */
+    this.notes = draw("svg", { "aria-hidden": "true" }); /* The texts on them. */
     this.labels = new Labels(this.width);
-    /**
-     * The position of each row.
-     * @type {number[]}
-     */
+    /** @type {number[]} The y of the middle of each row. */
     this.ys = [];
-    this.top = 0;
-    this.bottom = 0;
+    this.top = 0; /* The y at which the nodes' lines begin. */
+    this.bottom = 0; /* The y at which they end. */
   }
 
-  /** @param {number} node */
+  /** @param {number} node The node whose line's x is returned. */
   x(node) {
     const { width, gutter, nodes } = this;
     const lane = Math.min((width - gutter) / (nodes.length + 0.6), WIDEST_LANE);
@@ -97,10 +96,10 @@ class Sequence {
   }
 
   /**
-   * Returns the position of a time. Between two rows, time runs evenly.
+   * Returns the y of a virtual time. Between two rows, time runs evenly.
    * @param {number} time_us
    * @param {number} [node] Prefers this node's row, if it has one at that time.
-   * @param {string} [about] Prefers the row that shows this kind of fact.
+   * @param {string} [about] Prefers the row whose step is about this, such as "crash".
    */
   y(time_us, node = 0, about = "") {
     const times = this.rows.map(({ step }) => step.time_us);
@@ -155,7 +154,7 @@ class Sequence {
     caption.style.textAlign = isLeft ? "right" : "left";
   }
 
-  /** @param {(step: Step) => void} choose */
+  /** @param {(step: Step) => void} choose Is called with the step of a clicked row. */
   build(choose) {
     const { container, rows } = this;
     const heads = make("div.heads", ...this.nodes.map((node) => {
@@ -278,7 +277,7 @@ class Sequence {
    * @param {Message} message
    * @param {Step} step that it is shown with
    * @param {number} y of that step
-   * @param {boolean} isWrong
+   * @param {boolean} isWrong Whether the message breaks a rule, and is drawn as an error.
    */
   #paintMessage(message, step, y, isWrong) {
     const isSent = message.from === step.node;
@@ -314,8 +313,8 @@ class Sequence {
 
   /**
    * @param {string} text
-   * @param {string} look
-   * @param {{x: number, y: number}[]} candidates of its middle, the best first
+   * @param {string} look Its CSS classes.
+   * @param {{x: number, y: number}[]} candidates Positions for its middle, the best first.
    */
   #write(text, look, candidates) {
     const label = /** @type {SVGTextElement} */ (draw("text", { class: look }, text));

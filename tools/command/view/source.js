@@ -6,27 +6,36 @@
 import { make } from "view/dom";
 
 /**
- * @typedef {Object} Frame A stack frame, with the `source` lines from `source_from` on.
+ * @typedef {Object} Frame A stack frame. Any field may be unknown.
  * @property {string} [file]
  * @property {number} [line]
  * @property {string} [function]
- * @property {string[]} [source]
- * @property {number} [source_from]
+ * @property {string[]} [source] The source lines around `line`.
+ * @property {number} [source_from] The line number of the first line in `source`.
  */
-
-/** @typedef {Frame & {text: string, callers?: Frame[]}} Location A frame, and what happened there. */
-/** @typedef {Location & {decision?: Location}} Statement `decision` is its last predicate. */
-/** @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Location}} Thread */
 
 /**
- * The member "diagnosis" of 'raftsim explain --json'; see `raftsim help explain`.
- * @typedef {Object} Diagnosis
- * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location, read?: Location}} [statement]
- * @property {Thread[]} [threads]
- * @property {{node: number, lines: string[]}[]} [printed]
+ * @typedef {Frame & {text: string, callers?: Frame[]}} Location `text` says what happened there.
+ * @typedef {Location & {decision?: Location}} Statement A statement of the tested Raft;
+ *   `decision` is where the last boolean function that it called returned.
+ * @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Location}} Thread
+ *   The threads of these `nodes` that do `what` at one line: "wait", "catch" or "panic". `stuck`:
+ *   they waited too long for a lock, whose owner is at `holder`. `suspect`: they are stuck, have
+ *   panicked, or catch an error that is not the network's.
  */
 
-/** @param {Frame} frame */
+/**
+ * Where in the source a failure arose, as 'raftsim explain --json' prints it.
+ * @typedef {Object} Diagnosis
+ * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location, read?: Location}} [statement]
+ *   The guilty statement. `what` is the kind of state change that it made; `earlier` is a previous
+ *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
+ *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
+ * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
+ * @property {{node: number, lines: string[]}[]} [printed] Each node's last lines of output.
+ */
+
+/** @param {Frame} frame Is returned as "FILE:LINE, in FUNCTION". */
 function describeFrame(frame) {
   return `${frame.file}:${frame.line}${frame.function ? `, in ${frame.function}` : ""}`;
 }
@@ -75,7 +84,7 @@ function locationOf(intro, location, look) {
 /**
  * Renders what a thread is doing, and where.
  * @param {Thread} thread
- * @param {boolean} isAnyStuck If true, an exception is shown as a consequence, not as guilty.
+ * @param {boolean} isAnyStuck If true, a thread that is not stuck is shown as a victim, not guilty.
  */
 function threadOf(thread, isAnyStuck) {
   const { what, nodes, stuck, suspect, text, holder } = thread;

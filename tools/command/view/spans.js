@@ -1,7 +1,7 @@
 /** Computes the time spans of a node's roles, pending writes and faults from a recorded run. */
 
 /**
- * @typedef {Object} RoleSpan
+ * @typedef {Object} RoleSpan A span of virtual time in which a node has one role and term.
  * @property {number} from_us
  * @property {number} to_us
  * @property {string} role  The Raft role, or "down".
@@ -9,11 +9,12 @@
  */
 
 /**
- * @typedef {Object} Fault
+ * @typedef {Object} Fault A span of virtual time in which one injected fault affects a node.
  * @property {number} from_us
  * @property {number} to_us
- * @property {"down" | "paused" | "cut" | "disk" | "clock" | "clients"} kind
- * @property {string} text
+ * @property {"down" | "paused" | "cut" | "disk" | "clock" | "clients"} kind Crashed, suspended,
+ *   with blocked links, with a bad disk, with a wrong clock, or unreachable for clients.
+ * @property {string} text Its label, such as "disk hangs".
  * @property {boolean} severe  Whether the fault keeps the node from most of its work.
  */
 
@@ -43,7 +44,7 @@ export function roleSpansOf(recording, node) {
 }
 
 /**
- * Returns the start and end times of the spans in which a node's state was not all on disk.
+ * Returns the spans in which a node's state was not all on disk: from[i] to to[i], in microseconds.
  * @param {Recording} recording
  * @param {number} node
  */
@@ -74,7 +75,7 @@ export function writesOf(recording, node) {
 
 /**
  * Describes a node's blocked links, such as "cut off from 3, 4"; "" if there are none.
- * @param {[number, number][]} blocked
+ * @param {[number, number][]} blocked All blocked links, as [sender, receiver].
  * @param {number} node
  */
 function describeCuts(blocked, node) {
@@ -134,7 +135,7 @@ function faultsIn(conditions, node, nodes) {
 }
 
 /**
- * Returns the texts of the faults of a node that is up.
+ * Returns the labels of the faults that affect a node at a time; none if it is down.
  * @param {Recording} recording
  * @param {number} time_us
  * @param {number} node

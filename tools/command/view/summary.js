@@ -1,6 +1,7 @@
 /**
  * Makes the page's headline, which says how the run ended, and chooses the part of the timeline
- * that is shown first. A mark is a numbered step of the failure's explanation.
+ * that is shown first. The explanation lists the steps (a node handles one input, or a fault
+ * occurs) that led to a failure. A mark is one such step, and a record is a row of the run.
  */
 
 import { Axis, secondsOf } from "view/axis";
@@ -8,6 +9,7 @@ import { get } from "view/dom";
 
 /** @typedef {import("view/records").Explanation} Explanation */
 
+/** The fallback headline for a node that misused its interface to the simulator. */
 const CONTRACT_HEADLINE = "A node broke its contract with the simulator";
 
 /** The width that each step of the explanation gets when the timeline opens. */
@@ -49,7 +51,7 @@ export function marksOf(recording, explanation) {
 }
 
 /**
- * Returns the scenario's unmet expectations. Scripted steps that never ran come first, because
+ * Returns the scenario's unmet expectations. Scripted faults that never ran come first, because
  * they may have caused the rest.
  * @param {Explanation} explanation
  */
@@ -59,7 +61,7 @@ export function unmetOf({ unmet = [] }) {
 }
 
 /**
- * Returns how the run ended, in one line.
+ * Returns how the run ended, in one line of `text`; `good` if it went as expected.
  * @param {Explanation} explanation
  * @param {Evidence} [evidence]
  * @returns {{good: boolean, text: string}}
@@ -102,7 +104,7 @@ export function showHeadline(text, look) {
 }
 
 /**
- * Returns the axis that shows all explained steps at once, or else the whole run.
+ * Returns the time axis: stretched to give each mark room, or linear if there are no marks.
  * @param {Recording} recording
  * @param {Mark[]} marks
  */
@@ -114,7 +116,7 @@ export function axisOf(recording, marks) {
 }
 
 /**
- * Shows as many of the last explained steps as have room, or else the whole run.
+ * Zooms `window` to as many of the last marks as fit, or to the whole run if there are none.
  * @param {import("view/axis").Window} window
  * @param {Mark[]} marks
  */

@@ -13,7 +13,7 @@ import subprocess
 import sys
 import tempfile
 
-TARGET = ["--target=wasm32-wasi", "-O2"]
+TARGET = ["--target=wasm32-wasi", "-O2"]  # clang's flags for compiling and linking
 WARNINGS = ["-Wall", "-Wextra", "-Werror"]
 
 
@@ -34,7 +34,7 @@ def main() -> None:
 
         with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
             objects = list(pool.map(compile_one, sources))
-        # A run needs more stack than the 64 KiB that are usual there.
+        # A run needs more stack than the 64 KiB that the linker gives by default.
         link = ["-mexec-model=reactor", "-Wl,-z,stack-size=1048576", "-Wl,--strip-all"]
         subprocess.run([clang, *TARGET, *link, *objects, "-o", output], check=True)
 

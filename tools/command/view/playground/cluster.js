@@ -7,8 +7,8 @@ import { draw } from "view/dom";
 import { membershipOf } from "view/grid";
 import { colourOf } from "view/theme";
 
-/** The radius of a server: the largest, and the smallest that has room for text. */
-const [MAX_RADIUS, MIN_TEXT_RADIUS] = [54, 35];
+const MAX_RADIUS = 54; /* of a server's circle, in pixels */
+const MIN_TEXT_RADIUS = 35; /* A smaller circle does not show its role and term. */
 
 /** The gap between a server and the arc around it that shows its timer, in pixels. */
 const TIMER_GAP = 7;
@@ -18,20 +18,20 @@ const MAX_MESSAGES = 200;
 
 /**
  * @typedef {Object} Frame The input for drawing one frame of the animation.
- * @property {Recording} recording
- * @property {import("view/messages").MessageIndex} index
- * @property {Float64Array} deadlines For each record, the time at which the node's timer is due.
- * @property {number} timeout_us the time that a full ring stands for
- * @property {number} flight_us the shortest time for which a message is shown
- * @property {number} record
- * @property {number} now_us
+ * @property {Recording} recording The run, as numbered records of the nodes' states.
+ * @property {import("view/messages").MessageIndex} index Finds the messages in flight.
+ * @property {Float64Array} deadlines By record: the virtual time at which its node's timer is due.
+ * @property {number} timeout_us The duration that a timer's full arc stands for.
+ * @property {number} flight_us The shortest virtual duration for which a message is shown.
+ * @property {number} record The number of the last record up to `now_us`.
+ * @property {number} now_us The virtual time that is shown.
  */
 
 /**
  * Makes an element work with the mouse and with keys.
  * @param {Element} element
- * @param {string} label
- * @param {() => void} act
+ * @param {string} label Its tooltip and accessible name.
+ * @param {() => void} act Is called on a click, Enter or Space.
  */
 function makeButton(element, label, act) {
   element.setAttribute("role", "button");
@@ -49,30 +49,31 @@ function makeButton(element, label, act) {
 }
 
 /**
- * Returns the longest time for which a follower sets its timer.
+ * Returns the longest duration for which any follower set its timer, in microseconds.
  * @param {Recording} recording
- * @param {Float64Array} deadlines
+ * @param {Float64Array} deadlines As in Frame.
  */
 export function timeoutOf({ run: { records }, FOLLOWER }, deadlines) {
   return deadlines.reduce((longest, deadline, i) =>
     (records.role[i] === FOLLOWER ? Math.max(longest, deadline - records.time_us[i]) : longest), 1);
 }
 
+/** The SVG picture of the servers, their links and the messages in flight. */
 export class Cluster {
   /**
-   * @param {Element} container
-   * @param {(node: number) => void} clickServer
-   * @param {(a: number, b: number) => void} clickLink
+   * @param {Element} container The element that the picture fills.
+   * @param {(node: number) => void} clickServer Is called when a server is clicked.
+   * @param {(a: number, b: number) => void} clickLink Is called with a clicked link's two nodes.
    */
   constructor(container, clickServer, clickLink) {
     this.container = container;
     this.clickServer = clickServer;
     this.clickLink = clickLink;
-    this.nodes = 0;
-    this.radius = MAX_RADIUS;
-    this.size = { width: 0, height: 0 };
+    this.nodes = 0; /* How many servers the picture has. */
+    this.radius = MAX_RADIUS; /* of each server */
+    this.size = { width: 0, height: 0 }; /* of the container, when the picture was built */
     this.picture = draw("svg", { role: "group", "aria-label": "The cluster" });
-    this.messages = draw("g", { "pointer-events": "none" });
+    this.messages = draw("g", { "pointer-events": "none" }); /* The group of the messages' dots. */
     /** @type {Element[]} */
     this.links = [];
     /** @type {Element[]} */
@@ -80,7 +81,7 @@ export class Cluster {
     container.replaceChildren(this.picture);
   }
 
-  /** @param {number} node */
+  /** @param {number} node The server whose centre is returned, in pixels. */
   #positionOf(node) {
     const { nodes, size: { width, height } } = this;
     const margin = this.radius + TIMER_GAP + 5;
@@ -116,6 +117,7 @@ export class Cluster {
     return server;
   }
 
+  /** Creates the elements of the links and servers, for the current `nodes` and `size`. */
   #build() {
     const { nodes, size } = this;
     const side = Math.min(size.width, size.height);
@@ -137,7 +139,7 @@ export class Cluster {
     this.picture.replaceChildren(...this.links, this.messages, ...this.servers);
   }
 
-  /** @param {Frame} frame */
+  /** @param {Frame} frame The instant to draw. */
   show(frame) {
     const { recording, now_us } = frame;
     const { clientWidth: width, clientHeight: height } = this.container;

@@ -1,7 +1,7 @@
 /**
  * The entry point of the playground, a page that simulates a cluster interactively. It plays
- * back a run that is simulated a little ahead. Each click adds a step to the scenario at the
- * current instant, and the run is repeated, with the same past.
+ * back a run that is simulated a little ahead. Each click adds a fault or a write to the scenario
+ * (the JSON that defines the run) at the current instant, and the run is repeated from its start.
  */
 
 import { Cluster, timeoutOf } from "play/cluster";
@@ -24,35 +24,37 @@ const AHEAD_US = 3e6;
 /** The timeline shows this much virtual time before the current instant. */
 const VISIBLE_US = 1e6;
 
-/** A message is in sight for at least this much wall-clock time. */
+/** A message is visible for at least this much wall-clock time, at speeds up to 0.05. */
 const MIN_FLIGHT_US = 3e5;
 
-/** The timeline is drawn again at this interval, and the ring for each frame. */
+/** The timeline is drawn again at this interval, and the ring of servers in every frame. */
 const REDRAW_INTERVAL_MS = 200;
 
 /** The headline that is shown until the run ends. `look` is a CSS class. */
 const HINT = { text: "Click a server to crash it, or a link to cut it", look: "" };
 
+/** The controller of the page. Its times in `_us` are virtual, from the start of the run. */
 class Playground {
   /**
    * @param {Simulator} simulator
-   * @param {Record<string, string>} shipped scenarios by name
+   * @param {Record<string, string>} shipped The JSON text of each built-in scenario, by name.
    */
   constructor(simulator, shipped) {
     this.simulator = simulator;
     this.shipped = shipped;
     /** @type {Scenario} */
     this.scenario = OWN_CLUSTER;
-    this.now_us = 0;
-    this.horizon_us = 0;
-    this.isOver = false;
+    this.now_us = 0; /* The instant that is shown. */
+    this.horizon_us = 0; /* The instant up to which the run is simulated. */
+    this.isOver = false; /* Whether the run ends at `horizon_us`. */
     this.isPlaying = false;
-    this.lastFrame = 0;
-    this.lastTimeline = 0;
+    this.lastFrame = 0; /* When the last frame was drawn, in wall-clock ms. */
+    this.lastTimeline = 0; /* When the timeline was last drawn, in wall-clock ms. */
+    /** When the nodes' timers are due, and the longest timeout; the ring draws both as arcs. */
     this.timers = { deadlines: new Float64Array(), timeout_us: 1 };
-    /** How the run ends. */
+    /** The headline that says how the run ended. */
     this.verdict = HINT;
-    /** @type {Page | null} */
+    /** @type {Page | null} The timeline and panels of the current run. */
     this.page = null;
     this.cluster = new Cluster(
       get("cluster"),
@@ -62,6 +64,7 @@ class Playground {
     );
   }
 
+  /** Fills the menus, installs the listeners, and plays the default scenario. */
   start() {
     get("beside").append(get("logs"));
     get("chosen").append(...PRESETS.map(({ name, title, hint }) => {
@@ -87,7 +90,7 @@ class Playground {
     this.open("");
   }
 
-  /** @param {string} name A built-in scenario, or "" for OWN_CLUSTER. */
+  /** @param {string} name The built-in scenario to play, or "" for the default, OWN_CLUSTER. */
   open(name) {
     const choice = PRESETS.find((one) => one.name === name);
     [...get("chosen").children].forEach((button, i) =>
@@ -100,6 +103,7 @@ class Playground {
     scrollTo(0, 0);
   }
 
+  /** The playback speed, in virtual seconds per real second. */
   get speed() {
     return Number(/** @type {HTMLSelectElement} */ (get("speed")).value);
   }
@@ -108,13 +112,13 @@ class Playground {
     return this.isOver && this.now_us >= this.horizon_us;
   }
 
-  /** @param {string} text shown in the editor, and run */
+  /** @param {string} text A scenario to put into the editor and simulate. */
   edit(text) {
     /** @type {HTMLTextAreaElement} */ (get("text")).value = text;
     this.read(text);
   }
 
-  /** @param {string} text */
+  /** @param {string} text A scenario to simulate. If it is invalid, its errors are listed. */
   read(text) {
     const problems = this.simulator.open(text);
     get("problems").replaceChildren(...problems.map(({ line, column, pointer, message }) => {
@@ -128,7 +132,7 @@ class Playground {
     }
   }
 
-  /** @param {number} line of the editor */
+  /** @param {number} line The editor's line to select, from 1. */
   goTo(line) {
     const editor = /** @type {HTMLTextAreaElement} */ (get("text"));
     const lines = editor.value.split("\n");
@@ -161,7 +165,7 @@ class Playground {
     this.follow();
   }
 
-  /** Shows the time around now. */
+  /** Scrolls the timeline to `now_us`, and redraws. */
   follow() {
     const { window } = /** @type {Page} */ (this.page);
     const from = Math.max(this.now_us - VISIBLE_US, 0);
@@ -202,7 +206,7 @@ class Playground {
     get("now").textContent = `${(now_us / 1e6).toFixed(3)} s`;
   }
 
-  /** @param {boolean} isPlaying */
+  /** @param {boolean} isPlaying True starts or resumes the playback, and false pauses it. */
   play(isPlaying) {
     get("play").textContent = isPlaying ? "Pause" : "Play";
     if (isPlaying && !this.isPlaying) {
@@ -220,7 +224,7 @@ class Playground {
     }
   }
 
-  /** @param {number} time in ms */
+  /** @param {number} time The wall-clock ms of this animation frame, to which playback advances. */
   tick(time) {
     if (!this.isPlaying) {
       return;
@@ -257,7 +261,7 @@ class Playground {
     this.play(true);
   }
 
-  /** Ends the scenario now, if it would go on, and hands it over as a file. */
+  /** Downloads the scenario as a file, cut off at `now_us` unless the run has ended. */
   save() {
     const duration = `${Math.max(Math.floor(this.now_us), 1)}us`;
     const text = this.simulator.pretty(this.isAtEnd ? this.scenario : { ...this.scenario, duration });

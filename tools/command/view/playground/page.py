@@ -13,7 +13,7 @@ import pathlib
 import sys
 import zlib
 
-HERE = pathlib.Path(__file__).parent
+HERE = pathlib.Path(__file__).parent  # the folder with the playground's JS, CSS and HTML
 sys.path.insert(0, str(HERE.parent))
 sys.dont_write_bytecode = True
 

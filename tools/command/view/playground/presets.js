@@ -1,9 +1,9 @@
 /** The scenarios that have a button in the playground, the interactive simulator page. */
 
 /**
- * @typedef {Object} Preset
+ * @typedef {Object} Preset A button that plays a scenario, which is the definition of a run.
  * @property {string} name   A built-in scenario, or "" for OWN_CLUSTER.
- * @property {string} title
+ * @property {string} title The label of the button.
  * @property {string} hint   The subtitle of the button.
  * @property {number} speed  Virtual seconds per real second; a value of the speed menu.
  * @property {number} from_us The virtual time at which playback starts.

@@ -1,26 +1,26 @@
 /**
- * Turns the user's clicks in the playground into fault steps of the scenario, so that a saved
- * scenario reproduces the run.
+ * Turns the user's clicks in the playground (an interactive page) into timed steps of the
+ * scenario (the JSON that defines a run), so that a saved scenario reproduces the run.
  */
 
 /** The value of "comment" that marks a step as made by a click. */
 const BY_HAND = "by hand";
 
 /**
- * @typedef {Object} Step An item of the scenario's "faults". `at` and `for` are like "5ms".
- * @property {string} [at]
- * @property {string} [for]
- * @property {string} [comment]
- * @property {unknown} [crash]
- * @property {{from: unknown, to: unknown, both_ways?: boolean}} [cut]
+ * @typedef {Object} Step An item of the scenario's "faults": one timed action.
+ * @property {string} [at] Its start, from the start of the run, such as "5ms".
+ * @property {string} [for] Its duration. If absent, it lasts to the end of the run.
+ * @property {string} [comment] Free text; BY_HAND for a clicked step.
+ * @property {unknown} [crash] The node to crash.
+ * @property {{from: unknown, to: unknown, both_ways?: boolean}} [cut] The link to cut, by its nodes.
  */
 
-/** @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario */
+/** @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario As parsed. */
 
-/** @param {number} time_us a whole number */
+/** @param {number} time_us Whole microseconds, to write like "1.5ms". */
 const formatDuration = (time_us) => `${time_us / 1000}ms`;
 
-/** @param {string} duration as formatDuration() writes it */
+/** @param {string} duration A text like "1.5ms", to convert to microseconds. */
 const parseDuration = (duration) => Math.round(Number.parseFloat(duration) * 1000);
 
 /**
@@ -59,7 +59,7 @@ function withoutLaterClicks(scenario, now_us) {
  * Returns the scenario with `action` begun now, or ended now if an earlier click began it.
  * @param {Scenario} scenario
  * @param {number} now_us
- * @param {Step} action
+ * @param {Step} action The fault, such as {crash: 2}, without times.
  * @returns {Scenario}
  */
 export function toggle(scenario, now_us, action) {

@@ -1,32 +1,38 @@
-/** Wraps the simulator's WebAssembly module for the playground page; see simulator.c. */
+/** Wraps the simulator, compiled to WebAssembly, so that a web page can run scenarios. */
 
 import { readRun, decodeDeltas } from "view/records";
 
 /**
- * @typedef {Object} Exports
+ * @typedef {Object} Exports The module's functions. Text goes through an input and an output
+ *   buffer: `size` is the input's bytes, and a function with output returns the output's bytes.
  * @property {WebAssembly.Memory} memory
- * @property {() => void} _initialize
- * @property {(size: number) => number} play_input
- * @property {() => number} play_output
- * @property {(size: number) => number} play_open
- * @property {(until_us: number) => void} play_run
- * @property {() => number} play_data
- * @property {(size: number) => number} play_pretty
+ * @property {() => void} _initialize Sets up the C library; called once, first.
+ * @property {(size: number) => number} play_input Allocates the input buffer; returns its address.
+ * @property {() => number} play_output Returns the address of the output buffer.
+ * @property {(size: number) => number} play_open Starts the input's scenario, or outputs its errors.
+ * @property {(until_us: number) => void} play_run Simulates up to that virtual time.
+ * @property {() => number} play_data Outputs the run so far as JSON.
+ * @property {(size: number) => number} play_pretty Outputs the input's JSON, indented.
  */
 
 /**
- * @typedef {Object} Problem An error in a scenario's text. `pointer` is a JSON pointer.
+ * @typedef {Object} Problem An error in a scenario's text.
  * @property {number} line
  * @property {number} column
- * @property {string} pointer
- * @property {string} message
+ * @property {string} pointer The JSON pointer of the wrong value.
+ * @property {string} message What is wrong with it.
  */
 
-/** @typedef {RunData & {hash: string, deadlines: Float64Array}} HashedRunData With the run's hash and timers. */
+/**
+ * A recorded run with a `hash` of all that happened in it, in hex. For each recorded node state,
+ * `deadlines` has the virtual time in microseconds at which the node's timer is due, or 0.
+ * @typedef {RunData & {hash: string, deadlines: Float64Array}} HashedRunData
+ */
 
 /** WASI's error number for a seek on a stream that cannot seek. */
 const ESPIPE = 70;
 
+/** An instance of the module. It holds one run at a time. */
 export class Simulator {
   /** @param {Exports} exports */
   constructor(exports) {
@@ -71,7 +77,7 @@ export class Simulator {
   }
 
   /**
-   * @param {string} text
+   * @param {string} text Is copied into the input buffer.
    * @returns {number} its size in bytes
    */
   #put(text) {
@@ -82,7 +88,7 @@ export class Simulator {
   }
 
   /**
-   * @param {number} size
+   * @param {number} size How many bytes of the output buffer to return as text.
    * @returns {string}
    */
   #take(size) {
@@ -92,7 +98,7 @@ export class Simulator {
 
   /**
    * Starts a run. If the scenario is invalid, returns its errors and keeps the current run.
-   * @param {string} text a scenario
+   * @param {string} text A scenario: the JSON that defines a cluster, its workload and its faults.
    * @returns {Problem[]}
    */
   open(text) {
@@ -100,12 +106,12 @@ export class Simulator {
     return size === 0 ? [] : JSON.parse(this.#take(size));
   }
 
-  /** @param {number} until_us virtual time; the run may end before */
+  /** @param {number} until_us The virtual time up to which to simulate, unless the run ends. */
   run(until_us) {
     this.exports.play_run(until_us);
   }
 
-  /** @returns {HashedRunData} */
+  /** @returns {HashedRunData} The run so far. */
   runData() {
     const data = JSON.parse(this.#take(this.exports.play_data()));
     return { ...data, run: readRun(data.run), deadlines: decodeDeltas(data.timers).deadline_us };
@@ -113,7 +119,7 @@ export class Simulator {
 
   /**
    * @param {unknown} value
-   * @returns {string} JSON as people write it
+   * @returns {string} The value as indented JSON.
    */
   pretty(value) {
     return this.#take(this.exports.play_pretty(this.#put(JSON.stringify(value))));
