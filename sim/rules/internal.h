@@ -1,6 +1,6 @@
 /* Internal interface of the checks of Raft's rules against a recorded run. A
- * check returns true on a violation. A tip identifies a log by its last
- * entry. */
+ * record holds one step (a node's input and its effects) or one start. A check
+ * returns true on a violation. A tip identifies a log by its last entry. */
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
@@ -9,35 +9,35 @@
 
 /* An append_request of its own term that a follower received. */
 struct rule_request {
-    struct sim_position prev; /* The entry before the request's. */
+    struct sim_position prev; /* The entry before the request's entries. */
     uint64_t end;             /* The last index that it covers. */
     /* The sender's log up to `end`, or SIM_NO_TIP without such a request. */
     sim_tip expected;
 };
 
-/* The step (one input and its effects), or start, of a node under check. */
+/* The step, or start, of a node that is being checked. */
 struct rule_step {
-    const struct sim_recorder *rec;
-    uint32_t record;
-    const struct rec_record *r;            /* The record with that number. */
+    const struct sim_recorder *rec; /* The recorded run. */
+    uint32_t record;                /* The number of the step's record. */
+    const struct rec_record *r;     /* The record with that number. */
     const struct sim_view *before, *after; /* The node's state. */
     sim_tip tip_before;                    /* Its log before the step. */
     const struct rec_message *input;       /* The received message, or NULL. */
-    struct rule_request request;
-    const struct rec_machine *machine;
-    bool is_indirect;     /* Whether the cause may be other than `input`. */
-    struct sim_text *how; /* See sim_rules_check_record(). */
-    struct sim_evidence *evidence; /* Filled by a violation. May be NULL. */
+    struct rule_request request; /* `input`, if it is an append_request. */
+    const struct rec_machine *machine; /* The node's type and settings. */
+    bool is_indirect;     /* Inputs besides `input` may have caused the step. */
+    struct sim_text *how; /* Gets the words for a violation; may be NULL. */
+    struct sim_evidence *evidence; /* Facts about a violation, or NULL. */
 };
 
 /* A message that has left its machine, and that a rule checks. */
 struct rule_message {
     const struct sim_recorder *rec;
-    const struct rec_message *sent;
-    const struct rec_record *made; /* The step that sent it. */
-    const struct rec_record *disk; /* The sender's disk when it left. */
-    struct sim_text *how;
-    struct sim_evidence *evidence;
+    const struct rec_message *sent; /* The message itself. */
+    const struct rec_record *made;  /* The step that sent it. */
+    const struct rec_record *disk;  /* The sender's disk when it left. */
+    struct sim_text *how; /* Gets the words for a violation; may be NULL. */
+    struct sim_evidence *evidence; /* Facts about a violation, or NULL. */
 };
 
 /* The groups of rules, each in the file of its name. */
@@ -68,17 +68,17 @@ struct rule_request rules__find_request(const struct rule_step *s);
  * granted one, or a candidate's own. */
 bool rules__lacks_vote(const struct rule_message *m);
 
-/* Adds ", though its disk has term 3 and no vote". Returns true. */
+/* Appends ", though its disk has term 3 and no vote" to `how`. Returns true. */
 bool rules__report_disk(const struct rule_message *m);
 
 /* --- states.c ------------------------------------------------------------ */
 
 /* Returns whether the record's node may have had a majority of the votes of
- * `term` by then, seen or not, not counting `excluded` (or SIM_NONE). */
+ * `term` at that record, not counting the node `excluded` (or SIM_NONE). */
 bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
                          uint64_t term, uint32_t excluded);
 
-/* These checks, for `by_states`, use the nodes' states in place of messages. */
+/* These checks compare the nodes' states, for runs with unreadable messages. */
 
 /* The node keeps an old vote in a new term, and refuses a candidate for it. */
 bool rules__carries_vote(const struct rule_step *s);

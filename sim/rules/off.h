@@ -1,22 +1,22 @@
-/* The reasons why a rule is off: what raftsim sees of a node does not show
- * whether it keeps the rule. Each rule names the reasons that turn it off. */
+/* The reasons why a rule of Raft is not checked ("off"): what raftsim sees of a
+ * node does not show whether it keeps the rule. Each reason is one bit. */
 #ifndef SIM_RULES_OFF_H
 #define SIM_RULES_OFF_H
 
 #include "sim/record/queries.h"
 
 enum {
-    SIM_OFF_HIDES_LOG = 1,     /* turns every rule off */
-    SIM_OFF_LATE_MESSAGES = 2, /* a step may hold several events */
-    SIM_OFF_TICKS = 4,         /* a deadline need not be an election timeout */
-    SIM_OFF_MEMBERS_AT_COMMIT = 8, /* changes take effect only at commit */
-    SIM_OFF_HIDES_COMMIT = 16,
-    SIM_OFF_LATE_COMMITS = 32, /* HIDES_COMMIT and LATE_MESSAGES */
-    SIM_OFF_HIDES_MEMBERS = 64,
-    SIM_OFF_HIDES_IMAGES = 128, /* snapshots are opaque */
-    SIM_OFF_NO_MESSAGE_READ = 256,
-    SIM_OFF_SOME_MESSAGES_UNREAD = 512,
-    SIM_OFF_LATE_AND_OPAQUE = 1024, /* LATE_MESSAGES and NO_MESSAGE_READ */
+    SIM_OFF_HIDES_LOG = 1,     /* the log is not shown; all rules are off */
+    SIM_OFF_LATE_MESSAGES = 2, /* one step of a node handles several events */
+    SIM_OFF_TICKS = 4,         /* timers are ticks, not election timeouts */
+    SIM_OFF_MEMBERS_AT_COMMIT = 8, /* new members count only once committed */
+    SIM_OFF_HIDES_COMMIT = 16,     /* the commit index is not shown */
+    SIM_OFF_LATE_COMMITS = 32,     /* HIDES_COMMIT and LATE_MESSAGES */
+    SIM_OFF_HIDES_MEMBERS = 64,    /* the members in use are not shown */
+    SIM_OFF_HIDES_IMAGES = 128,    /* snapshots are opaque */
+    SIM_OFF_NO_MESSAGE_READ = 256, /* raftsim can decode no message */
+    SIM_OFF_SOME_MESSAGES_UNREAD = 512, /* it cannot decode some messages */
+    SIM_OFF_LATE_AND_OPAQUE = 1024,     /* LATE_MESSAGES and NO_MESSAGE_READ */
 };
 
 struct sim_off_reason {

@@ -1,16 +1,11 @@
-/* The rules say what a correct node does in each step, as seen from outside.
+/* The rules say what a correct Raft node does in each step (one input and its
+ * effects), as seen from outside. They are checked against a run's records, one
+ * for each step or start; where these are ambiguous, no rule is broken.
  *
- * A rule comes from the paper or the dissertation, and a single step or message
- * can break it. It is checked against the records; where they are ambiguous,
- * there is no violation. So a sound implementation has none, whatever happens.
- *
- * Each rule is one row, in the file of its group. A step breaks at most one
- * rule: the first, because the later ones may only follow from it. So a new row
- * goes after the rules whose violation would break it too. Its function says
- * how the rule was broken, and adds evidence for the viewer. A rule about
- * safety is asked only at steps that the group's may_violate() lets through. If
- * the steps of some nodes do not show whether they keep it, it needs a form
- * `by_states`, or else `off_with` names the reasons. */
+ * Each rule is one row, in the file of its group. Only the first rule that a
+ * step breaks is reported, so a new row goes after the rules whose violation
+ * would break it too. Evidence is the facts that a report shows. A rule that
+ * some nodes' steps do not show needs `by_states`, or else `off_with`. */
 #ifndef SIM_RULES_H
 #define SIM_RULES_H
 
@@ -24,7 +19,7 @@ enum sim_rule_kind {
     SIM_AVAILABILITY, /* Progress is at risk: a node owes something in time. */
 };
 
-#define SIM_RULE_MAX_CHECKS 3u
+#define SIM_RULE_MAX_CHECKS 3u /* The size of `checks` in a rule. */
 
 struct rule_step;
 struct rule_message;
@@ -39,11 +34,11 @@ struct sim_rule {
     const char *fault;
 
     /* Each of these checks may be NULL. It returns whether the rule is broken,
-     * and if so has reported how (see sim/rules/internal.h). */
+     * and then has described the violation in its argument's `how`. */
     bool (*start)(const struct rule_step *); /* Checks a node's start. */
-    bool (*step)(const struct rule_step *);
-    /* This runs besides `step` for a node that batches events or has unreadable
-     * messages (see states.c). */
+    bool (*step)(const struct rule_step *);  /* Checks any other step. */
+    /* Also checks a step, by states alone, if its messages do not explain
+     * it. */
     bool (*by_states)(const struct rule_step *);
     /* This checks a step whose writes do not fit the log and so end the run. */
     bool (*refused)(const struct rule_step *);
@@ -52,30 +47,30 @@ struct sim_rule {
     /* This checks a message as it leaves. */
     bool (*message)(const struct rule_message *);
 
-    /* Returns whether an exemption (sim/node/exemptions.def) spares the step
-     * both `step` and `by_states`. It may be NULL. */
+    /* Returns whether the node is excused from `step` and `by_states` in this
+     * step, because its type declares a known deviation. It may be NULL. */
     bool (*is_exempt)(const struct rule_step *);
 
-    /* A step fails these checks of sim/check/ only by breaking the rule. */
+    /* The simulator's general checks that fail only if this rule is broken. */
     struct {
         enum sim_check check;
-        const char *how; /* NULL ends the list. */
+        const char *how; /* Words for the violation; NULL ends the list. */
     } checks[SIM_RULE_MAX_CHECKS];
 
-    /* Adds evidence for such a step if the check has none. It may be NULL. */
+    /* Adds evidence if one of `checks` failed without any. It may be NULL. */
     void (*show)(const struct rule_step *);
 
     uint32_t off_with;    /* The SIM_OFF_... bits that turn the rule off. */
-    bool counts_majority; /* A wrong response may be to blame. */
+    bool counts_majority; /* A leader may break it by a wrong response. */
     /* Leases rely on the rule: after a violation, a leader is not at fault for
      * a stale lease. */
     bool leases_rely;
 };
 
 struct sim_rule_group {
-    const char *title;
+    const char *title; /* The group's heading in lists of the rules. */
     const struct sim_rule *rules;
-    size_t count;
+    size_t count; /* The number of `rules`. */
     /* For speed only, this returns false if the step cannot be its node's first
      * to break a safety rule of the group. NULL lets all steps through. */
     bool (*may_violate)(const struct rule_step *);
@@ -84,9 +79,9 @@ struct sim_rule_group {
 /* Returns the group at this position, or NULL after the last. */
 const struct sim_rule_group *sim_rule_group(size_t number);
 
-/* These return the rule that the record, or the message as it left, breaks, or
- * NULL. Unless `how` is NULL, it gets text that continues a sentence about what
- * the node did: ", though it had voted for 2 in this term". */
+/* These return the rule that the record, or the sent message `number`, breaks,
+ * or NULL. Unless `how` is NULL, it gets text that continues a sentence about
+ * what the node did: ", though it had voted for 2 in this term". */
 const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
                                               uint32_t record,
                                               struct sim_text *how);
@@ -107,7 +102,7 @@ struct sim_rule_violation {
 };
 
 /* Returns the first record of the run that breaks a rule, or else the first
- * such message. */
+ * such message. `safety_only` leaves out the rules about availability. */
 struct sim_rule_violation sim_rules_check_run(const struct sim_recorder *rec,
                                               bool safety_only);
 

@@ -16,15 +16,15 @@
 #include "sim/world/cluster.h"
 
 struct sim_availability {
-    uint64_t leaderless_us;
-    uint64_t recoveries;  /* the number of faults recovered from */
-    uint64_t recovery_us; /* the sum of their recovery times */
-    uint64_t longest_us;  /* the longest recovery time */
-
-    /* Private: */
-    uint64_t seen_us, seen_disruptions, seen_commits;
+    uint64_t leaderless_us;      /* the total time without a leader */
+    uint64_t recoveries;         /* the number of faults recovered from */
+    uint64_t recovery_us;        /* the sum of their recovery times */
+    uint64_t longest_us;         /* the longest recovery time */
+    uint64_t seen_us;            /* the instant of the last advance */
+    uint64_t seen_disruptions;   /* the count of faults at the last update */
+    uint64_t seen_commits;       /* the commit index at the last update */
     struct sim_open_fault *open; /* not recovered from, oldest first */
-    size_t n_open, capacity;
+    size_t n_open, capacity;     /* used and allocated items of `open` */
 };
 
 /* Frees the open faults. The initial state is all zero. */
@@ -40,7 +40,7 @@ void sim_availability_update(struct sim_availability *availability,
                              const struct sim_cluster *cluster,
                              uint64_t disruptions);
 
-/* Returns the number of unrecovered faults, and the time since the oldest. */
+/* Returns the number of unrecovered faults; `*since_us` is the oldest's age. */
 uint64_t
 sim_availability_unrecovered(const struct sim_availability *availability,
                              const struct sim_cluster *cluster,

@@ -1,5 +1,5 @@
-/* Checks at the end of a run that the clients' history is linearizable
- * (sim/history/linearizability.h). */
+/* Checks at the end of a run that the clients' history (their operations, with
+ * times and results) is linearizable. */
 #ifndef SIM_RUN_HISTORY_H
 #define SIM_RUN_HISTORY_H
 
@@ -7,7 +7,7 @@
 #include "sim/clients/clients.h"
 #include "sim/world/cluster.h"
 
-/* Checks the history so far, and reports to `checker`. Returns the number of
+/* Reports a violation in the history so far to `checker`. Returns the number of
  * operations checked, or 0 if the search gave up or `checker` is NULL. */
 uint64_t sim_run_check_history(const struct sim_cluster *cluster,
                                const struct sim_clients *clients,

@@ -15,14 +15,14 @@
 #include "sim/world/crashes.h"
 
 struct sim_lost_write {
-    /* `write` is NULL if nothing was lost. */
+    /* The lost write (NULL if there is none), and the read that missed it. */
     const struct sim_history_operation *write, *read;
     struct sim_set crashed; /* The nodes that crashed between the two. */
     /* The first of those crashes that harmed a file, or else the first. */
     const struct sim_crash *crash;
-    /* A majority crashed and a file lost data, or the write was still missing
-     * when the cluster worked again. If not, a node may just have answered
-     * before it had caught up. */
+    /* The loss is certain: a majority crashed and a file lost data, or the
+     * write stayed missing. If false, a node may just have answered before it
+     * had caught up. */
     bool is_clear;
     uint64_t waited_us; /* How long stale reads were repeated, or 0. */
 };
@@ -33,7 +33,7 @@ sim_lost_write_find(const struct sim_cluster *cluster,
                     const struct sim_history *history,
                     const struct sim_history_operation *read, uint64_t value);
 
-/* Appends a description of write, crash and read, without a full stop. */
+/* Appends the loss, without a full stop; `words` names keys and values. */
 void sim_lost_write_describe(const struct sim_lost_write *lost,
                              const struct sim_history_words *words,
                              struct sim_text *text);

@@ -1,5 +1,6 @@
-/* Exports a recorded run (option `explain`) as JSON, for viewers. Each put
- * function writes one value under the key `name`. */
+/* Exports a recorded run (option `explain`) as JSON, for viewers. A record
+ * holds one step: a node's input and its effects. A `story` is the explanation
+ * of a failure. Each put function writes one value under the key `name`. */
 #ifndef SIM_RUN_RECORDS_H
 #define SIM_RUN_RECORDS_H
 
@@ -7,22 +8,23 @@
 #include "sim/explain/blame.h"
 #include "sim/simulation.h"
 
-/* Writes the run so far as an object: its virtual time, "end_us", and the
- * records in the columns of sim/explain/columns.h. */
+/* Writes the run so far as an object: its virtual time, "end_us", and its
+ * records, as one array for each of their fields. */
 void sim_simulation_put_records(const struct sim_simulation *simulation,
                                 struct sim_json_writer *json, const char *name);
 
-/* Writes only the time from `from_us` to `to_us`, which become "from_us" and
- * "end_us". "whole_us" is the run's time. */
+/* Writes the same object, but only for the virtual instants `from_us` to
+ * `to_us`, which become "from_us" and "end_us". "whole_us" is the run's
+ * time. */
 void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name);
 
-/* Writes the timers of all records: see sim_why_put_timers(). */
+/* Writes for each record when its node's timer is due, or 0 without a timer. */
 void sim_simulation_put_timers(const struct sim_simulation *simulation,
                                struct sim_json_writer *json, const char *name);
 
-/* Writes a failure's explanation and evidence (sim/explain/evidence_json.h). */
+/* Writes a failure's explanation, and the facts that show the violation. */
 void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  const struct sim_why_story *story,
                                  struct sim_json_writer *json,
@@ -34,7 +36,7 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                           struct sim_blame *blame);
 
 /* Returns the first step of a run with `explain` that breaks the rule of that
- * name, or 0 if all steps keep it. See also sim/stall/rejections.h. */
+ * name, or 0 if all steps keep it.  */
 uint64_t
 sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
                                     const char *rule);

@@ -1,27 +1,20 @@
-/* What one run contributes to a measurement: each wait by itself, not a sum.
- * Only the scenario's duration is looked at, not the wait for progress after
- * it. The run is the same without it.
+/* Measures the waits of one run, each by itself (a sample), within the
+ * scenario's duration. The run is the same without it.
  *
  * A leader *works* if it runs, and exchanges messages with a majority of voters
  * that run; a disk that hangs counts as a node that does not run.
  *
- * To the next leader: from the moment at which the leader stops working, or a
- * fault strikes while there is none, until a leader is elected. A leader that
- * works again before it is replaced gives no sample. If one that works loses
- * its leadership after a fault, and no other ever comes, the wait is from that
- * loss.
- *
- * To the next answer: from each fault (see availability.h) until a client has
- * an answer to a request that it sent after the fault.
- *
- * Faults before the first leader, or the first answer, give a sample only if
- * neither ever comes.
- *
+ * To the next leader: from when the leader stops working, or a fault strikes
+ * while there is none, until one is elected. A leader that works again before
+ * it is replaced gives no sample. If a working one is deposed after a fault,
+ * and no other ever comes, the wait begins when it is deposed.
+ * To the next answer: from each fault until a client has an answer to a request
+ * that it sent after the fault. Faults before the first leader, or the first
+ * answer, give a sample only if neither ever comes.
  * Latency: from a client's first request for an operation until its answer.
  *
  * An election is needless if the leader before worked until it lost its
- * leadership, and neither transferred it nor was removed.
- */
+ * leadership, and neither transferred it nor was removed. */
 #ifndef SIM_SAMPLES_H
 #define SIM_SAMPLES_H
 
@@ -31,7 +24,7 @@
 
 /* A number of waits of the same length. */
 struct sim_sample {
-    uint64_t us;
+    uint64_t us; /* The length of each wait. */
     uint64_t count;
     bool is_censored; /* The waits had not ended when the observation did. */
 };
@@ -44,16 +37,16 @@ struct sim_sample_list {
 enum sim_sampled {
     SIM_SAMPLED_TO_LEADER,   /* The wait for the next leader. */
     SIM_SAMPLED_TO_RESPONSE, /* The wait for the next answer. */
-    SIM_SAMPLED_LATENCY, /* Latencies are as exact as histogram.h makes them. */
-    SIM_SAMPLED_COUNT,
+    SIM_SAMPLED_LATENCY,     /* Latency, rounded to a histogram's buckets. */
+    SIM_SAMPLED_COUNT,       /* The number of these kinds. */
 };
 
 /* The samples of one run. All zero is the empty set. */
 struct sim_samples {
-    struct sim_sample_list waits[SIM_SAMPLED_COUNT];
-    bool shows_commits; /* If it is false, `commits` means nothing. */
-    uint64_t commits;
-    bool shows_leaders; /* If it is false, leaders are not sampled. */
+    struct sim_sample_list waits[SIM_SAMPLED_COUNT]; /* By enum sim_sampled. */
+    bool shows_commits; /* The nodes show their commit indexes. */
+    uint64_t commits;   /* The entries committed; valid if `shows_commits`. */
+    bool shows_leaders; /* The nodes show leaders; else none are sampled. */
     uint64_t needless_elections;
 };
 
