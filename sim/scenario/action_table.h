@@ -1,9 +1,7 @@
 /* The table of actions: the faults and requests that a scenario can cause.
- *
  * A new fault needs a row in actions.c, an enumerator at the end of enum
- * sim_action_kind, and a row in sim/faults/handlers.c, which applies and undoes
- * it. If it takes a node out of the working majority, it also needs a state in
- * sim/record/timeline.h, or the diagnosis of stalls misses it. */
+ * sim_action_kind, a row in sim/faults/handlers.c and, if it takes a node out
+ * of the working majority, a state in sim/record/timeline.h. */
 #ifndef SIM_SCENARIO_ACTION_TABLE_H
 #define SIM_SCENARIO_ACTION_TABLE_H
 
@@ -24,18 +22,18 @@ enum sim_operands {
 
 /* What an action changes. */
 enum sim_effect {
-    SIM_EFFECT_MACHINE, /* something else about a machine */
+    SIM_EFFECT_MACHINE, /* a machine, in a way not listed below */
     SIM_EFFECT_DOWN,    /* machines go down */
-    SIM_EFFECT_PAUSED,
-    SIM_EFFECT_DISK,
-    SIM_EFFECT_CLOCK,
-    SIM_EFFECT_CUT,     /* links lose every message, */
-    SIM_EFFECT_CLOGGED, /* hold them back, */
-    SIM_EFFECT_LINK,    /* or change them in another way */
+    SIM_EFFECT_PAUSED,  /* machines are paused */
+    SIM_EFFECT_DISK,    /* disks get slow or fail */
+    SIM_EFFECT_CLOCK,   /* clocks jump or drift */
+    SIM_EFFECT_CUT,     /* links lose every message */
+    SIM_EFFECT_CLOGGED, /* links hold messages back */
+    SIM_EFFECT_LINK,    /* links get other delays, losses and so on */
     SIM_EFFECT_HEAL,    /* other faults end */
     SIM_EFFECT_CLIENT,  /* no fault: a client sends a request */
-    SIM_EFFECT_MEMBERS, /* no fault: the operator requests other members, */
-    SIM_EFFECT_LEADER,  /* or another leader */
+    SIM_EFFECT_MEMBERS, /* no fault: a request for other members */
+    SIM_EFFECT_LEADER,  /* no fault: a request for another leader */
 };
 
 /* The nodes from which the selector "a node" picks one at random. */
@@ -43,26 +41,27 @@ enum sim_eligible {
     SIM_ELIGIBLE_UP,
     SIM_ELIGIBLE_RUNNING, /* up, and not paused */
     SIM_ELIGIBLE_PAUSED,
-    SIM_ELIGIBLE_DOWN, /* "all" then means only these as well */
+    SIM_ELIGIBLE_DOWN, /* down; "all" also selects only down nodes */
     SIM_ELIGIBLE_OLD,  /* up, and not upgraded */
 };
 
 struct sim_action_type {
-    /* Its key in a step, read into struct sim_action. The keys `with` it are
-     * never required, and actions share the row of a name that they share. */
+    /* Its JSON key, read into struct sim_action. The keys that may stand beside
+     * it are never required; actions share the row of a name that they
+     * share. */
     struct sim_key key;
     enum sim_operands operands;
     enum sim_effect effect;
     enum sim_eligible eligible;
-    bool breaks; /* whether it counts as a fault */
-    bool lasts;  /* until "for" or healing undoes it; see sim_action_lasts() */
-    const char *lasts_with; /* but only if its value has this key; or NULL */
+    bool breaks;            /* whether it counts as a fault */
+    bool lasts;             /* it stays until its "for" is over, or a heal */
+    const char *lasts_with; /* a key without which it does not last, or NULL */
     uint32_t needs;         /* SIM_FEATURE_...: the features that it requires */
-    uint32_t uses;          /* the features that it uses if present */
+    uint32_t uses;          /* SIM_FEATURE_...: those that it uses if present */
     const char *idle;       /* the reason to print if it changed nothing */
     struct {
-        const char *before, *after;
-    } phrase; /* around its nodes, in the description of a shrunk scenario */
+        const char *before, *after; /* the words before and after its nodes */
+    } phrase; /* for describing the action in a sentence */
 };
 
 /* The rows, indexed by enum sim_action_kind. */

@@ -21,14 +21,15 @@ struct sim_draws {
     uint64_t seeds[SIM_DRAWS];
 };
 
-/* Reads as sim_scenario_text_read() does, but `draws` make the choices. `seed`,
- * unless NULL, replaces the scenario's own. */
+/* Returns the scenario of `text`, or NULL if it is invalid; `draws` make the
+ * choices. `seed`, unless NULL, replaces the run's seed in the text. */
 struct sim_scenario *
 sim_scenario_text_read_drawn(struct sim_scenario_text *text,
                              const uint64_t *seed,
                              const struct sim_draws *draws);
 
-/* Expands as sim_scenario_expand() does, but `draws` decide what is drawn. */
+/* Returns the valid scenario `text` (`size` bytes) as JSON in which `draws`
+ * have made all choices, and "seed" is `seed`. The caller frees it. */
 char *sim_scenario_expand_drawn(const char *text, size_t size, uint64_t seed,
                                 const struct sim_draws *draws);
 

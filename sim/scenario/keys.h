@@ -1,9 +1,7 @@
-/* The scenario format is data: each key is one row, and the rows form a tree.
- *
- * The reader walks the rows, so a plain key needs no code of its own. The JSON
- * Schema, `raftsim help format` and the tables of tools/manual/format.md are
- * made from them too. This header is not installed.
- */
+/* The format of scenarios (the JSON files that set up a run) as data: each key
+ * is one row, and the rows form a tree, from which parser, JSON Schema and help
+ * work. {"one_of": [...]} is a value that the seed draws from alternatives. A
+ * variant is one of several keys that exclude each other. */
 #ifndef SIM_SCENARIO_KEYS_H
 #define SIM_SCENARIO_KEYS_H
 
@@ -13,26 +11,26 @@
 
 /* A form is the JSON syntax of a value, and gives the unit of its numbers. */
 enum sim_form {
-    SIM_FORM_FLAG, /* A boolean. */
-    SIM_FORM_COUNT,
-    SIM_FORM_SEED,
+    SIM_FORM_FLAG,         /* A boolean. */
+    SIM_FORM_COUNT,        /* A whole number. */
+    SIM_FORM_SEED,         /* A seed of random numbers. */
     SIM_FORM_TEXT,         /* A string of `min` to `max` bytes. */
     SIM_FORM_KEYWORD,      /* One of the type's keywords. */
     SIM_FORM_NODE,         /* A node's number. */
     SIM_FORM_DURATION,     /* The unit is a microsecond. */
     SIM_FORM_SHIFT,        /* A duration with a sign. */
     SIM_FORM_CHANCE,       /* The unit is a part per million. */
-    SIM_FORM_DRIFT,        /* Like a chance, but below 100%. */
+    SIM_FORM_DRIFT,        /* A clock's error in ppm, below 100%. */
     SIM_FORM_RATE,         /* A clock's speed in parts per million. */
     SIM_FORM_SIZE,         /* The unit is a byte. */
     SIM_FORM_BANDWIDTH,    /* The unit is a byte a second. */
     SIM_FORM_FREQUENCY,    /* The unit is once in 1000 seconds. */
-    SIM_FORM_PERCENTILES,  /* An object of durations. */
+    SIM_FORM_PERCENTILES,  /* An object with a duration per percentile. */
     SIM_FORM_DISTRIBUTION, /* A duration, or an object of `keys`. */
     SIM_FORM_RANGE,        /* Its two `item`s fill two uint64_t in a row. */
     SIM_FORM_SELECTION,    /* An `item`, or a list of them. */
 
-    /* "one_of" never stands in place of these. */
+    /* "one_of" never stands in place of the following forms. */
     SIM_FORM_LIST,     /* A list of `item`s. */
     SIM_FORM_OBJECT,   /* An object of `keys`, or the type's `item`. */
     SIM_FORM_VARIANTS, /* One `variant()`, and the keys `with` it. */
@@ -40,61 +38,58 @@ enum sim_form {
 
 /* The field of a struct that a value is read into. All zero means none. */
 struct sim_field {
-    size_t offset, size;
+    size_t offset, size; /* In bytes. */
 };
 
 /* clang-format off */
 #define SIM_FIELD(type, field) \
     {offsetof(type, field), sizeof(((type *)NULL)->field)}
-/* clang-format on */
 
 /* Where a list is stored: a pointer `field` and a uint32_t `n_field`. */
 struct sim_array {
-    size_t offset, count_offset, item_size;
+    size_t offset, count_offset, item_size; /* In bytes. */
 };
 
-/* clang-format off */
 #define SIM_ARRAY(type, field) \
     {offsetof(type, field), offsetof(type, n_##field), \
      sizeof(((type *)NULL)->field[0])}
 /* clang-format on */
 
-/* A table ends with an empty row. A row without a name includes other
- * keys in its object: the table `with`, or those of its `type`, whose reader
- * then gets the whole object.
- *
- * Texts are sentences in Markdown, with `code` and with links as seen from
- * tools/manual/format.md. */
+/* One row. A table of rows ends with an empty one. A row without a name
+ * includes other keys in its object: the table `with`, or those of its `type`,
+ * whose reader then gets the whole object. */
 struct sim_key {
     const char *name;
     const struct sim_key_type *type;
     struct sim_field at;    /* Its field; if none, the whole struct. */
     struct sim_field given; /* A bool that is set if the key is present. */
-    uint64_t min, max;      /* A `max` of 0 is no bound; sizes need one. */
-    uint64_t default_value;
+    /* Bounds in the form's unit. A `max` of 0 is no bound; sizes need one. */
+    uint64_t min, max;
+    uint64_t default_value;   /* Stored if the key is absent. */
     uint64_t default_high;    /* The end of a default range or distribution. */
-    const char *default_text; /* The default as text; "" means none. */
+    const char *default_text; /* The default in words, for help; or NULL. */
     bool required;
-    bool is_upper_bound; /* A run that does less meets this expectation. */
+    bool is_upper_bound; /* The key is an expected maximum of a run. */
     bool changes;        /* Its object needs at least one key with this flag. */
     bool drawn;          /* "one_of" (a random choice) is allowed within. */
     /* "one_of" is forbidden. With neither flag, the parent key decides. */
     bool fixed;
     const struct sim_key *with; /* The keys that stand beside a variant. */
     const char *example;        /* A variant's value, as JSON. */
-    const char *text;
+    const char *text; /* Its description, in Markdown as for format.md. */
 };
 
 struct sim_keyword {
     const char *name;
-    uint64_t value;
+    uint64_t value;   /* The number that is stored for the word. */
     const char *text; /* Its description, or NULL. */
 };
 
 struct scenario_reader;
 struct sim_json_value;
 
-/* The callbacks that parse, store and validate a value; see reader.h. */
+/* A parse callback sets `*number`, or returns false. A read callback stores the
+ * value at `out`. A check callback validates and completes `out`. */
 typedef bool scenario_parse(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_key *key, uint64_t *number);
@@ -108,27 +103,25 @@ struct sim_key_type {
     enum sim_form form;
     const char *name; /* Its name in the manual; NULL: the form's. */
 
-    /* Three sources of keywords that may replace the form's values. */
-    const char *(*name_of)(size_t value); /* NULL follows the last. */
-    const struct sim_keyword *keywords;   /* An empty one ends them. */
-    struct sim_keyword extra;             /* One more, such as "never". */
+    /* Returns the keyword for 0, 1, ..., and NULL after the last. */
+    const char *(*name_of)(size_t value);
+    const struct sim_keyword *keywords; /* Keywords, up to an empty one. */
+    struct sim_keyword extra;           /* One more keyword, such as "never". */
     bool is_single; /* Only keywords that select one node are allowed. */
 
-    const struct sim_key *keys;
-    bool is_whole; /* Its keys' defaults hold only if it is absent. */
-    bool inherits; /* Its keys' defaults are what the object above has. */
-    const struct sim_key *(*variant)(size_t index); /* NULL follows the last. */
-    const struct sim_key_type *item;
-    struct sim_array array; /* Where a list is stored. */
-    bool draws_items;       /* "one_of" may stand for an item of the list. */
-    bool is_set;            /* No item stands twice in the list. */
+    const struct sim_key *keys; /* The table of an object's keys. */
+    bool is_whole; /* If the object is present, absent keys are 0. */
+    bool inherits; /* Absent keys have the enclosing object's values. */
+    const struct sim_key *(*variant)(size_t index); /* NULL after the last. */
+    const struct sim_key_type *item; /* The type of a list's items. */
+    struct sim_array array;          /* Where a list is stored. */
+    bool draws_items; /* "one_of" may stand for an item of the list. */
+    bool is_set;      /* No item stands twice in the list. */
     /* If not 0, a single x means the range from x to x times this. */
     uint32_t spread;
 
-    /* The parts of error messages. */
-    const char *hint; /* How to write the value. */
-    /* The error for an empty list, or for an object without a key that is
-     * marked `changes`. */
+    const char *hint; /* For errors: how to write the value. */
+    /* The error for an empty list, or an object without a `changes` key. */
     const char *if_empty;
     const char *if_falling; /* The error for a range whose end comes first. */
 
@@ -151,19 +144,19 @@ extern const struct sim_key sim_key_comment;
  * "nemeses.3.every", "nemeses.every". */
 const struct sim_key *sim_key_find(const char *path);
 
-#define SIM_MAX_KEYS 96u
+#define SIM_MAX_KEYS 96u /* The most keys of an object, or keywords. */
 
 /* The keys of one object, in their order, each name once. */
 struct sim_keys {
     size_t count;
     const struct sim_key *rows[SIM_MAX_KEYS];
-    const char *names[SIM_MAX_KEYS];
+    const char *names[SIM_MAX_KEYS]; /* The name of each of `rows`. */
 };
 
 /* Lists the keys of a table, which may be NULL, with those that it includes. */
 void sim_keys_list(const struct sim_key *table, struct sim_keys *keys);
 
-/* Lists the keys of a table of which an object needs at least one. */
+/* Lists the keys of a table that have the flag `changes`. */
 void sim_keys_changes(const struct sim_key *table, struct sim_keys *keys);
 
 /* Lists the keys in the value of `key`, or in its items. */
@@ -177,7 +170,7 @@ const struct sim_key *sim_key_below(const struct sim_key *key,
 void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
                      struct sim_keys *keys);
 
-/* Return whether `keys` has a key of this name, or this very row. */
+/* These look for a key in `keys`, by its name or by the address of its row. */
 bool sim_keys_have(const struct sim_keys *keys, const char *name);
 bool sim_keys_have_row(const struct sim_keys *keys, const struct sim_key *key);
 

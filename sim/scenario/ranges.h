@@ -7,8 +7,9 @@
 
 #include <stddef.h>
 
-/* Returns the JSON with each range in one of those two forms, to be freed, and
- * updates `*size`. Returns NULL if the text is not JSON. */
+/* Returns the JSON with each "a..b" spelled out; the caller frees it. `*size`
+ * is the bytes of `text`, then of the result. Returns NULL if it is not
+ * JSON. */
 char *sim_scenario_spell_ranges(const char *text, size_t *size);
 
 #endif

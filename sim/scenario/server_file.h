@@ -1,9 +1,6 @@
 /* Parses a server's file: the JSON that says how to start a native Raft server
- * under raftsim and talk to it (tools/manual/native.md). It shares the parser
- * of scenarios, for the same error messages. This header is not installed.
- *
- * Each field has the name of its key, whose row in server_file.c describes it.
- * An absent key leaves its field zero, unless the row has a default. */
+ * under raftsim and talk to it. "Glue" is code added to the server for raftsim.
+ * An absent key leaves its field zero or NULL, unless it has a default. */
 #ifndef SIM_SCENARIO_SERVER_FILE_H
 #define SIM_SCENARIO_SERVER_FILE_H
 
@@ -18,26 +15,31 @@ struct sim_server_strings {
 /* Environment variables (name and value), or files (path and content). */
 struct sim_server_pairs {
     struct sim_server_pair {
-        const char *name, *text;
+        const char *name, *text; /* `text` is the value or the content. */
     } * items;
     uint32_t n_items;
 };
 
-/* A request to the server, and the patterns for its reply. */
+/* A request to the server, and shell patterns for its reply. */
 struct sim_server_request {
-    bool is_given;
-    const char *request, *body, *ok, *missing;
-    struct sim_server_strings headers, refused;
+    bool is_given;              /* The file has this request. */
+    const char *request, *body; /* Its command or "METHOD path"; HTTP body. */
+    const char *ok;             /* Matches the reply after a success. */
+    const char *missing;        /* Matches the reply for a key without value. */
+    struct sim_server_strings headers; /* HTTP headers. */
+    struct sim_server_strings refused; /* Replies that mean "no effect". */
 };
 
 /* clang-format off */
 enum sim_server_call {
     SIM_SERVER_WRITE, SIM_SERVER_READ, SIM_SERVER_APPEND, SIM_SERVER_DELETE,
-    SIM_SERVER_CALLS
+    SIM_SERVER_CALLS /* The number of these kinds of client requests. */
 };
 enum sim_server_protocol {
-    SIM_SERVER_REDIS, SIM_SERVER_HTTP, SIM_SERVER_LINES, SIM_SERVER_RAW,
-    SIM_SERVER_GLUE /* Code added to the server takes the requests. */
+    SIM_SERVER_REDIS, SIM_SERVER_HTTP,
+    SIM_SERVER_LINES, /* One line each way. */
+    SIM_SERVER_RAW, /* Any other bytes, sent as they stand. */
+    SIM_SERVER_GLUE /* The glue takes the requests. */
 };
 /* clang-format on */
 
@@ -45,64 +47,75 @@ struct sim_server_frame {
     const char *length; /* The format of a frame's length, such as "be32". */
     uint32_t before;    /* Bytes before the length. */
     int32_t extra;      /* Bytes that the length does not count. */
-    bool counts_itself;
+    bool counts_itself; /* The length includes its own bytes. */
 };
 
 /* How raftsim's clients talk to the server. */
 struct sim_server_client {
-    bool is_given, pipelines, stale_reads;
+    bool is_given;    /* The file has the key "client". */
+    bool pipelines;   /* It takes a request before it has answered the last. */
+    bool stale_reads; /* A read may return an old value. */
     enum sim_server_protocol protocol;
-    const char *port;
-    struct sim_server_request calls[SIM_SERVER_CALLS];
+    const char *port; /* For clients; NULL: that of the first address. */
+    struct sim_server_request calls[SIM_SERVER_CALLS]; /* By their enum. */
     const char *encoding; /* "base64" or "hex" for read values, or NULL. */
     struct sim_server_strings until; /* Patterns of a complete raw reply. */
-    struct sim_server_frame frame;
+    struct sim_server_frame frame;   /* For raw replies with a length prefix. */
     /* The key that says where a reply ends, and its JSON, for errors. */
     const char *framing_key, *framing_json;
 };
 
 struct sim_server_admin_request {
-    struct sim_server_request main, find; /* `find` is first, and gets an id. */
+    struct sim_server_request main; /* The request that does the work. */
+    struct sim_server_request find; /* Sent first, to get an id for `main`. */
 };
 
 /* How one node joins, while the cluster is formed one node at a time. */
 struct sim_server_turn {
-    const char *command;
-    /* Requests to the joining node, and then to node 1. */
-    struct sim_server_request ask_itself, ask_first;
+    const char *command; /* Starts the node; NULL: it runs already. */
+    struct sim_server_request ask_itself; /* Sent to the joining node. */
+    struct sim_server_request ask_first;  /* Sent to node 1 afterwards. */
 };
 
 struct sim_server_file {
-    const char *command, *upgrade, *package;
-    uint64_t election_timeout_ms[2], nodes[2]; /* Minimum and maximum. */
-    struct sim_server_strings addresses;
-    struct sim_server_pairs environment, files;
-    bool state, shows_vote, snapshots, leases, detects_damage;
+    const char *command; /* The command line that starts a node. */
+    const char *upgrade; /* The command line of a new version. */
+    const char *package; /* What to install if the program is not found. */
+    uint64_t election_timeout_ms[2];     /* Minimum and maximum. */
+    uint64_t nodes[2];                   /* Smallest and largest cluster. */
+    struct sim_server_strings addresses; /* A node's HOST:PORT for its peers. */
+    struct sim_server_pairs environment, files; /* Files: on each new disk. */
+    bool state;                 /* The server has glue that shows its state. */
+    bool shows_vote, snapshots; /* The glue also shows these. */
+    bool leases;                /* The server reads by lease. */
+    bool detects_damage;        /* It notices a flipped bit in its files. */
     struct {
-        bool members, transfer, learners, joint, members_at_commit;
-    } features;
-    uint32_t max_command_length;
-    uint32_t *restart_on_exit, n_restart_on_exit;
+        bool members, transfer; /* Membership changes; leadership transfer. */
+        bool learners, joint;   /* Non-voting members; joint consensus. */
+        bool members_at_commit; /* A change takes effect only at its commit. */
+    } features;                 /* What the server supports through its glue. */
+    uint32_t max_command_length;                  /* In bytes; 0: no limit. */
+    uint32_t *restart_on_exit, n_restart_on_exit; /* Exit codes on purpose. */
     struct sim_server_client client;
     struct {
-        const char *line;
-        struct sim_server_request status;
-    } leader;
+        const char *line; /* Shell pattern of a line that new leaders print. */
+        struct sim_server_request status; /* Only a leader answers `ok`. */
+    } leader; /* How to find the leader without `state`. */
     struct {
         struct sim_server_admin_request snapshot, transfer, add, remove;
-        const char *join;
-    } admin;
+        const char *join; /* The command line of a node that is added again. */
+    } admin; /* To snapshot, transfer leadership, add or remove a member. */
     struct {
-        bool is_given;
-        struct sim_server_turn first, others;
-        uint32_t turn_ms;
-    } form; /* How the cluster is formed; `first` is for node 1. */
+        bool is_given;                        /* The file has the key "form". */
+        struct sim_server_turn first, others; /* `first` is for node 1. */
+        uint32_t turn_ms;                     /* How long one turn lasts. */
+    } form; /* How the cluster is formed before the runs. */
     struct {
-        const char *first, *others;
-    } setup; /* The commands that prepare the disks of node 1 and the others. */
+        const char *first, *others; /* `first` is for node 1. */
+    } setup; /* Commands that prepare a node's disk before its first start. */
 };
 
-/* The row that stands for the whole file. */
+/* The description of the file's top-level object, with all its keys. */
 extern const struct sim_key sim_key_server_file;
 
 /* Returns whether the text's keys are rather those of a server's file than

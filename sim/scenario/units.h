@@ -1,6 +1,6 @@
 /* Amounts as scenarios write them: digits, maybe with decimals, and a unit.
  * Each function reads the whole text exactly, and returns false if it is not
- * such an amount, or is above `max`. */
+ * such an amount, or is above `max`, which has the unit of the result. */
 #ifndef SIM_UNITS_H
 #define SIM_UNITS_H
 
