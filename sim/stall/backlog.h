@@ -7,14 +7,14 @@
 #include "sim/world/cluster.h"
 
 struct sim_backlog {
-    uint64_t log_end;      /* the last index of any log at the request */
-    uint64_t seen_commits; /* the commit count at the last update */
+    uint64_t log_end;      /* the longest log's end when it was requested */
+    uint64_t seen_commits; /* the highest commit index at the last update */
 };
 
 /* Returns the backlog of a request that is made now. */
 struct sim_backlog sim_backlog_mark(const struct sim_cluster *cluster);
 
-/* Notes the current commit count, for sim_backlog_is_draining(). */
+/* Notes the highest commit index, for sim_backlog_is_draining(). */
 void sim_backlog_update(struct sim_backlog *backlog,
                         const struct sim_cluster *cluster);
 

@@ -12,9 +12,9 @@
 #include "sim/clients/waits.h"
 #include "sim/world/cluster.h"
 
-/* Returns true, and sets `reason`, `nodes` and `takes_us` of `wait`, if the
- * slowest part makes up half of the wait or more. A fault disturbed the disks
- * of `faulty` for most of the wait; `down_nodes` were down for a part of it. */
+/* Returns whether the slowest part of that path takes half of `wait` or more,
+ * and then sets its `reason`, `nodes` and `takes_us`. `faulty` has the nodes
+ * with a disk fault for most of the wait; `down_nodes` were down for some. */
 bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
                            const struct sim_set *down_nodes,

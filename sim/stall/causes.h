@@ -1,4 +1,4 @@
-/* The causes of a stall or an unmet expectation, as data. */
+/* Why a run made no progress (a stall) or missed an expectation, as data. */
 #ifndef SIM_STALL_CAUSES_H
 #define SIM_STALL_CAUSES_H
 
@@ -13,31 +13,34 @@ enum sim_cause_kind {
     SIM_CAUSE_KIND_COUNT
 };
 
-/* The sentence of each kind in causes.def names the fields that it uses, and
- * says what they mean. */
+/* The values for the sentence of a kind, which uses only some of them. */
 struct sim_cause {
     enum sim_cause_kind kind;
-    struct sim_interval time;
-    uint32_t node, other;
-    struct sim_set nodes;
-    struct sim_position entry;
-    uint64_t count, total, limit, restarts, per_second;
-    uint64_t index, term, priority, other_priority;
-    uint64_t ppm;     /* shown in percent */
-    uint64_t took_us; /* measured, and shown in seconds */
-    /* These follow from settings, and are shown as a scenario writes them. */
-    uint64_t timeout_us, max_timeout_us, period_us, needs_us;
-    uint32_t record; /* an index into the recorder */
-    enum sim_vote_outcome vote;
-    enum sim_message_kind message;
-    const struct sim_wait_counts *waits;
+    struct sim_interval time;      /* when the cause held, in virtual time */
+    uint32_t node, other;          /* the node concerned, and its peer */
+    struct sim_set nodes;          /* the nodes concerned, if several */
+    struct sim_position entry;     /* the log entry concerned */
+    uint64_t count, total;         /* it happened `count` of `total` times */
+    uint64_t limit;                /* the value of a setting that limits it */
+    uint64_t restarts, per_second; /* node restarts; requests or bytes per s */
+    uint64_t index, term;          /* `index`: in a log or a scenario's list */
+    uint64_t priority, other_priority; /* to lead, of `node` and of `other` */
+    uint64_t ppm;     /* a share of lost messages, or a drift */
+    uint64_t took_us; /* a measured duration */
+    uint64_t timeout_us, max_timeout_us; /* a configured timeout or range */
+    uint64_t period_us;            /* the heartbeat interval, or the lease */
+    uint64_t needs_us;             /* a round trip's time, by the settings */
+    uint32_t record;               /* the number of a recorded node step */
+    enum sim_vote_outcome vote;    /* why votes were not granted */
+    enum sim_message_kind message; /* the kind of the messages concerned */
+    const struct sim_wait_counts *waits; /* clients' late waits, by reason */
 };
 
 #define SIM_MAX_CAUSES 16u
 
 /* The main cause comes first, and each is followed by its details. */
 struct sim_diagnosis {
-    size_t count;
+    size_t count; /* the number of `causes` in use */
     struct sim_cause causes[SIM_MAX_CAUSES];
 };
 

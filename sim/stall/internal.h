@@ -1,7 +1,7 @@
-/* Internal interface of the diagnosis of why a run missed an expectation. To
- * "add" is to append a cause to the diagnosis; an adding function that returns
- * bool says whether it found one. An epoch is a time without changes of faults,
- * leader or members; the timeline is the list of a run's epochs. */
+/* Internal interface of the diagnosis of why a run missed an expectation (the
+ * symptom). To "add" is to append a cause; a bool result says whether one was
+ * found. The timeline lists a run's epochs: times without changes of faults,
+ * leader or members. Times are virtual. */
 #ifndef SIM_STALL_INTERNAL_H
 #define SIM_STALL_INTERNAL_H
 
@@ -13,11 +13,11 @@ struct stall {
     const struct sim_scenario *scenario;
     const struct sim_clients *clients;
     const struct sim_timeline *timeline;
-    const struct sim_recorder *rec; /* NULL: only waits are classified */
+    const struct sim_recorder *rec; /* the recorded run, or NULL */
     struct sim_diagnosis *diagnosis;
-    uint64_t until_us;         /* the end of the symptom's time */
-    bool stalls;               /* whether progress was violated */
-    struct sim_set exchangers; /* the nodes that stall__exchange() found */
+    uint64_t until_us; /* the instant at which the symptom's time ends */
+    bool stalls;       /* the symptom is a lack of progress */
+    struct sim_set exchangers; /* two nodes that repeat a request in vain */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -46,12 +46,13 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
 /* Returns the set of two nodes, either of which may be SIM_NONE. */
 struct sim_set stall__pair(uint32_t a, uint32_t b);
 
-/* Return the last microsecond of the interval, and its epoch. */
+/* Returns the last microsecond of the interval. */
 uint64_t stall__last_us(struct sim_interval time);
+/* Returns the epoch in which the interval ends. */
 const struct sim_epoch *stall__at_end(const struct stall *stall,
                                       struct sim_interval time);
 
-/* Returns the node that led longest, or SIM_NONE, and stores when it led. */
+/* Returns the node that led longest, or SIM_NONE; `*led` gets when it led. */
 uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
                             struct sim_extent *led);
 
@@ -87,13 +88,13 @@ struct stall_traffic {
     uint32_t from, to;
     struct stall_counts {
         uint64_t sent, arrived;
-        uint64_t lost;                       /* lost by chance or by a rule */
+        uint64_t lost; /* by chance, or as the scenario demands */
         const struct rec_message *last_lost; /* NULL if none was lost */
-    } all, by_kind[SIM_MESSAGE_KIND_COUNT];
+    } all, by_kind[SIM_MESSAGE_KIND_COUNT];  /* in total; by kind of message */
     uint64_t in_flight; /* not arrived by the interval's end */
-    uint64_t mean_us;   /* the arrived ones' delay; 0: none did */
+    uint64_t mean_us;   /* the mean delay of arrived messages, or 0 */
     uint64_t snapshots; /* the snapshot transfers begun */
-    const struct rec_message *snapshot; /* the last one's first chunk */
+    const struct rec_message *snapshot; /* the last transfer's first chunk */
 };
 
 /* Counts the messages that were sent from `from` to `to` in the interval. */
@@ -108,14 +109,15 @@ void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
 /* The requests that the cluster got and served in an interval. */
 struct stall_activity {
     struct stall_requests {
-        uint64_t asked, served;
-        uint64_t refused;        /* by a leader, temporarily */
-        struct sim_interval gap; /* the longest in which none was served */
+        uint64_t asked, served;  /* received; committed or answered */
+        uint64_t refused;        /* those that a leader refused as busy */
+        struct sim_interval gap; /* the longest time with none served */
     } commands, reads;
-    struct sim_interval unanswered; /* the longest without a response */
+    struct sim_interval unanswered; /* the longest time without a response */
     uint64_t commit_us;             /* from append to commit, on average */
-    uint32_t n_clients;
-    uint64_t operations, waited_us; /* finished operations; their total wait */
+    uint32_t n_clients;  /* the highest client number that waited, plus 1 */
+    uint64_t operations; /* the operations that clients waited for */
+    uint64_t waited_us;  /* the sum of those waits */
 };
 
 struct stall_activity stall__activity(const struct stall *stall,
@@ -127,7 +129,8 @@ struct stall_activity stall__activity(const struct stall *stall,
  * nothing follows from the absence of a kind. */
 bool stall__knows_kinds(const struct stall *stall);
 
-/* Adds the fault, rule or link that dropped the message, unless it is NULL. */
+/* Adds the fault or network setting that dropped `lost`, unless that is
+ * NULL. */
 void stall__add_origin(struct stall *stall, const struct rec_message *lost);
 
 /* Adds how many messages were lost, or that all of one kind were, and why. */
@@ -140,7 +143,7 @@ void stall__add_message_time(struct stall *stall,
 /* Adds the snapshots sent to `node` by `until_us` that it has not installed. */
 bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us);
 
-/* Adds that the message for the symptom's trigger never left or arrived. */
+/* Adds that the message that a fault waited for never left or arrived. */
 void stall__no_message(struct stall *stall, const struct sim_symptom *symptom);
 
 /* --- exchange.c ----------------------------------------------------------- */
@@ -153,9 +156,10 @@ bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom);
 /* Adds the election rounds that `node` (SIM_NONE: any node) lost. */
 bool stall__lost_rounds(struct stall *stall, uint32_t node,
                         struct sim_interval time);
-/* These add the causes of the SIM_SYMPTOM_... of the same name. */
+/* These add why there were too few, or too many, elections. */
 void stall__few_elections(struct stall *stall, struct sim_interval time);
 void stall__many_elections(struct stall *stall, struct sim_interval time);
+/* Adds why `node`, which was expected to lead at the end, does not. */
 void stall__other_leader(struct stall *stall, uint32_t node,
                          struct sim_interval time);
 
@@ -164,7 +168,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
 /* Adds why there were too few commits, reads or answers. */
 void stall__service(struct stall *stall, const struct sim_symptom *symptom);
 
-/* Adds why the leader of that time served no request of that kind. */
+/* Adds why `leader` served no commits, reads or answers, as `kind` says. */
 void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
                          uint32_t leader, struct sim_interval time);
 
@@ -177,9 +181,10 @@ void stall__slow_service(struct stall *stall, const struct sim_symptom *symptom,
 /* Adds what was wrong with the node, and with its links to the leader. */
 void stall__faults_around(struct stall *stall, uint32_t node,
                           struct sim_interval time);
-/* These add why `node` lags, or why members, log or commits are unexpected. */
+/* Adds why `node` is behind the others. */
 void stall__straggler(struct stall *stall, uint32_t node,
                       struct sim_interval time);
+/* These add why the run ended with unexpected members, log or commits. */
 void stall__other_members(struct stall *stall, struct sim_interval time);
 void stall__other_log(struct stall *stall, const struct sim_symptom *symptom);
 void stall__many_commits(struct stall *stall,

@@ -1,12 +1,8 @@
 /* The diagnosis of stalls: why something did not happen that was expected, or
  * happened too often.
- *
- * A violation has a step to go back from. What never happened has none, so this
- * looks at the time in question. The timeline, which every run has, gives the
- * main cause of a client's wait (sim/stall/observer.h). The records of a
- * recorded run add which elections failed and which votes they lacked, which
- * nodes a leader waited for, and what was slow.
- */
+ * A symptom is such a miss, and a stall is a lack of progress. Causes come from
+ * the timeline (faults, leaders and members over time) and from the recorded
+ * steps of the nodes: failed elections, missing answers, slow disks. */
 #ifndef SIM_STALL_H
 #define SIM_STALL_H
 
@@ -16,38 +12,38 @@
 enum sim_symptom_kind {
     SIM_SYMPTOM_NONE, /* nothing can be said, unless `node` refuses to start */
     SIM_SYMPTOM_FEW_ELECTIONS,  /* no leader was elected, or too few were */
-    SIM_SYMPTOM_MANY_ELECTIONS, /* or too many terms began */
+    SIM_SYMPTOM_MANY_ELECTIONS, /* too many elections, or too many terms */
     SIM_SYMPTOM_OTHER_LEADER,   /* `node` is not the final leader */
-    SIM_SYMPTOM_FEW_COMMITS,    /* fewer than `count` */
-    SIM_SYMPTOM_FEW_READS,
-    SIM_SYMPTOM_FEW_RESPONSES,
-    SIM_SYMPTOM_MANY_COMMITS,  /* more than `count` */
-    SIM_SYMPTOM_SLOW_RESPONSE, /* `wait` was too long */
-    SIM_SYMPTOM_MEMBERS,       /* the final members are unexpected */
-    SIM_SYMPTOM_NOT_JOINT,     /* no membership change was joint */
-    SIM_SYMPTOM_LOG,           /* `node`'s log differs from index `count` on */
-    SIM_SYMPTOM_STRAGGLER,     /* `node` is behind the others */
-    SIM_SYMPTOM_NO_MESSAGE,    /* no message that `trigger` waits for */
-    SIM_SYMPTOM_FEW_SNAPSHOTS,
-    SIM_SYMPTOM_FEW_INSTALLS, /* too few snapshots from a leader */
-    SIM_SYMPTOM_MANY_INSTALLS,
-    SIM_SYMPTOM_FEW_WRITE_ERRORS,
-    SIM_SYMPTOM_FEW_TORN_RECORDS,
-    SIM_SYMPTOM_FEW_REFUSED_STARTS,
-    SIM_SYMPTOM_NO_VIOLATION, /* the scenario's property was not violated */
+    SIM_SYMPTOM_FEW_COMMITS,    /* fewer than `count` entries were committed */
+    SIM_SYMPTOM_FEW_READS,      /* too few reads were answered */
+    SIM_SYMPTOM_FEW_RESPONSES,  /* clients got too few answers */
+    SIM_SYMPTOM_MANY_COMMITS,   /* more than `count` entries were committed */
+    SIM_SYMPTOM_SLOW_RESPONSE,  /* `wait` was too long */
+    SIM_SYMPTOM_MEMBERS,        /* the final members are unexpected */
+    SIM_SYMPTOM_NOT_JOINT,      /* no membership change was joint */
+    SIM_SYMPTOM_LOG,            /* `node`'s log differs from index `count` on */
+    SIM_SYMPTOM_STRAGGLER,      /* `node` is behind the others */
+    SIM_SYMPTOM_NO_MESSAGE,     /* no message that `trigger` waits for */
+    SIM_SYMPTOM_FEW_SNAPSHOTS,  /* nodes made too few snapshots */
+    SIM_SYMPTOM_FEW_INSTALLS,   /* too few snapshots from a leader */
+    SIM_SYMPTOM_MANY_INSTALLS,  /* too many snapshots from a leader */
+    SIM_SYMPTOM_FEW_WRITE_ERRORS,   /* too few disk writes failed */
+    SIM_SYMPTOM_FEW_TORN_RECORDS,   /* crashes left too few partial writes */
+    SIM_SYMPTOM_FEW_REFUSED_STARTS, /* too few starts failed on corruption */
+    SIM_SYMPTOM_NO_VIOLATION,       /* an expected violation did not happen */
 };
 
 /* What was expected and not seen. The code that notices it fills this in. */
 struct sim_symptom {
     enum sim_symptom_kind kind;
-    struct sim_interval time;
-    uint64_t count;
+    struct sim_interval time; /* the virtual time in question */
+    uint64_t count; /* the expected number, or a log index, by `kind` */
     uint32_t node; /* SIM_NONE if no node is meant, or no leader was expected */
-    const struct sim_trigger *trigger;
-    const struct sim_wait *wait;  /* the longest wait of a client */
-    struct sim_wait_counts waits; /* the late waits, counted by reason */
+    const struct sim_trigger *trigger; /* an event awaited in vain, or NULL */
+    const struct sim_wait *wait;       /* the longest wait of a client */
+    struct sim_wait_counts waits;      /* the late waits, counted by reason */
     bool stalls;        /* Progress was violated, and no fault explains that. */
-    uint64_t waited_us; /* earlier waits, before the deadline was extended */
+    uint64_t waited_us; /* how long it had already waited before `time` */
 };
 
 /* Finds the causes, if any, in a run with a recorder. They point into the

@@ -1,5 +1,6 @@
 /* Events of the simulated world around the nodes, such as faults and their
- * consequences, as structs. Only event.c formats them as text. */
+ * consequences. The trace is a run's log; a step is an item of the scenario's
+ * script of faults. The operator requests other members or leaders. */
 #ifndef SIM_TRACE_EVENT_H
 #define SIM_TRACE_EVENT_H
 
@@ -11,11 +12,11 @@
 enum sim_world_event_kind {
     /* A fault begins: `action`, `nodes`, `links`, and its serial `number`. */
     SIM_WORLD_FAULT,
-    SIM_WORLD_FAULT_END, /* It ends, with the same fields. */
+    SIM_WORLD_FAULT_END, /* A fault ends, with the same fields. */
     /* These events have one `node`. */
-    SIM_WORLD_CRASH,        /* It has `role`, `term` and `unfinished`. */
-    SIM_WORLD_STOP,         /* It has `role` and `term`. */
-    SIM_WORLD_STOP_PUT_OFF, /* The node transfers its leadership first. */
+    SIM_WORLD_CRASH,        /* With `role`, `term` and `unfinished`. */
+    SIM_WORLD_STOP,         /* A clean stop, with `role` and `term`. */
+    SIM_WORLD_STOP_PUT_OFF, /* A stop waits for a leadership transfer. */
     SIM_WORLD_EXIT,         /* A program exits with the code `number`. */
     SIM_WORLD_RESTART,
     SIM_WORLD_OTHER_SETTINGS, /* It has restarted with other options. */
@@ -30,20 +31,20 @@ enum sim_world_event_kind {
     SIM_WORLD_WRITES_LOST,
     SIM_WORLD_FILES, /* `text` says what has happened to the node's files. */
     SIM_WORLD_CLAIM, /* The node says that it leads `term`, which may be 0. */
-    SIM_WORLD_ADMIN_DONE,        /* `text` says what the node has done. */
-    SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
-    SIM_WORLD_NOTHING_TO_CORRUPT,
-    SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */
-    /* Corruption stops it: `record` and the index `number`, or its `text`. */
+    SIM_WORLD_ADMIN_DONE,         /* `text` says what the node has done. */
+    SIM_WORLD_CORRUPTION_SPARED,  /* Skipped, to keep enough intact disks. */
+    SIM_WORLD_NOTHING_TO_CORRUPT, /* The disk lacks the chosen record. */
+    SIM_WORLD_TORN_RECORD, /* A start drops the half-written entry `number`. */
+    /* A start fails on the corrupted `record` at index `number`, or `text`. */
     SIM_WORLD_START_REFUSED,
     SIM_WORLD_REQUEST_LOST,  /* The request came from a client. */
     SIM_WORLD_RESPONSE_LOST, /* The answer was for a client. */
     /* These events concern the whole run. */
     /* The operator's request `action` has the outcome `text`. */
     SIM_WORLD_OPERATOR,
-    SIM_WORLD_SCENARIO_END,   /* Everything heals. */
+    SIM_WORLD_SCENARIO_END,   /* The duration is over, and all faults end. */
     SIM_WORLD_LAST_REQUESTS,  /* Each kind of request is tried once more. */
-    SIM_WORLD_LAST_REQUEST,   /* A client makes one; `text` names it. */
+    SIM_WORLD_LAST_REQUEST,   /* A client makes the final request `text`. */
     SIM_WORLD_LIVENESS_CHECK, /* `text` says what `node` has to do. */
     SIM_WORLD_OVERLOAD,       /* `number` entries are not committed. */
     SIM_WORLD_TEXT, /* The simulator's caller has added the note `text`. */
@@ -51,29 +52,28 @@ enum sim_world_event_kind {
 
 struct sim_world_event {
     enum sim_world_event_kind kind;
-    uint32_t node;
+    uint32_t node; /* The one node concerned, or SIM_NONE. */
     /* The cause: a scripted step or a nemesis (random fault), or NULL. */
     const struct sim_action *origin;
-    /* The fault itself, which differs from `origin` if another step heals
-     * it. */
+    /* The fault itself. If a step heals it, `origin` is that step. */
     const struct sim_action *action;
     uint32_t *nodes; /* The affected nodes, in the order of the action. */
     /* A link leads from a to b, and SIM_NONE stands for the clients. A link may
      * be listed twice. */
     struct sim_pair *links;
     uint32_t n_nodes, n_links;
-    bool hides_role; /* `role` and `term` are not known. */
-    enum sim_role role;
+    bool hides_role;    /* `role` and `term` are not known. */
+    enum sim_role role; /* The node's role before the event. */
     /* Whether writes were in progress; `unfinished` says which survive. */
     bool has_unfinished;
     enum sim_unfinished unfinished;
-    enum sim_record record;
-    uint64_t term, number;
-    const char *text;
+    enum sim_record record; /* The kind of disk record that is corrupted. */
+    uint64_t term;          /* The node's term. */
+    uint64_t number;        /* Its meaning is given at each kind above. */
+    const char *text;       /* Its meaning is given at each kind above. */
 };
 
-/* Returns a copy with its own nodes, links and text, in one block to
- * free(). */
+/* Returns a deep copy in one block of memory, which the caller frees. */
 struct sim_world_event *
 sim_world_event_copy(const struct sim_world_event *event);
 
@@ -89,8 +89,8 @@ bool sim_world_event_has_link(const struct sim_world_event *event,
 void sim_world_event_describe(struct sim_text *text,
                               const struct sim_world_event *event);
 
-/* Appends that text, but with a count in place of more than SIM_LISTED_LINKS
- * links: "cut: (4 links, all to 3) (/faults/0)". */
+/* Appends the trace's text, but with a count in place of more than
+ * SIM_LISTED_LINKS links: "cut: (4 links, all to 3) (/faults/0)". */
 #define SIM_LISTED_LINKS 2u
 void sim_world_event_summarize(struct sim_text *text,
                                const struct sim_world_event *event);
@@ -103,7 +103,7 @@ void sim_origin_describe(struct sim_text *text,
 void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event);
 
-/* Returns whether the line being written to the trace's sink has an origin. */
+/* Returns whether the trace's current line is of an event with an `origin`. */
 bool sim_trace_has_cause(const struct sim_trace *trace);
 
 #endif

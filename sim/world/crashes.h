@@ -9,7 +9,7 @@
 struct sim_cluster;
 
 struct sim_crash {
-    uint64_t time_us;
+    uint64_t time_us; /* The virtual instant of the crash. */
     uint32_t node;
     char *files; /* What the node's files lost, in words, or NULL. */
 };
@@ -26,7 +26,7 @@ sim_cluster_crashes(const struct sim_cluster *cluster);
 /* Notes that the node crashes now. */
 void crashes__add(struct sim_cluster *cluster, uint32_t node);
 
-/* Notes what has happened to the node's files, if it is crashing now. */
+/* Notes the `text` on what the node's files lost, if it is crashing now. */
 void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
                         const char *text);
 
