@@ -36,7 +36,7 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                           struct sim_blame *blame);
 
 /* Returns the first step of a run with `explain` that breaks the rule of that
- * name, or 0 if all steps keep it.  */
+ * name, or 0 if all steps keep it. */
 uint64_t
 sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
                                     const char *rule);

@@ -65,9 +65,11 @@ struct sim_key {
     struct sim_field given; /* A bool that is set if the key is present. */
     /* Bounds in the form's unit. A `max` of 0 is no bound; sizes need one. */
     uint64_t min, max;
-    uint64_t default_value;   /* Stored if the key is absent. */
-    uint64_t default_high;    /* The end of a default range or distribution. */
-    const char *default_text; /* The default in words, for help; or NULL. */
+    uint64_t default_value; /* Stored if the key is absent. */
+    uint64_t default_high;  /* The end of a default range or distribution. */
+    /* The default in words, for help. "": there is none; NULL:
+     * `default_value`. */
+    const char *default_text;
     bool required;
     bool is_upper_bound; /* The key is an expected maximum of a run. */
     bool changes;        /* Its object needs at least one key with this flag. */
@@ -76,7 +78,8 @@ struct sim_key {
     bool fixed;
     const struct sim_key *with; /* The keys that stand beside a variant. */
     const char *example;        /* A variant's value, as JSON. */
-    const char *text; /* Its description, in Markdown as for format.md. */
+    /* Its description: Markdown, with links as from tools/manual/format.md. */
+    const char *text;
 };
 
 struct sim_keyword {
@@ -112,7 +115,8 @@ struct sim_key_type {
     const struct sim_key *keys; /* The table of an object's keys. */
     bool is_whole; /* If the object is present, absent keys are 0. */
     bool inherits; /* Absent keys have the enclosing object's values. */
-    const struct sim_key *(*variant)(size_t index); /* NULL after the last. */
+    /* Returns the row of the variant `index`, or NULL after the last. */
+    const struct sim_key *(*variant)(size_t index);
     const struct sim_key_type *item; /* The type of a list's items. */
     struct sim_array array;          /* Where a list is stored. */
     bool draws_items; /* "one_of" may stand for an item of the list. */
