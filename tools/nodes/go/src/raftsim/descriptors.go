@@ -17,32 +17,32 @@ const (
 	offeredBytes = 1 << 16
 )
 
-type kind int
+type kind int // what a descriptor refers to
 
 const (
-	file kind = iota
-	stream
-	datagrams
+	file      kind = iota // a file or a folder
+	stream                // a TCP socket
+	datagrams             // a UDP socket
 	pipeEnd
 )
 
 // A descriptor is the local state of an open file, socket or pipe. Duplicates share it.
 type descriptor struct {
 	kind  kind
-	flags uintptr // of F_GETFL
+	flags uintptr // the O_ flags that F_GETFL returns
 
-	name    string           // by which a file was opened
-	entries []syscall.Dirent // of a folder, not yet read; nil before it is listed
+	name    string           // the path by which a file was opened
+	entries []syscall.Dirent // a folder's entries that are not yet read; nil before it is listed
 
-	port      int // its own, if that is known
-	listens   bool
+	port      int      // a socket's local port; 0: not known
+	listens   bool     // whether listen has succeeded on it
 	wantsPort bool     // whether it was bound to port 0, and has no port yet
 	dialed    endpoint // the address that it has connected to
-	caller    int      // the node from which it was accepted
+	caller    int      // the node from which it was accepted; 0: it was not
 	promise   *promise // not nil while a dial has reported success before its handshake
 }
 
-// open notes a new descriptor of raftsim's, and returns the program's.
+// open stores d for raftsim's new descriptor fd, and returns the program's number for it, unless err is set.
 func (k *kernel) open(fd uintptr, err errno, d *descriptor) (uintptr, errno) {
 	if err != 0 {
 		return 0, err
@@ -63,6 +63,7 @@ func (k *kernel) pipe(ends *[2]int32, flags uintptr) (uintptr, errno) {
 	return 0, err
 }
 
+// A syscallHandler runs system call number trap, with the arguments a, on raftsim's descriptor fd.
 type syscallHandler = func(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno)
 
 // withDescriptor looks up the descriptor in the first argument of system call `trap`, and calls handle.
@@ -134,11 +135,11 @@ func (k *kernel) callDescriptor(trap uintptr, fd int, d *descriptor, a [6]uintpt
 }
 
 type pollRequest struct {
-	fd               int32
-	wanted, happened uint16
+	fd               int32  // the program's descriptor
+	wanted, happened uint16 // masks of poll(2) events, as events and revents in struct pollfd
 }
 
-// poll does not wait. Libraries use it so to see whether a connection has ended.
+// poll is poll(2) without waiting, as libraries use it to see whether a connection has ended.
 func (k *kernel) poll(requests []pollRequest) (count uintptr, _ errno) {
 	const invalid = 0x20
 	for i, request := range requests {
@@ -189,12 +190,12 @@ func (k *kernel) control(fd int, d *descriptor, command, value uintptr) (uintptr
 	return 0, 0
 }
 
-// blocks tells whether a call has to wait when it cannot be done at once.
+// blocks tells whether a call with these MSG_ flags has to wait when it cannot be done at once.
 func (d *descriptor) blocks(flags uintptr) bool {
 	return d.flags&syscall.O_NONBLOCK == 0 && flags&syscall.MSG_DONTWAIT == 0
 }
 
-// askWhenReady makes a call that needs something to have arrived, unless it would give EAGAIN.
+// askWhenReady makes raftsim's call `name` once fd is readable. If d does not block, it may return EAGAIN.
 func (k *kernel) askWhenReady(fd int, d *descriptor, flags uintptr, name string, arguments ...interface{}) (uintptr, errno) {
 	isMistake := d.listens != (name == "accept") || d.flags&syscall.O_ACCMODE == syscall.O_WRONLY
 	for ; ; k.await() {
@@ -222,6 +223,7 @@ func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []by
 	return k.reply.data(), 0
 }
 
+// write writes or sends data. flags are MSG_ flags, and `to` is a datagram's receiver, or zero for the peer.
 func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to endpoint) (uintptr, errno) {
 	k.hasActed = k.hasActed || d.kind != file || !theNode.options.ScratchFiles
 	if d.kind == stream || d.kind == datagrams {

@@ -22,17 +22,18 @@ func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 
 func isUnderWay(err errno) bool { return err == syscall.EINPROGRESS || err == syscall.EALREADY }
 
-// A promise is a dial that has reported success before its handshake, because nothing arrives during a start.
+// A promise is a dial reported as successful before its handshake: no packet arrives while a node starts.
 type promise struct {
-	calls []func() // what the program has done with the connection since then
+	calls []func() // the writes, shutdown and close that are queued until the handshake is done
 }
 
+// add queues a call, and returns a system call's result for success.
 func (p *promise) add(call func()) (uintptr, errno) {
 	p.calls = append(p.calls, call)
 	return 0, 0
 }
 
-// promiseDials lets the dials to other nodes return, and tells whether there were any.
+// promiseDials makes a promise of each dial to another node, and tells whether there were any.
 func (k *kernel) promiseDials() (found bool) {
 	for fd, d := range k.descriptors {
 		if d != nil && d.kind == stream && d.dialed.node != 0 && d.dialed.node != theNode.ID && d.promise == nil {

@@ -8,9 +8,9 @@ import (
 // A Change is one write to the node's simulated key-value disk. Set, Add and Delete make it, for Store.
 type Change struct {
 	Key    string  `json:"key"`
-	Set    *[]byte `json:"set,omitempty"`
-	Add    *[]byte `json:"add,omitempty"`
-	Delete bool    `json:"delete,omitempty"`
+	Set    *[]byte `json:"set,omitempty"`    // the new value, or nil
+	Add    *[]byte `json:"add,omitempty"`    // the bytes to append to the value, or nil
+	Delete bool    `json:"delete,omitempty"` // whether to remove the key
 }
 
 func copied(value []byte) *[]byte {
@@ -29,9 +29,9 @@ func Delete(key string) Change { return Change{Key: key, Delete: true} }
 
 // disk is the node's data on the simulated disk, synced or not.
 type disk struct {
-	data    map[string][]byte
-	durable uint64          // the number of the last sync that is done
-	waiting []chan struct{} // for the syncs after it
+	data    map[string][]byte // the value of each key
+	durable uint64            // the number of the last completed sync; they count from 1
+	waiting []chan struct{}   // one for each pending sync, oldest first; closed when it completes
 }
 
 // Store writes to the simulated disk. A crash leaves all of the changes or none.
@@ -60,6 +60,7 @@ func (n *Node) Sync() {
 	}
 }
 
+// synced wakes the callers of Sync whose syncs have this number or a lower one.
 func (d *disk) synced(number uint64) {
 	for ; d.durable < number; d.durable++ {
 		close(d.waiting[0])

@@ -3,7 +3,11 @@ package raftsim
 import "math/rand"
 
 // draws has the goroutine scheduler's random generators, one for each kind of decision. A number depends only
-// on the seed, the step, the kind and its earlier draws in that step, so one more lock moves no later step.
+// on the seed, the step (the handling of one input from raftsim), the kind and its earlier draws in that
+// step, so one more lock moves no later step. incarnation chooses the settings at a node's start; yield,
+// whether to give way at a lock; delay, whether to sleep there; preemption, whether to stop at a statement;
+// arrival, whether an input ends a delay; service, how late the application calls the Raft; and idle, how
+// long an idle node's timers are put off.
 type draws struct {
 	incarnation, yield, delay, preemption, arrival, service, idle *rand.Rand
 }
@@ -21,7 +25,7 @@ func newDraws(seed uint64, hasOneStream bool) draws {
 }
 
 // A stepSource is a rand.Source that begins anew in each step.
-type stepSource struct{ key, step, count uint64 }
+type stepSource struct{ key, step, count uint64 } // key: its seed; count: the draws so far in step
 
 func (s *stepSource) Seed(int64) {}
 

@@ -11,15 +11,15 @@ import (
 )
 
 const (
-	firstFolder     = "/cwd"       // where raftsim begins a relative path
+	firstFolder     = "/cwd"       // the initial working directory, where raftsim begins a relative path
 	atWorkingFolder = ^uintptr(99) // AT_FDCWD
-	blockBytes      = 4096
+	blockBytes      = 4096         // the block size that stat and statfs report
 
 	// O_DIRECTORY and O_TMPFILE, as raftsim numbers them.
 	openDirectory, openNameless = 0o200000, 0o20000000
 )
 
-// resolvePath translates the folder and the path of a call such as openat.
+// resolvePath converts openat's dirfd and path pointer to raftsim's descriptor (-1: none) and a path.
 func (k *kernel) resolvePath(folder, address uintptr) (int, []byte) {
 	size := uintptr(0)
 	for address != 0 && *pointerAt[byte](address + size) != 0 {
@@ -34,6 +34,7 @@ func (k *kernel) resolvePath(folder, address uintptr) (int, []byte) {
 	return -1, name
 }
 
+// callPath handles system call number trap, whose arguments a begin with a folder's descriptor and a path.
 func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	const removeFolder = 0x200
 	folder, name := k.resolvePath(a[0], a[1])
@@ -127,6 +128,7 @@ func (k *kernel) stat(folder int, name []byte, stat *syscall.Stat_t) (uintptr, e
 	return 0, err
 }
 
+// space fills stat with the simulated disk's total and free space, as statfs does.
 func (k *kernel) space(stat *syscall.Statfs_t) (uintptr, errno) {
 	_, err := k.ask("space")
 	total, free := uint64(k.reply.number()/blockBytes), uint64(k.reply.number()/blockBytes)
@@ -174,6 +176,7 @@ func (k *kernel) callFile(trap uintptr, fd int, d *descriptor, a [6]uintptr) (ui
 	return 0, 0 // advice, and sync_file_range, which promises nothing either
 }
 
+// lock is flock(2). If blocks is set, it waits for a conflicting lock to go.
 func (k *kernel) lock(fd int, operation uintptr, blocks bool) (uintptr, errno) {
 	for ; ; k.await() {
 		if _, err := k.ask("flock", fd, operation); err != syscall.EAGAIN || !blocks {
@@ -183,7 +186,7 @@ func (k *kernel) lock(fd int, operation uintptr, blocks bool) (uintptr, errno) {
 	}
 }
 
-// list returns the next entries of a folder.
+// list is getdents64: it copies a folder's next entries to into, and returns their size in bytes.
 func (k *kernel) list(fd int, d *descriptor, into []syscall.Dirent) (uintptr, errno) {
 	const size = unsafe.Sizeof(syscall.Dirent{})
 	if d.entries == nil {

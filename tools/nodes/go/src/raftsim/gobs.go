@@ -7,22 +7,22 @@ import (
 )
 
 // A cache of gob encoders and decoders, because a new one spends ten times as long on type definitions as on
-// the value. One is reused only if the value is a single record: an interface that holds a struct puts
+// the value. One is reused only if the value is one gob message: an interface that holds a struct puts
 // further definitions into the middle, which a stream has only once.
 var (
-	encoders = map[reflect.Type]*encoder{}
-	decoders = map[string]*decoder{} // the key is the definitions that it has read
+	encoders = map[reflect.Type]*encoder{} // the key is the type that it encodes
+	decoders = map[string]*decoder{}       // the key is the definitions that it has read
 )
 
 type encoder struct {
 	*gob.Encoder
-	out   bytes.Buffer
-	types []byte // the definitions that it has already written
+	out   bytes.Buffer // what the Encoder writes to
+	types []byte       // the type definitions that it has already written
 }
 
 type decoder struct {
 	*gob.Decoder
-	in bytes.Reader
+	in bytes.Reader // what the Decoder reads from
 }
 
 // gobNumber returns the number at the start of b, and what follows.
@@ -39,7 +39,7 @@ func gobNumber(b []byte) (value uint64, rest []byte) {
 	return value, b[1:]
 }
 
-// splitGob returns the size of the definitions, and whether one record follows.
+// splitGob returns the bytes of type definitions at the start of b, and whether exactly one message follows.
 func splitGob(b []byte) (types int, isPlain bool) {
 	for {
 		size, rest := gobNumber(b[types:])

@@ -11,7 +11,7 @@ const stopped = 251
 
 // forkIncarnations forks a child for each incarnation, and returns only in the children. That saves starting
 // the runtime again. The parent has one thread and allocates nothing between forks, so all children begin
-// alike. If a child exits with another code than stopped, so does the parent.
+// alike. If a child exits with stopped, the parent tells raftsim so on p; otherwise it exits with that code.
 func forkIncarnations(p *pipe) {
 	json.Unmarshal([]byte("{}"), new(input)) // encoding/json studies each type once
 	json.Marshal(new(output))

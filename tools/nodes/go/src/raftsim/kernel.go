@@ -18,13 +18,13 @@ type errno = syscall.Errno
 // OS that raftsim simulates (machine), answers a few itself, and refuses the rest.
 type kernel struct {
 	machine
-	random      *rand.Rand
-	descriptors []*descriptor // nil: free
+	random      *rand.Rand    // the source of getrandom's bytes
+	descriptors []*descriptor // indexed by raftsim's descriptor; nil: free
 	folder      string        // the working directory
-	hasActed    bool          // whether the program has dialed, sent or stored in this step
+	hasActed    bool          // whether the program has dialed, sent or stored since raftsim's last input
 }
 
-// Package syscall does not have these numbers under one name on both processors.
+// The numbers of fstatat, getrandom, copy_file_range and syncfs, which have no portable names in syscall.
 var sysStat, sysRandom, sysCopyRange, sysSyncFS = func() (_, _, _, _ uintptr) {
 	if runtime.GOARCH == "arm64" {
 		return 79, 278, 285, 267
@@ -32,8 +32,9 @@ var sysStat, sysRandom, sysCopyRange, sysSyncFS = func() (_, _, _, _ uintptr) {
 	return 262, 318, 326, 306
 }()
 
-const sysPidfdOpen, sysAccess2, sysChmod2 = 434, 439, 452
+const sysPidfdOpen, sysAccess2, sysChmod2 = 434, 439, 452 // pidfd_open, faccessat2, fchmodat2
 
+// boot initializes the kernel for node n, and routes the program's system calls to it.
 func (k *kernel) boot(n *Node) {
 	k.random = rand.New(rand.NewSource(int64(n.Seed) + 2))
 	k.tickets, k.folder = map[int]chan int{}, firstFolder
@@ -52,9 +53,10 @@ func pointerAt[T any](address uintptr) *T {
 	return *(**T)(unsafe.Pointer(&address))
 }
 
+// memory returns the buffer that a system call's arguments give by its address and its size in bytes.
 func memory(address, size uintptr) []byte { return unsafe.Slice(pointerAt[byte](address), size) }
 
-// libraryCall returns the function of a library by which the program makes its system call.
+// libraryCall returns the name of the library function, such as os.Chown, that led to this system call.
 func libraryCall() (name string) {
 	calls := make([]uintptr, 32)
 	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
@@ -75,11 +77,12 @@ func refuse(what, instead string) (uintptr, errno) {
 	return 0, syscall.ENOSYS
 }
 
-// refuseCall ends the run because a call is not simulated. It names the call and the offending argument.
+// refuseCall ends the run because a call is not simulated. meaning names the argument whose value is number.
 func refuseCall(meaning string, number uintptr) (uintptr, errno) {
 	return refuse(fmt.Sprintf("%s (%s %d)", libraryCall(), meaning, number), "Leave it out under the build tag raftsim")
 }
 
+// call handles system call number trap with the arguments a, and returns its result and error.
 func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	if tracing.Peeks() { // a State may log
 		return 0, syscall.EIO

@@ -17,10 +17,10 @@ const (
 // is a line of JSON on the pipe to raftsim. Descriptors are raftsim's here, and so count from 0.
 type machine struct {
 	line  []byte     // the buffer for a call
-	reply lineReader // of the last call; valid until another goroutine runs
+	reply lineReader // the unread part of the last call's reply; valid until another goroutine runs
 
 	events  []int            // the poll(2) events of each descriptor
-	changed []int            // the descriptors whose goroutines have not been woken yet
+	changed []int            // the descriptors with new events, whose goroutines have not been woken yet
 	waiting []chan struct{}  // a channel for each goroutine in await
 	tickets map[int]chan int // where the result of each pending disk call goes, by its number
 
@@ -44,7 +44,7 @@ func (v *lineReader) number() (value int) {
 	return value
 }
 
-// between returns the contents of the next list or string.
+// between consumes the next list or string, and returns what lies between its two delimiters.
 func (v *lineReader) between(opening, closing byte) lineReader {
 	rest := (*v)[bytes.IndexByte(*v, opening)+1:]
 	size := bytes.IndexByte(rest, closing)
@@ -59,8 +59,7 @@ func (v *lineReader) data() []byte {
 	return digits[:size]
 }
 
-// ask makes a call with arguments of type int, uintptr or []byte. Other goroutines run if it waits for the
-// disk.
+// ask makes the call `name` with int, uintptr or []byte arguments. Others run while it waits for the disk.
 func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
 	if m.stub != nil {
 		m.reply = m.stub.respond(name, arguments)
@@ -83,6 +82,7 @@ func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
 	return uintptr(result), 0
 }
 
+// format writes a call into m.line as a JSON list, with bytes in hexadecimal.
 func (m *machine) format(name string, arguments []interface{}) {
 	line := append(append(append(m.line[:0], `["`...), name...), '"')
 	for _, argument := range arguments {
@@ -112,9 +112,10 @@ func (m *machine) takeEvents(ready lineReader) {
 	}
 }
 
+// has tells whether fd has any of the poll(2) events in the mask.
 func (m *machine) has(fd, events int) bool { return fd < len(m.events) && m.events[fd]&events != 0 }
 
-// wake lets the goroutines go on that wait for the events that were taken.
+// wake resumes the goroutines that wait for the descriptors in m.changed.
 func (m *machine) wake() {
 	for _, fd := range m.changed {
 		wakePoller(firstDescriptor+fd, m.has(fd, readable), m.has(fd, writable))
@@ -123,7 +124,7 @@ func (m *machine) wake() {
 	m.changed = m.changed[:0]
 }
 
-// finish completes pending disk calls. The list has pairs of a ticket's number and a result.
+// finish completes pending disk calls. done has pairs of a call's number and its result.
 func (m *machine) finish(done []int) {
 	for ; len(done) > 0; done = done[2:] {
 		m.tickets[done[0]] <- done[1]

@@ -11,7 +11,7 @@ import (
 const (
 	preemptionShare  = 8  // preemptions take at most 1/8 of a long incarnation
 	preemptionCredit = 16 // the election timeouts by which a new site may exceed that share
-	lateShare        = 4  // the service is late for 1/4 of its calls, and for at most 1/4 of its time
+	lateShare        = 4  // the application is late for 1/4 of its calls, and at most 1/4 of its time
 )
 
 // preemptions stop a goroutine before a statement of the Raft while it has no mutex, as a busy
@@ -25,30 +25,31 @@ const (
 // A goroutine that loops over events or uses a channel may own the state without a lock. It
 // is preempted only while it has changed nothing since it woke or had a lock, so that raftsim does
 // not see half of a change. A Raft that starts no goroutine is not preempted at all, because
-// its glue may rely on this kit to run one call at a time.
+// its adapter may rely on this package to run one call at a time.
 type preemptions struct {
-	until                 int64 // no preemption begins from then on
+	until                 int64 // the instant, in ns of the node's clock, from which none begins
 	rarity                int   // the factor by which preemptions are rarer at sites without a channel
-	shareUsedUntil        int64 // the preemptions so far have used up their share until then
-	serviceShareUsedUntil int64 // the instant until which Late has used up its share
+	shareUsedUntil        int64 // the instant at which past preemptions are back within preemptionShare
+	serviceShareUsedUntil int64 // the instant before which Late returns 0, to keep within lateShare
 
 	hasThreads bool                     // the Raft has started a goroutine
-	roles      map[uint64]goroutineRole // the key is the goroutine
+	roles      map[uint64]goroutineRole // the key is the goroutine's ID; 0: no special role
 
 	switches       uint64 // the count of goroutine switches at the last site
 	isMidChange    bool   // the running goroutine may be in the middle of a change
-	isAfterMessage bool   // no site has run since a message: the network delays that
+	isAfterMessage bool   // no site has run since a message came, so a preemption would only delay that
 	isActive       bool   // a goroutine is preempted
-	reportUntil    int64  // a traced step names the last preemption until then
+	reportUntil    int64  // the instant up to which traces mention the last preemption
 }
 
-type goroutineRole uint8
+type goroutineRole uint8 // what limits the preemption of a goroutine
 
 const (
 	mayOwnState goroutineRole = 1 + iota // it loops over events or uses a channel
 	readsState                           // a call of Try, which reads the state for raftsim and must not get an old one
 )
 
+// begin turns preemptions on, and draws their rarity.
 func (p *preemptions) begin(t *scheduler) {
 	p.rarity, p.roles = 2<<t.draws.incarnation.Intn(3), map[uint64]goroutineRole{}
 	sites.BeforeStatement = func(s *sites.Site) { t.reachSite(s) }
@@ -101,8 +102,8 @@ func (t *scheduler) maybePreempt(s *sites.Site) {
 	tracing.Before()
 }
 
-// Late is for a goroutine that plays the service above the Raft, and is about to make the named
-// call. It returns how long the goroutine has to wait first, which is 0 without host.preempts.
+// Late is for a goroutine that plays the application (service) above the Raft, before it makes the named
+// call. It returns how long to wait first, which is 0 unless the scenario sets host.preempts.
 // No election waits for a service, so that may be long enough for a follower to fall behind.
 func (n *Node) Late(call string) time.Duration {
 	p, chance, now := &n.scheduler.preemptions, n.scheduler.draws.service, n.clock.now

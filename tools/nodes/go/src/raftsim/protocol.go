@@ -24,72 +24,72 @@ const (
 	minCommandDigits = 10
 )
 
-// input is a line from raftsim, which begins a step: see tools/manual/protocol.md.
+// input is a line from raftsim. Handling one is a step. Times are in microseconds.
 type input struct {
-	Input string
-	Now   int64 `json:"now_us"`
-	Day   int64 `json:"day_us"` // the offset to the time of day; 0: unchanged
-	ID    uint64
+	Input string // its kind, such as "start", "timer" or "message"
+	Now   int64  `json:"now_us"` // the node's monotonic clock
+	Day   int64  `json:"day_us"` // the time of day minus Now; 0: unchanged
+	ID    uint64 // identifies a client's request
 
 	ready    lineReader // pairs of a descriptor and its events; valid until the next call
 	done     []int      // pairs of a finished disk call's number and its result
-	from     int
-	packet   *packet
-	Command  string
-	Key      string
-	Value    string
-	Sync     uint64
-	Lease    bool
-	Members  Members
-	To       int
-	Index    uint64
-	KeepFrom uint64 `json:"keep_from"`
+	from     int        // the node that sent packet
+	packet   *packet    // the message that arrives
+	Command  string     // the command to propose
+	Key      string     // the key of a client's read or write
+	Value    string     // the value to write or append
+	Sync     uint64     // the number of the last sync that is durable
+	Lease    bool       // whether a read may rely on a lease
+	Members  Members    // the wanted members; in "start", the initial ones
+	To       int        // the node that is to take over the leadership; 0: any
+	Index    uint64     // the last index of the snapshot to take
+	KeepFrom uint64     `json:"keep_from"` // the first log index to keep after that snapshot
 
 	// The keys of "start".
-	Node, Nodes, Life, Vote int
-	Seed, Term              uint64
-	Log                     []Entry
-	Data                    map[string][][]byte
-	ElectionMin             int64  `json:"election_timeout_min_us"`
-	ElectionMax             int64  `json:"election_timeout_max_us"`
-	Heartbeat               int64  `json:"heartbeat_interval_us"`
-	MaxEntries              int    `json:"max_entries_per_message"`
-	PreVote                 bool   `json:"pre_vote"`
-	CheckQuorum             bool   `json:"check_quorum"`
-	SnapshotEvery           uint64 `json:"snapshot_every"`
-	SnapshotKeep            uint64 `json:"snapshot_keep"`
-	PreemptsUntil           int64  `json:"preempts_until_us"`
-	OneStream               bool   `json:"one_stream"`
+	Node, Nodes, Life, Vote int                 // Nodes: how many; Life: this node's starts; Vote: as stored
+	Seed, Term              uint64              // Term is the stored term
+	Log                     []Entry             // the stored entries
+	Data                    map[string][][]byte // for each stored key, the parts of its value
+	ElectionMin             int64               `json:"election_timeout_min_us"`
+	ElectionMax             int64               `json:"election_timeout_max_us"`
+	Heartbeat               int64               `json:"heartbeat_interval_us"`
+	MaxEntries              int                 `json:"max_entries_per_message"`
+	PreVote                 bool                `json:"pre_vote"`
+	CheckQuorum             bool                `json:"check_quorum"`
+	SnapshotEvery           uint64              `json:"snapshot_every"`    // entries between snapshots; 0: never
+	SnapshotKeep            uint64              `json:"snapshot_keep"`     // entries to keep behind a snapshot
+	PreemptsUntil           int64               `json:"preempts_until_us"` // when they end; 0: no preemptions
+	OneStream               bool                `json:"one_stream"`        // use one random generator
 }
 
-// output is the node's line at the end of a step, which the protocol calls an answer.
+// output is the node's answer to raftsim at the end of a step. Times are in microseconds.
 type output struct {
 	Role     string      `json:"role,omitempty"`
-	Leads    *bool       `json:"leads,omitempty"`
+	Leads    *bool       `json:"leads,omitempty"` // whether it is the leader, if Role is empty
 	Term     uint64      `json:"term"`
 	Vote     *int        `json:"vote,omitempty"`
-	Snapshot *Position   `json:"snapshot,omitempty"`
-	Truncate uint64      `json:"truncate,omitempty"`
-	Append   []Entry     `json:"append,omitempty"`
+	Snapshot *Position   `json:"snapshot,omitempty"` // the end of a new snapshot
+	Truncate uint64      `json:"truncate,omitempty"` // the first log index to remove; 0: none
+	Append   []Entry     `json:"append,omitempty"`   // new log entries, added after Truncate
 	Commit   *uint64     `json:"commit,omitempty"`
-	Apply    []applied   `json:"apply,omitempty"`
-	Applied  uint64      `json:"applied,omitempty"`
-	Accepted bool        `json:"accepted,omitempty"`
-	Rejected interface{} `json:"rejected,omitempty"`
-	Ready    []uint64    `json:"ready,omitempty"`
-	Refused  []refusal   `json:"refused,omitempty"`
-	Results  []result    `json:"results,omitempty"`
-	Store    [][]Change  `json:"store,omitempty"`
-	Sync     uint64      `json:"sync,omitempty"`
-	Deadline int64       `json:"deadline_us,omitempty"`
-	Longest  int64       `json:"longest_wait_us,omitempty"`
-	Threads  int         `json:"threads,omitempty"`
+	Apply    []applied   `json:"apply,omitempty"`           // what the state machine got in this step
+	Applied  uint64      `json:"applied,omitempty"`         // the last applied index
+	Accepted bool        `json:"accepted,omitempty"`        // the command, change or transfer was accepted
+	Rejected interface{} `json:"rejected,omitempty"`        // if not: the leader to ask (0: unknown), or "later"
+	Ready    []uint64    `json:"ready,omitempty"`           // the IDs of the reads that may now be served
+	Refused  []refusal   `json:"refused,omitempty"`         // the reads that the Raft has refused
+	Results  []result    `json:"results,omitempty"`         // the outcomes of clients' key-value requests
+	Store    [][]Change  `json:"store,omitempty"`           // disk writes, in atomic groups
+	Sync     uint64      `json:"sync,omitempty"`            // the number of a sync to begin; 0: none
+	Deadline int64       `json:"deadline_us,omitempty"`     // the instant of the next timer; 0: none
+	Longest  int64       `json:"longest_wait_us,omitempty"` // the longest sleep or timeout so far; 0: unchanged
+	Threads  int         `json:"threads,omitempty"`         // the number of goroutines; 0: about as before
 
-	Unfinished bool   `json:"unfinished,omitempty"`
-	SentTo     []int  `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
-	Preempted  string `json:"held,omitempty"`    // where a goroutine was preempted
+	Unfinished bool   `json:"unfinished,omitempty"` // a goroutine may be in the middle of a change
+	SentTo     []int  `json:"sent_to,omitempty"`    // the receivers of messages that raftsim cannot parse
+	Preempted  string `json:"held,omitempty"`       // where a goroutine was preempted, or ""
 
-	send []*packet
+	send []*packet // the messages to send
 }
 
 func (a *output) noteSentTo(node int) {
@@ -98,6 +98,7 @@ func (a *output) noteSentTo(node int) {
 	}
 }
 
+// applied is a command that was applied at Index, or a restored snapshot that ends at the index Restore.
 type applied struct {
 	Index   uint64  `json:"index,omitempty"`
 	Command string  `json:"command,omitempty"`
@@ -105,8 +106,8 @@ type applied struct {
 }
 
 type refusal struct {
-	ID     uint64 `json:"id"`
-	Leader int    `json:"leader,omitempty"`
+	ID     uint64 `json:"id"`               // the ID of the read that is refused
+	Leader int    `json:"leader,omitempty"` // the node to ask instead; 0: unknown
 }
 
 // clientCommand returns the text if it can be a client's command (hexadecimal), and otherwise "".
@@ -129,6 +130,7 @@ func contains[T comparable](list []T, item T) bool {
 // substituted has the libraries that the build took in place of others. The build sets it.
 var substituted []string
 
+// declaration returns the line that tells raftsim, before any run, what this Raft supports.
 func (o *Options) declaration() map[string]interface{} {
 	shows := []string{"log"}
 	for _, name := range []string{"role", "vote", "commit"} {
@@ -180,16 +182,16 @@ func (o *Options) declaration() map[string]interface{} {
 
 // pipe is the connection to raftsim. Its allocations do not depend on the pieces in which lines arrive.
 type pipe struct {
-	out  uintptr
-	line []byte
-	text bytes.Buffer
-	sent []byte
-	wire wire
+	out  uintptr      // the real descriptor that leads to raftsim
+	line []byte       // the buffer for the line being read
+	text bytes.Buffer // the buffer for an output's JSON, without packets
+	sent []byte       // the buffer for an output with its packets
+	wire wire         // encodes the packets
 
-	shadow shadow
+	shadow shadow // the forked process that repeats a step to trace it
 }
 
-// open moves the outputs out of the way of what the program prints.
+// open moves the pipe from descriptor 1 to p.out, and sends what the program prints to standard error.
 func (p *pipe) open() {
 	p.out, _, _ = realCall(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
 	realCall(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
@@ -199,7 +201,7 @@ func (p *pipe) open() {
 // exit ends the process. os.Exit would count as a crash of the Raft.
 func exit(code uintptr) { realCall(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
 
-// transfer makes one read or write, and returns its size. It exits if raftsim has closed the pipe.
+// transfer makes one read or write (system call trap), and returns its size. It exits if the pipe is closed.
 func transfer(trap, fd uintptr, b []byte) int {
 	for {
 		n, _, err := realCall(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
@@ -268,6 +270,7 @@ func (p *pipe) send(value interface{}, packets ...*packet) {
 	p.writeOutput(append(p.sent[:len(p.sent)-1], "]}\n"...))
 }
 
+// writeOutput writes a step's output, with the newly covered source lines and any trace added.
 func (p *pipe) writeOutput(line []byte) {
 	if theNode.Life > 0 && !isStandalone() && !bytes.HasPrefix(line, []byte(`{"error":`)) {
 		line = sites.WithNewLines(line)

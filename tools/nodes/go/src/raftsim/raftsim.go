@@ -2,8 +2,8 @@
 // node of the simulator raftsim. It exists only in programs that are built with
 // "raftsim build-go". The manual is tools/manual/go.md.
 //
-// A process is one incarnation of one node. It has one thread, and goroutines switch only where
-// they block or lock, or in the Raft's own files, so nothing in this package is locked.
+// A process is one node from a start to its crash (an incarnation). A step handles one input. Goroutines
+// switch only where they block or lock, or in the Raft's own files, so nothing in this package is locked.
 package raftsim
 
 import (
@@ -15,14 +15,14 @@ import (
 
 // Options say what the Raft can do. The zero value is valid.
 type Options struct {
-	Name string // in reports
+	Name string // the Raft's name in reports
 
 	// The shortest and longest election timeout, if they are constants of the
 	// Raft. If they can be configured, take them from Node instead.
 	ElectionTimeout [2]time.Duration
 
-	// Words of the protocol of programs. Features such as "snapshots" need their
-	// function in Raft.
+	// Features are what the Raft supports, such as "pre_vote" or "snapshots"; some need a function in Raft.
+	// Assumes is what it relies on, such as "fifo" for ordered messages.
 	Features, Assumes []string
 
 	Hides        []string // what State cannot tell: "role", "vote", "commit"
@@ -31,8 +31,8 @@ type Options struct {
 	MinNodes     int      // the smallest cluster that it supports
 
 	// Limits for the runs of 'raftsim test'.
-	MaxCommands      int // the rough number in a run (default: 200, but 1,500 in a few)
-	MaxCommandLength int // digits of one, from 10 (default: 336, but 82,000 in a few)
+	MaxCommands      int // about how many commands a run has (default: 200, but 1,500 in a few)
+	MaxCommandLength int // hexadecimal digits in one, from 10 (default: 336, but 82,000 in a few)
 
 	// ScratchFiles keeps files off the simulated disk, so that each incarnation begins
 	// without any. It is for a Raft that has another store, and logs to files.
@@ -51,11 +51,11 @@ type Options struct {
 	// address 127.1.0.2. Without NodeOfHost, every name is the local host.
 	NodeOfHost func(host string) int
 
-	// Describe tells raftsim what an Invoke is about: a request if reply is nil,
+	// Describe tells raftsim what an RPC of Node.Invoke is about: a request if reply is nil,
 	// or else its reply. Without it, messages have the kind "other".
 	Describe func(args, reply interface{}) Message
 
-	More map[string]interface{} // further keys of the declaration
+	More map[string]interface{} // further JSON keys for the line that describes the Raft to raftsim
 }
 
 // Raft is how raftsim reaches the code under test. State is required, and Propose
@@ -87,8 +87,8 @@ type Raft struct {
 	Serve func(from int, m *Message) *Message
 
 	Snapshot func(index, keepFrom uint64) // asks for a snapshot at index that keeps the log from keepFrom on
-	Read     func(lease bool) bool        // returns when the state machine may be read
-	Change   func(wanted Members) bool    // makes one step towards these members
+	Read     func(lease bool) bool        // returns when the state machine may be read; lease: by a lease
+	Change   func(wanted Members) bool    // makes one change of membership towards these members
 	Transfer func(to int) bool            // transfers the leadership; 0: to any node
 }
 
@@ -100,7 +100,7 @@ type State struct {
 	Vote   int // in Term; 0: none. If it can be an older vote, Options.Hides needs "vote"
 	Leader int // where to send clients; 0: unknown
 
-	Commit  uint64
+	Commit  uint64 // the commit index
 	Applied uint64 // the last applied index; not needed if Node.Applied reports each command
 
 	Snapshot Position                 // the latest one
@@ -129,22 +129,22 @@ type Members struct {
 }
 
 // Message is the Raft's own message in Body, and what raftsim may know of it.
-// The protocol of programs says which fields belong to which Kind.
+// A Kind uses the fields of its RPC in the Raft paper.
 type Message struct {
-	Kind  string // empty: "other"
+	Kind  string // such as "vote_request" or "append_response"; empty: "other"
 	Label string // its name in the Raft
 	Text  string // for the trace
 
 	Term      uint64
-	LastTerm  uint64
-	LastIndex uint64
-	PrevTerm  uint64
-	PrevIndex uint64
-	Entries   int // how many
-	Commit    uint64
-	Granted   bool
-	Match     uint64
-	Transfer  bool
+	LastTerm  uint64 // the term at LastIndex
+	LastIndex uint64 // the last index of the candidate's log, or of the snapshot
+	PrevTerm  uint64 // the term at PrevIndex
+	PrevIndex uint64 // the index before the entries
+	Entries   int    // how many it carries
+	Commit    uint64 // the leader's commit index
+	Granted   bool   // a response grants the vote, or accepts the entries or the snapshot
+	Match     uint64 // the last index that a response acknowledges
+	Transfer  bool   // a vote request is due to a transfer of leadership
 
 	Body []byte
 }
@@ -161,10 +161,9 @@ type Node struct {
 	ElectionMin, ElectionMax, Heartbeat time.Duration
 	MaxEntries                          int // in one message
 	PreVote, CheckQuorum                bool
-	SnapshotEvery, SnapshotKeep         uint64 // entries; every 0: never
+	SnapshotEvery, SnapshotKeep         uint64 // entries between snapshots (0: none), and kept behind one
 
-	// With Options.TakesInitial, in the first incarnation: what to store before the Raft
-	// starts.
+	// With Options.TakesInitial, in the first incarnation: what to store before the Raft starts.
 	Initial struct {
 		Term uint64
 		Vote int
@@ -172,13 +171,13 @@ type Node struct {
 	}
 
 	options   Options
-	raft      Raft
-	step      step
+	raft      Raft // what Run's start function returned
+	step      step // the state of the main loop
 	clock     clock
 	scheduler scheduler
-	calls     calls
-	disk      disk
-	kernel    kernel
+	calls     calls  // the RPCs in flight
+	disk      disk   // the key-value disk of Store and Load
+	kernel    kernel // handles the program's system calls
 }
 
 // Run makes this process a node. It calls start once, which creates the Raft and

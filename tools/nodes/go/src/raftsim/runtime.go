@@ -1,3 +1,6 @@
+// Declares the functions by which this kit (the library that runs a Go Raft in the simulator raftsim)
+// controls the Go runtime. The patched packages runtime and syscall define them.
+
 package raftsim
 
 import (
@@ -5,15 +8,13 @@ import (
 	_ "unsafe"
 )
 
-// raftsim builds programs with patched packages runtime and syscall, which define these functions.
-
-// awaitIdle returns when all other goroutines are blocked, with the time of the
-// runtime's next timer. Of several callers, the latest returns first.
+// awaitIdle returns when all other goroutines are blocked, with the instant of the runtime's next timer in
+// monotonic nanoseconds (MaxInt64: none). If several goroutines wait in it, the last to call returns first.
 //
 //go:linkname awaitIdle
 func awaitIdle() int64
 
-// setClock sets the monotonic clock, and how far the time of day is ahead of it.
+// setClock sets the monotonic clock, and the time of day to that plus wallOffsetNs. Both are in nanoseconds.
 //
 //go:linkname setClock
 func setClock(now, wall int64)
@@ -23,8 +24,10 @@ func setClock(now, wall int64)
 //go:linkname setSeed
 func setSeed(seed uint64)
 
-// setHooks registers the functions to call before a lock, select or Gosched, at an unrecovered panic, and at
-// an exit. The runtime prints stacks to outputFD.
+// setHooks registers the runtime's callbacks. beforeSwitch is called, and may yield or block, before a mutex
+// is locked (atLock is true) and before a select or Gosched (false). mutexCount is the number of mutexes that
+// are locked or waited for in the whole process. onPanic gets the value of an unrecovered panic, and onExit
+// the code of os.Exit. The runtime writes its errors and the stack of a hung goroutine to outputFD.
 //
 //go:linkname setHooks
 func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), outputFD int)
@@ -34,7 +37,8 @@ func setHooks(turn func(atLock bool, held int), panics func(value interface{}), 
 //go:linkname heldMutexes
 func heldMutexes() int
 
-// hasMutex tells whether the running goroutine may hold one of them.
+// hasMutex tells whether the running goroutine holds a mutex. It is also true, to be safe, while the
+// runtime's table of mutex owners is full.
 //
 //go:linkname hasMutex
 func hasMutex() bool
@@ -44,37 +48,38 @@ func hasMutex() bool
 //go:linkname replaceMain
 func replaceMain(f func()) bool
 
-// wakePoller wakes the goroutines that wait to read or to write a descriptor.
+// wakePoller wakes the goroutines that wait to read fd if reads is set, and to write it if writes is.
 //
 //go:linkname wakePoller
 func wakePoller(fd int, reads, writes bool)
 
-// stackTop returns the address at which the goroutine's stack begins, for now.
+// stackTop returns the upper end of the running goroutine's stack. It changes when Go moves the stack.
 //
 //go:linkname stackTop
 func stackTop() uintptr
 
-// longestTimer returns the longest sleep, timer or deadline that was set so far.
+// longestTimer returns the duration, in nanoseconds, of the longest sleep, timer or deadline set so far.
 //
 //go:linkname longestTimer
 func longestTimer() int64
 
-// heapBytes returns the size of the heap, now and after the last collection.
+// heapBytes returns the heap's size now, and the bytes that survived the last garbage collection (live).
 //
 //go:linkname heapBytes
 func heapBytes() (now, live uint64)
 
-// isStandard tells whether a function is of the standard library or of raftsim.
+// isStandard tells whether the function with this full name is in the standard library or in this kit.
 //
 //go:linkname isStandard
 func isStandard(function string) bool
 
-// setKernel registers the handler of all system calls but those of realCall, and the resolver of host names.
+// setKernel registers the handler of all system calls but those of realCall, and the resolver of host names
+// to IPv4 addresses. trap is a system call's number, and a has its arguments.
 //
 //go:linkname setKernel
 func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno), resolve func(host string) [4]byte)
 
-// realCall makes a system call of the real machine.
+// realCall makes system call number trap on the real Linux, not the simulated one, and returns its results.
 //
 //go:linkname realCall syscall.RealSyscall6
 func realCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err syscall.Errno)

@@ -13,42 +13,42 @@ const (
 	maxSchedulingPoints = 100000  // more in one step mean that a goroutine polls
 	maxLoopIterations   = 1000000 // more iterations of a loop in one step mean that it polls
 	pollsPerStep        = 20      // the visits that a call site which polls gets in a step
-	delayShare          = 16      // delays take at most 1/16 of an incarnation
+	delayShare          = 16      // delays take at most 1/16 of a node's time between restarts
 	hotVisits           = 64      // the visits after which a delay at a call site gets no rarer
 )
 
-// scheduler decides where goroutines give way to others.
+// scheduler decides where goroutines give way to others. A step is the handling of one input from raftsim.
 //
 // A yield changes the order of goroutines within a step. A race between two
 // critical sections often needs another message in between, so a goroutine can
 // also be delayed before a lock, until a later step. That happens only while no
 // mutex is held, because other goroutines would only wait for it.
 type scheduler struct {
-	draws                  draws
-	usesYields, usesDelays bool // in this incarnation
-	mayDelay               bool // false in start and in Try, which neither yield nor are delayed
+	draws                  draws // the random generators
+	usesYields, usesDelays bool  // whether yields, and delays, are on until the node restarts
+	mayDelay               bool  // whether yields and delays are allowed now; false at the start and in Try
 
-	// The first lock after an input is not delayed: the network does that.
+	// No lock was taken since a message came. Delaying that first lock would only delay the message.
 	isFirstLock bool
 
-	delayed     *alarm // wakes the one goroutine that is delayed
-	odds        int    // an input ends that delay with a chance of 1/odds
-	nextDelayAt int64  // no delay at a lock begins before this
-	preemptions preemptions
+	delayed     *alarm      // wakes the one goroutine that is delayed; nil: none is
+	odds        int         // an input ends that delay with a chance of 1/odds
+	nextDelayAt int64       // no delay at a lock begins before this instant, in ns of the node's clock
+	preemptions preemptions // the state of delays before other statements than locks
 
-	count      int      // the scheduling points in this step
-	step       int      // the number of calls of resetPolling
-	hasPolling bool     // some call site polls
-	polling    []*alarm // wake the goroutines that were stopped for polling
-	callSites  map[[3]uintptr]*callSite
+	count      int                      // the scheduling points in this step
+	step       int                      // numbers the calls of resetPolling
+	hasPolling bool                     // some call site polls
+	polling    []*alarm                 // wake the goroutines that were stopped for polling
+	callSites  map[[3]uintptr]*callSite // the key is the three innermost return addresses
 }
 
 // A callSite is where the program locks, selects or yields.
 type callSite struct {
 	isOwn            bool // not in the standard library
-	visits           int
-	polls            bool
-	step, stepVisits int
+	visits           int  // the times that it could have been delayed, up to hotVisits
+	polls            bool // whether it was found to be in a busy loop
+	step, stepVisits int  // stepVisits counts its visits while scheduler.step equals step
 }
 
 func (s *scheduler) seed(seed uint64) {
@@ -76,7 +76,8 @@ func (s *scheduler) currentCallSite() *callSite {
 	return p
 }
 
-// schedulingPoint is called by the runtime before a lock, select or Gosched. held counts the locked mutexes.
+// schedulingPoint may yield or delay. The runtime calls it before a lock (atLock), select or Gosched. held is
+// the number of mutexes that are locked or waited for in the process.
 func schedulingPoint(atLock bool, held int) {
 	s := &theNode.scheduler
 	if s.count++; s.hasPolling || s.count > maxSchedulingPoints {
@@ -100,8 +101,7 @@ func schedulingPoint(atLock bool, held int) {
 	}
 }
 
-// Loop counts a loop's iterations, to detect polling. The build adds one to each loop without a post
-// statement.
+// Loop counts a loop's iterations, to detect polling. The build adds one to each loop without a post clause.
 type Loop struct{ callSite }
 
 // Turn begins an iteration. A loop that seems to poll still gets many in a step, because it may only be long.
@@ -143,7 +143,8 @@ func (s *scheduler) maybeDelay(p *callSite) {
 	}
 }
 
-// delay blocks the goroutine for at most `longest`, and returns the nanoseconds that have passed.
+// delay blocks the goroutine for at most `longest`, and returns the nanoseconds that have passed. Each input
+// ends it with a chance of 1/odds. usesChannel tells the trace that the next statement uses a channel.
 func (s *scheduler) delay(longest time.Duration, odds int, usesChannel bool) int64 {
 	since := theNode.clock.now
 	s.delayed, s.odds = theNode.clock.alarm(longest), odds
@@ -163,14 +164,14 @@ func (s *scheduler) endDelay() {
 	theNode.clock.runUntilIdle()
 }
 
-// resetPolling gives the call sites that poll their turns anew.
+// resetPolling restarts the counts of visits, so that call sites which poll may run again.
 func (s *scheduler) resetPolling() {
 	s.count = 0
 	s.step++
 }
 
-// noteArrival may end the current delay because a message or request arrives. The goroutine then resumes in a
-// step of its own, so that raftsim does not take its work for the reaction to that input.
+// noteArrival may end the current delay because an input arrives at the instant now (ns). The goroutine then
+// resumes in a step of its own, so that raftsim does not take its work for the reaction to that input.
 func (s *scheduler) noteArrival(now int64) {
 	if a := s.delayed; a != nil && (a.at <= now || s.draws.arrival.Intn(s.odds) == 0) {
 		a.at = now + 1

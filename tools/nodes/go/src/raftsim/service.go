@@ -72,7 +72,7 @@ func (n *Node) get(in *input) {
 	n.addResult(in, "Get", value, err)
 }
 
-// addResult adds to the step's output what the Raft's function with this name has returned.
+// addResult adds to the output for raftsim the value and err that the Raft's function `name` returned for in.
 func (n *Node) addResult(in *input, name, value string, err error) {
 	r := result{ID: in.ID, Outcome: "ok"}
 	if value != "" {

@@ -13,19 +13,20 @@ import (
 // The process itself must not trace. The garbage of that would move its next collection, and
 // with it the order of goroutines, and a State may have effects or fail between two statements.
 // So it runs the step as ever, allocates nothing more, and passes each line from and to raftsim on to
-// the shadow. The shadow's report counts only if it would have written the same lines.
+// the shadow. The shadow's trace counts only if it would have written the same lines.
 type shadow struct {
 	exists, isSelf bool    // whether this process has a shadow, and whether it is one
 	process, fd    uintptr // the shadow's process ID, and the socket between the two
 
-	size   uint64 // precedes each part on the socket
-	buffer [1 << 12]byte
+	size   uint64        // the byte count that precedes each message on the socket
+	buffer [1 << 12]byte // for copying the shadow's trace to raftsim without allocating
 }
 
 // tracingKey in an input asks for a trace of that step.
 var tracingKey = []byte(`,"watch":true`)
 
 // begin returns the input without tracingKey. If it had the key, begin forks the shadow, and returns in both.
+// The shadow closes outputFD, the pipe to raftsim.
 func (s *shadow) begin(line []byte, outputFD uintptr) []byte {
 	at := bytes.Index(line, tracingKey)
 	if at < 0 {
@@ -59,7 +60,7 @@ func closeReal(fds ...uintptr) {
 	}
 }
 
-// move sends or receives all the bytes, and returns false if the other process has ended.
+// move sends or receives b, by the system call trap, and returns false if the other process has ended.
 func (s *shadow) move(trap uintptr, b []byte) bool {
 	for len(b) > 0 {
 		n, _, err := realCall(trap, s.fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), syscall.MSG_NOSIGNAL, 0, 0)
@@ -72,6 +73,7 @@ func (s *shadow) move(trap uintptr, b []byte) bool {
 	return true
 }
 
+// moveSize is move for s.size.
 func (s *shadow) moveSize(trap uintptr) bool {
 	return s.move(trap, (*[8]byte)(unsafe.Pointer(&s.size))[:])
 }
@@ -83,7 +85,7 @@ func (s *shadow) pass(b []byte) {
 	}
 }
 
-// next returns the next line that the process has read or written.
+// next returns, in the shadow, the next line that the real process has read or written.
 func (s *shadow) next() []byte {
 	if !s.moveSize(syscall.SYS_RECVFROM) {
 		exit(0)
@@ -109,7 +111,7 @@ func (s *shadow) report(output []byte) {
 	exit(0)
 }
 
-// complete writes the output, with the shadow's report if there is one.
+// complete writes the real process's output to p, with the shadow's trace if one comes, and reaps the shadow.
 func (s *shadow) complete(output []byte, p *pipe) {
 	s.pass(output)
 	realCall(syscall.SYS_SHUTDOWN, s.fd, syscall.SHUT_WR, 0, 0, 0, 0)

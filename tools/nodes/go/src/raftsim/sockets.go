@@ -1,5 +1,4 @@
-// Translates the program's system calls on TCP and UDP sockets to calls of the network that raftsim
-// simulates.
+// Translates the program's system calls on TCP and UDP sockets to calls of raftsim's simulated network.
 
 package raftsim
 
@@ -33,6 +32,7 @@ func ipOf(node int) [4]byte {
 	return [4]byte{127, 1, 0, byte(node)}
 }
 
+// nodeOfHost returns the node that has this name or IP address, or 0 if the host does not tell.
 func nodeOfHost(host string) (node int) {
 	if theNode.options.NodeOfHost == nil {
 		return 0
@@ -42,6 +42,7 @@ func nodeOfHost(host string) (node int) {
 	return node
 }
 
+// resolve returns the IPv4 address of a host name.
 func resolve(host string) [4]byte { return ipOf(nodeOfHost(host)) }
 
 // An address is a struct sockaddr_in: its family, its port and its host.
@@ -97,6 +98,7 @@ func (k *kernel) socket(family, flags, protocol uintptr) (uintptr, errno) {
 	return k.open(fd, err, d)
 }
 
+// callSocket handles system call number trap, with the arguments a, on raftsim's descriptor fd.
 func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno) {
 	if d.kind != stream && d.kind != datagrams {
 		return 0, syscall.ENOTSOCK
@@ -159,7 +161,7 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 	return 0, 0
 }
 
-// checkFlags refuses the flags of a send or a receive that would have an effect.
+// checkFlags returns the MSG_ flags of a send or a receive, and ends the run if one is not simulated.
 func checkFlags(flags uintptr) uintptr {
 	if flags&(syscall.MSG_OOB|syscall.MSG_WAITALL|syscall.MSG_TRUNC|syscall.MSG_ERRQUEUE) != 0 {
 		refuseCall("flags", flags)

@@ -16,10 +16,9 @@ import (
 )
 
 const (
-	startLimit = time.Minute // how long start may sleep
+	startLimit = time.Minute // how long, in simulated time, the function given to Run may sleep
 
-	// The period of CPU time after which a standalone or tracing process checks for a goroutine that never
-	// blocks.
+	// The period of CPU time at which a standalone or tracing process checks for a hung goroutine.
 	tickSeconds = 2
 )
 
@@ -28,24 +27,24 @@ var theNode Node
 
 // step is the state of the main loop.
 type step struct {
-	pipe     pipe
-	start    *input // the first input, with the node's settings
-	offset   int64  // the process's clock minus raftsim's
-	output   output
-	reported reported
-	number   uint64
+	pipe     pipe     // the connection to raftsim
+	start    *input   // the first input, with the node's settings
+	offset   int64    // the process's clock minus raftsim's, in nanoseconds
+	output   output   // what this step will send
+	reported reported // the Raft's state as raftsim last got it
+	number   uint64   // the steps since the node's start
 
 	threads int // the last number of goroutines that was reported
 
 	starting, observing bool // whether the start function runs, and whether State does
 
-	// What the adapter has done correctly in this incarnation: see failInvalid.
+	// Whether a state, a log entry and a message have gone out since the start. If so, the adapter works, and
+	// a later impossible value is blamed on the Raft.
 	hasReportedState, hasReportedEntry, hasSent bool
 	readsEntries                                bool // whether State.Entry may be running
 }
 
-// init runs before the program's packages are initialized, because they may read
-// the clock or draw random numbers then.
+// init runs before the program's packages are initialized, which may read the clock or draw random numbers.
 func init() {
 	n := &theNode
 	n.step.pipe.open()
@@ -97,8 +96,7 @@ func (n *Node) configure(in *input) {
 	}
 }
 
-// detectBlocking runs when even the main goroutine is blocked. During the start it skips time; later it
-// fails.
+// detectBlocking runs when all goroutines are blocked. In the start it calls skipTime; later it fails.
 func (n *Node) detectBlocking(limit int64) {
 	complaint := "the program is blocked, and has not called raftsim.Run"
 	if limit == never {
@@ -112,7 +110,8 @@ func (n *Node) detectBlocking(limit int64) {
 	}
 }
 
-// skipTime unblocks a start: its dials return, or else only the node's clock moves to the next timer.
+// skipTime unblocks a start: its dials return, or else only the node's clock moves to the next timer. If that
+// is not before the instant limit (in ns), it fails with the text complaint.
 func (n *Node) skipTime(limit int64, complaint string) {
 	if n.kernel.promiseDials() {
 		return
@@ -157,6 +156,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 	}
 }
 
+// checkRaft fails if the Raft lacks a function that its features need.
 func (n *Node) checkRaft() {
 	n.checkService()
 	r, features := &n.raft, n.options.Features
@@ -265,6 +265,7 @@ func (n *Node) read(in *input) {
 	}
 }
 
+// state calls Raft.State, and normalizes Leads, Leader and Last.
 func (n *Node) state() State {
 	n.step.observing = true
 	state := n.raft.State()
@@ -281,6 +282,7 @@ func (n *Node) state() State {
 	return state
 }
 
+// readState adds the Raft's state and the changes of its log to the output.
 func (n *Node) readState() {
 	s, state := &n.step, n.state()
 	s.observing, s.readsEntries = true, true
@@ -302,7 +304,7 @@ func (n *Node) readStateWhilePreempted() {
 	}
 }
 
-// observe adds the Raft's state and its next deadline to the step's output.
+// observe adds the Raft's state and next deadline to the output. isTimer: the step's input was a timer.
 func (n *Node) observe(isTimer bool) {
 	s, before := &n.step, n.step.reported.state
 	if n.scheduler.preemptions.isActive {

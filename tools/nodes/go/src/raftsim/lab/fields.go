@@ -12,9 +12,9 @@ import (
 type field struct {
 	Name string // such as "log.entries"
 	Path []int  // numbers of fields; in a slice, 0 is its first element
-	Add  int64  // the offset to raftsim's numbering; for a flag, the negative of its "yes" value
+	Add  int64  // added to its value to get raftsim's numbering; for a flag, minus its "yes" value
 
-	isBool bool // known in the survey only
+	isBool bool // whether its type is bool; set only in the trial run that finds the fields
 }
 
 // dereference follows pointers and interfaces.
@@ -122,11 +122,11 @@ func walk(root reflect.Value, visit func(field, reflect.Value)) {
 
 // commandSlice is a slice with commands in its elements.
 type commandSlice struct {
-	slice, command field
-	positions      map[string]int // the position of each command
+	slice, command field          // slice is the path to it, and command the path within an element
+	positions      map[string]int // the index in the slice of each command
 }
 
-// commandSlices returns all such slices within root.
+// commandSlices returns each slice within root that has a client's command in an element.
 func commandSlices(root reflect.Value) (all []commandSlice) {
 	walk(root, func(at field, slice reflect.Value) {
 		if slice.Kind() != reflect.Slice || slice.Type().Elem().Kind() == reflect.Uint8 {
@@ -147,7 +147,7 @@ func commandSlices(root reflect.Value) (all []commandSlice) {
 	return all
 }
 
-// nameScore returns 2 for the field's whole name, 1 for its last parts, and otherwise 0.
+// nameScore returns 2 if name is the field's whole dotted name, 1 if it is its last parts, and otherwise 0.
 func (p *field) nameScore(name string) int {
 	if p.Name == name {
 		return 2
@@ -160,8 +160,8 @@ func (p *field) nameScore(name string) int {
 // samples are values of one type, each with a fact that was known about it, such as the
 // term. The field that changes with the fact is the one that holds it.
 type samples struct {
-	fields []field // all that were seen
-	facts  []uint64
+	fields []field            // the scalar fields that any sample had
+	facts  []uint64           // the known value for each sample
 	values []map[string]int64 // for each fact, the value of each field by its name
 }
 
@@ -185,7 +185,7 @@ func (s *samples) add(root reflect.Value, fact uint64) {
 }
 
 // agreement returns the share of samples in which the field has the fact. Each different
-// fact weighs the same, so that a constant does not score.
+// fact weighs the same, so that a constant does not score. isFlag: the fact is a yes (not 0) or a no.
 func (s *samples) agreement(p field, isFlag bool) float64 {
 	all, right := map[uint64]int{}, map[uint64]int{}
 	for i, fact := range s.facts {
@@ -235,9 +235,8 @@ func (s *samples) steadyFlags() (steady []field) {
 	return steady
 }
 
-// best returns the field that agrees most, or nil if none agrees enough. A name that the
-// user has given outweighs any agreement. The usual name, and then the shorter path, only
-// decide between equals.
+// best returns the field that agrees most with the facts of m, or nil if none agrees enough. The user's name
+// for it (given) outweighs any agreement. The usual name, and then the shorter path, only break ties.
 func (s *samples) best(m *meaning, given string) (best *field) {
 	most := m.minAgreement
 	for _, p := range s.fields {

@@ -12,10 +12,10 @@ import (
 
 // A meaning is a part of Raft's state or RPCs that a field can hold, such as the commit index.
 type meaning struct {
-	option       string  // its name in --field
-	what         string  // its name in a note
+	option       string  // its name in the build's option --field MEANING=NAME
+	what         string  // its description in a warning
 	usual        string  // a pattern of the usual names of such a field
-	minAgreement float64 // the least agreement; it is below 1 because the Raft may be wrong
+	minAgreement float64 // the least share of samples that a field must match; the Raft may be wrong
 	isFlag       bool    // it is a yes or no, not a number
 }
 
@@ -46,7 +46,7 @@ var (
 		lastIndex, lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
 )
 
-// meaningsOf returns the meanings of Index, LogTerm and Granted in a method of that kind.
+// meaningsOf returns the meanings of the log index, log term and yes/no reply in a "vote" or "append" RPC.
 func meaningsOf(kind string) (index, term, yes *meaning) {
 	if kind == "vote" {
 		return lastIndex, lastTerm, granted
@@ -57,18 +57,18 @@ func meaningsOf(kind string) (index, term, yes *meaning) {
 // subject is a meaning in the Raft's own fields, or in those of one RPC.
 type subject struct {
 	*meaning
-	method string
+	method string // the RPC's name; "": the Raft's own struct
 }
 
-// findings are the evidence of a survey, and the layout that follows from it.
+// findings are the evidence of a survey, and the layout (which field holds what) that follows from it.
 type findings struct {
 	layout
-	given    map[*meaning]string // the names from --field
-	evidence map[subject]*samples
-	kinds    map[string]string        // the kind of each method
+	given    map[*meaning]string      // the field names that the user gave with --field
+	evidence map[subject]*samples     // the observed field values, each with the true value
+	kinds    map[string]string        // for each RPC's name: "vote", "append" or "install"
 	entries  map[string]*commandSlice // the entries in each method that appends
 	lengths  map[string]int           // the length of each slice in a new Raft
-	notes    []string
+	notes    []string                 // warnings for the user about what cannot be checked
 
 	hasApplied bool // some server has applied a command
 }
@@ -95,7 +95,7 @@ func (f *findings) parseFieldOptions(options []string) error {
 	return nil
 }
 
-// checkGiven returns an error for a name that no field has, if its struct was seen.
+// checkGiven returns an error for a name from --field that no field has, if its struct was seen.
 func (f *findings) checkGiven() error {
 	for _, m := range meanings {
 		var names []string
@@ -114,6 +114,7 @@ func (f *findings) checkGiven() error {
 	return nil
 }
 
+// sample records the fields of the struct `in`, at a moment when the true value of m is fact.
 func (f *findings) sample(m *meaning, method string, in reflect.Value, fact uint64) {
 	about := subject{m, method}
 	if f.evidence[about] == nil {
@@ -122,6 +123,7 @@ func (f *findings) sample(m *meaning, method string, in reflect.Value, fact uint
 	f.evidence[about].add(in, fact)
 }
 
+// find returns the field that holds m in the named RPC ("": in the Raft itself), or nil if none is known.
 func (f *findings) find(m *meaning, method string) *field {
 	evidence := f.evidence[subject{m, method}]
 	if evidence == nil {

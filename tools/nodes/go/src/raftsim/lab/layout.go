@@ -12,33 +12,33 @@ import (
 // A layout says which fields hold the state of a solution of MIT's Raft lab. A trial run (the survey) finds
 // them by their values. A field that it has not found is nil.
 type layout struct {
-	Timeout      [2]time.Duration // the shortest and the longest election timeout
-	TermAdd      int              // 1 if terms begin at -1
-	Vote         *field
-	Commit       *field
-	Log          *field
-	End          *field  // the last index, if Log may have leftovers behind it
-	EntryTerm    *field  // in an element of Log
-	Command      *field  // in an element of Log
-	Snapshot     *field  // the snapshot's last index
-	SnapshotTerm []field // all that hold the term at that index
-	Placeholders [2]int  // elements of Log before the first entry: without a snapshot, and with one
-	CondInstalls bool    // the service has to call CondInstallSnapshot
-	VotesOnce    bool    // the Raft grants a vote only as it enters a term, so it need not store it
-	AsksLocked   bool    // a candidate holds its lock while it asks for votes
-	Methods      map[string]*method
-	PreVotes     map[string]bool // the shapeOf each kind of pre-vote request
-	Guesses      []string        // the survey's caveats, which raftsim prints with its verdict
+	Timeout      [2]time.Duration   // the shortest and the longest election timeout
+	TermAdd      int                // added to its terms to make them begin at 0
+	Vote         *field             // votedFor
+	Commit       *field             // commitIndex
+	Log          *field             // the slice of entries
+	End          *field             // the last index, if Log may have removed entries behind it
+	EntryTerm    *field             // the term, in an element of Log
+	Command      *field             // the command, in an element of Log
+	Snapshot     *field             // the snapshot's last index
+	SnapshotTerm []field            // all that hold the term at that index
+	Placeholders [2]int             // dummy elements at the start of Log: [0] without a snapshot, [1] with one
+	CondInstalls bool               // the service has to call CondInstallSnapshot
+	VotesOnce    bool               // the Raft grants a vote only as it enters a term, so it need not store it
+	AsksLocked   bool               // a candidate holds its lock while it asks for votes
+	Methods      map[string]*method // the recognised RPCs, by name
+	PreVotes     map[string]bool    // the results of shapeOf that are pre-vote requests
+	Guesses      []string           // the survey's caveats, which raftsim prints with its verdict
 }
 
 // method is an RPC whose meaning is known.
 type method struct {
-	Kind            string // "vote", "append" or "install"
-	Term            *field
-	Index, LogTerm  *field // the candidate's last entry, or the one before Entries
-	Entries, Commit *field
+	Kind            string  // "vote", "append" or "install"
+	Term            *field  // the sender's term, in the request
+	Index, LogTerm  *field  // the candidate's last entry, or the one before Entries
+	Entries, Commit *field  // the slice of entries, and the leader's commit index
 	Command         *field  // in an element of Entries
-	Granted, Match  *field  // in the reply
+	Granted, Match  *field  // in the reply: the yes or no, and the last acknowledged index
 	Conditions      []field // flags that go with every "yes", such as one that the reply is valid
 }
 
@@ -69,8 +69,7 @@ func namesKind(field string) bool {
 	return strings.HasSuffix(field, "Type") || strings.HasSuffix(field, "Kind")
 }
 
-// request returns the message for a call. If its meaning is uncertain, its kind is "other", which is not
-// checked.
+// request returns the message for a call of the RPC `name`. An unrecognised one gets the kind "other".
 func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	m := &raftsim.Message{Kind: "other", Label: name, Body: encode(args)}
 	known, v := l.Methods[name], reflect.ValueOf(args)
@@ -101,9 +100,9 @@ func (l *layout) request(name string, args interface{}) *raftsim.Message {
 // log is a view of a Raft's log. It is valid until the Raft runs again.
 type log struct {
 	*layout
-	slice          reflect.Value
-	placeholders   int
-	snapshot, last uint64
+	slice          reflect.Value // the Raft's slice of entries
+	placeholders   int           // the dummy elements at its start
+	snapshot, last uint64        // the last index of the snapshot (0: none), and that of the log
 }
 
 func (l *layout) logOf(raft reflect.Value) log {

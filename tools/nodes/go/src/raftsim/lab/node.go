@@ -66,40 +66,40 @@ func (l *layout) options() raftsim.Options {
 	return o
 }
 
-// node is one incarnation of a server.
+// node is one server from a start to its crash. A step is its handling of one input from raftsim.
 type node struct {
 	layout
 	*server
-	sim     *raftsim.Node
-	service service
+	sim     *raftsim.Node // the simulator's side of this node
+	service service       // the application that reads applyCh
 	random  *rand.Rand
 
-	currentTerm     uint64 // as of the last GetState or message
-	campaignTerm    uint64 // the last term in which it has asked for votes
-	ledTerm         uint64 // the last term in which it has sent entries or heartbeats
-	leaderKnownTerm uint64 // the last term whose leader it has heard, or GetState has shown it to be
-	leads           bool
-	getStateSince   time.Time         // the start of a call of GetState that has not returned
+	currentTerm     uint64            // as of the last GetState or message
+	campaignTerm    uint64            // the last term in which it has asked for votes
+	ledTerm         uint64            // the last term in which it has sent entries or heartbeats
+	leaderKnownTerm uint64            // the last term whose leader it has heard, or GetState has shown it to be
+	leads           bool              // whether it is the leader of currentTerm
+	getStateSince   time.Time         // when a call of GetState began that has not returned; zero: none
 	getStateSteps   int               // the steps since that start
-	voteFieldTerm   uint64            // the last term in which its field had a vote
+	voteFieldTerm   uint64            // the last term in which the solution's votedFor held a vote
 	unlocked        chan bool         // closed a step after a candidate has released its lock; nil if it does not hold it
 	hasJustVoted    bool              // whether it has voted in this step
 	commit          uint64            // the commit index that is reported to raftsim
 	terms           map[uint64]uint64 // the term at the last index of each snapshot that it was given
 	delivered       map[uint64]string // the command at each index that the service has got
 
-	kit, storedKit kitState // in memory, and as last stored
-	stored         [][]byte // what the disk has of the persister
+	kit, storedKit kitState // this adapter's own state: kit in memory, storedKit on disk
+	stored         [][]byte // the disk's copy of each byte slice of the lab's Persister
 }
 
 // kitState is what this adapter, not the solution, stores across restarts.
 type kitState struct {
-	// The vote that it has acted on, by a grant or by leading. Its own field may
-	// hold something else without harm, such as the leader of the term.
+	// The term and candidate (0: none) of the vote that the node has acted on, by a grant or by leading.
+	// The solution's votedFor may hold something else without harm, such as the leader of the term.
 	VoteTerm uint64
 	Vote     int
 
-	Snapshot raftsim.Position
+	Snapshot raftsim.Position // the end of the last snapshot that was reported
 }
 
 // begin loads the stored state, starts the solution, and returns the functions that raftsim calls.
@@ -131,8 +131,7 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	}
 }
 
-// checkSnapshot panics if the Raft has forgotten its snapshot's index. That defect would
-// otherwise show as a log with shifted indexes.
+// checkSnapshot panics if the Raft has forgotten its snapshot's index, which would shift the log's indexes.
 func (n *node) checkSnapshot() {
 	saved, _ := n.savedMark()
 	if log := n.logOf(n.raft); n.Snapshot != nil && log.snapshot < saved.index && log.entry(saved.index).Term != saved.term {
@@ -141,6 +140,7 @@ func (n *node) checkSnapshot() {
 	}
 }
 
+// signal sends on c unless that would block.
 func signal(c chan bool) {
 	select {
 	case c <- true:
@@ -169,6 +169,7 @@ func (n *node) votesForItself(term uint64) bool {
 	return n.Vote.number(n.raft) == uint64(n.sim.ID)
 }
 
+// vote records that the node has voted for candidate in term, unless it has voted in a later term.
 func (n *node) vote(term uint64, candidate int) {
 	if term >= n.kit.VoteTerm {
 		n.kit.VoteTerm, n.kit.Vote, n.hasJustVoted = term, candidate, true
@@ -195,6 +196,7 @@ func (n *node) shownVote() int {
 // The persister's data is stored in blocks of this size, and only those that have changed are written.
 const blockBytes = 256
 
+// blockKey returns the disk key of the block at byte offset `at` of the Persister's slice number `field`.
 func blockKey(field, at int) string { return fmt.Sprint(field, "/", at/blockBytes) }
 
 func block(data []byte, at int) []byte {
@@ -220,6 +222,7 @@ func (n *node) load() {
 	}
 }
 
+// store writes the changes of the Persister and of n.kit to the simulated disk. load reads them back.
 func (n *node) store() {
 	var changes []raftsim.Change
 	for i, field := range n.saved() {
@@ -243,8 +246,7 @@ func (n *node) store() {
 	n.sim.Store(changes...)
 }
 
-// withoutOwnVote marks a vote request whose sender has not stored a vote for itself. Only its reply is
-// checked.
+// withoutOwnVote marks a vote request whose sender has not voted for itself. Only its reply is checked.
 const withoutOwnVote = "without its own vote"
 
 // call implements labrpc's Call. Without a reply it returns false, soon or only after the next election.
@@ -334,6 +336,7 @@ func (n *node) raiseTerm(term uint64) {
 	}
 }
 
+// serve passes a request to the solution's RPC handler, and returns the reply as a message for raftsim.
 func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	if given, found := markIn(m.Body); found {
 		n.service.noteHidden()
@@ -374,9 +377,8 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	return r
 }
 
-// acknowledgedIndex returns the last index that a successful reply acknowledges. That need not be the
-// request's last: a leader can ignore the replies to heartbeats, or use an index in the reply (the field
-// own).
+// acknowledgedIndex returns the last index that a successful reply to m acknowledges. That need not be m's
+// last: a leader can ignore replies to heartbeats, or use an index in the reply's field `own` (nil: none).
 func (n *node) acknowledgedIndex(m *raftsim.Message, own *field, reply reflect.Value) uint64 {
 	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
 	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {

@@ -31,11 +31,11 @@ type api interface {
 // server is one Raft, with what the lab's tester gives to it.
 type server struct {
 	api
-	raft    reflect.Value
-	create  reflect.Value // Make
-	disk    reflect.Value // *Persister
-	applyCh reflect.Value
-	made    chan bool // closed when Make has returned, which may send on applyCh
+	raft    reflect.Value // what Make has returned
+	create  reflect.Value // the solution's constructor, Make
+	disk    reflect.Value // the lab's *Persister
+	applyCh reflect.Value // the channel on which the Raft delivers ApplyMsgs
+	made    chan bool     // closed when Make has returned, which may send on applyCh
 }
 
 func newServer(create interface{}) *server {
@@ -57,7 +57,7 @@ func (s *server) withSameDisk() *server {
 	return other
 }
 
-// start calls Make. Servers are numbered from 1 here, and from 0 in the lab.
+// start calls Make for server id, counted from 1 (the lab counts from 0). call sends its RPCs.
 func (s *server) start(id, servers int, call func(to int, method string, args, reply interface{}) bool) {
 	peers := make([]*ClientEnd, servers)
 	for i := range peers {
@@ -72,7 +72,7 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 	close(s.made)
 }
 
-// methodOf takes the service from a name such as "Raft.RequestVote". As in labrpc, it has to
+// methodOf returns "RequestVote" for a name such as "Raft.RequestVote". As in labrpc, the first part has to
 // be the name of the Raft's type, which is known when Make has returned.
 func (s *server) methodOf(name string) string {
 	method := name[strings.LastIndex(name, ".")+1:]
@@ -106,6 +106,7 @@ func (s *server) fits(name string, values ...interface{}) bool {
 	return fits
 }
 
+// invoke calls the Raft's method of this name with the values, and returns its results.
 func (s *server) invoke(name string, values ...interface{}) []reflect.Value {
 	var arguments []reflect.Value
 	for _, value := range values {
@@ -184,10 +185,10 @@ func decode(gobs []byte, value interface{}) {
 
 // delivery is an ApplyMsg. The lab's tester fixes the names of its fields.
 type delivery struct {
-	isCommand, isSnapshot bool
-	index, term           int
+	isCommand, isSnapshot bool   // CommandValid and SnapshotValid
+	index, term           int    // the entry's index, or the snapshot's last index and term
 	command               string // empty in an entry of the Raft's own
-	snapshot              []byte
+	snapshot              []byte // the snapshot's data
 }
 
 func deliveryOf(message reflect.Value) delivery {
@@ -228,15 +229,16 @@ func commandOf(v reflect.Value) string {
 // is recognised in any message and in the persister, whatever surrounds it.
 type snapshotMark struct {
 	index, term uint64 // the position of the last entry
-	number      int    // its index as the service was told it
+	number      int    // that index as applyCh counts it, which may skip no-ops
 }
 
-const markPrefix = "raftsim's snapshot "
+const markPrefix = "raftsim's snapshot " // begins a snapshotMark's bytes
 
 func (m snapshotMark) bytes() []byte {
 	return []byte(fmt.Sprintf("%s%d %d %d.", markPrefix, m.index, m.term, m.number))
 }
 
+// markIn finds the first snapshotMark in data.
 func markIn(data []byte) (m snapshotMark, found bool) {
 	at := bytes.Index(data, []byte(markPrefix))
 	if at < 0 {

@@ -14,14 +14,14 @@ type service struct {
 	*node
 	snapshotRequests chan bool // asks for a snapshot
 	resume           chan bool // ends a pause
-	deadlockHint     string    // for the report of a deadlock
+	deadlockHint     string    // appended to the report of a deadlock: the call that the service is in
 
-	received *tracing.Item // the trace item of the last delivery, in a traced step
+	received *tracing.Item // the trace item of the last delivery; nil unless tracing
 
 	number         int          // the delivered index of the last entry
 	snapshotNumber int          // the delivered index of the last snapshot
 	restored       int          // the delivered index of the last snapshot that was installed
-	pending        []event      // the deliveries of this step
+	pending        []event      // the deliveries that are not yet reported to raftsim
 	applied        snapshotMark // the last entry that was reported to raftsim
 	upcoming       snapshotMark // the entry after that, if it was seen to hold a command
 
@@ -32,7 +32,7 @@ type service struct {
 type event struct {
 	delivery
 	restores  snapshotMark
-	traceItem *tracing.Item
+	traceItem *tracing.Item // its item in the trace; nil unless tracing
 }
 
 func (s *service) run() {
@@ -76,6 +76,7 @@ func (s *service) callLate(method string, call func()) {
 	s.deadlockHint = ""
 }
 
+// take queues a delivery for the next report, unless it is to be ignored.
 func (s *service) take(d delivery) {
 	switch {
 	case d.index <= 0 && d.command == "": // a placeholder, or the snapshot of nothing
@@ -89,8 +90,7 @@ func (s *service) take(d delivery) {
 	}
 }
 
-// isHarmlessRepeat reports whether a command is delivered again in a lab before 2021, whose
-// tester allows that.
+// isHarmlessRepeat reports whether d repeats a command in a lab before 2021, whose tester allows that.
 func (s *service) isHarmlessRepeat(d delivery) bool {
 	if s.snapshotMismatch() == "" {
 		return false
@@ -99,6 +99,7 @@ func (s *service) isHarmlessRepeat(d delivery) bool {
 	return log.entry(uint64(d.index)).Command == d.command
 }
 
+// install checks a delivered snapshot, and restores it if the Raft agrees.
 func (s *service) install(d delivery) {
 	agrees := true
 	if s.CondInstalls {
@@ -122,6 +123,7 @@ func (s *service) restore(given snapshotMark) {
 	s.pending = append(s.pending, event{delivery{isSnapshot: true}, given, s.received})
 }
 
+// snapshot calls the Raft's Snapshot at the last delivered entry, if that is new.
 func (s *service) snapshot() {
 	if s.layout.Snapshot == nil || s.number <= s.snapshotNumber {
 		return
@@ -135,7 +137,7 @@ func (s *service) snapshot() {
 	s.callLate("Snapshot", func() { s.takeSnapshot(s.number, s.applied.bytes()) })
 }
 
-// isHidden reports whether an entry before the last is one of the Raft's own. The Raft may
+// isHidden reports whether an entry before the last is a no-op that applyCh skips. The Raft may
 // drop such entries together with the service's snapshot that they follow.
 func (s *service) isHidden(log *log, index uint64) bool {
 	if log.has(index) {
@@ -159,7 +161,7 @@ func (s *service) noteHidden() {
 	}
 }
 
-// report tells raftsim what was delivered in this step.
+// report tells raftsim the pending deliveries, with their indexes in the log.
 func (s *service) report(log *log) {
 	for _, e := range s.pending {
 		if e.isSnapshot {

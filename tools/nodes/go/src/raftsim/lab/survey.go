@@ -13,8 +13,8 @@ import (
 
 const (
 	surveySize  = 5                     // the servers in the cluster
-	surveyWait  = 20 * time.Second      // for an election; the lab allows 5
-	lostEntries = 8                     // how many a leader takes while it is cut off
+	surveyWait  = 20 * time.Second      // the limit for an election; the lab allows 5 s
+	lostEntries = 8                     // how many entries a leader gets while it is cut off
 	timeoutUnit = 50 * time.Millisecond // measured election timeouts are rounded to this
 
 	// The consequence that the user is warned of if the log is not found.
@@ -22,41 +22,39 @@ const (
 )
 
 // A survey is a trial run of a solution of MIT's Raft lab: a cluster within this process, which shows which
-// fields hold known values. In each round a leader is elected, takes commands, is cut off, and so lags
-// behind.
+// fields hold known values. In each round a leader is elected, takes commands, and is cut off.
 type survey struct {
 	findings
 	members []*member
-	leader  *member // the leader of the last round
-	rounds  int
+	leader  *member         // the leader of the last round
+	rounds  int             // how many are completed
 	timeout []time.Duration // the election timeouts that were measured
 
 	// A command whose index in the log is known. Start may count otherwise.
 	anchor      string
-	anchorIndex uint64
-	commands    int
+	anchorIndex uint64 // the log index of anchor
+	commands    int    // how many were proposed
 	lastCommand string // a command that cuts off each server that receives it
 
 	knowsLog           bool                 // logOf can be trusted
-	campaigns          map[string]bool      // shapes of calls before the first leader
-	sent               map[string]bool      // the requests seen so far
+	campaigns          map[string]bool      // the RPCs (name and flags) sent before the first leader
+	sent               map[string]bool      // the requests seen so far, by sender, receiver and body
 	oldExchanges       map[string]*exchange // a request of each kind, to deliver again in a later term
 	voteRequest        *exchange            // any request for a vote
-	installed, refused bool                 // what CondInstallSnapshot has answered
+	installed, refused bool                 // whether CondInstallSnapshot has ever returned true, and false
 }
 
 type member struct {
 	*server
 	id                    int
-	isCutOff, slow        bool // whether it is partitioned, and whether its applyCh is left unread
-	term                  uint64
-	leads                 bool
-	applied               int
+	isCutOff, slow        bool      // whether it is partitioned, and whether its applyCh is left unread
+	term                  uint64    // from the last GetState
+	leads                 bool      // from the last GetState
+	applied               int       // the highest index that its applyCh has delivered
 	heardAt, campaignedAt time.Time // when it last got a request, and when it first made a call after that
 }
 
-// returnsSoon runs f, which may block on the Raft's lock, and reports whether it returns within a
-// millisecond.
+// returnsSoon runs f, which may block on the Raft's lock, and reports whether it returns within 1 ms.
 func returnsSoon(f func()) bool {
 	done := make(chan bool, 1)
 	go func() { f(); done <- true }()
@@ -91,6 +89,7 @@ func (s *survey) await(limit time.Duration, condition func() bool) bool {
 	return false
 }
 
+// all returns a test of whether every member meets the condition.
 func (s *survey) all(condition func(*member) bool) func() bool {
 	return func() bool {
 		for _, m := range s.members {
@@ -167,8 +166,7 @@ func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 	return all
 }
 
-// elect connects all servers but the last leader, and returns the followers of the new one, or nil if none
-// wins.
+// elect connects all servers but the last leader, and returns the new one's followers, or nil if none wins.
 func (s *survey) elect() (followers []*member) {
 	for _, m := range s.members {
 		m.isCutOff = m == s.leader
@@ -370,6 +368,7 @@ func (s *survey) run(create interface{}) error {
 	return s.checkGiven()
 }
 
+// findSnapshots runs rounds with snapshots, to find the field that holds the snapshot's index.
 func (s *survey) findSnapshots() {
 	s.knowsLog, s.Placeholders[1] = false, -1
 	s.runRounds(4, true)
@@ -459,7 +458,7 @@ func (s *survey) withoutLog() error {
 	return nil
 }
 
-// report prints the findings so far for the build command. The loss says what goes unchecked if none follows.
+// report prints the findings so far for the build. loss says what goes unchecked if this report is the last.
 func (s *survey) report(loss string) {
 	if all := s.timeout; all != nil {
 		sort.Slice(all, func(a, b int) bool { return all[a] < all[b] })
@@ -488,7 +487,8 @@ func (s *survey) report(loss string) {
 	raftsim.Print(strings.Join(lines, "\n") + "\n")
 }
 
-// runSurvey prints lines that begin with "layout", "loss", "found", "guess", "note" or "error".
+// runSurvey surveys the Raft that create (the solution's Make) returns; fields are the values of --field. It
+// prints lines that begin with "layout", "loss", "found", "guess", "note" or "error".
 func runSurvey(create interface{}, fields []string) {
 	s := &survey{findings: newFindings(), campaigns: map[string]bool{}, sent: map[string]bool{}, oldExchanges: map[string]*exchange{}}
 	err := s.parseFieldOptions(fields)

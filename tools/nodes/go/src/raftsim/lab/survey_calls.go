@@ -11,9 +11,9 @@ import (
 type exchange struct {
 	from, to       *member
 	method         string
-	body           []byte
-	kind           string // empty if it is not known
-	term           uint64
+	body           []byte // the encoded request
+	kind           string // "vote", "append" or "install"; empty if it is not known
+	term           uint64 // the sender's term
 	index, logTerm uint64 // the candidate's last entry, or the one before the entries
 	end            uint64 // the last index of the entries
 
@@ -103,7 +103,7 @@ func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 	}
 }
 
-// deliverLocked learns the term of a request from its receiver, if that enters it.
+// deliverLocked delivers x.locked, returns the reply, and learns x.term if the receiver enters that term.
 func (s *survey) deliverLocked(x *exchange) reflect.Value {
 	to, args := x.to, x.locked
 	isKnown, termBefore := s.refresh(to), to.term
@@ -165,7 +165,8 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 	return reply
 }
 
-// studyReply samples a reply's fields in the cases in which Raft's rules dictate the answer.
+// studyReply samples a reply's fields where Raft's rules dictate the answer. termBefore is the receiver's
+// term before the request, and fits says whether its log allowed a yes.
 func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64, fits bool) {
 	to := x.to
 	_, _, flag := meaningsOf(x.kind)

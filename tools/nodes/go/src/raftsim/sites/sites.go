@@ -12,35 +12,35 @@ import (
 
 // A Site is a statement, without the blocks in it.
 type Site struct {
-	Line int32 // 0 if it is not the Raft's own
+	Line int32 // its line in the source file; 0 if it is not the Raft's own code
 
-	SharesData      bool // more than local variables
-	ChangesState    bool // possibly
+	SharesData      bool // it may touch more than local variables
+	ChangesState    bool // it may change the Raft's state
 	StartsGoroutine bool
 	UsesChannel     bool
-	Locks           bool // a call of Lock
-	MayLoop         bool // possibly a loop over events
+	Locks           bool // it is a call of Lock
+	MayLoop         bool // it may be a loop over events
 
 	Visits uint8 // the times that it could have been preempted
 	state  uint8 // unseen, hasRun or isReported (to raftsim, as having run)
 }
 
 const (
-	unseen = iota
-	hasRun
-	isReported
+	unseen     = iota // the statement has not run
+	hasRun            // it has run, and raftsim is not told yet
+	isReported        // raftsim was told that it has run
 )
 
-// A File has the sites of one file, in the order of their marks.
+// A File has the sites of one source file, in the order in which the build instrumented them.
 type File struct {
-	Path  string // as a string of JSON
+	Path  string // quoted as a JSON string
 	Sites []Site
-	next  *File
+	next  *File // in the list files
 }
 
 var (
-	files       *File
-	hasNewLines bool
+	files       *File // the head of the list of all registered files
+	hasNewLines bool  // some site with a Line is in the state hasRun
 
 	// BeforeStatement is called before each statement, unless it is nil.
 	BeforeStatement func(*Site)
@@ -52,7 +52,7 @@ func Add(f *File) bool {
 	return true
 }
 
-// Reach precedes the statement.
+// Reach is called before the statement. It records coverage, and calls BeforeStatement.
 func (s *Site) Reach() {
 	if s.state == unseen || BeforeStatement != nil {
 		s.reach()
@@ -71,7 +71,8 @@ func (s *Site) reach() {
 	}
 }
 
-// appendLines adds the protocol's list "lines", or nothing if no site is taken.
+// appendLines appends to text a JSON list with an object per file: the lines of the sites that `takes`
+// accepts, after the literal key. It appends nothing if there are none.
 func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
 	start := len(text)
 	for f := files; f != nil; f = f.next {
@@ -98,10 +99,9 @@ func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
 // Code returns the lines of all the Raft's statements as a JSON list by file, or nil if there are none.
 func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { return true }) }
 
-var buffer [1 << 18]byte
+var buffer [1 << 18]byte // holds the result of WithNewLines
 
-// WithNewLines returns the output with the lines that have run for the first time. The result
-// is valid until the next call.
+// WithNewLines adds the newly covered lines to output, a JSON object. The next call overwrites the result.
 func WithNewLines(output []byte) []byte {
 	if !hasNewLines {
 		return output
