@@ -17,7 +17,7 @@ func awaitIdle() int64
 // setClock sets the monotonic clock, and the time of day to that plus wallOffsetNs. Both are in nanoseconds.
 //
 //go:linkname setClock
-func setClock(now, wall int64)
+func setClock(monotonicNs, wallOffsetNs int64)
 
 // setSeed seeds the order of goroutines, of select and of maps.
 //
@@ -30,7 +30,8 @@ func setSeed(seed uint64)
 // the code of os.Exit. The runtime writes its errors and the stack of a hung goroutine to outputFD.
 //
 //go:linkname setHooks
-func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), outputFD int)
+func setHooks(beforeSwitch func(atLock bool, mutexCount int), onPanic func(value interface{}),
+	onExit func(code int), outputFD int)
 
 // heldMutexes returns how many mutexes are locked or waited for.
 //
