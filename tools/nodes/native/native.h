@@ -31,7 +31,7 @@ enum raftsim_role {
 
 /* The output of `show`, which is valid during one call of it. */
 struct raftsim_view {
-    FILE *out;
+    FILE *out; /* The connection to the kit. */
 };
 
 struct raftsim_glue {
@@ -56,8 +56,8 @@ struct raftsim_glue {
     void (*compact)(void *raft);
 };
 
-/* Reports the state of Figure 2. `term` is 0 before the first election, `vote`
- * is a node from 1 on or else 0, and `commit` is 0 if nothing is committed. */
+/* Reports the state of Figure 2 of the Raft paper. `role` is a raftsim_role,
+ * `vote` a node from 1 on or else 0, and `term` and `commit` start at 0. */
 static inline void raftsim_state(struct raftsim_view *view, int role,
                                  uint64_t term, uint64_t vote, uint64_t commit)
 {
@@ -116,15 +116,16 @@ struct raftsim_members {
 /* Callbacks for the JSON file's "features", passed to raftsim_serve_with().
  * Each is called on the leader, in its own thread, and may block or refuse. */
 struct raftsim_orders {
-    /* Makes one step towards these members. Without the feature "joint", at
-     * most one voter differs. The call is repeated until the log has them, so
-     * the Raft has to refuse a change that is too early. */
+    /* Makes one change towards `wanted`. Without the feature "joint", at most
+     * one voter differs. The call is repeated until the log has these members,
+     * so the Raft has to refuse a change that is too early. */
     void (*change)(void *raft, struct raftsim_members wanted);
 
     /* Transfers the leadership to another voter, or to any if `to` is 0. */
     void (*transfer)(void *raft, int to);
 };
 
+/* Prints a set of nodes as " 1,2,4", or " -" if it is empty. */
 static inline void raftsim__put_nodes(FILE *out, uint32_t set)
 {
     const char *before = " ";
@@ -149,7 +150,7 @@ static inline void raftsim_members_entry(struct raftsim_view *view,
     fputc('\n', view->out);
 }
 
-/* This shows an entry that only adds one voter, or else removes one member. */
+/* Shows an entry that adds `node` as a voter, or removes it if `adds` is 0. */
 static inline void raftsim_change_entry(struct raftsim_view *view,
                                         uint64_t index, uint64_t term, int node,
                                         int adds)
@@ -166,7 +167,7 @@ enum raftsim_outcome {
 
 /* The result of `read`, which is valid during one call of it. */
 struct raftsim_reply {
-    char *line;
+    char *line; /* "ok VALUE" and a newline, or NULL if the key is absent. */
 };
 
 /* Callbacks for the client protocol "glue". Each acts as a client's request to
@@ -178,7 +179,7 @@ struct raftsim_service {
     /* The value is a word of letters and digits, which it may wrap. */
     int (*write)(void *server, const char *key, const char *value);
 
-    /* Calls raftsim_value(), unless the key has none. */
+    /* Passes the key's value to raftsim_value(), unless the key is absent. */
     int (*read)(void *server, const char *key, struct raftsim_reply *reply);
 };
 
@@ -214,7 +215,8 @@ static inline void raftsim_value(struct raftsim_reply *reply, const void *bytes,
     memcpy(reply->line + 3 + size, "\n", sizeof "\n");
 }
 
-/* The rest of this file up to raftsim_serve_with() is not for callers. */
+/* The rest of this file up to raftsim_serve_with() is not for callers. A
+ * raftsim__work is a thread's argument: the callbacks, and what to handle. */
 
 struct raftsim__work {
     struct raftsim_glue glue;
@@ -225,6 +227,7 @@ struct raftsim__work {
     struct raftsim_orders orders;
 };
 
+/* Runs `function` in a new thread, with a copy of `work`. Returns 0 or -1. */
 static inline int raftsim__start(void *(*function)(void *),
                                  const struct raftsim__work *work)
 {
@@ -250,6 +253,7 @@ static inline uint32_t raftsim__read_nodes(char **at)
     return set & ~1u;
 }
 
+/* A thread that passes one request of the kit to its callback. */
 static inline void *raftsim__carry_out(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;
@@ -305,6 +309,7 @@ static inline struct sockaddr_in raftsim__address(uint16_t port)
     return address;
 }
 
+/* A thread that connects to the kit, and handles the kit's requests. */
 static inline void *raftsim__listen(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;
@@ -329,7 +334,7 @@ static inline void *raftsim__listen(void *argument)
     return NULL;
 }
 
-/* Carries out a client's line, and returns the answer. */
+/* Carries out a client's request `line`, and returns the reply's line. */
 static inline const char *raftsim__call(const struct raftsim__work *work,
                                         char *line, struct raftsim_reply *reply)
 {
@@ -357,6 +362,7 @@ static inline const char *raftsim__call(const struct raftsim__work *work,
     return outcome == RAFTSIM_REFUSED ? "refused\n" : "unknown\n";
 }
 
+/* A thread that answers the one request on a client's socket. */
 static inline void *raftsim__answer(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;
@@ -376,6 +382,7 @@ static inline void *raftsim__answer(void *argument)
     return NULL;
 }
 
+/* A thread that accepts clients, and starts raftsim__answer() for each. */
 static inline void *raftsim__accept(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;

@@ -27,7 +27,7 @@ void step_run_incarnation(const cJSON *start_input, char *saved_disks);
 _Noreturn void step_run_setup(const cJSON *start_input);
 
 /* Initializes the simulated Linux, and creates the thread that will load the
- * program or the setup command. Both functions above call this. */
+ * program or the setup command. `saved_disks` is as above. */
 void program_start(char *saved_disks);
 
 #endif

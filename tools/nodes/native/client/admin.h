@@ -6,14 +6,14 @@
 
 #include <cjson/cJSON.h>
 
-/* Returns the command line "join" if the node starts after being added again,
- * or else NULL. Ends the run with an error if the node is also upgraded. */
+/* Returns the settings' command line "join" if this node was removed and added
+ * again, or else NULL. Fails the run if the node is also upgraded. */
 const char *admin_join_command(void);
 
-/* Begins or rejects raftsim's input "snapshot", "transfer" or "change". */
+/* Begins or rejects an input; `kind` is "snapshot", "transfer" or "change". */
 void admin_take_request(const cJSON *input, const char *kind);
 
-/* Adds the outcomes of the finished requests to the step's output. */
+/* Adds the finished requests' outcomes to the next reply to raftsim. */
 void admin_report(void);
 
 #endif

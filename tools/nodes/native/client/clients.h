@@ -14,20 +14,20 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
 
-/* Begins a call. A write and an append have their value in hex `digits`. With
- * an `id` of 0, no client waits for the result. */
+/* Begins a request; `id` labels its result, or is 0 if no client awaits that.
+ * `digits` is the value of a write or an append in hex, or else NULL. */
 void clients_call(int64_t id, enum sim_server_call call, const char *key,
                   const char *digits);
 
-/* Begins the call that an input asks for. Returns false for any other kind. */
+/* Begins the client request in an input. Returns false for another `kind`. */
 bool clients_take_input(const cJSON *input, const char *kind);
 
-/* Adds the results of the finished calls to the step's output. */
+/* Adds the finished requests' results to the next reply to raftsim. */
 void clients_report(void);
 
-/* Sends the request `form` to node `to`, waits, and adds the reply or an error
- * to `reply`. `admin_values` is NULL except for an admin request: it gives
- * {node} and {found}, and turns on {id} and the patterns in "refused". */
+/* Sends the request template `form` to node `to`, waits, and adds the reply or
+ * an error to `reply`. `admin_values` is NULL, except for an admin request: it
+ * fills in {node} and {found}, and enables {id} and the "refused" patterns. */
 enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
                              const struct placeholders *admin_values,
                              struct sim_text *reply);

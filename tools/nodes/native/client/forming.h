@@ -13,8 +13,8 @@
  * server's executable. */
 char *forming_disks(const char *fingerprint);
 
-/* Copies this node's files from that folder to its disk. Call it in a
- * thread. */
+/* Copies this node's files from the `folder` of forming_disks() to its
+ * simulated disk. Call it in a simulated thread, because it blocks. */
 void forming_restore(const char *folder);
 
 /* In the run that forms the cluster, waits until this node may join, and

@@ -5,19 +5,19 @@
 
 #include "sim/base/json_write.h"
 
-#define LEADER_TERM "{term}" /* Marks the term in the pattern. */
+#define LEADER_TERM "{term}" /* In a pattern: captures the Raft term. */
 
-/* Returns the pattern for a leader's line or reply, or NULL if none is used. */
+/* Returns the pattern that a leader's line or reply matches, or NULL. */
 const char *leader_pattern(void);
 
 /* Begins to send status requests, if the settings have one. */
 void leader_begin(void);
 
-/* Scans what the current thread prints to stdout or stderr for that line. */
+/* Scans printed bytes for that line. `stream` only identifies the stream. */
 void leader_take_output(const void *stream, const char *data, size_t size);
 
-/* Adds to `output` whether the node leads, if there is a new statement of
- * it. */
+/* Adds to `output` whether the node leads, if the server has newly said so or
+ * denied it. */
 void leader_report(struct sim_json_writer *output);
 
 #endif

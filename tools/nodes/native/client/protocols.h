@@ -7,25 +7,26 @@
 #include "tools/nodes/native/common/templates.h"
 
 struct request {
-    const struct sim_server_request *form; /* Its entry in the settings. */
-    struct placeholders values;
+    const struct sim_server_request *form; /* Its template. */
+    struct placeholders values; /* For the template's placeholders. */
     struct sim_text line; /* The form's "request", with the values filled in. */
 };
 
 struct protocol {
     bool keeps_connections; /* A connection can take a further request. */
 
-    /* Defaults, or NULL, for the settings' port, pattern of a refusal, and each
-     * call's request and pattern of success. */
-    const char *port, *refused;
-    const char *requests[SIM_SERVER_CALLS], *oks[SIM_SERVER_CALLS];
+    /* Defaults for what the settings leave out; NULL if there is none. */
+    const char *port;
+    const char *refused; /* Pattern of a reply that means "no effect". */
+    const char *requests[SIM_SERVER_CALLS]; /* Template, by kind of call. */
+    const char *oks[SIM_SERVER_CALLS];      /* Pattern of success, likewise. */
     const char *missing[4]; /* Patterns for "no such key", ended by NULL. */
 
     /* Appends the encoded request to `bytes`. */
     void (*put_request)(struct sim_text *bytes, const struct request *request);
 
-    /* If `received` begins with a whole reply, adds its text and returns its
-     * size. Otherwise returns 0. `is_at_end` means that the server hung up. */
+    /* If `received` begins with a whole reply, adds it to `text` and returns
+     * its size. Otherwise returns 0. `is_at_end`: the server has hung up. */
     size_t (*take_reply)(const struct sim_text *received, bool is_at_end,
                          struct sim_text *text);
 };

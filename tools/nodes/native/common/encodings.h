@@ -6,19 +6,19 @@
 
 struct encoding {
     const char *name;
-    const char *digits;
-    unsigned bits; /* Bits per digit. */
-    /* '=' fills the text up to a multiple of this many digits. */
-    size_t group;
+    const char *digits; /* The alphabet, in the order of the digits' values. */
+    unsigned bits;      /* Bits per digit. */
+    size_t group; /* '=' pads the text to a multiple of this many digits. */
 };
 
-/* Returns the encoding with the `name` of this `size`, or NULL. */
+/* Returns the encoding whose name is these `size` bytes, or NULL. */
 const struct encoding *encoding_named(const char *name, size_t size);
 
+/* Encodes `size` bytes of `text`, and appends the digits to `result`. */
 void encoding_add(const struct encoding *encoding, struct sim_text *result,
                   const char *text, size_t size);
 
-/* Decodes each run of digits in `text`, and appends it after a space. */
+/* Decodes each run of digits in `text`, and appends a space and its bytes. */
 void encoding_add_decoded(const struct encoding *encoding,
                           struct sim_text *result, const char *text);
 
@@ -27,7 +27,7 @@ void encoding_add_decoded(const struct encoding *encoding,
 #define COMMAND_BEGINNING "cmd"
 #define COMMAND_END "x"
 
-/* Returns the hex digits of the first such word, or NULL, and sets `size`. */
+/* Returns the first such word's hex digits, `*size` of them, or NULL. */
 const char *command_find(const char *text, size_t *size);
 
 #endif

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 struct incarnation {
-    uint32_t generation; /* Number of times that the node was added again. */
+    uint32_t generation; /* How often the node was removed and re-added. */
     uint32_t members;    /* Members at the start, as bits 1 << node. */
     uint64_t started_ns; /* Time of the start, by the monotonic clock. */
     bool is_first;       /* The node has not run before. */

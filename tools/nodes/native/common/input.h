@@ -6,7 +6,7 @@
 #include <cjson/cJSON.h>
 #include <stdint.h>
 
-/* These return NULL or 0 if there is no such key. `input` may be NULL. */
+/* Each returns the value at `key`: NULL or 0 if it or `input` is missing. */
 static inline const cJSON *input_member(const cJSON *input, const char *key)
 {
     return cJSON_GetObjectItemCaseSensitive(input, key);

@@ -9,8 +9,8 @@
 struct sim_json_writer *output_object(void);
 
 /* Reports that the user's settings may be wrong `about` "commands", "writes",
- * "reads" or "snapshots". raftsim prints the text only if that part also fails
- * in a run without faults. Only the first call in a step counts. */
+ * "reads" or "snapshots". raftsim prints the text only if those also fail in a
+ * run without faults. Only the first call in a step counts. */
 __attribute__((format(printf, 2, 3))) void
 output_suspect(const char *about, const char *format, ...);
 
@@ -20,7 +20,7 @@ void output_send(void);
 /* Drops the step's output, and returns an empty one. */
 struct sim_json_writer *output_reset(void);
 
-/* Adds the items as a list, unless there are none, and empties them. */
+/* Moves the JSON values in `items`, if any, to the output's list `name`. */
 void output_move_list(const char *name, struct sim_json_writer *items);
 
 #endif

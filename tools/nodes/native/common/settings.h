@@ -12,13 +12,14 @@ extern struct sim_server_file settings;
 struct settings_source {
     const char *path; /* Absolute path of the file. */
     const char *text; /* Content of the file. */
-    /* Where to save the disks, if this run only forms the cluster; or NULL. */
+    /* In a run that only lets the nodes join: the folder for their disks. NULL
+     * in other runs. */
     const char *formed_into;
 };
 
 extern struct settings_source source;
 
-/* Reads and checks the file, and makes its folder the real working folder. */
+/* Reads the file into `settings`, and changes to its folder on the host. */
 void settings_read(const char *path);
 
 /* Returns the longest election timeout. */

@@ -5,14 +5,15 @@
 
 #include "tools/nodes/native/debug/stacks.h"
 
-/* Receives the bytes that the current thread prints to stdout or stderr. */
+/* Receives the bytes that the current thread prints. `stream` is an opaque
+ * pointer that differs between stdout and stderr. */
 typedef void console_listener(const void *stream, const char *data,
                               size_t size);
 
-/* Opens the three standard streams. Input never comes. */
+/* Opens the standard streams: stdin has no data, `listener` gets the rest. */
 void console_begin(console_listener *listener);
 
-/* Returns the last line, or "". It is valid until the next call. */
+/* Returns the last printed line, or "". It is valid until the next call. */
 const char *console_last_line(void);
 
 /* Returns the line that reported the earliest panic, or NULL. */
@@ -34,8 +35,7 @@ const char *console_panic(void);
 /* Returns the start of the stacks that Go has printed for a crash, or "". */
 const char *console_traceback(void);
 
-/* Copies the end of the output to stderr, where raftsim reads why it
- * crashed. */
+/* Copies the last output to the real stderr, for raftsim's crash report. */
 void console_forward(void);
 
 #endif

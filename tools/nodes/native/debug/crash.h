@@ -1,5 +1,4 @@
-/* Reports to raftsim why and where the server under test has crashed or
- * hangs. */
+/* Reports why and where the server under test has crashed or hangs. */
 #ifndef NATIVE_CRASH_H
 #define NATIVE_CRASH_H
 
@@ -9,7 +8,8 @@
  * the address of the instruction that has faulted, or 0. */
 _Noreturn void crash_by_signal(int signal, uintptr_t fault);
 
-/* Reports an unexpected exit of the server. It may return. */
+/* Reports that the server has unexpectedly exited with `code`. Ends the process
+ * if raftsim traces this event, and otherwise returns. */
 void crash_by_exit(int code);
 
 /* Prints where the current thread is, and ends this process. */

@@ -5,7 +5,7 @@
 
 #include <cjson/cJSON.h>
 
-/* Notes whether raftsim's input, which begins a step, asks for gdb. */
+/* Notes whether raftsim's input asks for gdb. A step handles one input. */
 void debugger_take_input(const cJSON *input);
 
 /* Stops in gdb before the server runs this step, if the input asks for that. */

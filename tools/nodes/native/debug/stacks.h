@@ -8,8 +8,8 @@
 
 #include "tools/nodes/native/linux/threads.h"
 
-#define STACK_MAX_CALLS 64u
-#define STACK_MAX_LOCATIONS 8u
+#define STACK_MAX_CALLS 64u    /* Frames that a call_stack keeps. */
+#define STACK_MAX_LOCATIONS 8u /* Source lines that are reported. */
 
 /* Each address is within an instruction, and the innermost comes first. */
 struct call_stack {
@@ -21,18 +21,19 @@ struct call_stack {
 struct source_location {
     const char *file, *function;
     unsigned long line;
-    uintptr_t address; /* 0 if it is not known. */
+    uintptr_t address; /* The code's address; 0 if it is not known. */
 };
 
 struct locations {
-    struct source_location items[STACK_MAX_LOCATIONS];
+    struct source_location items[STACK_MAX_LOCATIONS]; /* Innermost first. */
     size_t count;
 };
 
-/* A loaded ELF file, whose own addresses are moved up by `bias`. */
+/* A loaded ELF file. */
 struct object {
-    char *path; /* NULL ends a list. */
-    uintptr_t from, end, bias;
+    char *path;          /* NULL ends a list. */
+    uintptr_t from, end; /* The addresses that it occupies in memory. */
+    uintptr_t bias;      /* An address in memory minus that in the file. */
 };
 
 /* Returns the server's executable and libraries, as of the first call. */
@@ -48,7 +49,7 @@ struct locations stacks_locate(const struct call_stack *stack);
 /* Returns whether one of the innermost functions has the text in its name. */
 bool stacks_is_in(const struct call_stack *stack, const char *text);
 
-/* Returns the locations in a traceback of Go. It modifies the text. */
+/* Parses the locations in the stack trace that Go prints. Modifies the text. */
 struct locations stacks_read_go(char *traceback);
 
 /* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current

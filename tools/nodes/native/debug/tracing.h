@@ -9,20 +9,20 @@
 #include "sim/base/json_write.h"
 #include "tools/nodes/native/debug/stacks.h"
 
-/* Turns tracing on for this step if its input has "watch". */
+/* Turns tracing on for this step if raftsim's input has the key "watch". */
 void tracing_take_input(const cJSON *input);
 
-/* Notes a "send" to the node `to`, or a "write" or "read" of a file. */
+/* Notes `what`: a "send" to node `to`, or a "write" or "read" of `path`. */
 void tracing_note_io(const char *what, uint32_t to, const char *path);
 
 /* Adds those details, under the key "watched", if this step is traced. */
 void tracing_report(struct sim_json_writer *output);
 
-/* Returns where the server crashes or exits, or where its panic began. */
+/* Returns where the server ends; with `is_by_panic`, where its panic began. */
 struct locations tracing_end_locations(bool is_by_panic);
 
-/* If this step is traced, reports that the server ends, and ends this
- * process. `action` follows "node 1", as in "exits with code 3". */
+/* If this step is traced, reports that the server ends at the location above,
+ * and exits. `action` is a phrase such as "exits with code 3". */
 void tracing_end(const char *action, bool is_by_panic);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include "tools/nodes/native/linux/descriptors.h"
 
-/* The hook for connect(). Returns true if it takes the socket as the glue's. */
+/* Takes over a connecting socket, and returns true, if `port` is the glue's. */
 bool glue_connect(struct description *socket, uint16_t port);
 
 bool glue_is_connected(void);
@@ -14,14 +14,14 @@ bool glue_is_connected(void);
 /* Sends the glue a line. Ends the run if the glue would truncate it. */
 __attribute__((format(printf, 1, 2))) void glue_send(const char *format, ...);
 
-/* Asks for the state and the entries from an index on. Returns the reply
- * without its end marker, valid until the next call, or NULL if the glue is
- * blocked. Other threads run only if the glue has no thread of its own. Ends
+/* Asks for the state and the entries from the index `from` on. Returns the
+ * reply without its end marker, valid until the next call, or NULL if the glue
+ * is blocked. Other threads run only if the glue has no thread of its own. Ends
  * the run if the entries show that the Raft truncates commands. */
 char *glue_ask(uint64_t from);
 
-/* Has the state read after a thread has sent a message, if that is possible
- * without running another thread of the server. */
+/* Call this after a send. It interrupts the thread so that the state is read at
+ * once, if that is possible without running another thread of the server. */
 void glue_note_send(void);
 
 /* Ends the run as a failure of the Raft, because its state cannot be read. */

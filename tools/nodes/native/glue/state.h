@@ -7,23 +7,24 @@
 
 #include "tools/nodes/native/common/input.h"
 
-/* Asks the glue, and adds the changes of the log to the output. Returns false
- * if the state cannot be seen now. */
+/* Asks the glue for the state, and adds the log's changes to the next reply to
+ * raftsim. Returns false if the glue is blocked or not ready. */
 bool state_poll(void);
 
-/* Adds the role, term, vote and commit index that were seen last. */
+/* Adds the last polled role, term, vote and commit index to that reply. */
 void state_report(void);
 
 /* Returns whether the role, term or vote has changed since the last poll. */
 bool state_has_changed(void);
 
-bool state_leads(void); /* as of the last poll */
+bool state_leads(void); /* whether it was leader at the last poll */
 
 /* Proposes a Raft command, given in hexadecimal. If no command ever appears in
- * the log, raftsim is told that the glue may be wrong. */
+ * the log, reports to raftsim that the glue may be wrong. */
 void state_propose(const char *digits);
 
-/* Rejects the input "change" or "transfer", or passes it on to the glue. */
+/* Passes an input of `kind` "change" (of members) or "transfer" (of leadership)
+ * to the glue, or rejects it if the node is not the leader. */
 void state_take_admin_request(const cJSON *input, const char *kind);
 
 #endif

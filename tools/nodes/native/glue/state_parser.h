@@ -9,10 +9,11 @@
 
 struct glue_state {
     const char *role; /* Its name in the protocol, such as "leader". */
-    uint64_t term, vote, commit;
+    uint64_t term, vote, commit; /* `vote` is a node, or 0 for none. */
 };
 
-/* An entry that changes the members has some of these sets of nodes. */
+/* Indexes into `sets`. A membership entry has a whole configuration (with
+ * OLD_VOTERS in joint consensus), or the node that it adds or removes. */
 enum entry_set { VOTERS, LEARNERS, OLD_VOTERS, ADDED, REMOVED, ENTRY_SETS };
 
 struct entry {
@@ -22,17 +23,17 @@ struct entry {
 };
 
 struct log {
-    uint64_t snapshot, snapshot_term; /* Its last entry, or 0. */
-    uint64_t first;                   /* Index of the first entry. */
+    uint64_t snapshot, snapshot_term; /* Last index and term in it, or 0. */
+    uint64_t first;                   /* Log index of entries[0]. */
     struct entry *entries;
     size_t count, capacity;
 };
 
-/* Asks the glue for the state, and for the log from an index on. Returns false
- * if the glue is blocked or not ready. */
+/* Fills `node` with the glue's state, and `log` with the entries from the index
+ * `from` on. Returns false if the glue is blocked or not ready. */
 bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log);
 
-void log_cut(struct log *log, size_t count); /* Keeps `count` entries. */
+void log_cut(struct log *log, size_t count); /* Keeps the first `count`. */
 void log_append(struct log *log, struct entry entry);
 
 #endif

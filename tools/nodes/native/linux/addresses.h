@@ -6,8 +6,8 @@
 
 #define LOOPBACK UINT32_C(0x7f000001) /* 127.0.0.1 */
 
-/* An address is an IPv4 address in the host's byte order. The loopback address
- * of IPv6 counts as LOOPBACK. */
+/* `host` is an IPv4 address, in this machine's byte order like `port`. The
+ * loopback address of IPv6 counts as LOOPBACK. */
 struct address {
     uint32_t host;
     uint16_t port;
@@ -26,7 +26,7 @@ struct address addresses_of(uint32_t node);
 
 const char *addresses_own_name(void); /* this node's host name */
 
-/* Adds the text of /etc/hosts. */
+/* Appends the content of the simulated /etc/hosts to `text`. */
 void addresses_put_hosts(struct sim_text *text);
 
 #endif

@@ -13,13 +13,13 @@
  * size such as -1. Its other bytes are not looked at. */
 bool buffer_is_valid(const void *data, size_t size);
 
-/* Returns Linux's error for a vector with an impossible part, or 0. */
+/* Returns -errno, as Linux would, for a vector with an invalid part, or 0. */
 long vector_check(const struct iovec *parts, size_t count);
 
 /* Appends all parts of a vector to `all`. */
 void vector_gather(const struct iovec *parts, size_t count,
                    struct sim_text *all);
-size_t vector_size(const struct iovec *parts, size_t count);
+size_t vector_size(const struct iovec *parts, size_t count); /* in bytes */
 /* Copies `size` bytes of `data` into the parts, in their order. */
 void vector_scatter(const struct iovec *parts, const char *data, size_t size);
 

@@ -1,5 +1,6 @@
 /* Simulated clocks and sleeps for the program under test. Each reading advances
- * the clock a little, so it may be ahead of raftsim's until the next input. */
+ * the clock a little, so it may be ahead of raftsim's clock until raftsim next
+ * sends the time. A `clock` is a clockid_t. NEVER means no timeout. */
 #ifndef NATIVE_CLOCK_H
 #define NATIVE_CLOCK_H
 
@@ -20,7 +21,9 @@ bool clock_is_invalid(const struct timespec *time);
 uint64_t clock_ns_of(const struct timespec *span);
 struct timespec clock_span_of(uint64_t ns);
 
-/* Convert a relative or absolute timeout to a monotonic deadline. */
+/* Each returns a deadline on the monotonic clock, in ns. `span` and
+ * `timeout_ms` count from now. `time` is absolute: on the wall clock if
+ * `is_of_day`, or else on the monotonic one. */
 uint64_t clock_after_ns(const struct timespec *span);
 uint64_t clock_at_ns(const struct timespec *time, bool is_of_day);
 uint64_t clock_after_ms(int timeout_ms); /* negative: NEVER */

@@ -22,21 +22,21 @@ struct description_type {
     /* Returns the bytes that can be read, for FIONREAD. */
     long (*unread)(const struct description *description);
     void (*close)(struct description *description);
-    bool is_socket; /* Its descriptions are those of sockets_internal.h. */
+    bool is_socket; /* Its descriptions are each a struct socket. */
 };
 
 /* A type that needs more fields has this struct as its first field. */
 struct description {
     const struct description_type *type;
-    int flags; /* Flags as F_GETFL returns them. */
-    int n_references;
-    int number;      /* The kernel's descriptor, a real one, or -1. */
-    unsigned events; /* Events of poll() that the kernel reported last. */
-    uint64_t edges;  /* Count of new events, for EPOLLET. */
+    int flags;        /* Flags as F_GETFL returns them. */
+    int n_references; /* Descriptors and other users that keep it open. */
+    int number;       /* The kernel's descriptor, a real one, or -1. */
+    unsigned events;  /* Events of poll() that the kernel reported last. */
+    uint64_t edges;   /* Count of new events, for EPOLLET. */
     uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
 };
 
-/* Returns a description of `size` bytes, with one reference. */
+/* Allocates `size` bytes that begin with a description with one reference. */
 struct description *description_new(const struct description_type *type,
                                     size_t size, int flags);
 
@@ -44,7 +44,7 @@ struct description *description_new(const struct description_type *type,
  * reference is released. */
 void description_bind(struct description *description, long number);
 
-/* Drops a reference, and closes and frees the description with the last. */
+/* Drops a reference. Dropping the last closes and frees the description. */
 void description_release(struct description *description);
 
 /* Returns the poll() events that hold now. */
@@ -54,7 +54,7 @@ unsigned description_events(const struct description *description);
 void description_notify(struct description *description);
 
 /* Waits for one of these poll() events, an error or a hangup. Returns false if
- * the deadline passes first. */
+ * the monotonic clock reaches `until_ns` first. */
 bool description_wait(const struct description *description, unsigned events,
                       uint64_t until_ns);
 
@@ -79,16 +79,16 @@ struct description *descriptors_get(int descriptor);
 
 long descriptors_close(int descriptor);
 
-/* Takes the events that raftsim reports for one of the kernel's descriptors. */
+/* Stores the poll() events that the kernel reports for its `number`. */
 void descriptors_take_events(int number, unsigned events);
 
 /* Removes a description from all sets of epoll. (polling.c) */
 void polling_forget(const struct description *description);
 
-/* Counts a new event for each nested epoll that has the description. */
+/* Counts an EPOLLET event on each nested epoll that watches the description. */
 void polling_pass_on_edge(const struct description *description);
 
-/* Fires each due timerfd, and returns the next expiry or NEVER. (counters.c) */
+/* Fires each due timerfd. Returns the next expiry (monotonic ns) or NEVER. */
 uint64_t counters_run(void);
 
 #endif

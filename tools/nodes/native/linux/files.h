@@ -15,16 +15,15 @@
 struct file {
     struct description base;
     char *path; /* Absolute path by which it was opened. */
-    long inode; /* 0 until files_inode() has asked for it. */
+    long inode; /* 0 until files_inode() has cached it. */
     bool was_opened_to_append;
 
-    /* The entries of a folder as getdents64() gives them, and the next one. */
-    struct sim_text entries;
-    size_t position;
+    struct sim_text entries; /* A folder's, as getdents64() gives them. */
+    size_t position;         /* Byte offset of the next one to read. */
 };
 
-/* The types of a file on the simulated disk, and of a real or synthetic one. */
-extern const struct description_type file_type, real_type;
+extern const struct description_type file_type; /* on the simulated disk */
+extern const struct description_type real_type; /* real or synthetic */
 
 /* Returns the inode number of a file on the simulated disk, and caches it. */
 long files_inode(const struct description *file);
@@ -33,8 +32,8 @@ long files_inode(const struct description *file);
  * `number`, or for that descriptor itself if the path is "". */
 long files_stat(int number, const char *path, struct stat *status);
 
+/* These work as ftruncate(), fstat() and statfs() do, but return -errno. */
 long files_truncate(struct description *file, long size);
-
 long files_fstat(int descriptor, struct stat *status);
 long files_statfs(struct statfs *status);
 
@@ -42,7 +41,7 @@ long files_statfs(struct statfs *status);
  * NULL if the real file is hidden from the program. */
 char *paths_real(const char *path);
 
-/* Adds the text of a synthetic file. Returns false for any other. */
+/* Appends a synthetic file's content. Returns false for any other path. */
 bool synthetic_file_text(const char *path, struct sim_text *text);
 
 /* Returns whether the path is that of the folder, or of something in it. */

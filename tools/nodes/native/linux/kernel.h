@@ -5,17 +5,18 @@
 
 #include <stddef.h>
 
-/* Makes a call, and waits for the disk if it has to. Each character of `types`
- * is an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a pointer and a
- * size_t. Returns the result, which is negative for an error. */
+/* Makes the call `name`, and waits for the disk if it has to. Each character of
+ * `types` is an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a
+ * pointer and a size_t. Returns the result, or -errno. */
 long kernel_call(const char *name, const char *types, ...);
 
-/* Return the next extra value in the reply to the last kernel_call(). The data
- * is valid until the next call. */
+/* The reply to a kernel_call() may have more values after its result. Each of
+ * these returns the next one. The `*size` bytes last until the next call. */
 long kernel_next_int(void);
 const char *kernel_next_data(size_t *size);
 
-/* Completes the disk call to which the kernel gave the number `ticket`. */
+/* Wakes the kernel_call() that waits for the disk under the number `ticket`,
+ * and makes it return `result`. */
 void kernel_take_result(long ticket, long result);
 
 #endif

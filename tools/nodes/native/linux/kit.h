@@ -29,15 +29,16 @@ struct linux_machine {
     uint32_t node, nodes; /* This node, from 1, and the cluster's size. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
-    bool is_starting;     /* The first step has not ended, so nothing pauses. */
+    bool is_starting;     /* Starting up: no thread may be paused yet. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
-    uint64_t timeout_ns;  /* Time scale of the server's pauses. */
-    uint64_t preempts_until_ns; /* When threads stop being preempted. */
+    uint64_t timeout_ns;  /* The program's timeout, which scales pauses. */
+    uint64_t preempts_until_ns; /* Monotonic time when preemption ends. */
     uint64_t longest_wait_ns;   /* Longest sleep or timeout so far. */
     struct sim_prng random;     /* Source of the program's random bytes. */
     struct sim_prng schedule;   /* Source of the scheduler's choices. */
-    const char *program_path, *inside_path; /* Real paths; see inside.h. */
+    const char *program_path;   /* The executable, on the host. */
+    const char *inside_path;    /* The preloaded library that reports locks. */
 };
 
 extern struct linux_machine machine;
@@ -47,17 +48,16 @@ struct description;
 /* All calls from linux/ to the layers above it. Each has to be set before the
  * program runs, and is called in the program's current thread. */
 struct hooks {
-    /* The program exits, or a signal kills it. `fault` is the address of the
-     * instruction that has faulted, or 0. Neither returns. */
-    void (*exit)(int status);
+    void (*exit)(int status); /* The program exits. Does not return. */
+    /* A signal kills it, at the instruction `fault` or 0. Does not return. */
     void (*kill)(int signal, uintptr_t fault);
 
-    /* A stream connects to this port of the loopback address. Returns true if
-     * the kit itself serves the port, and has given the socket its own type. */
+    /* A TCP socket connects to this port of the loopback address. Returns true
+     * if the kit itself serves the port, and has taken over the socket. */
     bool (*connect)(struct description *socket, uint16_t port);
 
-    /* The program has made a "send" to the node `to`, or is about to "read" or
-     * "write" the file at `path`. The other argument is "" or 0. */
+    /* `what` is "send" (done, to the node `to`; `path` is ""), or "read" or
+     * "write" (about to be done, on the file `path`; `to` is 0). */
     void (*note_io)(const char *what, uint32_t to, const char *path);
 
     /* Returns a sentence with the thread's source lines, or "". */

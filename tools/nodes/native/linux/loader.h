@@ -5,20 +5,20 @@
 
 #include <stdint.h>
 
-/* The program's first stack ends here. */
+/* The top (highest address) of the main thread's stack. */
 #define LOADER_STACK_END ((uintptr_t)0xff00000000)
 
-/* Returns the path of the program that a command begins with, to be freed.
- * Fails if there is none, or if the kit cannot run it. The error names
- * the `package` to install, unless that is NULL. */
+/* Returns the path of the executable `name`, to be freed. Ends the run if there
+ * is none, or if the kit cannot run it. The error names the `package` to
+ * install, unless that is NULL. */
 char *loader_find(const char *name, const char *package);
 
-/* Fails if the program is built with a sanitizer that needs the kit's
- * addresses. (sanitizers.c) */
+/* Ends the run if the executable at `path` is built with a sanitizer whose
+ * memory would overlap the kit's. */
 void sanitizers_refuse(const char *path);
 
-/* Returns the address as addr2line(1) takes it, if it is in the code of the
- * program itself; else 0. */
+/* Returns the address minus the executable's load address, as addr2line(1)
+ * takes it. Returns 0 unless it is in the executable's own code. */
 uintptr_t loader_code_offset(uintptr_t address);
 
 /* Loads the program and runs it in this thread. Both lists end with NULL. */

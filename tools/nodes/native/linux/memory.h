@@ -11,12 +11,12 @@
 /* Returns the start of `size` bytes of address space that were never used. */
 uintptr_t memory_reserve(size_t size);
 
-/* Writes what the program has changed through maps to their files. A kill
- * keeps all of that or nothing, because the order of the stores is unknown. */
+/* Writes what the program has changed through maps to their files. If the node
+ * is killed, all of that survives or none, because its order is unknown. */
 void memory_write_back(void);
 
-/* Brings the maps of a file up to date after a write. An `offset` of -1 is just
- * before its position. A `size` of 0 means that it was truncated there. */
+/* Updates a file's maps after `size` bytes of `data` were written at `offset`
+ * (-1: they end at its position). A `size` of 0: it was truncated there. */
 void memory_note_change(const struct description *file, long offset,
                         const void *data, size_t size);
 

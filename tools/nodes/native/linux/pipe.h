@@ -5,7 +5,7 @@
 #include "sim/base/json_write.h"
 
 /* Returns raftsim's next line, which the caller may change, and which is valid
- * until the one after it. Ends the process if there is none. */
+ * until the next call. Ends the process at the end of the input. */
 char *pipe_receive(void);
 
 /* Sends the line, and empties it. */
@@ -15,7 +15,7 @@ void pipe_send(struct sim_json_writer *line);
 void pipe_put_text(struct sim_json_writer *writer, const char *name,
                    const char *text);
 
-/* Sends an object that has only this member. */
+/* Sends the line {"NAME": "TEXT"}. */
 void pipe_send_text(const char *name, const char *text);
 
 #endif

@@ -10,16 +10,16 @@
 
 #include "tools/nodes/native/linux/threads.h"
 
-/* Records the address of the thread-local count of held locks. */
+/* Records where the current thread counts the locks that it holds. */
 void preempt_note_locks(const int *n_held);
 
-/* These may preempt the current thread: before it makes this system call, or
- * before it runs. `creator` is the stack pointer at its call of clone(). */
+/* May preempt this thread before system call `number` with arguments `a`. */
 void preempt_at_call(int number, const union argument *a);
+/* May preempt a new thread. `creator`: its parent's stack pointer at clone. */
 void preempt_at_start(uintptr_t creator);
 
-/* Returns "a send" or "its start" if a preemption has begun there since the
- * last call, or else NULL. */
+/* Returns "a send" or "its start": where a thread was preempted since the last
+ * call of this function. Returns NULL if none was. */
 const char *preempt_take_latest(void);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "tools/nodes/native/linux/syscalls.h"
 
-#define PROCESS_STACK_BYTES ((size_t)8 << 20)
+#define PROCESS_STACK_BYTES ((size_t)8 << 20) /* its main stack's size */
 #define PROCESS_MAX_DESCRIPTORS 4096
 #define PROCESS_USER 1000 /* its uid and gid */
 
@@ -12,7 +12,7 @@ void process_begin(void); /* sets the initial resource limits */
 
 void process_random_bytes(void *bytes, size_t size); /* from the seed */
 
-/* Queues a warning for the user, and frees it if one is queued already. */
+/* Takes over a warning for the user. Drops it if another is still queued. */
 void process_warn(char *warning);
 
 /* Returns -error for a system call that needs the unsimulated feature `what`,

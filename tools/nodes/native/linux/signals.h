@@ -7,7 +7,8 @@
 /* Raises a signal in the current thread, which may block or ignore it. */
 void signals_raise(int signal);
 
-/* Runs the program's handler at once, or ends the program if it has none. */
+/* Runs the program's handler for the signal in `info` at once, or ends the
+ * program if it has none. `context` has the interrupted registers. */
 void signals_deliver(siginfo_t *info, ucontext_t *context);
 
 #endif

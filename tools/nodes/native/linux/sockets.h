@@ -11,7 +11,7 @@ struct traffic {
     bool is_active;           /* Has bound a port, or addressed another node. */
     bool has_reached_peer;    /* Has addressed or heard another node. */
     struct sim_set sent_to;   /* Nodes that it has sent to in this step. */
-    bool has_dialed;          /* Has dialed another node in this step. */
+    bool has_dialed;          /* Has called connect() to one in this step. */
     struct sim_text ports;    /* Its bound ports, as in "80, 443". */
     struct sim_text unrouted; /* Last address that led to no other node. */
 };
@@ -21,12 +21,14 @@ extern struct traffic traffic;
 /* Returns whether what is written to the descriptor may go to another node. */
 bool sockets_may_reach_peer(int descriptor);
 
-/* Opens a blocking TCP connection to a node, for the kit's own use. Returns
- * NULL with an error in `*error` if that fails or times out. */
+/* Opens a blocking TCP connection to a node for raftsim's own use, with this
+ * timeout on each operation. Returns NULL with -errno in `*error` on
+ * failure. */
 struct description *sockets_dial(uint32_t node, uint16_t port,
                                  uint64_t timeout_ns, long *error);
 
-/* Carries out a system call on a netlink socket. Returns false for others. */
+/* If the system call `number` with the arguments `a` is on a netlink socket,
+ * carries it out, sets `*result` and returns true. */
 bool netlink_take_call(int number, const union argument *a, long *result);
 
 #endif

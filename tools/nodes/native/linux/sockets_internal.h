@@ -14,21 +14,21 @@
 #include "tools/nodes/native/linux/addresses.h"
 #include "tools/nodes/native/linux/sockets.h"
 
-enum ip_kind { IP_FOUR = 1, IP_SIX = 2 }; /* IPv4 and IPv6 */
+enum ip_kind { IP_FOUR = 1, IP_SIX = 2 }; /* bits for IPv4 and IPv6 */
 
 struct socket {
     struct description base;
-    int family, type; /* Both are 0 for a pipe. */
-    bool listens, is_six_only, is_connected;
-    /* A socket of the kit itself: it raises no SIGPIPE and is not traffic. */
+    int family, type; /* As in socket(2); both are 0 for a pipe. */
+    bool listens, is_six_only, is_connected; /* "six only": IPV6_V6ONLY */
+    /* raftsim opened it, not the program: no SIGPIPE, and not in `traffic`. */
     bool is_of_kit;
-    uint32_t own_host, peer_host;
-    uint32_t peer; /* The peer's node, or 0. */
+    uint32_t own_host, peer_host; /* IPv4 addresses; 0 is any, or none. */
+    uint32_t peer;                /* The peer's node, or 0. */
 
     /* bind() sets these. */
     uint16_t bound_port; /* Port as the program knows it. */
-    bool has_spare_port; /* The kernel knows it by another port. */
-    unsigned kinds;      /* Set of enum ip_kind. */
+    bool has_spare_port; /* That was taken, so raftsim's kernel uses another. */
+    unsigned kinds;      /* IP versions that it is bound for: enum ip_kind. */
 };
 
 extern const struct description_type socket_type;
@@ -42,14 +42,15 @@ static inline bool is_remote(uint32_t node)
 /* Returns the socket of a descriptor, or NULL with -errno in `*error`. */
 struct socket *socket_at(int descriptor, long *error);
 
-/* These two convert from and to the program's struct sockaddr, and return an
- * error or 0. Nothing is written if `bytes` is NULL. */
+/* These two convert from and to the program's struct sockaddr in `bytes`, and
+ * return -errno or 0. Writing sets `*size`, or is skipped if `bytes` is
+ * NULL. */
 long socket_read_address(const struct socket *socket, const void *bytes,
                          int size, struct address *address);
 long socket_write_address(const struct socket *socket, struct address address,
                           void *bytes, int *size);
 
-/* Returns the error for a buffer whose size is missing or negative, or 0. */
+/* Returns -errno for a buffer whose size is missing or negative, or 0. */
 long socket_check_room(const void *bytes, const int *size);
 
 /* Returns the node's host with this port; node 0 gives the host 0.0.0.0. */

@@ -16,7 +16,7 @@ union argument {
     const char *text;
 };
 
-/* Returns the result of a system call, or minus the number of an error. */
+/* Handles a system call with the arguments `a`. Returns a result or -errno. */
 typedef long (*call_function)(const union argument *a);
 
 /* SYSCALL(read, int descriptor, void *data, size_t size) begins the static
@@ -59,10 +59,12 @@ typedef long (*call_function)(const union argument *a);
     }                                                                          \
     _Static_assert((number) < N_SYSCALLS, "the number is too high")
 
-#define N_SYSCALLS 512
+#define N_SYSCALLS 512 /* above the highest number of a system call */
 
 /* clang-format off */
-/* TAKE_1 picks the member of a register that has the parameter's type. */
+/* TAKE_n expands to the first n registers of `a`, each as the member that has
+ * its parameter's type. SEVENTH picks the TAKE_n by the number of
+ * parameters. */
 #define TAKE_1(a, parameter)                                                   \
     _Generic((void (*)(parameter))0,                                           \
              void (*)(int): (a)->integer,                                      \
@@ -78,7 +80,7 @@ typedef long (*call_function)(const union argument *a);
 #define TAKE_6(a, first, ...) TAKE_1(a, first), TAKE_5((a) + 1, __VA_ARGS__)
 #define SEVENTH(a, b, c, d, e, f, seventh, ...) seventh
 
-/* Sets the handler of a call. If `function` is NULL, it returns `result`. */
+/* Sets a call's handler. If `function` is NULL, the call returns `result`. */
 void syscalls_register(int number, call_function function, long result);
 
 /* Carries out a system call, as if the current thread had made it. */

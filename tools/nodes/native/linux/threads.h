@@ -3,7 +3,8 @@
  *
  * Each has a stack on which the kit carries out its system calls, so a call
  * that blocks simply switches to the scheduler. The seed decides which thread
- * runs next. Computing takes no time. A step handles one input of raftsim. */
+ * runs next. Computing takes no time. A step handles one input of raftsim. Each
+ * `until_ns` is a deadline on the simulated monotonic clock, or NEVER. */
 #ifndef NATIVE_THREADS_H
 #define NATIVE_THREADS_H
 
@@ -15,7 +16,7 @@
 enum wait {
     RUNS,
     SLEEPS,
-    IDLES,           /* until another thread runs; see threads_idle_sleep() */
+    IDLES,           /* in threads_idle_sleep(), until another runs */
     WAITS_FOR_EVENT, /* on any descriptor; the thread then checks again */
     WAITS_FOR_FUTEX,
     WAITS_FOR_DISK,
@@ -27,25 +28,25 @@ enum wait {
 struct thread {
     int id;
     uintptr_t tls;       /* its register FS */
-    ucontext_t *context; /* of the system call that it is in */
-    uint64_t blocked_signals, pending_signals;
+    ucontext_t *context; /* registers at its current system call */
+    uint64_t blocked_signals, pending_signals; /* masks, as in sigset_t */
     unsigned n_handlers;   /* Depth of nested signal handlers. */
-    ucontext_t *signalled; /* Context of the outermost handler. */
+    ucontext_t *signalled; /* Registers that the outermost one interrupted. */
     stack_t signal_stack;  /* from sigaltstack(); its size is 0 without one */
     char name[16];
-    int *clear_tid; /* see set_tid_address(2) */
+    int *clear_tid; /* zeroed and woken as a futex when the thread ends */
 
     /* The rest is for the scheduler. */
-    void *stack, *stack_pointer;
+    void *stack, *stack_pointer; /* its stack in the kit, and its saved SP */
     enum wait wait;
-    uint64_t until_ns; /* when its wait times out */
-    uint64_t call_ns;  /* when raftsim must make a step for that timeout */
-    const int *futex;  /* NULL once it is woken */
-    unsigned futex_bits;
-    uint32_t polls;    /* calls of threads_poll() since its last wait */
-    uintptr_t creator; /* the parent's stack pointer at clone() */
-    uint64_t no_pause_until_ns;
-    void (*function)(void *argument);
+    uint64_t until_ns;   /* when its wait times out */
+    uint64_t call_ns;    /* when raftsim must step for that; maybe later */
+    const int *futex;    /* the word that it waits on; NULL once woken */
+    unsigned futex_bits; /* the mask of FUTEX_WAIT_BITSET */
+    uint32_t polls;      /* calls of threads_poll() since its last wait */
+    uintptr_t creator;   /* the parent's stack pointer at clone() */
+    uint64_t no_pause_until_ns;       /* no random pause before this time */
+    void (*function)(void *argument); /* what the thread runs */
     void *argument;
 };
 
@@ -77,7 +78,7 @@ _Noreturn void threads_enter(const mcontext_t *registers);
 
 /* --- for a thread --------------------------------------------------------- */
 
-/* Blocks this thread until it is woken. Returns false at the deadline. */
+/* Blocks this thread in state `wait`. Returns false at the deadline. */
 bool threads_wait(enum wait wait, uint64_t until_ns);
 
 /* Sleeps for Go's monitor thread. If no other thread has run during several
@@ -87,7 +88,7 @@ void threads_idle_sleep(uint64_t until_ns);
 /* Wakes all threads that are in this kind of wait. */
 void threads_wake(enum wait wait);
 
-/* Wakes at most `limit` waiters of a futex, and returns how many. */
+/* Wakes up to `limit` waiters whose mask overlaps `bits`. Returns how many. */
 long threads_wake_futex(const int *futex, int limit, unsigned bits);
 
 /* Lets the scheduler choose again. */
@@ -96,11 +97,10 @@ void threads_yield(void);
 /* Counts a read of the clock, or a failed attempt, to notice a busy loop. */
 void threads_poll(void);
 
-/* Lets another thread run first, or pauses this one, if the seed says so. */
-void threads_offer_switch(void);
-void threads_offer_pause(void);
+void threads_offer_switch(void); /* yields, at random */
+void threads_offer_pause(void);  /* pauses this thread, at random */
 
-/* Pauses this thread, as a busy machine would. */
+/* Pauses this thread for the duration `pause_ns`, as a busy machine would. */
 void threads_pause(uint64_t pause_ns);
 
 /* Pauses all threads of the program for ever, the current one too. */
@@ -111,21 +111,22 @@ void threads_interrupt(void);
 
 /* --- for the scheduler ---------------------------------------------------- */
 
-/* Runs threads until all wait. Returns false if one has interrupted that. */
+/* Runs threads until all wait. Returns false after threads_interrupt(). */
 bool threads_run(void);
 
 /* Runs only this thread, until it waits. */
 void threads_run_only(struct thread *thread);
 
-/* Returns the earliest deadline of any thread. `*call_ns` gets the time of the
- * step for it, which is later for a short sleep. Both may be NEVER. */
+/* Returns the earliest `until_ns` of any thread, and sets the earliest
+ * `call_ns`, which is later after a sleep shorter than a tick. Both may be
+ * NEVER. */
 uint64_t threads_next_ns(uint64_t *call_ns);
 
 /* Returns whether a thread may be in the middle of a change: it waits for the
  * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
 bool threads_are_mid_change(void);
 
-/* Returns a short duration: a fixed fraction of the kit's `timeout_ns`. */
+/* Returns a tick: a small fixed fraction of `machine.timeout_ns`. */
 uint64_t threads_tick_ns(void);
 
 /* Returns the stack on which the current thread handles signals. */
