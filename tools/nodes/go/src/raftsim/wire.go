@@ -8,21 +8,21 @@ import (
 	"strconv"
 )
 
-// This file encodes messages, and parses frequent inputs, without encoding/json, which would take a third of
-// a step. A message has the keys that raftsim reads, and then under packetKey the whole packet in base 64.
+// This file encodes messages, and parses frequent inputs, without encoding/json, which is too slow.
+// A message has the keys that raftsim reads, and then under packetKey the whole packet in base 64.
 const packetKey = `,"packet":"`
 
 // A packet is a message on raftsim's network.
 type packet struct {
-	To int
+	To int // the receiving node
 	Message
 
-	Call     uint64 // its number, also in the reply
-	CalledAt int    // in microseconds of the caller's clock
+	Call     uint64 // the RPC's number, also in its reply; 0 if no reply is awaited
+	CalledAt int    // when the request was sent, in microseconds of the caller's clock
 	IsReply  bool
-	Invokes  bool // whether it calls the method in Label
+	Invokes  bool // the receiver calls the RPC method that Message.Label names
 
-	requestTerm uint64 // in a reply; it is not sent
+	requestTerm uint64 // in a reply: the request's term; it is not sent
 }
 
 // reportedTerm returns the term that raftsim reads. A caller knows to which request a reply
@@ -40,7 +40,7 @@ type wire struct {
 	reads bool
 }
 
-// counts encodes or decodes varints. The next methods do the same for other types.
+// counts, numbers, flags, bytes, texts and packet each encode or decode fields of their type.
 func (w *wire) counts(fields ...*uint64) {
 	for _, field := range fields {
 		if w.reads {
@@ -99,11 +99,11 @@ func (w *wire) packet(p *packet) {
 	w.bytes(&p.Body)
 }
 
-func appendNumber(line []byte, key string, value uint64) []byte {
+func appendNumber(line []byte, key string, value uint64) []byte { // key includes its JSON punctuation
 	return strconv.AppendUint(append(line, key...), value, 10)
 }
 
-func appendText(line []byte, key, text string) []byte {
+func appendText(line []byte, key, text string) []byte { // appends nothing for an empty text
 	for _, c := range []byte(text) {
 		if c < ' ' || c > '~' || c == '"' || c == '\\' {
 			quoted, _ := json.Marshal(text)
@@ -116,7 +116,7 @@ func appendText(line []byte, key, text string) []byte {
 	return append(append(append(append(line, key...), '"'), text...), '"')
 }
 
-// appendPacket adds a message of the protocol of programs.
+// appendPacket appends p to line, as the JSON object that raftsim expects.
 func (w *wire) appendPacket(line []byte, p *packet) []byte {
 	line = appendNumber(line, `{"to":`, uint64(p.To))
 	line = appendText(line, `,"kind":`, p.Kind)
@@ -146,10 +146,10 @@ func (w *wire) appendPacket(line []byte, p *packet) []byte {
 	return append(line, `"}`...)
 }
 
-// after returns what follows the first such key.
+// after returns the rest of line after the first occurrence of key.
 func after(line []byte, key string) lineReader { return line[bytes.Index(line, []byte(key))+len(key):] }
 
-func numberIn(line []byte, key string) int {
+func numberIn(line []byte, key string) int { // returns the number after key
 	rest := after(line, key)
 	return rest.number()
 }

@@ -2,14 +2,15 @@
 
 // Replaces the runtime's fake clock for the playground. With build/edits.go, it gives the simulator's package
 // raftsim control of the clock, the scheduler and the poller. There is one thread, so nothing is locked.
+// A step is the handling of one input from raftsim.
 
 package runtime
 
 import "unsafe"
 
-var faketime int64 = 1e9
+var faketime int64 = 1e9 // the simulated monotonic clock; all times here are in ns
 
-// In place of the random bytes of the system, from which hash keys are made.
+// simStartup replaces the system's random bytes, from which the runtime makes its hash keys.
 var simStartup = [16]byte{1, 2, 3, 4, 5, 6, 7, 8, 9}
 
 var sim struct {
@@ -20,14 +21,14 @@ var sim struct {
 	polled  []*pollDesc // the poller's entry for each descriptor
 	held    int         // mutexes that are locked or waited for
 
-	turn     func(atLock bool, held int) // this and the next two: the hooks of raftsim.setHooks
-	panics   func(value any)
-	exits    func(code int)
-	main     func() // runs in place of main.main, unless it is nil
-	inMain   bool
-	outputFD uintptr // the pipe to raftsim
+	turn     func(atLock bool, held int) // called by simTurn, to let other goroutines run first
+	panics   func(value any)             // called at an unrecovered panic
+	exits    func(code int)              // called before the process exits
+	main     func()                      // runs in place of main.main, unless it is nil
+	inMain   bool                        // main has begun
+	outputFD uintptr                     // the pipe to raftsim
 
-	showsStack bool // the runtime prints to that descriptor
+	showsStack bool // the runtime prints to outputFD
 
 	idleCount, idleCountAtTick uint64 // calls of simAwaitIdle: so far, and at the last simTick
 }
@@ -68,15 +69,14 @@ func SimWait(ns int64) int64 {
 func SimStack() (low, high uintptr) { return getg().stack.lo, getg().stack.hi }
 
 //go:nosplit
-func write(fd uintptr, p unsafe.Pointer, n int32) int32 {
+func write(fd uintptr, p unsafe.Pointer, n int32) int32 { // replaces the runtime's write(2)
 	if sim.showsStack {
 		fd = sim.outputFD
 	}
 	return write1(fd, p, n)
 }
 
-// simIdle is called when the scheduler has nothing to run. It returns a goroutine to wake, or true to look
-// again.
+// simIdle is called when nothing can run. It returns a goroutine to wake, or true if a timer is due.
 func simIdle() (*g, bool) {
 	if timeSleepUntil() <= faketime {
 		return nil, true
@@ -84,7 +84,7 @@ func simIdle() (*g, bool) {
 	return sim.waiters.pop(), false
 }
 
-var simSlots uint32
+var simSlots uint32 // the calls of simNextSlot so far
 
 // simNextSlot chooses the one of n slots of a cache that is to be replaced.
 func simNextSlot(n uint32) uint32 {
@@ -92,7 +92,7 @@ func simNextSlot(n uint32) uint32 {
 	return simSlots % n
 }
 
-// simTurn is called where a goroutine of the program may give way to others.
+// simTurn is called where a goroutine of the program may yield: before a lock (atLock), select or Gosched.
 func simTurn(atLock bool) {
 	gp := getg()
 	if sim.turn != nil && !simTracing.peeks && gp == gp.m.curg && gp.goid != 1 && gp.m.locks == 0 &&
@@ -101,14 +101,14 @@ func simTurn(atLock bool) {
 	}
 }
 
-// SimLock is called by package sync before it locks a mutex. SimHeld adjusts the count of held mutexes.
+// SimLock is called by package sync before it locks a mutex.
 func SimLock(lock unsafe.Pointer) {
 	simTurn(true)
 	sim.held++
 	getg().racectx = uintptr(lock) // the field is free without the race detector
 }
 
-func SimHeld(change int) { sim.held += change }
+func SimHeld(change int) { sim.held += change } // adjusts the count of held mutexes
 
 //go:linkname simHeldMutexes raftsim.heldMutexes
 func simHeldMutexes() int { return sim.held }
@@ -178,10 +178,10 @@ func simPollOpen(fd uintptr, pd *pollDesc) {
 	}
 }
 
-// The rest is declared and explained in raftsim/runtime.go.
+// Package raftsim calls the following functions, under the names that go:linkname gives them.
 
 //go:linkname simAwaitIdle raftsim.awaitIdle
-func simAwaitIdle() int64 {
+func simAwaitIdle() int64 { // waits until all other goroutines block; returns the next timer's due time
 	sim.idleCount++
 	sim.waiters.push(getg())
 	gopark(nil, nil, waitReasonZero, 0, 1)
@@ -189,10 +189,10 @@ func simAwaitIdle() int64 {
 }
 
 //go:linkname simSetClock raftsim.setClock
-func simSetClock(now, wall int64) { faketime, sim.wall = now, wall }
+func simSetClock(now, wall int64) { faketime, sim.wall = now, wall } // wall: the time of day minus now
 
 //go:linkname simSetSeed raftsim.setSeed
-func simSetSeed(seed uint64) {
+func simSetSeed(seed uint64) { // seeds the order of goroutines, select and maps
 	mp := getg().m
 	mp.p.ptr().schedtick = 0
 	simSeed(mp, seed)
@@ -200,18 +200,18 @@ func simSetSeed(seed uint64) {
 }
 
 //go:linkname simSetHooks raftsim.setHooks
-func simSetHooks(turn func(bool, int), panics func(any), exits func(int), outputFD int) {
+func simSetHooks(turn func(bool, int), panics func(any), exits func(int), outputFD int) { // sets these fields of sim
 	sim.turn, sim.panics, sim.exits, sim.outputFD = turn, panics, exits, uintptr(outputFD)
 }
 
 //go:linkname simReplaceMain raftsim.replaceMain
-func simReplaceMain(main func()) bool {
+func simReplaceMain(main func()) bool { // false if main has already begun
 	sim.main = main
 	return !sim.inMain
 }
 
 //go:linkname simWake raftsim.wakePoller
-func simWake(fd int, reads, writes bool) {
+func simWake(fd int, reads, writes bool) { // wakes the goroutines that wait to read or to write fd
 	if fd >= len(sim.polled) || sim.polled[fd] == nil {
 		return
 	}
@@ -231,15 +231,15 @@ func simWake(fd int, reads, writes bool) {
 func simStackTop() uintptr { return getg().stack.hi }
 
 //go:linkname simLongest raftsim.longestTimer
-func simLongest() int64 { return sim.longest }
+func simLongest() int64 { return sim.longest } // the longest timer's duration
 
 //go:linkname simHeap raftsim.heapBytes
-func simHeap() (now, live uint64) {
+func simHeap() (now, live uint64) { // the heap's bytes: now, and live after the last collection
 	return *(*uint64)(unsafe.Pointer(&gcController.heapLive)), gcController.heapMarked
 }
 
 //go:linkname simIsStandard raftsim.isStandard
-func simIsStandard(function string) bool {
+func simIsStandard(function string) bool { // whether it is in the standard library or in raftsim
 	end := len(function)
 	for i := 0; i < len(function); i++ {
 		if function[i] == '/' {

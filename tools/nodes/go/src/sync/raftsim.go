@@ -7,20 +7,19 @@ import (
 	"unsafe"
 )
 
-// These hooks tell raftsim's runtime that a mutex is wanted (simLock), taken, tried or released. While
-// tracing reads the Raft's state (simPeeks), mutexes do nothing. A RWMutex is identified by its inner Mutex
-// w.
+// The patched mutexes call these hooks, so that raftsim's runtime knows which goroutine holds which.
+// A RWMutex is identified by its inner Mutex.
 
-func simPeeks() bool     { return runtime.SimPeeks() }
-func simLock(m *Mutex)   { runtime.SimLock(unsafe.Pointer(m)) }
-func simLocked(m *Mutex) { runtime.SimTaken(unsafe.Pointer(m)) }
+func simPeeks() bool     { return runtime.SimPeeks() }           // raftsim is reading state: mutexes do nothing
+func simLock(m *Mutex)   { runtime.SimLock(unsafe.Pointer(m)) }  // before Lock; may let other goroutines run
+func simLocked(m *Mutex) { runtime.SimTaken(unsafe.Pointer(m)) } // after Lock
 
-func simUnlock(m *Mutex) {
+func simUnlock(m *Mutex) { // at Unlock
 	runtime.SimHeld(-1)
 	runtime.SimReleased(unsafe.Pointer(m))
 }
 
-func simTried(m *Mutex, locked *bool) {
+func simTried(m *Mutex, locked *bool) { // after TryLock, whose result is *locked
 	if *locked {
 		runtime.SimHeld(1)
 		simLocked(m)

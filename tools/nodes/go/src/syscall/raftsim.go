@@ -1,8 +1,8 @@
 //go:build faketime
 
 // Redirects system calls to the simulator's package raftsim, once that is initialized. A stack can move
-// during a call, so arguments escape to the heap, or else (golang.org/x/sys) are passed as offsets from its
-// top.
+// during a call, so a pointer into it is passed as an offset from its top. The functions from Syscall6 on
+// replace Go's own: trap is the call's number, a1 to a6 are its arguments, and r1 is its result.
 
 package syscall
 

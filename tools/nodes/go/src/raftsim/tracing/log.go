@@ -1,7 +1,6 @@
 package tracing
 
-// A log is a copy of the Raft's log. Tracing compares copies to find the statement that appended or
-// truncated.
+// A log is a copy of the Raft's log. Comparing copies shows which statement has appended or truncated.
 type log struct {
 	snapshot uint64 // the index before the first entry
 	entries  []slot
@@ -10,10 +9,10 @@ type log struct {
 // A slot is what a log has at an index.
 type slot struct {
 	Entry
-	isFilled bool
+	isFilled bool // false: the log has no entry at that index
 }
 
-func (l *log) last() uint64 { return l.snapshot + uint64(len(l.entries)) }
+func (l *log) last() uint64 { return l.snapshot + uint64(len(l.entries)) } // the last index
 
 func (l *log) at(index uint64) slot {
 	if index <= l.snapshot || index > l.last() {
@@ -22,7 +21,7 @@ func (l *log) at(index uint64) slot {
 	return l.entries[index-l.snapshot-1]
 }
 
-// readLog returns a copy of the log, or lastLook.log if the log is unchanged or cannot be read.
+// readLog returns a copy of the log, or the previous copy if the log is unchanged or cannot be read.
 func readLog(s *State) *log {
 	l := lastLook.log
 	if s.Entry == nil || s.Last-s.Snapshot > maxReads {
@@ -45,10 +44,10 @@ func readLog(s *State) *log {
 	return l
 }
 
-// withLogChanges replaces the items that have a log by those of truncations and appends.
+// withLogChanges adds a "truncate" or "append" after each trace item whose copy of the log shows one.
 //
 // A compaction takes several statements, between which all entries seem to have other
-// indexes. So of a step that moves the snapshot, only the change as a whole counts.
+// indexes. So if the snapshot has moved, only the first and the last copy are compared.
 func withLogChanges(all []*Item) (result []*Item) {
 	var changes []*Item
 	for _, item := range all {
@@ -70,8 +69,8 @@ func withLogChanges(all []*Item) (result []*Item) {
 	return result
 }
 
-// attributeChange finds the first index at which the first and the last log differ, the change that
-// has removed its old entry, and the one that has put in its new one.
+// attributeChange finds the first index at which the first and the last log of changes differ. In found, it
+// adds a "truncate" under the change that removed the old entry, and an "append" under that of the new one.
 func attributeChange(changes []*Item, found map[*Item][]*Item) {
 	first, last := changes[0].log, changes[len(changes)-1].log
 	index := last.snapshot + 1

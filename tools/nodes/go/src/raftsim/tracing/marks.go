@@ -3,7 +3,7 @@ package tracing
 import "unsafe"
 
 // The build inserts calls of these functions ("marks") into the Raft's source, so that a trace can name the
-// statement behind each change: see build/marks.go. Those that return 0 can be part of a condition.
+// source line behind each change. Some return 0, to fit into a condition. A step handles one input of raftsim.
 
 // Before precedes a statement that may change the state.
 func Before() {
@@ -20,7 +20,7 @@ func After(line int) int {
 	return 0
 }
 
-// Sets is After for an assignment through a parameter, which may point to a reply.
+// Sets is After for an assignment through the parameter pointer, which may point to an RPC's reply.
 func Sets(line int, pointer interface{}) int {
 	if isTracing {
 		mark(line, pointer)
@@ -28,7 +28,7 @@ func Sets(line int, pointer interface{}) int {
 	return 0
 }
 
-// Serves begins a function that has the form of an RPC handler.
+// Serves begins a function that has the form of an RPC handler. reply is its pointer to the reply.
 func Serves(reply interface{}) {
 	if isTracing {
 		serves(reply)
@@ -56,18 +56,18 @@ func ReturnsValue(line int) {
 	}
 }
 
-// Locked follows a call of Lock, in all steps. The location has the line, the function and the file.
+// Locked follows a call of Lock, even if tracing is off. The location is "LINE FUNCTION FILE".
 func Locked(location string) { setLockLocation(location) }
 
 // A handler is a goroutine's call of an RPC handler from outside the Raft.
 type handler struct {
-	reply uintptr // 0 if the call began in an earlier step
+	reply uintptr // the reply's address; 0 if the call began in an earlier step
 	stack []frame // the last statement that has set the reply, or else the return
 }
 
 var handlers map[uint64]*handler // the key is the goroutine
 
-// address does not let the pointer escape, which would move its target to the heap.
+// address returns the pointer as a number, without making its target escape to the heap.
 func address(pointer interface{}) uintptr { return (*[2]uintptr)(unsafe.Pointer(&pointer))[1] }
 
 // mark attributes the latest changes to the line. It is not inlined, so that its callers can be.
@@ -84,7 +84,7 @@ func mark(line int, pointer interface{}) {
 }
 
 //go:noinline
-func serves(reply interface{}) {
+func serves(reply interface{}) { // registers a handler, if the call comes from outside the Raft
 	target := address(reply)
 	withoutEffects(func() {
 		if len(currentStack(0)) == 1 {
@@ -97,7 +97,7 @@ func serves(reply interface{}) {
 const maxDecisions = 1000
 
 //go:noinline
-func returnsBool(line int) {
+func returnsBool(line int) { // records the return as a decision
 	returnsValue(line)
 	withoutEffects(func() {
 		if stack := currentStack(line); len(stack) > 1 && len(items) < maxDecisions {
@@ -106,7 +106,7 @@ func returnsBool(line int) {
 	})
 }
 
-// results has each goroutine's last return, apart from those of the calls in it.
+// results has the stack of each goroutine's last return statement, ignoring calls nested in that statement.
 var results map[uint64][]frame
 
 // maxReturns is the number of returns in a step after which responses are not attributed to a statement.
@@ -115,7 +115,7 @@ const maxReturns = 1 << 16
 var nReturns int // the returns in this step so far
 
 //go:noinline
-func returnsValue(line int) {
+func returnsValue(line int) { // updates results
 	withoutEffects(func() {
 		if nReturns++; nReturns > maxReturns {
 			results = nil
@@ -129,7 +129,7 @@ func returnsValue(line int) {
 }
 
 //go:noinline
-func returns(line int) {
+func returns(line int) { // attributes a handler's reply to this return, if no statement has set it
 	withoutEffects(func() {
 		if h, stack := handlers[Goroutine()], currentStack(line); len(stack) == 1 && (h == nil || h.stack == nil) {
 			handlers[Goroutine()] = &handler{stack: stack}

@@ -15,14 +15,12 @@ func Goroutine() uint64
 func Switches() uint64
 
 // setPeeking begins or ends a peek: a reading of the Raft's state without effects. Mutexes then do nothing,
-// and a use of a channel that could block or wake a goroutine panics. Its end restores the clock and random
-// numbers.
+// and a channel operation that could block or wake panics. Its end restores the clock and random numbers.
 //
 //go:linkname setPeeking
 func setPeeking(peeks bool)
 
-// setChannel selects the unbuffered channel that lastSender is about. The buffer will hold the sender's
-// stack.
+// setChannel selects the unbuffered channel that lastSender is about. buffer is room for the stack.
 //
 //go:linkname setChannel
 func setChannel(channel unsafe.Pointer, buffer []uintptr)
@@ -37,12 +35,13 @@ func lastSender() []uintptr
 //go:linkname setLockLocation
 func setLockLocation(location string)
 
-// holder returns the goroutine that has held a mutex longest, or 0, and where it locked it.
+// holder returns the goroutine that has held the mutex at address lock longest, or 0, and where it locked it.
 //
 //go:linkname holder
 func holder(lock uintptr) (goroutine uint64, location string)
 
-// visitGoroutines gives the calls of each goroutine, and the last mutex that it has asked for.
+// visitGoroutines calls visit for each goroutine, with the address of the last mutex that it asked for
+// (lock) and its stack's program counters (calls), which are stored in buffer.
 //
 //go:linkname visitGoroutines
 func visitGoroutines(buffer []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr))

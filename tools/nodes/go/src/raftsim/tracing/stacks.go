@@ -6,9 +6,8 @@ import (
 	"strings"
 )
 
-// This file reduces a goroutine's stack to the frames of the Raft under test. It reads maxCalls frames at
-// most.
-const maxCalls = 64
+// This file reduces a goroutine's stack (calls: its program counters) to the frames of the Raft under test.
+const maxCalls = 64 // the most frames that are read
 
 type frame struct {
 	File     string `json:"file"`
@@ -16,7 +15,7 @@ type frame struct {
 	Function string `json:"function"`
 }
 
-// A file is one of the program's own packages.
+// A file is a source file of the program under test. Its fields are the parameters of File.
 type file struct {
 	compiled, real string
 	isGlue         bool
@@ -24,14 +23,14 @@ type file struct {
 
 var files []file
 
-// File registers an instrumented file, by its path for the compiler and its path without links. It is glue
+// File registers an instrumented file, by the compiler's path and by its real path (without symlinks). It is glue
 // (the user's adapter, not the Raft) if it imports raftsim. The result is always true.
 func File(compiled, real string, isGlue bool) bool {
 	files = append(files, file{compiled, real, isGlue})
 	return true
 }
 
-// splitName splits a name such as "example.com/raft.(*Raft).lead.func1".
+// splitName splits a name such as "example.com/raft.(*Raft).lead.func1" after the package.
 func splitName(function string) (importPath, rest string) {
 	folder, name := path.Split(function)
 	name, rest, _ = strings.Cut(name, ".")
@@ -48,12 +47,12 @@ func declaredName(function string) string {
 	return strings.Join(parts, ".")
 }
 
-// IsKit reports whether a function is raftsim's.
+// IsKit reports whether a function belongs to raftsim's own packages.
 func IsKit(function string) bool {
 	return strings.HasPrefix(function, "raftsim.") || strings.HasPrefix(function, "raftsim/")
 }
 
-// frameOf returns false unless the call is in the Raft: in the program's own packages
+// frameOf converts a frame, and reports whether it is in the Raft: in the program's own packages
 // without their glue, or in a library that has "raft" in its path.
 func frameOf(call runtime.Frame) (frame, bool) {
 	for _, f := range files {
@@ -91,13 +90,13 @@ func split(calls []uintptr) (stack []frame, callees []string) {
 	return stack, callees
 }
 
-func stackOf(calls []uintptr) []frame {
+func stackOf(calls []uintptr) []frame { // returns only the Raft's frames
 	stack, _ := split(calls)
 	return stack
 }
 
-// currentStack returns the running goroutine's stack. A mark gives the line of its statement,
-// because its own may be a later one.
+// currentStack returns the running goroutine's frames in the Raft. A line other than 0 replaces the innermost
+// frame's, because the inserted call that asks for the stack may stand after its statement.
 func currentStack(line int) []frame {
 	calls := make([]uintptr, maxCalls)
 	stack, callees := split(calls[:runtime.Callers(1, calls)])

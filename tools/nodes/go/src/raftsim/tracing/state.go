@@ -5,9 +5,9 @@ const Unknown = -1
 
 // State is what the Raft has in memory between two statements. Tracing compares it before and after each.
 type State struct {
-	Term, Vote, Role, Commit, Applied int64
+	Term, Vote, Role, Commit, Applied int64 // Role: 0 follower, 1 pre-candidate, 2 candidate, 3 leader
 
-	Snapshot, Last uint64
+	Snapshot, Last uint64                   // the snapshot's last index, and the log's
 	Entry          func(index uint64) Entry // nil: the log is unknown
 }
 
@@ -20,22 +20,21 @@ type Entry struct {
 // Peek reads the state, once the Raft has started. It may take the Raft's locks, and may panic in the middle of a change.
 var Peek func() State
 
-// maxReads is the number of entries that tracing may read in a step. Later changes are not attributed.
+// maxReads is the number of entries that tracing may read for one input. Later changes go unrecorded.
 const maxReads = 1 << 21
 
-// The cost of reading a state, in entries.
-const readsOfState = 32
+const readsOfState = 32 // what a call of Peek counts towards maxReads
 
 // noStatement is passed to look as the line if no instrumented statement has made the changes.
 const noStatement = 0
 
-// lastLook is the result of the last look.
+// lastLook is what the last call of look has read.
 var lastLook struct {
 	state    State
-	isKnown  bool
-	log      *log // the last one that could be read
-	switches uint64
-	reads    uint64
+	isKnown  bool   // Peek has returned without a panic
+	log      *log   // the last one that could be read
+	switches uint64 // the count of goroutine switches at that time
+	reads    uint64 // the total so far, towards maxReads
 }
 
 // Attempt reports whether f has returned without a panic.

@@ -1,7 +1,7 @@
 // Package tracing records which statements of the Raft have changed its state or sent messages while it
 // handled one input (a step), and where its goroutines wait. A Raft's own files do not call it.
 //
-// It is active only in a fork of the process (see ../shadow.go). Elsewhere, most functions return at once.
+// It is active only in a fork of the process that repeats a step. Elsewhere, most functions return at once.
 package tracing
 
 import (
@@ -21,15 +21,15 @@ type Item struct {
 	To      string  `json:"to,omitempty"`      // a file's new name
 	Stack   []frame `json:"stack"`
 
-	log *log // in place of What: the statement has left this log
+	log *log // in place of What: a copy of the Raft's log after the statement
 }
 
 var (
-	isTracing  bool // the step is traced, and no peek is under way
-	peeking    bool // tracing is reading the Raft's state
-	items      []*Item
-	nResponses int64
-	applyCh    unsafe.Pointer
+	isTracing  bool           // the step is traced, and peeking is false
+	peeking    bool           // tracing is reading the Raft's state
+	items      []*Item        // the step's trace so far
+	nResponses int64          // the calls of Responds in this step
+	applyCh    unsafe.Pointer // the channel of SetApplyChannel
 )
 
 // withoutEffects runs this package's own work so that the step goes on as it would have.
@@ -78,8 +78,8 @@ func End() (list []byte) {
 	return list
 }
 
-// Sends notes a message, with its position among those of the output, or -1. If it may be a
-// reply, it belongs to the handler from which the goroutine has just returned.
+// Sends notes a message to the node to, with its position among the step's messages, or -1. With
+// mayReply, it belongs to the handler from which the goroutine has just returned.
 func Sends(to, position int, mayReply bool) {
 	withoutEffects(func() {
 		item := add(Item{What: "send", Value: int64(to), Stack: currentStack(0)})
@@ -94,16 +94,16 @@ func Sends(to, position int, mayReply bool) {
 	})
 }
 
-// The last preemption may have begun before the traced step, so all steps keep it. It counts when
-// its goroutine goes on, and also before that if it keeps a value from a channel.
+// lastPreemption is raftsim's last pause of a goroutine, which may precede the traced step. It is traced
+// when the goroutine resumes, and with usesChannel also while it is paused.
 var lastPreemption struct {
-	calls       [maxCalls]uintptr
-	count       int
-	goroutine   uint64
-	usesChannel bool
+	calls       [maxCalls]uintptr // the goroutine's stack
+	count       int               // the used elements of calls
+	goroutine   uint64            // 0 once it has resumed in a traced step
+	usesChannel bool              // it may be holding back a value from a channel
 }
 
-// Preempted notes that the goroutine is preempted, and returns its file and line, or "".
+// Preempted notes the running goroutine in lastPreemption, and returns "FILE:LINE", or "".
 func Preempted(usesChannel bool) string {
 	lastPreemption.count, lastPreemption.goroutine, lastPreemption.usesChannel = runtime.Callers(1, lastPreemption.calls[:]), Goroutine(), usesChannel
 	if usesChannel {
@@ -139,14 +139,14 @@ func Responds() {
 	})
 }
 
-// Accesses notes a "read", "write" or "sync" of the file with that name, unless it has none.
+// Accesses notes what ("read", "write" or "sync") is done to the file name, unless that is "".
 func Accesses(what, name string) {
 	if name != "" {
 		withoutEffects(func() { add(Item{What: what, Text: name, Stack: currentStack(0)}) })
 	}
 }
 
-// Names notes a "rename" or "link" that has given a file or a folder a new name.
+// Names notes a "rename" or "link" (what) of a file or folder: name is its old name, and to its new one.
 func Names(what string, name, to []byte) {
 	withoutEffects(func() {
 		// Without a stack, End would leave the item out.
@@ -154,7 +154,7 @@ func Names(what string, name, to []byte) {
 	})
 }
 
-// Applies notes that the state machine gets an entry or a snapshot.
+// Applies notes that the state machine gets the entry, or the snapshot, with this log index.
 func Applies(index uint64) {
 	withoutEffects(func() { add(Item{What: "apply", Value: int64(index), Stack: currentStack(0)}) })
 }
@@ -165,7 +165,7 @@ func SetApplyChannel(channel unsafe.Pointer) {
 	withoutEffects(func() { setChannel(applyCh, make([]uintptr, maxCalls)) })
 }
 
-// Received returns the item of the last value on that channel, or nil. It counts only after Applies.
+// Received adds an item for the last send on applyCh (nil if not tracing). End drops it without item.Applies.
 func Received() (item *Item) {
 	withoutEffects(func() { item = add(Item{Stack: stackOf(lastSender())}) })
 	return item
@@ -178,7 +178,7 @@ func (item *Item) Applies(index uint64) {
 	}
 }
 
-// Crashes notes a panic or an exit. It leaves out the innermost functions that only fail for their callers.
+// Crashes notes a panic or an exit, described by text. It drops innermost frames for which isAssertion holds.
 func Crashes(text string, isAssertion func(function string) bool) {
 	withoutEffects(func() {
 		stack := currentStack(0)

@@ -13,13 +13,13 @@ const waitsForLock = "waits for a lock"
 // The number of goroutines at one location that is pointed out as a possible leak.
 const leakThreshold = 500
 
-// A reason says what a goroutine does that is blocked in a function with such a name.
+// A reason gives the text for a goroutine that is blocked in a function whose name has the prefix.
 type reason struct {
 	prefix, text string
-	value        int64 // 1: by design, no input ends the wait
+	value        int64 // the trace item's Value: 1 if no message or timer is meant to end such a wait, else 0
 }
 
-// The first match counts. Functions of the runtime match only if the Raft calls them directly.
+// The first match in reasons counts. Functions of the runtime match only if the Raft calls them directly.
 var reasons = []reason{
 	{"raftsim.(*scheduler).", "is about to go on", 0},
 	{"raftsim.(*Node).call", "waits for a reply", 0},
@@ -39,7 +39,7 @@ var reasons = []reason{
 	{"runtime.selectgo", "waits in a select", 0},
 }
 
-func reasonOf(callees []string) reason {
+func reasonOf(callees []string) reason { // callees: the functions that the Raft is calling, innermost first
 	for _, r := range reasons {
 		for _, function := range callees {
 			if strings.HasPrefix(function, r.prefix) &&
