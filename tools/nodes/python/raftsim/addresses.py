@@ -6,23 +6,23 @@ from typing import Any
 
 from . import problems
 
-Address = tuple[str, int]
+Address = tuple[str, int]  # a host and a port
 
 LOOPBACK = "127.0.0.1"
 LOCAL_NAMES = ("", "localhost", "0.0.0.0", "::", "::1")  # these resolve to LOOPBACK
-IP_ADDRESS = re.compile(r"\d+(\.\d+){3}|.*:.*")
+IP_ADDRESS = re.compile(r"\d+(\.\d+){3}|.*:.*")  # IPv4 or IPv6, not a name
 
 
 class Addresses:
     def __init__(self) -> None:
         self.me = 0  # this node's number
-        self.given: dict[int, list[Address]] = {}  # by node, from Node.address()
-        self.ips = dict.fromkeys(LOCAL_NAMES, LOOPBACK)
+        self.given: dict[int, list[Address]] = {}  # each node's configured addresses
+        self.ips = dict.fromkeys(LOCAL_NAMES, LOOPBACK)  # IP address by host name
         self.ips["<broadcast>"] = "255.255.255.255"
-        self.routes: dict[Address, int] = {}
+        self.routes: dict[Address, int] = {}  # node by IP address and port
         self.unknown: dict[str, None] = {}  # the names and addresses that led nowhere
 
-    def begin(self, me: int, given: dict[int, Any]) -> None:
+    def begin(self, me: int, given: dict[int, Any]) -> None:  # given: addresses by node
         self.me = me
         for node, value in given.items():
             self.given[node] = value if isinstance(value, list) else [value]

@@ -15,14 +15,14 @@ def members_in(event: Json) -> Members:
     return Members(members["voters"], members["learners"], members.get("old_voters", []))
 
 
-class AdminRequests:
+class AdminRequests:  # starts those calls, and reports whether the Raft accepts them
     def __init__(self, observer: Observer) -> None:
-        self.observer = observer
+        self.observer = observer  # knows the user's Node and its last role
         self.pending: list[tuple[str, Any]] = []  # each running method, with its argument
 
     def take(self, event: Json, output: Json) -> None:
-        """Takes the input "change" or "transfer". A call that outlasts its step counts as
-        accepted, and is not made again while it lasts."""
+        """Handles raftsim's `event` "change" or "transfer", and replies in `output`. A
+        call that blocks counts as accepted, and is not repeated while it lasts."""
         name, node = event["input"], self.observer.node
         argument = members_in(event) if name == "change" else event["to"]
         request = name, argument

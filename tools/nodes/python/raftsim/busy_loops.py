@@ -21,11 +21,10 @@ from . import bytecode, marks
 from .patching import is_library
 from .scheduler import scheduler
 
-# The iterations after which a loop counts as busy, if it advances towards its own end and
-# if it does not; and the iterations that it then gets between two waits.
-WORKING_TURNS = 3_000_000
-BUSY_TURNS = 30_000
-TURNS_PER_TICK = 20
+# A turn is one iteration. A loop is busy after so many turns without blocking:
+WORKING_TURNS = 3_000_000  # if it advances towards its own end
+BUSY_TURNS = 30_000  # if it does not
+TURNS_PER_TICK = 20  # if it has been found busy before
 
 ENTER = "_raftsim_loop"  # the name under which instrumented code calls enter()
 CACHE_TAG = "raftsim4"  # in names of cached bytecode; changes with the inserted code
@@ -34,7 +33,8 @@ _busy_loops: set[str] = set()  # "path:line" of each loop that was found busy
 
 
 def enter(loop: str, limit: int) -> Callable[[], None]:
-    """Returns the function that one execution of a loop calls in each iteration."""
+    """Returns the function that the loop at "path:line" calls in each turn. It waits
+    after `limit` turns without blocking."""
     turns, wakes = 0, -1
     if loop in _busy_loops:
         limit = TURNS_PER_TICK
@@ -78,7 +78,7 @@ def advances_to_end(loop: ast.While) -> bool:
     return bool(advanced & variables_read(*tests))
 
 
-class CounterInserter(ast.NodeTransformer):
+class CounterInserter(ast.NodeTransformer):  # adds the counter to each 'while'
     def __init__(self, path: str) -> None:
         self.path = path
 
@@ -93,7 +93,7 @@ class CounterInserter(ast.NodeTransformer):
 
 
 @functools.cache
-def compile_file(path: str) -> CodeType:
+def compile_file(path: str) -> CodeType:  # compile_counted() for a file, cached
     with FileIO(path) as file:
         return compile_counted(file.readall(), path)
 
@@ -109,7 +109,7 @@ def compile_counted(source: bytes, path: str) -> CodeType:
 
 
 def count_in_loaded(path: str) -> None:
-    """Instruments the functions of a file that was compiled before the kit."""
+    """Instruments the functions of a file that was compiled before install()."""
     codes = [compile_file(path)]
     for code in codes:
         codes += [inner for inner in code.co_consts if isinstance(inner, CodeType)]
@@ -123,7 +123,7 @@ def count_in_loaded(path: str) -> None:
             thing.__code__ = counted.get((old.co_name, old.co_firstlineno), old)
 
 
-def install() -> None:
+def install() -> None:  # hooks Python's import, so that it uses compile_counted()
     importer: Any = sys.modules["_frozen_importlib_external"]
     real_cache = importer.cache_from_source
     real_get: Any = SourceFileLoader.get_code

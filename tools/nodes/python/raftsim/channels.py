@@ -1,4 +1,8 @@
-"""Blocking reads and writes on simulated sockets and pipes, built on raftsim's calls."""
+"""Blocking reads and writes on simulated sockets and pipes, built on raftsim's calls.
+
+A `number` is a descriptor of raftsim's simulated kernel. A timeout in `seconds` may be
+None for no limit. With `waits` false, an operation does not block.
+"""
 
 import errno
 import os
@@ -16,15 +20,16 @@ from .scheduler import scheduler
 
 OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
 
-AGAIN, ENDED = -errno.EAGAIN, POLLERR | POLLHUP  # a call's result; poll() events
+AGAIN = -errno.EAGAIN  # the result of a call that would block
+ENDED = POLLERR | POLLHUP  # the poll() events of a broken or closed connection
 
 # The most bytes in one call to raftsim. No simulated buffer takes more.
 CHUNK_SIZE = 640_000
 
-# The polls that a failed or empty call counts as, towards detecting a busy loop.
+# In detecting a busy loop, a failed or empty call counts as this many clock readings.
 FAILURE_POLLS = 20
 
-# Sending this many datagrams without waiting is reported as a finding.
+# Sending this many datagrams without waiting is reported as the Raft's failure.
 FLOOD_DATAGRAMS = 10_000
 
 
@@ -45,13 +50,13 @@ class Traffic:
     """A record of the Raft's use of the network, which incarnation.py reads."""
 
     def __init__(self) -> None:
-        self.sent_to: set[int] = set()  # the nodes that it has written to in this step
-        self.after_write: Callable[[int], None] = lambda node: None
+        self.sent_to: set[int] = set()  # the nodes written to since the last reply
+        self.after_write: Callable[[int], None] = lambda node: None  # gets the receiver
         self.ports: list[int] = []  # the ports at which it has listened
         self.has_sent = False  # whether it has sent or connected to another node
         self.has_heard = False  # whether it has accepted a connection or got a datagram
-        self.sender: object = None  # the task of the last datagram, and its wakes
-        self.n_datagrams = 0
+        self.sender: object = None  # the last datagram's thread, and its wake-up count
+        self.n_datagrams = 0  # those that this thread has sent without waiting
 
     def count_datagram(self) -> None:
         sender = scheduler.current, scheduler.current.wakes
@@ -64,7 +69,7 @@ class Traffic:
                              "look for an exception that it catches after the send.")
             problems.invalid(flood)
 
-    def route(self, address: tuple[str, int]) -> int:
+    def route(self, address: tuple[str, int]) -> int:  # its node, or 0; notes the use
         node = addresses.node_at(address)
         if not node or node == addresses.me and address[1] not in self.ports:
             addresses.unknown["%s:%d" % address] = None
@@ -109,12 +114,12 @@ def await_event(number: int, event: int, seconds: float | None) -> bool:
 class Channel(Description):
     """A pipe or a socket."""
 
-    node = 0  # at the other end, if that is reached by an address
-    listens = False
+    node = 0  # the node at the other end, or 0 for a pipe or without a peer
+    listens = False  # listen() was called
 
     def __init__(self, flags: int) -> None:
         super().__init__(flags)
-        self.limits: dict[int, float] = {}  # seconds that POLLIN and POLLOUT may take
+        self.limits: dict[int, float] = {}  # timeout in seconds, by poll() event
 
     def timeout_for(self, event: int, waits: bool) -> float | None:
         if not waits or self.flags & os.O_NONBLOCK:
@@ -122,6 +127,7 @@ class Channel(Description):
         return self.limits.get(event) or None
 
     def take(self, number: int, call: Call, waits: bool = True) -> list[Any]:
+        """Makes a call that reads or accepts, and returns raftsim's reply."""
         if self.listens != (call[0] == "accept"):
             return machine.call(*call)  # it fails, and no event would say so
         reply = retry(number, call, POLLIN, self.timeout_for(POLLIN, waits))
@@ -173,5 +179,5 @@ def pipe(flags: int = 0) -> tuple[int, int]:
             table.add(writing, Channel(flags | os.O_WRONLY)))
 
 
-def install() -> None:
+def install() -> None:  # replaces os.pipe() with the simulated one
     replace(os, pipe=pipe, pipe2=pipe)
