@@ -12,10 +12,10 @@ import sys
 from pathlib import Path
 from urllib.parse import unquote
 
-LINK = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", re.M)
+LINK_PATH = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", re.M)
 
 
-def files_of(path: Path) -> list[Path]:
+def linked_files(path: Path) -> list[Path]:
     """Returns the files that a link needs; none if it is dead, which a test reports."""
     if not path.is_dir():
         return [path] if path.is_file() else []
@@ -35,9 +35,9 @@ def guide_files(top: Path) -> set[Path]:
             continue
         found.add(file)
         if file.suffix == ".md":
-            for inline, reference in LINK.findall(file.read_text("utf-8")):
+            for inline, reference in LINK_PATH.findall(file.read_text("utf-8")):
                 link = unquote(inline or reference)
-                waiting += files_of((file.parent / link).resolve())
+                waiting += linked_files((file.parent / link).resolve())
     return found
 
 

@@ -26,7 +26,7 @@ WITH_EFFECTS = {"antigravity", "curses", "idlelib", "readline", "this", "tkinter
 MAX_FILES = 200
 
 IMPORT = re.compile(r"^[ \t]*(?:from +([\w.]+) +)?import +\(?([\w., ]*)", re.MULTILINE)
-SCRIPT = re.compile(r"""run_script\(\s*["']([^"']+)""")
+RUN_SCRIPT_PATH = re.compile(r"""run_script\(\s*["']([^"']+)""")
 
 
 def imports_in(source: str) -> list[tuple[str, list[str]]]:
@@ -46,7 +46,7 @@ def preload(glue: str) -> None:  # `glue` is the file with the user's subclass o
         source = ""
         with suppress(OSError), FileIO(path) as file:
             source = file.readall().decode(errors="replace")
-        for script in SCRIPT.findall(source) if path == glue else ():
+        for script in RUN_SCRIPT_PATH.findall(source) if path == glue else ():
             paths.append(os.path.abspath(os.path.join(os.path.dirname(glue), script)))
             roots.append(os.path.dirname(paths[-1]))
             with suppress(OSError, SyntaxError, ValueError):

@@ -14,7 +14,7 @@ class Prints(io.RawIOBase):
     """Standard error, with the node and its clock before each line."""
 
     node = 0
-    within_line = False
+    is_mid_line = False
 
     def writable(self) -> bool:
         return True
@@ -28,9 +28,9 @@ class Prints(io.RawIOBase):
     def write(self, data: Any) -> int:
         seconds = (scheduler.now_us - scheduler.ahead_us) / 1e6
         for line in bytes(data).splitlines(keepends=True):
-            label = b"" if self.within_line else b"[%d %.6f] " % (self.node, seconds)
+            label = b"" if self.is_mid_line else b"[%d %.6f] " % (self.node, seconds)
             write(2, label + line)
-            self.within_line = not line.endswith(b"\n")
+            self.is_mid_line = not line.endswith(b"\n")
         return len(data)
 
 

@@ -11,16 +11,16 @@ from .patching import replace
 from .pipe import pipe
 
 # The base of simulated process ids. It exceeds all real ones, so /proc has none of them.
-FIRST_ID = 5_000_000
-PARENT_ID = 1
+BASE_PID = 5_000_000
+PARENT_PID = 1
 
 
 class Process:  # holds the simulated process id, which differs at each start
-    id = FIRST_ID
+    id = BASE_PID
 
     def begin(self, node: int, incarnation: int) -> None:
         """Some Rafts seed their timeouts with the id, or keep it in a PID file."""
-        self.id = FIRST_ID + 100 * incarnation + node
+        self.id = BASE_PID + 100 * incarnation + node
 
 
 process = Process()
@@ -35,7 +35,7 @@ def report_exit(*arguments: Any) -> NoReturn:
 
 def kill(pid: int, signal: int) -> None:
     """Replaces os.kill(). Any signal but 0 to an existing process counts as a crash."""
-    if abs(pid) not in (0, PARENT_ID, process.id):
+    if abs(pid) not in (0, PARENT_PID, process.id):
         raise error(errno.ESRCH)
     if signal:
         report_exit()
@@ -48,5 +48,5 @@ def group_of(pid: int) -> int:  # replaces os.getpgid() and os.getsid()
 
 def install() -> None:
     replace(os, getpid=lambda: process.id, getpgrp=lambda: process.id,
-            getppid=lambda: PARENT_ID, getpgid=group_of, getsid=group_of,
+            getppid=lambda: PARENT_PID, getpgid=group_of, getsid=group_of,
             kill=kill, killpg=kill, _exit=report_exit, abort=report_exit)

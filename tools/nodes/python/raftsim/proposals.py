@@ -21,8 +21,8 @@ class Proposals:  # calls propose() or write() of the user's subclass of Node
     def __init__(self, observer: Observer) -> None:
         self.observer, self.node = observer, observer.node
         self.name = "write" if defines(type(self.node), "write") else "propose"
-        self.n_ended = 0  # the calls that ended before any command was in the log
-        self.first_end_us = 0
+        self.n_futile = 0  # the calls that ended before any command was in the log
+        self.first_futile_us = 0
         self.error: BaseException | None = None
 
     def propose(self, command: str) -> None:
@@ -40,12 +40,12 @@ class Proposals:  # calls propose() or write() of the user's subclass of Node
     def count(self, error: BaseException | None) -> None:
         if not self.observer.has_seen_command:
             self.error = error
-            self.n_ended += 1
-            self.first_end_us = self.first_end_us or scheduler.now_us
+            self.n_futile += 1
+            self.first_futile_us = self.first_futile_us or scheduler.now_us
 
     def check(self) -> None:
-        waited_us = scheduler.now_us - self.first_end_us
-        if (self.observer.has_seen_command or self.n_ended < MAX_FUTILE_CALLS
+        waited_us = scheduler.now_us - self.first_futile_us
+        if (self.observer.has_seen_command or self.n_futile < MAX_FUTILE_CALLS
                 or waited_us < MAX_FUTILE_TIMEOUTS * scheduler.timeout_us
                 or not self.node.first_start or self.observer.term > 3):
             return
@@ -65,6 +65,6 @@ class Proposals:  # calls propose() or write() of the user's subclass of Node
                 f"each call of {self.name}()", self.error,
                 f"For a Raft on asyncio, write 'async def {self.name}'."
                 if event_loops and not is_async else "")
-        return (f"{self.name}() was called {self.n_ended} times on the leader, but the "
+        return (f"{self.name}() was called {self.n_futile} times on the leader, but the "
                 "log in state() has none of the commands. It must make the leader append "
                 "the text that it is given, in the form that your Raft accepts.")

@@ -35,11 +35,11 @@ REFUSED_FUNCTIONS = {
 }
 
 # The audit events which show that an unreplaced function is changing a real file.
-CHANGES_OF_FILES = {"open", "os.chmod", "os.chown", "os.link", "os.mkdir", "os.remove",
+FILE_EDIT_EVENTS = {"open", "os.chmod", "os.chown", "os.link", "os.mkdir", "os.remove",
                     "os.removexattr", "os.rename", "os.rmdir", "os.setxattr",
                     "os.symlink", "os.truncate", "os.utime", "sqlite3.connect"}
 WRITING_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_TRUNC
-MAY_CHANGE_FILES = LIBRARY_FOLDERS[1], "<frozen importlib"  # exempt callers' paths
+EXEMPT_PATHS = LIBRARY_FOLDERS[1], "<frozen importlib"  # exempt callers' paths
 
 
 def refuse(what: str, advice: str) -> NoReturn:
@@ -60,12 +60,12 @@ def audit(event: str, arguments: tuple[Any, ...]) -> None:
         child_process()
     elif event == "socket.__new__":
         refuse("A real socket, as for TLS,", "Turn TLS off, and use the module socket.")
-    elif event in CHANGES_OF_FILES:
+    elif event in FILE_EDIT_EVENTS:
         path = arguments[0]
         if event == "open" and (isinstance(path, int) or path == os.devnull
                                 or not arguments[2] & WRITING_FLAGS):
             return
-        if not sys._getframe(1).f_code.co_filename.startswith(MAY_CHANGE_FILES):
+        if not sys._getframe(1).f_code.co_filename.startswith(EXEMPT_PATHS):
             refuse(f"The original {event}(), which would change a real file,",
                    "Call it by its public name, and import raftsim first.")
 

@@ -260,7 +260,7 @@ class Scheduler:
             return runnable.pop()
         return runnable.pop(int(self.rng.random() * len(runnable)))
 
-    def pass_waiters(self, task: Task) -> Task:
+    def skip_blocked(self, task: Task) -> Task:
         """Returns the first picked task that has something to do. A release wakes all
         that wait for the lock, and most of them would only block again."""
         while task.awaits is not None and self.on_resume is None:
@@ -272,7 +272,7 @@ class Scheduler:
         return task
 
     def hand_over(self, task: Task, other: Task) -> None:
-        self.current = other = self.pass_waiters(other)
+        self.current = other = self.skip_blocked(other)
         if other is not task:
             self.resume(other)
             task.baton.acquire()
@@ -318,7 +318,7 @@ class Scheduler:
             if sys.gettrace() is not None:
                 sys.settrace(None)
             self.spinning.notify()
-            self.current = task = self.pass_waiters(self.pick())
+            self.current = task = self.skip_blocked(self.pick())
             if task.baton is None:
                 slot.append(task)
             else:

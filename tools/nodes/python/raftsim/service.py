@@ -16,9 +16,9 @@ from .pipe import Json
 from .proposals import Proposals
 
 # The advice for a user whose read() returns something unusable.
-ADVICE = ("Return the value that write() was given, or \"\" if the server says that the "
-          "key has none. Raise an exception if the server refuses, fails or does not "
-          "answer.")
+READ_ADVICE = ("Return the value that write() was given, or \"\" if the server says "
+               "that the key has none. Raise an exception if the server refuses, fails "
+               "or does not answer.")
 
 
 def result_of_error(name: str, error: BaseException) -> Json:
@@ -54,10 +54,10 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
         return {"outcome": "ok"}
     found = COMMAND.findall(text) if isinstance(text, str) else []
     result: Json = {"reason": f"read() returned {reprlib.repr(returned)}",
-                    "mismatch": ADVICE}
+                    "mismatch": READ_ADVICE}
     if returned is not None:
         return {"outcome": "ok", "values": found, **result}
-    problems.suspect("reads", f"read() returned None. {ADVICE}")
+    problems.suspect("reads", f"read() returned None. {READ_ADVICE}")
     return {"outcome": "unknown", **result}
 
 

@@ -33,8 +33,8 @@ DONTWAIT = int(socket.MSG_DONTWAIT)
 REFUSED_FLAGS = int(socket.MSG_OOB | socket.MSG_ERRQUEUE | socket.MSG_TRUNC
                     | socket.MSG_FASTOPEN)
 
-LIMITS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,  # each timeout option's poll() event
-          (SOL_SOCKET, socket.SO_SNDTIMEO): POLLOUT}
+TIMEOUTS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,  # a timeout option's poll() event
+            (SOL_SOCKET, socket.SO_SNDTIMEO): POLLOUT}
 LINGER = SOL_SOCKET, socket.SO_LINGER
 ERROR = SOL_SOCKET, socket.SO_ERROR
 
@@ -146,11 +146,11 @@ class Socket:
     def setsockopt(self, level: int, option: int, value: Any, size: int = 0) -> None:
         number, key = self.opened(), (level, option)
         data = struct.pack("i", value) if isinstance(value, int) else bytes(value or size)
-        if len(data) < (16 if key in LIMITS else 8 if key == LINGER else 1):
+        if len(data) < (16 if key in TIMEOUTS else 8 if key == LINGER else 1):
             raise error(errno.EINVAL)
-        if key in LIMITS:
+        if key in TIMEOUTS:
             seconds, microseconds = struct.unpack_from("qq", data)
-            self.end.limits[LIMITS[key]] = seconds + microseconds / 1e6
+            self.end.limits[TIMEOUTS[key]] = seconds + microseconds / 1e6
         elif key == LINGER:
             is_on, seconds = struct.unpack_from("ii", data)
             machine.call("setsockopt", number, level, option, seconds if is_on else -1)
@@ -161,8 +161,8 @@ class Socket:
 
     def getsockopt(self, level: int, option: int, size: int = 0) -> Any:
         number, key = self.opened(), (level, option)
-        if key in self.end.structures or key in LIMITS or key == LINGER:
-            data = self.end.structures.get(key, bytes(16 if key in LIMITS else 8))
+        if key in self.end.structures or key in TIMEOUTS or key == LINGER:
+            data = self.end.structures.get(key, bytes(16 if key in TIMEOUTS else 8))
             return data[:size] if size else int.from_bytes(data[:4], "little")
         value = 0  # some Rafts ask for the error at each event
         if key != ERROR or machine.readiness[number].events & POLLERR:

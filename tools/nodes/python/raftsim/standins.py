@@ -15,14 +15,14 @@ from typing import Any
 from .refusals import STORAGE, refuse
 
 # Advice for users of a messaging library, and of another event loop.
-TRANSPORT = ("In your file, replace the functions that send and receive by ones that use "
-             "socket or xmlrpc.")
-LOOP = "Use the event loop of asyncio, or threads."
+SOCKET_ADVICE = ("In your file, replace the functions that send and receive by ones that "
+                 "use socket or xmlrpc.")
+LOOP_ADVICE = "Use the event loop of asyncio, or threads."
 
 # The name and the advice for each module.
 REFUSED_MODULES = {
-    "zmq": ("ZeroMQ", TRANSPORT), "pynng": ("nng", TRANSPORT),
-    "mpi4py": ("MPI", TRANSPORT), "lmdb": ("LMDB", STORAGE),
+    "zmq": ("ZeroMQ", SOCKET_ADVICE), "pynng": ("nng", SOCKET_ADVICE),
+    "mpi4py": ("MPI", SOCKET_ADVICE), "lmdb": ("LMDB", STORAGE),
     "plyvel": ("LevelDB", STORAGE), "leveldb": ("LevelDB", STORAGE),
     "rocksdb": ("RocksDB", STORAGE), "rocksdict": ("RocksDB", STORAGE),
     "apsw": ("APSW", STORAGE),
@@ -30,9 +30,9 @@ REFUSED_MODULES = {
 }
 
 # Names and advice for modules whose import fails, because libraries do without them.
-HIDDEN = {
-    "uvloop": ("uvloop", LOOP), "gevent": ("gevent", LOOP),
-    "eventlet": ("eventlet", LOOP), "pycurl": ("pycurl", TRANSPORT),
+HIDDEN_MODULES = {
+    "uvloop": ("uvloop", LOOP_ADVICE), "gevent": ("gevent", LOOP_ADVICE),
+    "eventlet": ("eventlet", LOOP_ADVICE), "pycurl": ("pycurl", SOCKET_ADVICE),
     "aiodns": ("aiodns", "Use socket.getaddrinfo()."),
     "_gdbm": ("dbm.gnu", STORAGE), "_dbm": ("dbm.ndbm", STORAGE),
 }
@@ -67,8 +67,9 @@ class Importer:
     """The import hook that supplies the substitutes. It is first in sys.meta_path."""
 
     def find_spec(self, name: str, *more: Any, **options: Any) -> ModuleSpec | None:
-        if name in HIDDEN:
-            raise ImportError("%s cannot be simulated. %s" % HIDDEN[name], name=name)
+        if name in HIDDEN_MODULES:
+            raise ImportError("%s cannot be simulated. %s" % HIDDEN_MODULES[name],
+                              name=name)
         if name.partition(".")[0] not in ("grpc", *REFUSED_MODULES):
             return None
         loader: Any = self

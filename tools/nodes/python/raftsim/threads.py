@@ -35,7 +35,7 @@ class QuietLock:
     """A lock at which no switch is offered: taking it does not change the run."""
 
     owner: Task | None = None
-    borrowed = 0  # the times that state() holds it, which cannot wait for the owner
+    n_borrows = 0  # the times that state() holds it, which cannot wait for the owner
     released: Signal | None = None
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
@@ -43,7 +43,7 @@ class QuietLock:
             check_timeout(blocking, timeout)
         if self.owner is not None:
             if blocking and scheduler.current is scheduler.observer:
-                self.borrowed += 1
+                self.n_borrows += 1
                 return True
             if self.released is None:
                 self.released = Signal()
@@ -55,8 +55,8 @@ class QuietLock:
         return True
 
     def release(self, *exception: object) -> None:
-        if self.borrowed:
-            self.borrowed -= 1
+        if self.n_borrows:
+            self.n_borrows -= 1
             return
         if self.owner is None:
             raise RuntimeError("release unlocked lock")
@@ -104,14 +104,14 @@ class Lock(QuietLock):
             self.owner = task
         elif not QuietLock.acquire(self, blocking, timeout):
             return False
-        if weight and not self.borrowed:
+        if weight and not self.n_borrows:
             task.locks_held += 1
             scheduler.unfinished += 1
         return True
 
     def release(self, *exception: object) -> None:
         owner = self.owner
-        if owner is None or self.borrowed or not self.weight:
+        if owner is None or self.n_borrows or not self.weight:
             return QuietLock.release(self)
         owner.locks_held -= 1
         scheduler.unfinished -= 1
@@ -144,9 +144,9 @@ class RLock(Lock):
         return Lock.acquire(self, blocking, timeout)
 
     def release(self, *exception: object) -> None:
-        if self.owner is not scheduler.current and not self.borrowed:
+        if self.owner is not scheduler.current and not self.n_borrows:
             raise RuntimeError("cannot release un-acquired lock")
-        if self.depth and not self.borrowed:
+        if self.depth and not self.n_borrows:
             self.depth -= 1
         else:
             Lock.release(self)
@@ -154,7 +154,7 @@ class RLock(Lock):
     __enter__, __exit__ = acquire, release
 
     def _is_owned(self) -> bool:
-        return self.owner is scheduler.current or self.borrowed > 0
+        return self.owner is scheduler.current or self.n_borrows > 0
 
     def _recursion_count(self) -> int:
         return self.depth + 1 if self._is_owned() else 0

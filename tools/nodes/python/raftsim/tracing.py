@@ -36,7 +36,7 @@ UNREACHABLE_ERRNOS = errno.EHOSTUNREACH, errno.ENETUNREACH
 
 # Exceptions that are normal control flow. CancelledError is one too, but is matched by
 # name, because importing asyncio is slow.
-NO_ERRORS = StopIteration, StopAsyncIteration, GeneratorExit
+NON_ERROR_TYPES = StopIteration, StopAsyncIteration, GeneratorExit
 
 # The most trace items that are reported for one step.
 MAX_ITEMS = 2000
@@ -230,7 +230,7 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
             self.items.append(item)
 
     def note_exception(self, frame: FrameType, error: BaseException, trace: Any) -> None:
-        if isinstance(error, NO_ERRORS) or type(error).__name__ == "CancelledError":
+        if isinstance(error, NON_ERROR_TYPES) or type(error).__name__ == "CancelledError":
             return
         inner: list[Location] = []  # the Raft's frames that it has left
         while trace is not None and (trace := trace.tb_next) is not None:

@@ -171,7 +171,7 @@ class Layer:  # implements the methods of sqlite3_vfs
 
     def open(self, name: bytes | None, file: int, flags: int, used_flags: Any) -> int:
         c_void_p.from_address(file).value = None
-        path = absolute_of(name) if name and not flags & OPEN_DELETEONCLOSE else ""
+        path = absolute_path(name) if name and not flags & OPEN_DELETEONCLOSE else ""
         try:
             image = self.find(path, flags) if path else Image()
         except OSError:
@@ -193,14 +193,14 @@ class Layer:  # implements the methods of sqlite3_vfs
         return bool(self.images[path]) if is_known else paths.is_simulated(path)
 
     def delete(self, name: bytes, syncs_folder: int) -> None:
-        if self.exists(path := absolute_of(name)):
+        if self.exists(path := absolute_path(name)):
             self.images[path] = None
             self.calls.append(lambda: remove(path))
             if syncs_folder:
                 self.calls.append(lambda: sync(os.path.dirname(path)))
 
     def access(self, name: bytes, flags: int, result: Any) -> None:
-        result[0] = self.exists(absolute_of(name))
+        result[0] = self.exists(absolute_path(name))
 
     def full_path(self, name: bytes, size: int, buffer: int) -> int:
         """Journals may contain it, so it is one that is alike in any real folder."""
@@ -225,7 +225,7 @@ class Layer:  # implements the methods of sqlite3_vfs
 layer = Layer()
 
 
-def absolute_of(name: bytes) -> str:
+def absolute_path(name: bytes) -> str:
     return os.path.join(paths.home, os.fsdecode(name))
 
 

@@ -40,7 +40,7 @@ def library_frames(frame: FrameType) -> list[FrameType]:
     return []
 
 
-def lock_of(frames: list[FrameType]) -> Lock | None:
+def awaited_lock(frames: list[FrameType]) -> Lock | None:
     """Returns the lock that the thread waits for without a timeout."""
     for frame in frames:
         if frame.f_code is QuietLock.acquire.__code__:
@@ -55,7 +55,7 @@ def name_of(frame: FrameType) -> str:  # describes the wait, as in "waits in rec
     return "sleeps" if name == "sleep" else f"waits in {name}()"
 
 
-def holder_of(lock: Lock, task: Task, blocked: dict[Task, FrameType]) -> list[Json]:
+def holder_items(lock: Lock, task: Task, blocked: dict[Task, FrameType]) -> list[Json]:
     """Returns a list with the trace item about the holder of `lock`, if known."""
     if lock.owner is task:
         return [{"what": "holds", "text": "is that thread itself", "stack": []}]
@@ -73,12 +73,12 @@ def thread_waits() -> list[Json]:
         frames = library_frames(blocked[task])
         if not frames or any(frame.f_code in PAUSING_CODE for frame in frames):
             continue
-        lock = lock_of(frames)
+        lock = awaited_lock(frames)
         items.append({"what": "wait", "value": int(lock is not None),
                       "text": name_of(frames[-1]) if lock is None else "waits for a lock",
                       "stack": json_of(raft_stack(blocked[task]))})
         if lock is not None:
-            items += holder_of(lock, task, blocked)
+            items += holder_items(lock, task, blocked)
     counts = collections.Counter(str(item["stack"]) for item in items)
     for item in items:
         if item["what"] == "wait" and counts[str(item["stack"])] >= MANY_THREADS:
