@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 from urllib.parse import unquote
 
+# Matches the path of a local Markdown link, inline or in a reference definition.
 LINK_PATH = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", re.M)
 
 
@@ -24,7 +25,7 @@ def linked_files(path: Path) -> list[Path]:
     return [file for file in path.iterdir() if file.is_file()]
 
 
-def guide_files(top: Path) -> set[Path]:
+def guide_files(top: Path) -> set[Path]:  # `top` is the root of the source tree
     found: set[Path] = set()
     waiting = [top / "README.md"]
     for folder in "raft", "scenarios", "sim", "tests", "tools":

@@ -1,4 +1,4 @@
-"""Imports the libraries that the user's files name, once, before nodes are forked.
+"""Imports the libraries that the user's Raft imports, once, before nodes are forked.
 
 Importing Flask takes longer than most runs. The user's files are only searched, and not
 run: they may read their node's settings when they are imported.
@@ -22,9 +22,9 @@ PACKAGES = {"aiohttp", "fastapi", "flask", "google", "grpc", "httpx", "msgpack",
 WITH_EFFECTS = {"antigravity", "curses", "idlelib", "readline", "this", "tkinter",
                 "turtle"}
 
-# The limit on the user's files that are searched for imports.
-MAX_FILES = 200
+MAX_FILES = 200  # the limit on the user's files that are searched for imports
 
+# Patterns for an import statement, and for the path in a call run_script("PATH").
 IMPORT = re.compile(r"^[ \t]*(?:from +([\w.]+) +)?import +\(?([\w., ]*)", re.MULTILINE)
 RUN_SCRIPT_PATH = re.compile(r"""run_script\(\s*["']([^"']+)""")
 
@@ -38,7 +38,8 @@ def imports_in(source: str) -> list[tuple[str, list[str]]]:
     return found
 
 
-def preload(glue: str) -> None:  # `glue` is the file with the user's subclass of Node
+def preload(glue: str) -> None:
+    """Imports safe libraries, searching from `glue`, the user's file with the Node."""
     known = (sys.stdlib_module_names | PACKAGES) - WITH_EFFECTS
     roots = [folder for folder in sys.path if not is_library(folder + os.sep)]
     paths, seen = [glue], {""}

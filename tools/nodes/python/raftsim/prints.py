@@ -13,8 +13,8 @@ from .scheduler import scheduler
 class Prints(io.RawIOBase):
     """Standard error, with the node and its clock before each line."""
 
-    node = 0
-    is_mid_line = False
+    node = 0  # the id of this node
+    is_mid_line = False  # the last write did not end its line
 
     def writable(self) -> bool:
         return True
@@ -34,7 +34,7 @@ class Prints(io.RawIOBase):
         return len(data)
 
 
-shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None  # None: discard it
+shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None  # None: no output
 
 
 def stream() -> Any:  # returns a new text stream for stdout, stderr or a log file
@@ -42,5 +42,5 @@ def stream() -> Any:  # returns a new text stream for stdout, stderr or a log fi
     return io.TextIOWrapper(raw, "utf-8", "backslashreplace", write_through=bool(shown))
 
 
-def install() -> None:
+def install() -> None:  # redirects stdout and stderr
     sys.stdout, sys.stderr = stream(), stream()

@@ -16,23 +16,23 @@ from .frames import exception_item, is_raft_frame, walk_up
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json, pipe
 
-# Each of these adds to the output that reports a crash.
+# Hooks that may add keys to the JSON output that reports a crash, before it is sent.
 before_crash: list[Callable[[Json], None]] = []
 
 
 def mistake(text: str) -> NoReturn:
-    """Reports an error that is not the Raft's fault, and so is never a finding."""
+    """Reports an error that is not the Raft's fault, so not a finding, and exits."""
     pipe.give_up({"error": text})
 
 
 def invalid(text: str) -> NoReturn:
-    """Reports a state of the Raft that no output can show, which is a finding."""
+    """Reports a finding: a state of the Raft that raftsim's protocol cannot express."""
     pipe.give_up({"invalid": text})
 
 
 def suspect(about: str, text: str) -> None:
-    """Adds to the step's output that the user's file may be wrong. raftsim tries that
-    part of it in a run without faults, and prints the text only if it fails there."""
+    """Notes in the next output that the glue's part `about`, such as "reads", may be
+    wrong. raftsim prints `text` only if that part fails in a run without faults too."""
     pipe.suspicion = pipe.suspicion or {"about": about, "text": text}
 
 
@@ -83,13 +83,13 @@ def describe(error: BaseException) -> str:  # its type, location and message
     return f"{identify(error)}: {str(error)[:200]}".removesuffix(": ")
 
 
-def is_in_glue(error: BaseException) -> bool:
+def is_in_glue(error: BaseException) -> bool:  # whether culprit() is in the glue
     frame = culprit(traceback.extract_tb(error.__traceback__))
     return frame is not None and frame.filename == GLUE
 
 
 def show(error: BaseException) -> None:
-    """Prints the traceback, without the frames of this kit."""
+    """Prints the traceback, without the frames of this package."""
     report = traceback.TracebackException.from_exception(error)
     report.stack[:] = [f for f in report.stack
                        if not f.filename.startswith(LIBRARY_FOLDERS[1])]
@@ -102,13 +102,13 @@ def text_of(method: str, error: BaseException, advice: str = "") -> str:
 
 
 def raised(method: str, error: BaseException, advice: str = "") -> NoReturn:
-    """Reports an exception that cannot be the Raft's as a mistake."""
+    """Reports as a mistake that the glue's `method` raised `error`, and exits."""
     show(error)
     mistake(text_of(method, error, advice))
 
 
 def crashed(error: BaseException) -> NoReturn:
-    """Reports a crash without values of the run, because its text identifies it."""
+    """Reports a crash by type and location alone, so that equal crashes match."""
     if is_in_glue(error):
         suspect("commands", text_of(os.path.basename(GLUE), error))
     show(error)
@@ -129,8 +129,8 @@ def line_of(frame: FrameType) -> int:
 
 
 def show_stack(number: int, main: FrameType | None) -> None:
-    """A signal handler that sends the running thread's stack to raftsim, and exits. If
-    all threads are in the scheduler, it returns, and the signal comes again."""
+    """A signal handler that sends the running thread's stack to raftsim, and exits, or
+    returns if all threads are in the scheduler. `main` is the interrupted frame."""
     kit = LIBRARY_FOLDERS[1]
     for frame in main, *sys._current_frames().values():
         if frame and frame.f_code.co_filename not in (__file__, kit + "scheduler.py"):
@@ -142,7 +142,7 @@ def show_stack(number: int, main: FrameType | None) -> None:
             _exit(2)
 
 
-def advice_for(error: BaseException) -> str:
+def advice_for(error: BaseException) -> str:  # for a failed import; otherwise ""
     if isinstance(error, ModuleNotFoundError):
         return (f"This is {sys.executable}. Add the module's folder to sys.path, or "
                 "name another interpreter: --node '/path/to/python3 FILE'.")
@@ -152,7 +152,7 @@ def advice_for(error: BaseException) -> str:
     return ""
 
 
-def install() -> None:
+def install() -> None:  # reports an early exit or uncaught exception as a mistake
     atexit.register(mistake, f"{os.path.basename(GLUE)} has ended. Its last line must be "
                     "'raftsim.run(MyNode)', with the name of your class.")
     sys.excepthook = lambda _, error, __: raised(os.path.basename(GLUE), error,

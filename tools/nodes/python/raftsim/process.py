@@ -12,14 +12,14 @@ from .pipe import pipe
 
 # The base of simulated process ids. It exceeds all real ones, so /proc has none of them.
 BASE_PID = 5_000_000
-PARENT_PID = 1
+PARENT_PID = 1  # the simulated result of os.getppid()
 
 
 class Process:  # holds the simulated process id, which differs at each start
     id = BASE_PID
 
     def begin(self, node: int, incarnation: int) -> None:
-        """Some Rafts seed their timeouts with the id, or keep it in a PID file."""
+        """Sets the id from the node's id and the number of this start of the node."""
         self.id = BASE_PID + 100 * incarnation + node
 
 
@@ -46,7 +46,7 @@ def group_of(pid: int) -> int:  # replaces os.getpgid() and os.getsid()
     return pid or process.id
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into the module os
     replace(os, getpid=lambda: process.id, getpgrp=lambda: process.id,
             getppid=lambda: PARENT_PID, getpgid=group_of, getsid=group_of,
             kill=kill, killpg=kill, _exit=report_exit, abort=report_exit)

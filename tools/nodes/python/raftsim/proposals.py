@@ -10,9 +10,9 @@ from .node import defines
 from .observer import Observer, token_of
 from .scheduler import scheduler
 
-# The calls and election timeouts without a logged command that suggest a user's mistake.
-MAX_FUTILE_CALLS = 5
-MAX_FUTILE_TIMEOUTS = 3
+# A user's mistake is suspected if no command is in the log after both of these.
+MAX_FUTILE_CALLS = 5  # calls of propose() or write()
+MAX_FUTILE_TIMEOUTS = 3  # election timeouts since the first such call ended
 
 KEY_OF_READS = "reads"  # the key that write() gets for raftsim's reads through the log
 
@@ -22,28 +22,28 @@ class Proposals:  # calls propose() or write() of the user's subclass of Node
         self.observer, self.node = observer, observer.node
         self.name = "write" if defines(type(self.node), "write") else "propose"
         self.n_futile = 0  # the calls that ended before any command was in the log
-        self.first_futile_us = 0
-        self.error: BaseException | None = None
+        self.first_futile_us = 0  # when the first of those ended; 0: none has
+        self.error: BaseException | None = None  # what the last of those raised
 
     def propose(self, command: str) -> None:
-        """Beside write(), the only commands are raftsim's own reads through the log."""
+        """Submits a command. If the node has write(), it is a read through the log."""
         self.check()
         key = (KEY_OF_READS,) if self.name == "write" else ()
         methods.call(self.node, self.name, (*key, token_of(command)), self.ended)
 
     def ended(self, _: Any, error: BaseException | None) -> None:
-        """An exception is a refusal, such as 'not the leader'."""
+        """Handles the end of a call. `error` is a refusal, such as 'not the leader'."""
         if error is not None:
             print(f"{self.name}() raised", repr(error), file=sys.stderr)
         self.count(error)
 
-    def count(self, error: BaseException | None) -> None:
+    def count(self, error: BaseException | None) -> None:  # counts a futile call
         if not self.observer.has_seen_command:
             self.error = error
             self.n_futile += 1
             self.first_futile_us = self.first_futile_us or scheduler.now_us
 
-    def check(self) -> None:
+    def check(self) -> None:  # reports a suspected mistake after too many futile calls
         waited_us = scheduler.now_us - self.first_futile_us
         if (self.observer.has_seen_command or self.n_futile < MAX_FUTILE_CALLS
                 or waited_us < MAX_FUTILE_TIMEOUTS * scheduler.timeout_us
@@ -51,7 +51,7 @@ class Proposals:  # calls propose() or write() of the user's subclass of Node
             return
         problems.suspect("commands", self.guess_mistake())
 
-    def guess_mistake(self) -> str:
+    def guess_mistake(self) -> str:  # returns the likeliest cause, as advice
         elements = self.observer.elements
         if len(elements) >= MAX_FUTILE_CALLS:
             return (f"the log grows, but entry() returns no command: for "

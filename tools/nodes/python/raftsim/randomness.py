@@ -15,7 +15,7 @@ from . import marks, problems
 from .patching import is_library, replace
 from .pipe import pipe
 
-_real_seed = random.Random.seed
+_real_seed = random.Random.seed  # these three are the originals, before install()
 _real_build_class = builtins.__build_class__
 _real_exec_module = SourceFileLoader.exec_module
 
@@ -25,9 +25,9 @@ class Entropy:
 
     def __init__(self) -> None:
         self.source = random.Random(0)
-        # Before the node starts: the generators that were made without a seed.
+        # Before the node starts: the generators that were made without a seed; then None.
         self.unseeded: list[random.Random] | None = []
-        self.state_at_import: object = None
+        self.state_at_import: object = None  # random.getstate() at the last check
         self.importing = [problems.GLUE]  # the files whose imports have not ended
 
     def urandom(self, size: int) -> bytes:
@@ -36,8 +36,8 @@ class Entropy:
         return self.source.randbytes(size)
 
     def check_draws(self) -> None:
-        """A timeout that is drawn by an import would be the same on all nodes. Draws
-        since the last call are those of the file that is being imported."""
+        """Reports it if the file being imported has drawn random numbers since the last
+        call, because all nodes would get the same ones, such as the same timeout."""
         if random.getstate() == self.state_at_import:
             return
         path, self.state_at_import = self.importing[-1], random.getstate()
@@ -48,7 +48,7 @@ class Entropy:
         pipe.guesses.append(f"{name} draws random numbers while it is imported, which "
                             "was taken to be harmless although all nodes get the same")
 
-    def exec_module(self, loader: Any, module: Any) -> None:
+    def exec_module(self, loader: Any, module: Any) -> None:  # imports, checks draws
         self.check_draws()
         self.importing.append(loader.path)
         try:
@@ -57,11 +57,11 @@ class Entropy:
             self.check_draws()
             self.importing.pop()
 
-    def check_imports(self) -> None:
+    def check_imports(self) -> None:  # checks the last draws, and removes the import hook
         self.check_draws()
         delattr(SourceFileLoader, "exec_module")
 
-    def begin(self, seed: int) -> None:
+    def begin(self, seed: int) -> None:  # reseeds all generators when the node starts
         self.source.seed(seed)
         generators, self.unseeded = self.unseeded or [], None
         for generator in generators:
@@ -75,6 +75,7 @@ entropy = Entropy()
 
 
 def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
+    """Replaces Random.seed(). Without a seed `a`, it takes one from `entropy`."""
     if a is None:
         a = entropy.source.getrandbits(64)
         if entropy.unseeded is not None:
@@ -83,7 +84,7 @@ def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
 
 
 _serials: dict[int, tuple[int, object]] = {}  # by id(): a serial number and a weakref
-_next_serial = itertools.count(1)
+_next_serial = itertools.count(1)  # numbers objects in the order of first use
 
 
 def serial_hash(thing: object) -> int:
@@ -98,7 +99,7 @@ def serial_hash(thing: object) -> int:
     return _serials[key][0]
 
 
-_pinned: dict[int, tuple[int, object]] = {}  # by id(): a serial number and the object
+_pinned: dict[int, tuple[int, object]] = {}  # like _serials, with the object itself
 
 
 def serial_id(thing: object) -> int:
@@ -129,7 +130,7 @@ def build_class(body: Any, name: str, *bases: Any, **keywords: Any) -> Any:
     return _real_build_class(body, name, *bases, **keywords)
 
 
-def install() -> None:
+def install() -> None:  # replaces the sources of randomness, and class creation
     replace(random.Random, seed=seed)
     replace(random, seed=getattr(random, "_inst").seed)
     replace(os, urandom=entropy.urandom,

@@ -14,13 +14,14 @@ from typing import Any, NoReturn
 from . import problems
 from .patching import LIBRARY_FOLDERS, is_library, replace
 
-# Advice for a Raft that uses child processes, and for one with a storage engine in C.
+# Advice for a Raft that uses child processes.
 PROCESSES = ("Start one node in start(), and not a launcher. If the node itself uses "
              "multiprocessing, write 'multiprocessing.Process = threading.Thread' and "
              "'multiprocessing.Queue = queue.Queue' before you import it.")
+# Advice for a Raft with a storage engine in C.
 STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite3."
 
-# The functions of os that have no translation, and the advice for each.
+# The functions of os that are not simulated, and the advice for each.
 REFUSED_FUNCTIONS = {
     "symlink": "In start(), replace it by os.link() or shutil.copy().",
     **dict.fromkeys(("mkfifo", "eventfd_read", "eventfd_write"),
@@ -38,11 +39,11 @@ REFUSED_FUNCTIONS = {
 FILE_EDIT_EVENTS = {"open", "os.chmod", "os.chown", "os.link", "os.mkdir", "os.remove",
                     "os.removexattr", "os.rename", "os.rmdir", "os.setxattr",
                     "os.symlink", "os.truncate", "os.utime", "sqlite3.connect"}
-WRITING_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_TRUNC
-EXEMPT_PATHS = LIBRARY_FOLDERS[1], "<frozen importlib"  # exempt callers' paths
+WRITING_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_TRUNC  # open() flags that change a file
+EXEMPT_PATHS = LIBRARY_FOLDERS[1], "<frozen importlib"  # code that may change real files
 
 
-def refuse(what: str, advice: str) -> NoReturn:
+def refuse(what: str, advice: str) -> NoReturn:  # ends the run: `what` is unsupported
     problems.mistake(f"{what} cannot be simulated; it is used{problems.here()}. {advice}")
 
 
@@ -51,7 +52,7 @@ def refusal(what: str, advice: str) -> Callable[..., NoReturn]:
     return lambda *arguments, **options: refuse(what, advice)
 
 
-refuse_tls = refusal("TLS", "Configure your Raft without it.")
+refuse_tls = refusal("TLS", "Configure your Raft without it.")  # stands in for TLS calls
 
 
 def audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -85,7 +86,7 @@ def system(command: Any) -> int:
     return 0 if command in ("clear", "cls") else child_process()
 
 
-def install() -> None:
+def install() -> None:  # adds the audit hook, and replaces the refused functions
     sys.addaudithook(audit)
     for name, advice in REFUSED_FUNCTIONS.items():
         replace(os, **{name: refusal(f"os.{name}()", advice)})

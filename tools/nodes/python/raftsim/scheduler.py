@@ -3,6 +3,7 @@
 Each task is a real thread that waits on a lock for its turn. A task that blocks picks
 the next one. If none can run, it calls `idle`, which answers raftsim and waits for the
 next input. While a task runs, time passes only where it reads the clock.
+A step is the work for one input of raftsim. A tick is 1/30 of the election timeout.
 """
 
 import contextvars
@@ -17,41 +18,40 @@ from typing import Any
 
 from . import problems
 
-# The chances of a thread switch and of a pause at a lock. Each start draws one of each.
-SWITCH_CHANCES = (0.02, 0.1, 0.4)
-PAUSE_CHANCES = (0.0, 0.02, 0.1, 0.1)
+# Probabilities, of which each start of a node draws one from each tuple.
+SWITCH_CHANCES = (0.02, 0.1, 0.4)  # that another thread runs first at a lock
+PAUSE_CHANCES = (0.0, 0.02, 0.1, 0.1)  # that a thread is paused before it takes a lock
 
-# Pauses must not make a Raft stall. One lasts at most this share of the election
-# timeout, and those of a task together this share of its time.
-LONGEST_PAUSE = 0.25
-PAUSED_SHARE = 0.15
+# Limits on pauses, which must not make a Raft stall.
+LONGEST_PAUSE = 0.25  # one pause, as a fraction of the election timeout
+PAUSED_SHARE = 0.15  # all pauses of a task, as a fraction of its time
 
-# The polls without blocking after which a task is taken to wait for time to pass.
-BUSY_POLLS = 200_000
-POLLS_PER_TICK = 200  # the polls that it then gets between two waits
+# A poll is a look at the clock, or at something that is not ready.
+BUSY_POLLS = 200_000  # polls without blocking after which a task is in a busy wait
+POLLS_PER_TICK = 200  # the polls that such a task gets before it is blocked again
 
 
 class Task:
     """A thread of the Raft."""
 
     def __init__(self, number: int, function: Callable[[], object] | None) -> None:
-        self.number = number
-        self.function = function
+        self.number = number  # its simulated thread id
+        self.function = function  # what it runs; None for the main one, or when ended
         self.baton: Any = None  # the real lock on which its thread waits for its turn
         self.wakes = 0  # the count of ended waits, which outdates their timers
         self.locks_held = 0
-        self.just_released: object = None  # the last lock, since it last blocked
+        self.just_released: object = None  # the lock it last released; None after a wait
         self.no_pause_until_us = 0
-        self.polls_left = BUSY_POLLS
-        # The arguments of its wait, if any thread may test the condition.
+        self.polls_left = BUSY_POLLS  # until it is blocked as a busy waiter
+        # The condition, signals and deadline of its wait, if any thread may test it.
         self.awaits: tuple[Callable[[], object], Any, int | None] | None = None
-        self.runs_glue = False  # whether it runs a method such as propose()
+        self.runs_glue = False  # whether it runs a method of the user's Node subclass
 
 
 class Signal(dict[Task, int]):
     """A wait queue: the waiting tasks, each with its `wakes` when it began to wait."""
 
-    def notify(self) -> None:
+    def notify(self) -> None:  # wakes all of them
         for task, wakes in self.items():
             scheduler.wake(task, wakes)
         self.clear()
@@ -59,7 +59,7 @@ class Signal(dict[Task, int]):
 
 class Scheduler:
     def __init__(self) -> None:
-        self.now_us = 0
+        self.now_us = 0  # the node's virtual clock
         self.called_us = 0  # the time to which raftsim has advanced the clock
         self.ahead_us = 0  # the lead over raftsim's clock, from skipped start-up sleeps
         self.timeout_us = 0  # the Raft's shortest election timeout
@@ -67,12 +67,12 @@ class Scheduler:
         self.slack_us = 0  # the delay of a step that does not yet make a timer late
         self.has_run = True  # whether a task has run since the last output
         self.main = self.current = Task(1, None)
-        self.observer = Task(0, None)  # the current task while state() or the kit runs
+        self.observer = Task(0, None)  # current while the user's state() or `idle` runs
         self.n_tasks = 1
         self.runnable: list[Task] = []
-        # When, a serial number, the task, its wakes, and when raftsim has to call.
+        # A heap of (due time, serial number, task, task.wakes, deadline for raftsim).
         self.timers: list[tuple[int, int, Task, int, int]] = []
-        self.n_timers = self.longest_wait_us = 0
+        self.n_timers = self.longest_wait_us = 0  # timers ever set; the longest timeout
         self.spinning = Signal()  # the tasks in a busy wait
         self.pool: list[tuple[Any, list[Task]]] = []  # real threads without a task
         self.unfinished = 0  # the count of held locks, pauses and running syncs
@@ -96,7 +96,7 @@ class Scheduler:
     # --- for tasks ------------------------------------------------------------------
 
     def spawn(self, function: Callable[[], object]) -> Task:
-        """A task of a library's import begins with each incarnation."""
+        """Adds a runnable task. One from a library's import runs at each node start."""
         if self.idle is None and not problems.in_library_import():
             problems.refuse_import("starts a thread")
         self.n_tasks += 1
@@ -104,7 +104,7 @@ class Scheduler:
         self.runnable.append(task)
         return task
 
-    def after(self, seconds: float | None) -> int | None:
+    def after(self, seconds: float | None) -> int | None:  # its deadline on `now_us`
         return None if seconds is None else self.now_us + math.ceil(
             min(seconds, 1e9) * 1e6)
 
@@ -130,6 +130,7 @@ class Scheduler:
         return False
 
     def block(self, signals: Iterable[Signal], until_us: int | None) -> None:
+        """Runs other tasks until a signal, or the time `until_us` (None: no limit)."""
         task = self.current
         if self.idle is None:
             problems.refuse_import("waits")
@@ -140,6 +141,7 @@ class Scheduler:
         self.hand_over(task, self.pick())
 
     def enlist(self, task: Task, signals: Iterable[Signal], until_us: int | None) -> None:
+        """Adds the task to the signals' queues, and sets its timer for `until_us`."""
         for signal in signals:
             signal[task] = task.wakes
         if until_us is not None:
@@ -175,8 +177,8 @@ class Scheduler:
                 self.hand_over(task, other)
 
     def offer_pause(self, weight: float) -> None:
-        """Stops this task for a while, as a busy machine does, if the seed says so.
-        Only then can a message arrive between two of its critical sections."""
+        """Stops this task for a while, as a busy machine does, with the probability
+        `pause_chance * weight`. A message can then arrive between critical sections."""
         task = self.current
         if (self.now_us >= task.no_pause_until_us and task is not self.observer
                 and self.rng.random() < self.pause_chance * weight):
@@ -199,7 +201,7 @@ class Scheduler:
             self.poll()
 
     def poll(self, count: int = 1) -> None:
-        """Counts a look at the clock, or at something that is not ready."""
+        """Counts polls of the current task, and blocks it if it is in a busy wait."""
         task = self.current
         task.polls_left -= count
         if task.polls_left < 0:
@@ -207,11 +209,11 @@ class Scheduler:
             task.polls_left = POLLS_PER_TICK
 
     def spin(self) -> None:
-        """Ends a busy wait until something else has happened, or a tick has passed."""
+        """Blocks a busy waiter until something else happens, or a tick has passed."""
         if self.idle is not None and self.current is not self.observer:
             self.block((self.spinning,), self.now_us + self.tick_us)
 
-    def wake(self, task: Task, wakes: int) -> None:
+    def wake(self, task: Task, wakes: int) -> None:  # unless `wakes` is outdated
         if task.wakes == wakes:
             task.wakes += 1
             self.runnable.append(task)
@@ -249,7 +251,7 @@ class Scheduler:
 
     # --- real threads ---------------------------------------------------------------
 
-    def pick(self) -> Task:
+    def pick(self) -> Task:  # removes a random runnable task; calls `idle` if none
         runnable = self.runnable
         while not runnable:
             assert self.idle is not None
@@ -271,7 +273,7 @@ class Scheduler:
             task = self.pick()
         return task
 
-    def hand_over(self, task: Task, other: Task) -> None:
+    def hand_over(self, task: Task, other: Task) -> None:  # `task` yields to `other`
         self.current = other = self.skip_blocked(other)
         if other is not task:
             self.resume(other)
@@ -279,7 +281,7 @@ class Scheduler:
         if self.on_resume is not None:
             self.on_resume()
 
-    def resume(self, task: Task) -> None:
+    def resume(self, task: Task) -> None:  # lets it run, on a real thread
         if task.baton is not None:
             task.baton.release()
         elif self.pool:
@@ -293,8 +295,8 @@ class Scheduler:
                 problems.mistake(f"this machine allows no more threads: {error}")
 
     def work_or_end(self, slot: list[Task]) -> None:
-        """If the kit itself fails, as when raftsim is gone and standard error with it,
-        the other threads would wait for ever."""
+        """Calls work(), and ends the process if that fails, because the other threads
+        would wait for ever."""
         try:
             self.work(slot)
         except BaseException as error:
@@ -303,8 +305,8 @@ class Scheduler:
             _exit(1)
 
     def work(self, slot: list[Task]) -> None:
-        """A real thread runs task after task. It never ends, because its clean-up
-        would run beside the next task."""
+        """Runs each task that is put into `slot`. The real thread never ends, because
+        its clean-up would run beside the next task."""
         baton = allocate_lock()
         baton.acquire()
         while True:

@@ -8,15 +8,15 @@ from .scheduler import Signal, scheduler
 RECURSIVE_MUTEX = 0  # the `kind` of SemLock that multiprocessing.RLock uses
 
 
-class SemLock:
+class SemLock:  # a semaphore whose waiters block in the simulated scheduler
     SEM_VALUE_MAX = 2**31 - 1
 
-    handle, name = -1, None
+    handle, name = -1, None  # multiprocessing reads these; no real semaphore exists
 
     def __init__(self, kind: int, value: int, maxvalue: int, *more: Any) -> None:
-        self.kind, self.value, self.maxvalue = kind, value, maxvalue
-        self.count, self.owner = 0, scheduler.current
-        self.released = Signal()
+        self.kind, self.value, self.maxvalue = kind, value, maxvalue  # value: free units
+        self.count, self.owner = 0, scheduler.current  # units held, and the last taker
+        self.released = Signal()  # the tasks that wait for a release
 
     def acquire(self, block: bool = True, timeout: float | None = None) -> bool:
         if not (self.kind == RECURSIVE_MUTEX and self._is_mine()):

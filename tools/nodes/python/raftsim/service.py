@@ -21,13 +21,14 @@ READ_ADVICE = ("Return the value that write() was given, or \"\" if the server s
                "or does not answer.")
 
 
-def result_of_error(name: str, error: BaseException) -> Json:
+def result_of_error(name: str, error: BaseException) -> Json:  # `name` is the method
     return {"outcome": "refused" if isinstance(error, Refused) else "unknown",
             "reason": f"{name}() raised {problems.describe(error)}"}
 
 
 def result_of_write(returned: Any, error: BaseException | None,
                     name: str = "write") -> Json:
+    """Returns raftsim's result for the method `name`, which returned or raised."""
     if error is not None:
         return result_of_error(name, error)
     if returned is True:
@@ -64,10 +65,10 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
 class Service:  # runs write(), read(), append(), delete() and compact()
     def __init__(self, proposals: Proposals) -> None:
         self.proposals, self.node = proposals, proposals.node
-        self.results: list[Json] = []
-        self.has_lists = "append" in calls_of(type(self.node))
+        self.results: list[Json] = []  # of ended calls, not yet reported
+        self.has_lists = "append" in calls_of(type(self.node))  # reads may give lists
         self.is_compacting = False
-        self.after_ok: Callable[[], None] = lambda: None
+        self.after_ok: Callable[[], None] = lambda: None  # called after each "ok" result
 
     def take(self, event: Json) -> None:
         """Takes the input "snapshot", or a client's call."""
@@ -82,7 +83,7 @@ class Service:  # runs write(), read(), append(), delete() and compact()
             methods.call(self.node, name, (event["key"],), lambda *ending: self.add(
                 event, result_of_read(event["key"], *ending, has_lists=self.has_lists)))
 
-    def write(self, event: Json) -> None:
+    def write(self, event: Json) -> None:  # starts a write, append or delete
         name = event["input"]
         value = [token_of(event["value"])] if "value" in event else []
         leads = name == "write" and self.proposals.observer.role == "leader"
@@ -96,7 +97,7 @@ class Service:  # runs write(), read(), append(), delete() and compact()
             self.proposals.check()
         methods.call(self.node, name, (event["key"], *value), ended)
 
-    def compact(self) -> None:
+    def compact(self) -> None:  # asks the Raft to take a snapshot
         def ended(_: Any, error: BaseException | None) -> None:
             self.is_compacting = False
             methods.log_refusal("compact", error)
@@ -106,11 +107,11 @@ class Service:  # runs write(), read(), append(), delete() and compact()
             self.is_compacting = True
             methods.call(self.node, "compact", (), ended)
 
-    def add(self, event: Json, result: Json) -> None:
+    def add(self, event: Json, result: Json) -> None:  # queues the call's result
         self.results.append({"id": event["id"], **result})
         if result["outcome"] == "ok":
             self.after_ok()
 
-    def report(self, output: Json) -> None:
+    def report(self, output: Json) -> None:  # moves queued results into `output`
         if self.results:
             output["results"], self.results = self.results, []

@@ -20,7 +20,7 @@ from .problems import not_simulated
 from .randomness import serial_hash
 from .scheduler import scheduler
 
-ANY_IP = "0.0.0.0"
+ANY_IP = "0.0.0.0"  # the wildcard address
 DATAGRAM_SIZE = 65536  # the bytes asked for, so that a datagram is received whole
 TCP_OR_UDP = "Configure your Raft for TCP or UDP."  # advice for other kinds of socket
 
@@ -31,12 +31,12 @@ EARLY_PORT = 32768
 PEEK, WAITALL = int(socket.MSG_PEEK), int(socket.MSG_WAITALL)
 DONTWAIT = int(socket.MSG_DONTWAIT)
 REFUSED_FLAGS = int(socket.MSG_OOB | socket.MSG_ERRQUEUE | socket.MSG_TRUNC
-                    | socket.MSG_FASTOPEN)
+                    | socket.MSG_FASTOPEN)  # those that are not simulated
 
 TIMEOUTS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,  # a timeout option's poll() event
             (SOL_SOCKET, socket.SO_SNDTIMEO): POLLOUT}
-LINGER = SOL_SOCKET, socket.SO_LINGER
-ERROR = SOL_SOCKET, socket.SO_ERROR
+LINGER = SOL_SOCKET, socket.SO_LINGER  # the (level, option) key of SO_LINGER
+ERROR = SOL_SOCKET, socket.SO_ERROR  # the (level, option) key of SO_ERROR
 
 
 def check_flags(flags: int) -> int:  # returns them, or refuses REFUSED_FLAGS
@@ -50,7 +50,7 @@ class Endpoint(Channel):
     """An open socket. raftsim knows only nodes, so the IP addresses are kept here."""
 
     ip, port = ANY_IP, 0  # the port is 0 if only raftsim knows it
-    peer: Any = None
+    peer: Any = None  # the remote (ip, port); "" in a socketpair; None: unconnected
 
     def __init__(self, family: int, type: int) -> None:
         super().__init__(os.O_RDWR | type & socket.SOCK_NONBLOCK)
@@ -103,13 +103,13 @@ class Socket:
         raise TypeError("cannot pickle 'socket' object")
 
     def opened(self) -> int:
-        """Returns raftsim's number, or raises EBADF."""
+        """Returns raftsim's descriptor of the socket, or raises EBADF."""
         if self.number not in table.open:
             raise error(errno.EBADF)
         return self.number
 
     def ready(self, event: int, until_us: int | None = None) -> int:
-        """Like opened(), but first waits for the event if the socket has a timeout."""
+        """Like opened(), but with a timeout first waits for the poll() `event`."""
         if self.timeout:
             seconds = (until_us - scheduler.now_us) / 1e6 if until_us else self.timeout
             if not await_event(self.opened(), event, seconds):
@@ -184,7 +184,7 @@ class Socket:
 
     # --- opening and closing --------------------------------------------------------
 
-    def resolve(self, address: Any) -> Address:
+    def resolve(self, address: Any) -> Address:  # checks it; returns (ip, port)
         if self.family not in (AF_INET, socket.AF_INET6):
             not_simulated(f"sockets of {self.family.name} are", TCP_OR_UDP)
         if not (isinstance(address, tuple) and len(address) > 1
@@ -362,7 +362,7 @@ def getaddrinfo(host: Any, port: Any, family: int = 0, type: int = 0, proto: int
             for kind in kinds]
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into the module socket
     replace(socket, socket=Socket, socketpair=socketpair, getaddrinfo=getaddrinfo,
             gethostbyname=addresses.ip,
             gethostname=lambda: addresses.host_of(addresses.me),

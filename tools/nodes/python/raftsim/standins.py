@@ -14,12 +14,12 @@ from typing import Any
 
 from .refusals import STORAGE, refuse
 
-# Advice for users of a messaging library, and of another event loop.
+# Advice for users of a messaging library.
 SOCKET_ADVICE = ("In your file, replace the functions that send and receive by ones that "
                  "use socket or xmlrpc.")
-LOOP_ADVICE = "Use the event loop of asyncio, or threads."
+LOOP_ADVICE = "Use the event loop of asyncio, or threads."  # for other event loops
 
-# The name and the advice for each module.
+# The modules whose calls are refused, each with its name for messages and advice.
 REFUSED_MODULES = {
     "zmq": ("ZeroMQ", SOCKET_ADVICE), "pynng": ("nng", SOCKET_ADVICE),
     "mpi4py": ("MPI", SOCKET_ADVICE), "lmdb": ("LMDB", STORAGE),
@@ -29,7 +29,7 @@ REFUSED_MODULES = {
     "grpc_tools": ("protoc", "Generate the modules before the test."),
 }
 
-# Names and advice for modules whose import fails, because libraries do without them.
+# Likewise for modules whose import is made to fail, because libraries do without them.
 HIDDEN_MODULES = {
     "uvloop": ("uvloop", LOOP_ADVICE), "gevent": ("gevent", LOOP_ADVICE),
     "eventlet": ("eventlet", LOOP_ADVICE), "pycurl": ("pycurl", SOCKET_ADVICE),
@@ -41,7 +41,7 @@ HIDDEN_MODULES = {
 class Refused(abc.ABCMeta):
     """The metaclass of a placeholder for any name in such a module. A call is refused."""
 
-    _refusal: tuple[str, str]
+    _refusal: tuple[str, str]  # the name for messages, and the advice
 
     def __call__(cls, *arguments: Any, **options: Any) -> Any:
         refuse(*cls._refusal)
@@ -54,7 +54,8 @@ class Refused(abc.ABCMeta):
 
 
 def refused_names(what: str, advice: str) -> Callable[[str], Any]:
-    """Returns the __getattr__() of a module. `what` may have a {} for the name."""
+    """Returns a module's __getattr__(), which gives Refused placeholders. `what` is
+    the subject of the error message, and may have a {} for the attribute's name."""
     def look_up(name: str) -> Any:
         if name.startswith("__") and name != "__version__":
             raise AttributeError(name)
@@ -89,6 +90,6 @@ class Importer:
             vars(module)["__getattr__"] = refused_names(*REFUSED_MODULES[top])
 
 
-def install() -> None:
+def install() -> None:  # adds the import hook
     finder: Any = Importer()
     sys.meta_path.insert(0, finder)

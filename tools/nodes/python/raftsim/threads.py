@@ -34,9 +34,9 @@ def check_timeout(blocking: bool, timeout: float) -> None:
 class QuietLock:
     """A lock at which no switch is offered: taking it does not change the run."""
 
-    owner: Task | None = None
-    n_borrows = 0  # the times that state() holds it, which cannot wait for the owner
-    released: Signal | None = None
+    owner: Task | None = None  # None: it is free
+    n_borrows = 0  # how often the user's state(), which cannot wait, holds it too
+    released: Signal | None = None  # the tasks that wait for it
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if timeout != -1:
@@ -84,7 +84,7 @@ class QuietLock:
 class Lock(QuietLock):
     """Replaces threading.Lock. Before it is taken, other threads may run or time pass."""
 
-    weight = 1.0
+    weight = 1.0  # the factor for the chance of a pause; 0: no pause or switch
 
     def __init__(self) -> None:
         if sys._getframe(1).f_globals.get("__name__") in ("threading", "queue"):
@@ -178,7 +178,7 @@ class Threads:
 
     def __init__(self) -> None:
         self.active: dict[int, threading.Thread] = getattr(threading, "_active")
-        self.tolerated: tuple[type[BaseException], ...] = ()
+        self.tolerated: tuple[type[BaseException], ...] = ()  # uncaught, yet not a crash
         self.endings: dict[str, bool] = {}  # tolerated errors; True once reported
 
     def start(self, thread: Any) -> None:
@@ -203,18 +203,18 @@ class Threads:
         thread._raftsim_ended.notify()
 
     def tolerates(self, error: BaseException) -> bool:
-        """A call of gRPC that the network has failed counts as a ConnectionError."""
+        """Checks `tolerated`, taking gRPC's network errors for ConnectionError."""
         kinds = type(error), getattr(error, "_raftsim_counts_as", type(error))
         return any(issubclass(kind, self.tolerated) for kind in kinds)
 
-    def uncaught(self, error: BaseException) -> None:
+    def uncaught(self, error: BaseException) -> None:  # a crash, unless tolerated
         if not self.tolerates(error):
             problems.crashed(error)
         print("a thread has ended with", repr(error), file=sys.stderr)
         self.endings.setdefault(problems.identify(error), False)
 
     def report(self, output: Json) -> None:
-        """Tells raftsim of each kind of ending once, because it may explain a stall."""
+        """Warns in `output` of each tolerated error once: it may explain a stall."""
         if new := [ending for ending, is_known in self.endings.items() if not is_known]:
             output["warning"] = "a thread or task ended with " + " and ".join(new)
             self.endings = dict.fromkeys(self.endings, True)
@@ -223,23 +223,24 @@ class Threads:
 threads = Threads()
 
 
-def start(thread: threading.Thread) -> None:
+def start(thread: threading.Thread) -> None:  # replaces Thread.start()
     threads.start(thread)
     scheduler.offer_switch()
 
 
 def start_function(function: Callable[..., object], args: tuple[Any, ...] = (),
                    kwargs: dict[str, Any] | None = None) -> int | None:
+    """Replaces _thread.start_new_thread(). Returns the thread's id."""
     thread = threading.Thread(target=function, args=args, kwargs=kwargs, daemon=True)
     start(thread)
     return thread.ident
 
 
-def is_alive(thread: Any) -> bool:
+def is_alive(thread: Any) -> bool:  # replaces Thread.is_alive()
     return thread._ident in threads.active
 
 
-def join(thread: Any, timeout: float | None = None) -> None:
+def join(thread: Any, timeout: float | None = None) -> None:  # replaces Thread.join()
     if thread._ident is None:
         raise RuntimeError("cannot join thread before it is started")
     if thread._ident == scheduler.current.number:
@@ -250,11 +251,11 @@ def join(thread: Any, timeout: float | None = None) -> None:
     scheduler.wait(lambda: not is_alive(thread), (ended,), timeout)
 
 
-def get_ident() -> int:
+def get_ident() -> int:  # returns the simulated id of the current thread
     return scheduler.current.number or scheduler.main.number
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into threading, _thread and queue
     # A thread may be switched away from while it imports a module.
     setattr(sys.modules["_frozen_importlib"], "_thread", types.SimpleNamespace(
         allocate_lock=QuietLock, RLock=quiet_rlock, get_ident=_thread.get_ident))

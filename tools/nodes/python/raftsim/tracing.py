@@ -1,5 +1,6 @@
 """Records which statement of the Raft changed its state or did I/O, in traced steps.
 
+A step is the work for one input of raftsim. A trace item is one such record, as JSON.
 Only one thread runs at a time. So whatever has changed in state() since the last line,
 call, return or switch of threads was done by the statement that ran then.
 
@@ -27,8 +28,9 @@ from .pipe import Json
 from .preemption import Preemptor
 from .scheduler import scheduler
 
-ROLES = "follower", "pre-candidate", "candidate", "leader"
+ROLES = "follower", "pre-candidate", "candidate", "leader"  # State.role is an index
 
+# The kind of trace item for each system call on a file.
 FILE_ACCESSES = {"read": "read", "pread": "read", "write": "write", "pwrite": "write",
                  "store": "write", "fsync": "sync"}
 
@@ -38,17 +40,16 @@ UNREACHABLE_ERRNOS = errno.EHOSTUNREACH, errno.ENETUNREACH
 # name, because importing asyncio is slow.
 NON_ERROR_TYPES = StopIteration, StopAsyncIteration, GeneratorExit
 
-# The most trace items that are reported for one step.
-MAX_ITEMS = 2000
+MAX_ITEMS = 2000  # the most trace items that are reported for one step
 
 
 class State(NamedTuple):  # the Raft's variables, as the user's Node.state() shows them
-    role: int | None  # None: it cannot be read
+    role: int | None  # an index into ROLES; None: it cannot be read
     term: int
-    vote: int | None
-    commit: int
-    snapshot: int
-    log: list[Any]
+    vote: int | None  # the node voted for; None: not recognized
+    commit: int  # the commit index
+    snapshot: int  # the last index in the snapshot; 0: none
+    log: list[Any]  # the entries after the snapshot
 
 
 def is_network_error(error: BaseException) -> bool:
@@ -76,7 +77,7 @@ def lines_of_with(code: CodeType) -> set[int | None]:
             for each in dis.get_instructions(code) if each.opname == "WITH_EXCEPT_START"}
 
 
-def current_opname(frame: FrameType) -> str:
+def current_opname(frame: FrameType) -> str:  # the bytecode instruction that it is at
     return dis.opname[frame.f_code.co_code[frame.f_lasti]]
 
 
@@ -84,50 +85,50 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
     def __init__(self, observer: Observer, preemptor: Preemptor | None) -> None:
         self.observer, self.preemptor = observer, preemptor
         self.items: list[Json] = []
-        self.state: State | None = None
+        self.state: State | None = None  # as it was last read
         self.stack: list[Location] = []  # of the statement that runs
         # By the id of a frame: the id and the item of the exception that is in it.
         self.raised: dict[int, tuple[int, Json]] = {}
         # By the id of a frame: its last line, without the steps back to a `with`. A
         # return from within that block ends at the line of the `with`.
         self.lines: dict[int, int] = {}
-        # By the id of a thread: its last return in this step, and whether to the glue.
+        # By the id of a thread: its last return in this step, and whether to Node code.
         self.returns: dict[int, tuple[list[Location], bool]] = {}
-        self.n_responses = 0
+        self.n_responses = 0  # the OKs to clients in this step
 
     def begin(self) -> None:
-        """Begins before the next thread runs, unless it has begun."""
+        """Turns tracing on from the next thread that runs, unless it is on."""
         if scheduler.on_resume is None:
             self.state, self.stack = scheduler.observe(self.read), []
             scheduler.on_resume, machine.on_call = self.resume, self.note_call
 
     def end(self) -> None:
-        """Each thread stops tracing at its next event."""
+        """Turns tracing off. Each thread stops at its next trace event."""
         scheduler.on_resume = machine.on_call = None
         self.raised.clear()
         self.lines.clear()
 
-    def report(self) -> list[Json]:
+    def report(self) -> list[Json]:  # returns and clears the step's items
         self.note_changes()
         items, self.items = self.items[:MAX_ITEMS], []
         self.returns, self.n_responses = {}, 0
         return items + waits.report()
 
-    def note_send(self, node: int) -> None:
+    def note_send(self, node: int) -> None:  # records a message to `node`
         self.note_changes()
         last = self.returns.get(id(scheduler.current))
         if node == self.observer.node.me and last is not None:
             self.items.append({"what": "return", "stack": json_of(last[0])})
         self.add("send", node)
 
-    def note_response(self) -> None:
+    def note_response(self) -> None:  # records an OK to a client
         if scheduler.on_resume is not None:
             stack, is_to_glue = self.returns.pop(id(scheduler.current), ([], False))
             self.items.append({"what": "answer", "value": self.n_responses,
                                "stack": json_of(stack if is_to_glue else [])})
             self.n_responses += 1
 
-    def note_call(self, call: Call, result: int) -> None:
+    def note_call(self, call: Call, result: int) -> None:  # records a file access
         if scheduler.current is scheduler.observer:
             return
         item: Json
@@ -157,7 +158,7 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
     def add(self, what: str, value: int) -> None:
         self.items.append({"what": what, "value": value, "stack": json_of(self.stack)})
 
-    def note_changes(self) -> None:
+    def note_changes(self) -> None:  # records what has changed in the State
         old, new = self.state, scheduler.observe(self.read)
         if new is None:
             return
@@ -179,7 +180,7 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
     # --- tracing --------------------------------------------------------------------
 
     def resume(self) -> None:
-        """A thread goes on, perhaps in the middle of a statement."""
+        """Traces the thread that was switched to, even in the middle of a statement."""
         sys.settrace(None)
         self.note_changes()
         if self.preemptor is not None:
@@ -241,7 +242,7 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
         self.raised[id(frame)] = id(error), item
 
     def follow_exception(self, frame: FrameType, event: str) -> None:
-        """It was caught if its frame goes on after the handler, or returns a value."""
+        """Records the frame's exception as caught once it goes on or returns a value."""
         error_id, item = self.raised[id(frame)]
         operation = current_opname(frame)
         # At the exit of a `with`, the line begins before the handler has the exception.

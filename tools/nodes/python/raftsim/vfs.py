@@ -19,21 +19,21 @@ from .paths import absolute, paths, sync
 from .randomness import entropy
 from .scheduler import scheduler
 
-# The numbers of sqlite3.h.
-BUSY, CANTOPEN, NOTFOUND, SHORT_READ = 5, 14, 12, 522
+# The constants of sqlite3.h, without the prefix SQLITE_.
+BUSY, CANTOPEN, NOTFOUND, SHORT_READ = 5, 14, 12, 522  # result codes
 OPEN_READWRITE, OPEN_CREATE, OPEN_DELETEONCLOSE, OPEN_MAIN_DB = 2, 4, 8, 0x100
-OPEN_ANY_JOURNAL = 0x800 | 0x4000 | 0x80000
-SHARED, RESERVED, PENDING, EXCLUSIVE = 1, 2, 3, 4
-SHM_UNLOCK, SHM_EXCLUSIVE = 1, 8
-POWERSAFE_OVERWRITE = 0x1000
-UNIX_EPOCH_JULIAN_MS = 210_866_760_000_000
+OPEN_ANY_JOURNAL = 0x800 | 0x4000 | 0x80000  # main or super journal, or WAL
+SHARED, RESERVED, PENDING, EXCLUSIVE = 1, 2, 3, 4  # levels of file locks
+SHM_UNLOCK, SHM_EXCLUSIVE = 1, 8  # flags for locks on the WAL index
+POWERSAFE_OVERWRITE = 0x1000  # device flag: a write does not damage nearby bytes
+UNIX_EPOCH_JULIAN_MS = 210_866_760_000_000  # 1970 as a Julian day number, in ms
 
 
 class Image:  # the contents of one file, in memory
     def __init__(self, data: bytes = b"") -> None:
         self.data = bytearray(data)
         self.handles: list[Handle] = []
-        self.regions: list[Any] = []  # the index of its write-ahead log
+        self.regions: list[Any] = []  # shared memory: its write-ahead log (WAL) index
 
 
 class Handle:
@@ -41,14 +41,15 @@ class Handle:
 
     def __init__(self, image: Image, path: str, flags: int) -> None:
         self.image, self.path = image, path
-        self.number: int | None = None  # from its first change on
+        self.number: int | None = None  # its descriptor, from its first change on
         self.is_changed = False
         self.syncs_folder = bool(flags & OPEN_CREATE and flags & OPEN_ANY_JOURNAL)
-        self.level = 0
-        self.slots: dict[int, bool] | None = None  # of the index; True if exclusive
+        self.level = 0  # of its lock: 0 for none, or SHARED to EXCLUSIVE
+        self.slots: dict[int, bool] | None = None  # WAL index locks; True: exclusive
         image.handles.append(self)
 
     def later(self, call: Callable[..., object], *arguments: Any) -> None:
+        """Queues call(descriptor, *arguments) in `layer.calls`."""
         if not self.path:
             return
         if not self.is_changed:
@@ -92,7 +93,7 @@ class Handle:
         size[0] = len(self.image.data)
 
     def lock(self, level: int) -> int:
-        """state() cannot wait, so it may always read."""
+        """Raises the lock level. The user's state() cannot wait, so may always read."""
         highest = max((other.level for other in self.others()), default=0)
         if level == SHARED:
             if highest >= PENDING and scheduler.current is not scheduler.observer:
@@ -134,13 +135,13 @@ class Handle:
             self.image.regions.clear()
 
 
-def write_all(number: int, data: bytes, offset: int) -> None:
+def write_all(number: int, data: bytes, offset: int) -> None:  # `number`: a descriptor
     while data:
         size = os.pwrite(number, data, offset)
         data, offset = data[size:], offset + size
 
 
-def remove(path: str) -> None:
+def remove(path: str) -> None:  # ignores a missing file
     with suppress(FileNotFoundError):
         os.remove(path)
 
@@ -150,7 +151,7 @@ class Layer:  # implements the methods of sqlite3_vfs
         # The files that are open or have calls waiting. None stands for a deleted one.
         self.images: dict[str, Image | None] = {}
         self.handles: dict[int, Handle] = {}  # by the address of SQLite's structure
-        self.calls: deque[Callable[[], object]] = deque()
+        self.calls: deque[Callable[[], object]] = deque()  # queued system calls
         self.slept_us = 0  # what SQLite would have waited for locks
 
     def forget_closed(self) -> None:
@@ -158,8 +159,8 @@ class Layer:  # implements the methods of sqlite3_vfs
                        if image and image.handles}
 
     def find(self, path: str, flags: int) -> Image | None:
-        """The Raft may have replaced a database that is still open. A real file is read
-        only if SQLite would not create it."""
+        """Returns the file's image, or None. It rereads a database, which the Raft may
+        have replaced. A real file is read only if SQLite would not create it."""
         image, is_main = self.images.get(path), flags & OPEN_MAIN_DB
         if path in self.images and (self.calls or not is_main):
             return image
@@ -203,7 +204,7 @@ class Layer:  # implements the methods of sqlite3_vfs
         result[0] = self.exists(absolute_path(name))
 
     def full_path(self, name: bytes, size: int, buffer: int) -> int:
-        """Journals may contain it, so it is one that is alike in any real folder."""
+        """Writes a path that is alike in any real folder: journals may hold it."""
         path = os.fsencode(paths.short(absolute(name))) + b"\0"
         ctypes.memmove(buffer, path, min(len(path), size))
         return CANTOPEN if len(path) > size else 0
@@ -225,11 +226,11 @@ class Layer:  # implements the methods of sqlite3_vfs
 layer = Layer()
 
 
-def absolute_path(name: bytes) -> str:
+def absolute_path(name: bytes) -> str:  # resolves a file name that SQLite passes
     return os.path.join(paths.home, os.fsdecode(name))
 
 
-_callbacks: list[Any] = []  # ctypes frees one that has no reference
+_callbacks: list[Any] = []  # keeps the C callbacks alive, which ctypes would free
 
 
 def callback(function: Callable[..., Any], *types: Any) -> int | None:
@@ -255,7 +256,7 @@ def of_layer(method: Callable[..., Any], *types: Any) -> int | None:
 
 
 class FileMethods(ctypes.Structure):
-    """sqlite3_io_methods"""
+    """SQLite's struct sqlite3_io_methods: the callbacks for an open file."""
 
     _fields_ = [("version", c_int), ("methods", c_void_p * 16)]
 
@@ -282,7 +283,7 @@ FILE_METHODS = FileMethods(2, (
     callback(lambda _: 0),  # a memory barrier
     of_file(Handle.unmap_index, c_int)))
 
-# By their positions in sqlite3_vfs.
+# The callbacks that install() sets, by their index in Vfs.methods.
 VFS_METHODS = {
     0: of_layer(layer.open, c_char_p, c_void_p, c_int, POINTER(c_int)),
     1: of_layer(layer.delete, c_char_p, c_int),
@@ -293,7 +294,7 @@ VFS_METHODS = {
 
 
 def install(connection: object) -> None:
-    """Takes the place of SQLite's layers for Unix. A Python with a static SQLite hides
+    """Puts VFS_METHODS into SQLite's Unix layers. A Python with a static SQLite hides
     its functions, so they are found through a connection: its first field points to
     SQLite's structure, whose first field points to the first layer."""
     database = c_void_p.from_address(id(connection) + object.__basicsize__).value

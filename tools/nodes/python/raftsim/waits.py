@@ -1,4 +1,5 @@
-"""Reports where the Raft's threads and coroutines wait, to explain a stall."""
+"""Reports where the Raft's threads and coroutines wait, to explain a stall.
+A trace item is a JSON object for raftsim that describes one wait or lock holder."""
 
 import collections
 import gc
@@ -16,11 +17,11 @@ BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__  # where t
 # The functions in which the simulator, and not the Raft, holds a thread up.
 PAUSING_CODE = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
-# The number of threads at one location that is pointed out as a possible leak.
-MANY_THREADS = 500
+MANY_THREADS = 500  # this many waiting at one location are pointed out as a likely leak
 
 
 def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
+    """Returns the frame in which each task blocks, given each thread's innermost."""
     found = {}
     for top in tops:
         for frame in walk_up(top):
@@ -31,7 +32,7 @@ def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
 
 
 def library_frames(frame: FrameType) -> list[FrameType]:
-    """Returns the frames below the Raft's innermost one, innermost first."""
+    """Returns the library frames that the Raft's code has called, innermost first."""
     frames: list[FrameType] = []
     for each in walk_up(frame):
         if is_raft_frame(each):
@@ -66,7 +67,7 @@ def holder_items(lock: Lock, task: Task, blocked: dict[Task, FrameType]) -> list
     return []
 
 
-def thread_waits() -> list[Json]:
+def thread_waits() -> list[Json]:  # trace items for blocked threads and lock holders
     items: list[Json] = []
     blocked = blocked_frames(sys._current_frames().values())
     for task in sorted(blocked, key=lambda task: task.number):
