@@ -1,10 +1,10 @@
 /* Encodes and decodes a batch: the key-value commands of one Raft log entry.
  *
- * It has its format in 4 bytes, then commands. Each has its kind and its flags
- * (a byte each), the number of arguments (4 bytes), and the arguments, each
- * with its size before it. Format 2 adds transactions. A batch has the lowest
- * format that can hold it, so that servers of an earlier version can follow for
- * as long as possible. */
+ * A batch is a format number in 4 bytes, then commands. Each has its kind and
+ * its flags (a byte each), the number of arguments (4 bytes), and the
+ * arguments, each with its size before it. Format 2 adds transactions. A batch
+ * has the lowest format that can hold it, so that servers of an earlier version
+ * can follow for as long as possible. */
 #ifndef SERVER_BATCH_H
 #define SERVER_BATCH_H
 
@@ -12,14 +12,15 @@
 
 #define BATCH_FORMAT 2u /* the newest format that this version knows */
 
-/* The address of a server is shorter than this. */
+/* The bytes for a server's address as text, with its final 0. */
 #define BATCH_MAX_ADDRESS 64u
 
-/* The replies to one batch hold at most this many bytes of stored values. A
- * value is shorter than 1 MiB, so there is always room for BATCH_MAX_VALUES. */
+/* The replies to one batch hold at most BATCH_MAX_VALUE_BYTES of stored values.
+ * Each is shorter than 1 MiB, so BATCH_MAX_VALUES of them always fit. */
 #define BATCH_MAX_VALUES 16u
 #define BATCH_MAX_VALUE_BYTES ((size_t)BATCH_MAX_VALUES << 20)
 
+/* The kinds of command, each with its arguments. */
 enum batch_kind {
     BATCH_SET = 1,     /* key, value */
     BATCH_DELETE,      /* keys */
@@ -37,7 +38,7 @@ enum batch_flag {
     BATCH_IF_ABSENT = 1,  /* SET NX */
     BATCH_IF_PRESENT = 2, /* SET XX */
     BATCH_GIVE_OLD = 4,   /* the reply is the old value */
-    BATCH_BOOTSTRAP = 8, /* the first server joins, which the others wait for */
+    BATCH_BOOTSTRAP = 8,  /* on the JOIN that founds the cluster */
 };
 
 /* Appends the header of a batch. */
@@ -49,10 +50,10 @@ void batch_command(struct buffer *batch, enum batch_kind kind, uint8_t flags,
 void batch_number(struct buffer *batch, uint64_t number);
 
 struct batch_command {
-    uint8_t kind;
-    uint8_t flags;
+    uint8_t kind;  /* an enum batch_kind */
+    uint8_t flags; /* a mask of enum batch_flag */
     uint32_t n_arguments;
-    struct byte_reader arguments;
+    struct byte_reader arguments; /* at the next unread argument */
 };
 
 /* Returns the next command of a batch. */
@@ -67,13 +68,13 @@ uint64_t batch_read_number(struct batch_command *command);
 /* Returns whether the reply to this command can be a stored value. */
 bool batch_gives_value(const struct batch_command *command);
 
-/* What commands need of their batch: a least format, and room for replies. */
+/* What commands require of the batch that holds them. */
 struct batch_needs {
-    uint32_t format;
+    uint32_t format;   /* the lowest format that can hold them */
     uint32_t n_values; /* replies with a value; at most BATCH_MAX_VALUES */
 };
 
-struct batch_needs batch_needs_of(struct slice command);
+struct batch_needs batch_needs_of(struct slice command); /* an encoded one */
 
 /* Adds to `needs`, or returns false if one batch cannot meet the sum. */
 bool batch_add_needs(struct batch_needs *needs, struct batch_needs more);

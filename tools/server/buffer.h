@@ -22,10 +22,10 @@ struct slice {
     size_t size;
 };
 
-struct slice slice_of_text(const char *text);
+struct slice slice_of_text(const char *text); /* without the final 0 */
 
-/* Return a checksum that continues `before`. It detects any change within 8
- * bytes, and misses others with a chance of 2^-64. */
+/* Return the checksum `before`, extended by the bytes or the number. It detects
+ * any change within 8 bytes, and misses others with a chance of 2^-64. */
 uint64_t checksum(uint64_t before, struct slice bytes);
 uint64_t checksum_number(uint64_t before, uint64_t number);
 
@@ -33,12 +33,13 @@ uint64_t checksum_number(uint64_t before, uint64_t number);
 struct buffer {
     uint8_t *bytes;
     size_t size;
-    size_t capacity;
+    size_t capacity; /* allocated bytes, of which `size` are used */
 };
 
 /* Adds `size` bytes at the end, and returns them to be filled. */
 uint8_t *buffer_grow(struct buffer *buffer, size_t size);
 
+/* Append bytes, or a little-endian number of 8, 32 or 64 bits. */
 void buffer_add(struct buffer *buffer, const void *bytes, size_t size);
 void buffer_add_8(struct buffer *buffer, uint8_t value);
 void buffer_add_32(struct buffer *buffer, uint32_t value);
@@ -65,11 +66,12 @@ void buffer_free(struct buffer *buffer);
 /* Reads what was written with buffer_add...(). Beyond the end, each value is 0
  * and `failed` is set, so one check after the last read is enough. */
 struct byte_reader {
-    const uint8_t *at;
-    size_t left;
-    bool failed;
+    const uint8_t *at; /* the next byte to read */
+    size_t left;       /* unread bytes */
+    bool failed;       /* a read went beyond the end */
 };
 
+/* Each consumes what the buffer_add...() with the same suffix has added. */
 uint8_t read_8(struct byte_reader *reader);
 uint32_t read_32(struct byte_reader *reader);
 uint64_t read_64(struct byte_reader *reader);

@@ -2,8 +2,8 @@
  * connect in the same way and then identify themselves.
  *
  * After any event, a client is served: its requests are processed as far as
- * possible (requests.h), its replies are sent, and its memory is counted. What
- * it waits for next follows from its state alone, so no event is missed. */
+ * possible, its replies are sent, and its memory is counted. What it waits for
+ * next follows from its state alone, so no event is missed. */
 #ifndef SERVER_CLIENTS_H
 #define SERVER_CLIENTS_H
 
@@ -30,24 +30,24 @@ struct server;
 struct kv_client {
     struct server *server;
     struct connection connection;
-    struct requests requests;
+    struct requests requests;  /* the state of its Redis requests */
     struct queue_link in_all;  /* in clients.all, until it is closed */
     struct queue_link in_busy; /* in clients.busy, if it is to be served */
-    size_t n_bytes;            /* bytes of its buffers, as counted */
+    size_t n_bytes;            /* buffer bytes at the last count */
     raft_id peer; /* the server that sends messages here; or RAFT_NONE */
     uint64_t guest_since_us; /* when it came as a guest, or 0 */
 };
 
 struct clients {
-    int socket; /* the listening socket */
-    uv_poll_t listener;
-    struct queue all;
-    struct queue busy; /* those that are to be served */
-    size_t count;
-    size_t most; /* the limit for `count`, without guests */
-    size_t n_guests;
-    size_t n_bytes;              /* the sum over all clients */
-    uint64_t n_opened;           /* since the start */
+    int socket;                  /* the listening socket */
+    uv_poll_t listener;          /* watches `socket` for new connections */
+    struct queue all;            /* every open connection */
+    struct queue busy;           /* those that are to be served */
+    size_t count;                /* open connections */
+    size_t most;                 /* the limit for `count`, without guests */
+    size_t n_guests;             /* clients with a `guest_since_us` */
+    size_t n_bytes;              /* the sum of the clients' `n_bytes` */
+    uint64_t n_opened;           /* connections accepted since the start */
     bool are_leaving;            /* clients_leave() was called */
     bool has_logged_http;        /* the warning about HTTP was printed */
     struct resp_request request; /* the one that is being processed */
@@ -66,7 +66,7 @@ void clients_touch(struct kv_client *client);
 /* Serves the clients that clients_touch() has scheduled. */
 void clients_serve(struct server *server);
 
-/* Ends the waits that have timed out. */
+/* Fails the requests, and closes the connections, that have timed out. */
 void clients_tick(struct server *server);
 
 /* Begins the shutdown: takes no new connections, reads or writes. */

@@ -3,15 +3,15 @@
 #ifndef SERVER_COMMAND_H
 #define SERVER_COMMAND_H
 
-#define DEFAULT_ADDRESS "127.0.0.1:7001"
+#define DEFAULT_ADDRESS "127.0.0.1:7001" /* to listen at, or connect to */
 
-int command_serve(int argc, char **argv);
-int command_status(int argc, char **argv);
-int command_remove(int argc, char **argv);
-int command_recover(int argc, char **argv);
-int command_demo(int argc, char **argv);
+int command_serve(int argc, char **argv);   /* runs a server */
+int command_status(int argc, char **argv);  /* lists the servers */
+int command_remove(int argc, char **argv);  /* removes a server */
+int command_recover(int argc, char **argv); /* after a lost majority */
+int command_demo(int argc, char **argv);    /* runs three local servers */
 
-/* Prints an error in the command line; `argument` may be NULL. Returns 2. */
+/* Prints `problem` and the offending `argument` (or NULL). Returns 2. */
 int usage_error(const char *problem, const char *argument);
 
 #endif

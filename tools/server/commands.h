@@ -6,28 +6,29 @@
 
 struct server;
 
+/* How commands_process() classified a request, and what it left in `out`. */
 enum commands_kind {
     COMMANDS_NOW,         /* `out` is the reply */
     COMMANDS_LAST,        /* `out` is the reply; then disconnect */
     COMMANDS_UNSUPPORTED, /* `out` is an error: only Redis supports this */
     COMMANDS_READ,        /* a GET, which the caller has to answer */
-    COMMANDS_WRITE,       /* `out` is a command for a batch */
-    COMMANDS_LINK,        /* another server greets this one */
+    COMMANDS_WRITE,       /* `out` is the command, encoded for the log */
+    COMMANDS_LINK,        /* another server opens its link to this one */
 };
 
-/* Processes a request with at least one argument; `out` must be empty. A READ
- * changes nothing, so it may be processed again. */
+/* Processes a request with at least one argument, for the connection with this
+ * `context`. `out` must be empty. A READ may be processed again. */
 enum commands_kind commands_process(const struct server *server,
                                     struct context *context,
                                     const struct resp_request *request,
                                     struct buffer *out);
 
-/* Encodes a valid SET, DEL or INCR into `out` as a command for a batch, and
+/* Encodes a valid SET, DEL or INCR into `out` for a Raft log entry, and
  * returns false for any other request. Changes nothing but `out`. */
 bool commands_process_write(const struct resp_request *request,
                             struct buffer *out);
 
-/* Returns whether the request is a server's greeting. */
+/* Returns whether it is RAFTKV LINK, with which another server connects. */
 bool commands_is_link(const struct resp_request *request);
 
 #endif

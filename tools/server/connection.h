@@ -10,16 +10,16 @@
 struct connection {
     uv_poll_t poll; /* its `data` is the owner's */
     int socket;
-    int events; /* the watched events: UV_READABLE, UV_WRITABLE */
-    struct buffer in;
-    size_t in_at;     /* offset of the first unconsumed byte in `in` */
-    uint64_t n_taken; /* bytes consumed since the connection began */
-    struct buffer out;
-    size_t out_at;    /* offset of the first unsent byte in `out` */
-    uint64_t sent_ms; /* the loop's time when the system last took bytes */
-    bool is_at_end;   /* the other side sends nothing more */
-    bool is_shut;     /* this side sends nothing more */
-    bool is_broken;   /* it has failed, and has to be closed */
+    int events;        /* the watched events: UV_READABLE, UV_WRITABLE */
+    struct buffer in;  /* received bytes */
+    size_t in_at;      /* offset of the first unconsumed byte in `in` */
+    uint64_t n_taken;  /* bytes consumed since the connection began */
+    struct buffer out; /* bytes to send */
+    size_t out_at;     /* offset of the first unsent byte in `out` */
+    uint64_t sent_ms;  /* uv_now() when bytes were last sent */
+    bool is_at_end;    /* the other side sends nothing more */
+    bool is_shut;      /* this side sends nothing more */
+    bool is_broken;    /* it has failed, and has to be closed */
 };
 
 /* Returns a socket that listens at this address, or -1 with errno set. */
@@ -44,12 +44,12 @@ void connection_take(struct connection *connection, size_t size);
 
 /* Sends as much of `out` as the system takes. */
 void connection_send(struct connection *connection);
-size_t connection_unsent(const struct connection *connection);
+size_t connection_unsent(const struct connection *connection); /* bytes */
 
 /* Tells the other side that nothing more is sent. */
 void connection_shut(struct connection *connection);
 
-/* Frees the bytes. The struct is needed until `closed` is called. */
+/* Closes the socket and frees the buffers. Keep the struct until `closed`. */
 void connection_close(struct connection *connection, uv_close_cb closed);
 
 #endif

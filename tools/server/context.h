@@ -8,8 +8,8 @@
 /* The version of Redis whose commands these are; libraries ask for it. */
 #define CONTEXT_REDIS_VERSION "7.0.0"
 
-/* The limits of a transaction. It is one entry of the log, which has to reach
- * the other servers well within an election timeout. */
+/* The limits of a transaction (MULTI to EXEC). It is one log entry, which has
+ * to reach the other servers well within an election timeout. */
 #define CONTEXT_MAX_COMMANDS 100000u
 #define CONTEXT_MAX_BYTES ((size_t)8 << 20)
 
@@ -21,11 +21,11 @@ enum context_state {
 
 struct context {
     uint64_t id; /* the connection's number, which HELLO reports */
-    enum resp_protocol protocol;
-    struct buffer name; /* from CLIENT SETNAME */
+    enum resp_protocol protocol; /* the version that HELLO chose */
+    struct buffer name;          /* from CLIENT SETNAME */
     enum context_state state;
-    struct buffer queued; /* commands (batch.h), each with its size */
-    uint32_t n_queued;
+    struct buffer queued; /* the transaction's commands, with their sizes */
+    uint32_t n_queued;    /* commands in `queued` */
 };
 
 void context_hello(struct context *context, const struct resp_request *request,
@@ -39,7 +39,7 @@ void context_queue(struct context *context, struct slice command,
                    struct buffer *out);
 void context_discard(struct context *context, struct buffer *out);
 
-/* Returns true if `out` is not the reply, but the transaction for a batch. */
+/* Handles EXEC. Returns true if `out` is not the reply but a log command. */
 bool context_exec(struct context *context, struct buffer *out);
 
 /* Aborts the transaction, if one has begun, after a refused request. */

@@ -7,8 +7,8 @@
  * one after the other, because two at once may split the vote.
  *
  * A firewall may refuse as well, while the leader lives on. If that is so for a
- * majority, an election is due in any case. But if the node had leases for
- * reads, the old leader might still answer from one, and this would be unsafe.
+ * majority, an election is due in any case. This is safe only because reads use
+ * no leases, under which the old leader might still answer.
  *
  * If the whole machine is gone, nothing refuses, and elections begin after the
  * ordinary timeout. */
@@ -24,15 +24,15 @@ struct server;
 struct failover {
     raft_id dead;      /* the leader that refuses connections */
     uint64_t term;     /* the term that it led */
-    uint64_t since_us; /* the time of the first report */
+    uint64_t since_us; /* server_now_us() at the first report */
     uint64_t due_us;   /* when to campaign; 0: too few reports */
-    bool has_reported[RAFT_MAX_MEMBERS]; /* for each member, in their order */
+    bool has_reported[RAFT_MAX_MEMBERS]; /* by index in the configuration */
 };
 
 /* Notes that the server `dead` refuses connections. */
 void failover_begin(struct server *server, raft_id dead);
 
-/* Handles another server's report of a refusal (PEERS_REFUSED_BY). */
+/* Handles a report by `from` of a refusal. `frame` has the leader and term. */
 void failover_receive(struct server *server, raft_id from, struct slice frame);
 
 /* Campaigns if it is time, and there is no new leader. */

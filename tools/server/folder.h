@@ -2,8 +2,8 @@
  *
  *   lock     held by the process. It counts the commits that were reported as
  *            durable, in 8 bytes; since format 2, their checksum follows
- *   table-N  what is durable (table.h), with SQLite's table-N-wal beside it; of
- *            several, the highest N counts
+ *   table-N  the Raft state, as an SQLite file with table-N-wal beside it;
+ *            of several, the highest N is current
  *
  * Files of other names, except for new-table, are left alone.
  *
@@ -16,17 +16,17 @@
 
 #include "tools/server/table.h"
 
-#define FOLDER_MAX_PATH 3000u
+#define FOLDER_MAX_PATH 3000u /* bytes, with the final 0 */
 
 struct folder {
     char path[FOLDER_MAX_PATH];
     int lock;            /* the descriptor of the file "lock" */
-    uint64_t generation; /* N; 0: there is no table yet */
+    uint64_t generation; /* the current table's N; 0: there is none yet */
 
     /* These are set by each load. */
     uint64_t counted;  /* durable commits according to "lock" */
     uint64_t n_lost;   /* counted commits that the table lacks */
-    bool is_uncounted; /* the count is damaged, so neither is known */
+    bool is_uncounted; /* the count in "lock" is damaged */
 
     char problem[PROBLEM_SIZE]; /* why a function has returned false */
 };
@@ -43,11 +43,11 @@ bool folder_load(struct folder *folder, struct table_content *content);
 /* Puts `content` in a new table, in place of all others. */
 bool folder_save(struct folder *folder, const struct table_content *content);
 
-/* Writes the path of the present table. */
+/* Copies the path of the current table to `path`. */
 void folder_table(const struct folder *folder,
                   char path[static FOLDER_MAX_PATH + 64]);
 
-/* Stores the number of commits that were reported as durable. */
+/* Writes to "lock" how many SQLite commits were reported as durable. */
 bool folder_count(struct folder *folder, uint64_t commits);
 
 #endif

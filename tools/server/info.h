@@ -6,7 +6,7 @@
 
 struct server;
 
-/* Prints the sections with these names, or all of them if there is no name. */
+/* Appends the sections with these names to `out`; all if `n_names` is 0. */
 void info_print(const struct server *server, const struct slice *names,
                 size_t n_names, struct buffer *out);
 

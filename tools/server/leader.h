@@ -1,6 +1,6 @@
 /* The leader's side of writes. It proposes each server's batches of commands to
  * the Raft node, and sends that server the outcome as soon as they are applied.
- * A lane is one of a server's client sessions (writes.h). */
+ * A lane is a server's Raft client session, with one batch in flight. */
 #ifndef SERVER_LEADER_H
 #define SERVER_LEADER_H
 
@@ -11,12 +11,12 @@ struct server;
 
 /* A pending request of a lane: to open a session, or to append a batch. */
 struct leader_request {
-    raft_id from; /* RAFT_NONE: the slot is free */
-    uint32_t lane;
+    raft_id from;  /* the requesting server; RAFT_NONE: the slot is free */
+    uint32_t lane; /* the lane's index on that server */
     struct raft_position opening; /* the entry that opens the session */
-    uint64_t session;             /* the session and sequence of a batch */
-    uint64_t sequence;
-    struct raft_position entry; /* where that batch was added to the log */
+    uint64_t session;             /* the id of the batch's session */
+    uint64_t sequence;            /* the batch's number in that session */
+    struct raft_position entry;   /* where that batch was added to the log */
 };
 
 #define LEADER_REQUESTS 64u /* slots, for all lanes of all servers */
@@ -30,7 +30,7 @@ void leader_open_session(struct server *server, raft_id from, uint32_t lane);
 void leader_propose(struct server *server, raft_id from, uint32_t lane,
                     uint64_t session, uint64_t sequence, struct slice commands);
 
-/* Decodes a PEERS_SESSION or PEERS_PROPOSAL, and calls a function above. */
+/* Handles a `frame` from a server, of `kind` PEERS_SESSION or _PROPOSAL. */
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 
@@ -39,7 +39,7 @@ void leader_accepted(struct server *server, uint64_t tag,
                      struct raft_position position);
 void leader_rejected(struct server *server, uint64_t tag);
 
-/* Notes that an entry was applied, with these replies. */
+/* Sends the outcome to the lane, if any, that waits for this applied entry. */
 void leader_applied(struct server *server, uint64_t index,
                     const struct raft_entry *entry, struct slice replies);
 

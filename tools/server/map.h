@@ -6,7 +6,7 @@
 
 struct map_item {
     struct map_item *next; /* in the same slot */
-    uint64_t hash;
+    uint64_t hash;         /* the key's hash */
     uint32_t key_size;
     uint32_t value_size;
     uint8_t bytes[]; /* the key, then the value */
@@ -14,8 +14,8 @@ struct map_item {
 
 /* A zeroed struct is an empty map. */
 struct map {
-    struct map_item **slots;
-    size_t n_slots; /* 0, or a power of 2 */
+    struct map_item **slots; /* the first item of each chain, or NULL */
+    size_t n_slots;          /* 0, or a power of 2 */
     size_t n_items;
     size_t n_bytes; /* the size of all keys and values */
 };
@@ -29,7 +29,7 @@ void map_set(struct map *map, struct slice key, struct slice value);
 /* Returns false if there was no such key. */
 bool map_remove(struct map *map, struct slice key);
 
-/* Returns the next item in no order, the first for NULL; NULL at the end. */
+/* Returns the item after `item`, or the first for NULL; NULL at the end. */
 const struct map_item *map_next(const struct map *map,
                                 const struct map_item *item);
 

@@ -10,10 +10,10 @@
 
 struct server;
 
-/* Returns the node's member with this id, or NULL. */
+/* Returns the member with this id in the Raft configuration, or NULL. */
 const struct raft_member *members_find(const struct server *server, raft_id id);
 
-/* Makes the next change that is due and can be made. */
+/* On the leader, proposes the next promotion, removal or addition, if any. */
 void members_tick(struct server *server);
 
 /* Returns whether the removal of a server is committed, as far as this one

@@ -10,14 +10,13 @@ struct server;
 /* Starts the node and the disk. Returns false after printing why it cannot. */
 bool node_start(struct server *server);
 
-/* Reports finished writes to the node. If the disk has failed, it stops the
- * node, and the periodic node_tick() tries to start it again. */
+/* Reports finished writes to the node, or stops it if the disk has failed. */
 void node_poll_disk(struct server *server);
-void node_tick(struct server *server);
+void node_tick(struct server *server); /* polls, and restarts a stopped node */
 
 /* Makes a snapshot if the log has grown enough. */
 void node_compact(struct server *server);
 
-void node_stop(struct server *server);
+void node_stop(struct server *server); /* also fails waiting clients */
 
 #endif

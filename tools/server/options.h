@@ -7,24 +7,25 @@
 
 /* A long option. Its argument goes to `*value`, or else it sets `*flag`. */
 struct command_option {
-    const char *name; /* NULL after the last */
+    const char *name; /* without "--"; NULL ends the list */
     const char **value;
     bool *flag;
 };
 
-#define COMMAND_MAX_OPTIONS 8u
+#define COMMAND_MAX_OPTIONS 8u /* in one list */
 
+/* Parses a subcommand's arguments, and sets the targets of `options`. */
 int options_read(int argc, char **argv, const struct command_option *options,
-                 const char **folder); /* gets the only operand */
+                 const char **folder); /* gets the one non-option argument */
 
-/* Checks that `given` is an address or NULL. */
+/* Checks that the text `given` is IP:PORT or NULL. */
 int options_check_address(const char *given);
 
-/* Checks that an address can become that of a member. */
+/* Checks that other servers can connect to it: it is not a wildcard. */
 int options_check_advertised(const char *text);
 
-/* Copies an address, if one was given, to the 64 bytes of `present`. An address
- * that is there already has to be the same. */
+/* Copies the address `given`, unless NULL, to the 64 bytes of `present`, which
+ * must be empty or the same. `option` is its name for the error message. */
 int options_set_address(char *present, const char *given, const char *option);
 
 #endif

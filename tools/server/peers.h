@@ -3,7 +3,8 @@
  *
  * A link begins like a client's: RAFTKV LINK VERSION CLUSTER FROM TO ADDRESS,
  * all as text. After the reply +OK follow frames: the size of the payload in 4
- * bytes, the kind in one, and the payload. */
+ * bytes, the kind in one, and the payload. A lane is the index of one of a
+ * server's Raft client sessions, through which it sends writes. */
 #ifndef SERVER_PEERS_H
 #define SERVER_PEERS_H
 
@@ -16,39 +17,39 @@ enum peers_kind {
     PEERS_MESSAGE = 1, /* a message of the Raft node */
     PEERS_PROPOSAL,    /* to the leader: a lane (4 bytes), session, sequence (8
                           each), commands */
-    PEERS_SESSION,     /* to the leader: a lane (writes.h) needs a session */
+    PEERS_SESSION,     /* to the leader: a lane needs a session */
     PEERS_OPENED,      /* from the leader: lane, session, 8 unused bytes */
     PEERS_APPLIED,     /* from the leader: lane, session, sequence, replies */
     PEERS_REFUSED,     /* from the leader: a lane that has to ask again */
     PEERS_REFUSED_BY,  /* to all: a leader that refuses connections, its term */
 };
 
-#define PEERS_MAX_FRAME ((size_t)32 << 20)
+#define PEERS_MAX_FRAME ((size_t)32 << 20) /* bytes of payload */
 
 struct server;
 struct peers_link;
 
-struct peer {
+struct peer { /* another server, in a list that is sorted by id */
     struct peer *next;
     raft_id id;
     char address[64];
-    struct peers_link *link; /* NULL: there is none */
+    struct peers_link *link; /* the outgoing connection, or NULL */
     bool is_up;              /* the greeting was accepted */
     struct buffer queue;     /* frames that are not yet written */
-    uint64_t retry_us;       /* when to connect */
+    uint64_t retry_us;       /* server_now_us() of the next attempt */
     uint64_t lost_us;        /* when a link that worked ended last */
     char problem[200];       /* the error that was printed last */
 };
 
-/* The header of a message that waits until `after_write` is durable. */
+/* The header of a Raft message that waits for a disk write. */
 struct peers_deferred {
-    uint64_t after_write;
+    uint64_t after_write; /* the id of the write that must be durable */
     raft_id to;
-    size_t size;
+    size_t size; /* bytes of the message */
 };
 
 struct peers {
-    struct peer *first;
+    struct peer *first;     /* the list of the other servers */
     struct buffer deferred; /* each a struct peers_deferred and the message */
 };
 
@@ -60,7 +61,7 @@ void peers_open(struct server *server);
 void peers_send(struct server *server, raft_id to, enum peers_kind kind,
                 struct slice bytes);
 
-/* Sends a message of the node as soon as the write is durable. */
+/* Sends a Raft message once the write with the id `after_write` is durable. */
 void peers_defer(struct server *server, raft_id to, uint64_t after_write,
                  struct slice message);
 
@@ -76,7 +77,7 @@ void peers_learn(struct server *server);
 /* Connects where there is no link. */
 void peers_tick(struct server *server);
 
-/* Reconnects all older links, to learn whether this server was removed. */
+/* Reconnects links older than 1 s, to learn if this server was removed. */
 void peers_renew(struct server *server);
 
 /* Writes what was queued. */
@@ -87,8 +88,8 @@ void peers_flush(struct server *server);
 raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
                     struct buffer *reply);
 
-/* Takes the complete frames and returns their size, or more than the size of
- * `bytes` if they are malformed. */
+/* Handles the complete frames in `bytes`, and returns the bytes consumed, or
+ * more than `bytes.size` if a frame is too large. */
 size_t peers_receive(struct server *server, raft_id from, struct slice bytes);
 
 #endif

@@ -13,18 +13,18 @@ struct queue {
 /* A list node inside a client. Each link is in at most one queue. */
 struct queue_link {
     struct kv_client *client;
-    struct queue *queue; /* NULL: it is in none */
-    struct queue_link *before;
-    struct queue_link *after;
+    struct queue *queue;       /* NULL: it is in none */
+    struct queue_link *before; /* toward the first; NULL at the front */
+    struct queue_link *after;  /* toward the last; NULL at the back */
 };
 
 /* Takes the link out of its queue, if it is in one, and puts it last. */
 void queue_add(struct queue *queue, struct queue_link *link);
 
-/* Returns NULL if the queue is empty. */
+/* Returns the first client without removing it, or NULL if there is none. */
 struct kv_client *queue_first(const struct queue *queue);
 
-/* Does nothing if the link is in no queue. */
+/* Takes the link out of its queue, if it is in one. */
 void queue_leave(struct queue_link *link);
 
 #endif

@@ -16,16 +16,16 @@
 struct server;
 
 struct reads {
-    struct queue waiting; /* sorted by query */
-    uint64_t asked;       /* the latest query */
-    bool was_rejected;    /* that query has failed */
-    uint64_t retry_us;    /* when to ask again after that */
-    uint64_t permitted;   /* the latest query that succeeded */
+    struct queue waiting; /* clients, sorted by the query they need */
+    uint64_t asked;       /* the number of the latest query */
+    bool was_rejected;    /* query `asked` has failed */
+    uint64_t retry_us;    /* server_now_us() for a retry after a failure */
+    uint64_t permitted;   /* the highest query that succeeded */
     uint64_t forgotten;   /* the last query before a disk failure */
     uint32_t n_open;      /* queries without a reply */
 };
 
-/* Makes the client wait for requests_resume(). Returns its query's number. */
+/* Queues the client until a new query succeeds. Returns that query's number. */
 uint64_t reads_wait(struct server *server, struct kv_client *client);
 
 /* Returns whether the state machine is new enough for this query. That lasts
@@ -35,7 +35,7 @@ bool reads_are_permitted(const struct server *server, uint64_t query);
 /* Makes a query for the clients that wait. */
 void reads_send(struct server *server);
 
-/* Handle the Raft node's answer to the query with this server_tag(). */
+/* Handle the Raft node's answer to a query, whose number is in `tag`. */
 void reads_ready(struct server *server, uint64_t tag);
 void reads_rejected(struct server *server, uint64_t tag);
 

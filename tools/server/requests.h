@@ -26,25 +26,25 @@ enum requests_need {
 
 struct requests {
     enum requests_need need;
-    struct context context;
-    struct resp_rest rest;        /* the part of a request to be dropped */
-    struct queue_link in_waiting; /* in a queue of reads.h or writes.h */
-    uint64_t since_us;            /* when it began to wait */
-    uint32_t lane;         /* index of the session for its writes (writes.h) */
+    struct context context; /* its protocol version and open transaction */
+    struct resp_rest rest;  /* unread rest of an oversized request */
+    struct queue_link in_waiting; /* queued for a read or a write */
+    uint64_t since_us;            /* server_now_us() when its wait began */
+    uint32_t lane;                /* which Raft client session its writes use */
     struct writes_run run; /* without commands if no write is in flight */
-    uint64_t query;        /* the read query that it waits for */
+    uint64_t query;        /* number of the ReadIndex query it waits for */
 
-    /* These are positions in the connection's bytes. */
-    uint64_t readable_until; /* requests up to here precede `query` */
-    uint64_t refused_until;  /* requests up to here follow a failure */
-    const char *refusal;     /* the reason for that failure */
+    /* The two limits are offsets in all the bytes that the client has sent. */
+    uint64_t readable_until; /* GETs up to here are covered by `query` */
+    uint64_t refused_until;  /* reads and writes up to here get an error */
+    const char *refusal;     /* the reason that this error gives */
 };
 
 /* Starts a client with an `id` that no other connection here has had. */
 void requests_open(struct kv_client *client, uint64_t id);
 
-/* Processes requests until something is needed. Returns false if the client is
- * a guest (clients.h), and not a server. */
+/* Processes requests until it has a `need`. Returns false if the client was
+ * accepted beyond the connection limit, and turns out not to be a server. */
 bool requests_process(struct kv_client *client);
 
 /* Ends the client's wait for the cluster, and schedules it to be served. */

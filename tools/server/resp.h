@@ -5,7 +5,7 @@
 
 #include "tools/server/buffer.h"
 
-/* The limits on the arguments and bytes of a request. */
+/* The limits of one request. */
 #define RESP_MAX_ARGUMENTS 1024u
 #define RESP_MAX_BYTES ((size_t)1 << 20)
 
@@ -22,10 +22,10 @@ struct resp_rest {
 struct resp_request {
     struct slice arguments[RESP_MAX_ARGUMENTS]; /* the first is the command */
     size_t n_arguments;                         /* 0: bytes that get no reply */
-    size_t size;                                /* the bytes that were read */
-    struct resp_rest rest;        /* what is to be dropped after those */
+    size_t size;                  /* input bytes that it takes up */
+    struct resp_rest rest;        /* to be dropped after `size` bytes */
     const char *problem;          /* the reply, if it is too large or broken */
-    uint8_t words[RESP_MAX_LINE]; /* the words of a line, without quotes */
+    uint8_t words[RESP_MAX_LINE]; /* holds an inline request's arguments */
 };
 
 enum resp_status {
@@ -53,7 +53,8 @@ bool resp_unsigned(struct slice argument, uint64_t *number);
 
 enum resp_protocol { RESP_2 = 2, RESP_3 };
 
-/* Add a reply. An error begins with a word in capitals, such as "ERR". */
+/* These append a reply to `out`. resp_line() makes a simple string (+OK), and
+ * resp_string() a bulk string. An error begins with a word such as "ERR". */
 void resp_line(struct buffer *out, const char *text);
 __attribute__((format(printf, 2, 3))) void resp_error(struct buffer *out,
                                                       const char *format, ...);
@@ -61,7 +62,7 @@ void resp_integer(struct buffer *out, int64_t number);
 void resp_string(struct buffer *out, struct slice string);
 void resp_null(struct buffer *out, enum resp_protocol protocol);
 
-/* Adds a string that is meant for people. */
+/* Adds text for people: a verbatim string in RESP 3, else a bulk string. */
 void resp_text(struct buffer *out, struct slice text,
                enum resp_protocol protocol);
 
@@ -69,7 +70,7 @@ void resp_text(struct buffer *out, struct slice text,
 void resp_array(struct buffer *out, size_t n);
 void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol);
 
-/* Adds a reply of the state machine, whose nulls are those of RESP 2. */
+/* Adds `reply`, encoded in RESP 2, with its nulls converted to `protocol`. */
 void resp_translate(struct buffer *out, struct slice reply,
                     enum resp_protocol protocol);
 

@@ -15,9 +15,9 @@
  *   members.c    servers that join or leave
  *   failover.c   what happens when the leader's process dies
  *
- * In each round of the loop, callbacks take in what came and step the node;
- * server_flush() then gives the node, in one piece, what clients asked for,
- * and sends what there is to send. */
+ * In each round of the loop, callbacks take in what came and pass it to the
+ * node; server_flush() then gives the node, in one piece, what clients asked
+ * for, and sends what there is to send. */
 #ifndef SERVER_SERVER_H
 #define SERVER_SERVER_H
 
@@ -37,6 +37,7 @@
 /* A client gets an error if the cluster makes no progress for this time. */
 #define SERVER_TIMEOUT_US ((uint64_t)5000000)
 
+/* The reason in the error that clients get after a disk failure. */
 #define SERVER_DISK_FAILED "the disk of this server has failed"
 
 /* The limit on Raft client sessions: far more than all servers use at once. */
@@ -44,30 +45,30 @@
 
 struct server {
     uv_loop_t loop;
-    struct folder folder;
-    struct table_metadata metadata;
+    struct folder folder;           /* the data directory */
+    struct table_metadata metadata; /* its ids and addresses, as stored */
 
     /* Both are NULL while the disk fails. */
     struct raft *raft;
-    struct store *store;
-    struct raft_view view; /* as it was after the latest step */
-    struct store_status disk;
-    uint64_t retry_us; /* when the disk is tried again */
-    bool has_logged_corruption;
+    struct store *store;        /* the disk thread */
+    struct raft_view view;      /* the node's state after its latest input */
+    struct store_status disk;   /* the disk thread's status, as last polled */
+    uint64_t retry_us;          /* when the disk is tried again */
+    bool has_logged_corruption; /* a damaged Raft message was logged */
 
-    struct machine machine;
+    struct machine machine;  /* the replicated state machine */
     uint64_t n_changes;      /* machine.n_changes when `peers` was updated */
-    uint64_t log_bytes;      /* applied since the last snapshot */
-    uint64_t keep_from;      /* where the log begins after the next snapshot */
+    uint64_t log_bytes;      /* log bytes applied since the last snapshot */
+    uint64_t keep_from;      /* first index that the next snapshot keeps */
     uint64_t next_keep_from; /* the next value of `keep_from` */
-    uint64_t recent_bytes;   /* applied from `next_keep_from` on */
+    uint64_t recent_bytes;   /* log bytes applied from `next_keep_from` on */
 
-    struct clients clients;
-    struct writes writes;
-    struct leader leader;
-    struct reads reads;
-    struct peers peers;
-    struct failover failover;
+    struct clients clients; /* incoming connections */
+    struct writes writes; /* this server's writes on their way to the leader */
+    struct leader leader; /* all servers' writes, while this one leads */
+    struct reads reads;   /* GETs that wait for a ReadIndex query */
+    struct peers peers;   /* outgoing links to the other servers */
+    struct failover failover; /* reports that the leader's process is dead */
 
     uint64_t leaving_since_us; /* when it began to shut down, or 0 */
     uv_timer_t deadline;       /* the node's timer */
@@ -80,17 +81,18 @@ struct server {
 
 /* The kind of input that a reply of the node belongs to. */
 enum server_tag {
-    SERVER_PROPOSAL,
-    SERVER_SESSION,
-    SERVER_READ,
-    SERVER_CHANGE,
-    SERVER_TRANSFER,
+    SERVER_PROPOSAL, /* a batch of writes */
+    SERVER_SESSION,  /* opening a client session */
+    SERVER_READ,     /* a ReadIndex query */
+    SERVER_CHANGE,   /* a membership change */
+    SERVER_TRANSFER, /* a leadership transfer */
 };
 
-/* Returns the tag that matches a Raft input to its reply. `slot` is < 256. */
+/* Returns the tag that matches a Raft input to its reply. `from` is the server
+ * that asks, and `slot` (< 256) the index of its client session, or 0. */
 uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t slot);
 
-uint64_t server_now_us(void);
+uint64_t server_now_us(void); /* monotonic; the clock of all _us instants */
 
 /* Gives the node an input, and carries out its outputs. Must not be called
  * while an output is carried out. */
@@ -103,7 +105,7 @@ int server_run(struct server *server, int socket);
 /* Serves clients, and sends queued writes, reads and messages. */
 void server_flush(struct server *server);
 
-/* Takes a frame from another server. */
+/* Handles a message from another server. `kind` is an enum peers_kind. */
 void server_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 

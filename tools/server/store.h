@@ -1,5 +1,5 @@
 /* raftkv's disk thread, which makes Raft's writes durable, in their order.
- * While one commit is in progress, further writes gather for the next.
+ * While one SQLite commit is in progress, further writes gather for the next.
  *
  * After an error nothing more is written: the server stops the store, and
  * restarts from what its data directory holds. */
@@ -25,10 +25,10 @@ void store_write(struct store *store, const struct raft_write *write);
 void store_metadata(struct store *store, const struct table_metadata *metadata);
 
 struct store_status {
-    uint64_t durable; /* the latest durable write; 0: none */
+    uint64_t durable; /* the id of the latest durable write; 0: none */
     bool has_failed;  /* later writes may not be durable */
-    char problem[PROBLEM_SIZE];
-    uint64_t busy_since_us; /* when the current commit began; 0: idle */
+    char problem[PROBLEM_SIZE]; /* the error message, if it has failed */
+    uint64_t busy_since_us;     /* server_now_us() at commit start; 0: idle */
 };
 
 /* Copies the thread's current status, without waiting for the disk. */

@@ -13,11 +13,10 @@
 #include "tools/server/buffer.h"
 
 /* The format of the whole folder. Tables of format 1 have the same rows, but
- * their count of commits has no checksum (folder.h), and their logs hold only
- * batches of format 1. */
+ * their commit count has no checksum, and their logs hold no transactions. */
 #define TABLE_FORMAT 2u
 
-/* Room for eight addresses and their servers' numbers. */
+/* The bytes of `others`: room for eight addresses with their servers' ids. */
 #define TABLE_MAX_OTHERS 1024u
 
 /* A function that fails returns false, and leaves a `problem` of this size. */
@@ -41,19 +40,19 @@ struct table_state {
     struct raft_hard_state hard_state;
     uint64_t first_index; /* above last_index if there are no entries */
     uint64_t last_index;
-    uint64_t commits;
+    uint64_t commits; /* the count of SQLite commits, not a Raft index */
 };
 
 /* The prepared SQL statements. */
 enum table_statement {
     TABLE_BEGIN,
     TABLE_COMMIT,
-    TABLE_METADATA,
-    TABLE_STATE,
-    TABLE_SNAPSHOT,
+    TABLE_METADATA, /* stores the metadata row */
+    TABLE_STATE,    /* stores the state row */
+    TABLE_SNAPSHOT, /* stores the snapshot */
     TABLE_TRUNCATE, /* deletes the entries from an index on */
     TABLE_DROP,     /* deletes the entries before an index */
-    TABLE_ENTRY,
+    TABLE_ENTRY,    /* stores one log entry */
     TABLE_N_STATEMENTS,
 };
 
@@ -66,11 +65,12 @@ struct table {
 };
 
 enum table_use {
-    TABLE_READ,
+    TABLE_READ,  /* an existing file, to be loaded */
     TABLE_BUILD, /* a new file, which the caller syncs when it is closed */
     TABLE_WRITE, /* each commit is durable when it returns */
 };
 
+/* Opens the SQLite file at `path`, and prepares the statements for `use`. */
 bool table_open(struct table *table, const char *path, enum table_use use);
 
 /* Closes the file without a write. The next open finds what was committed. */
@@ -91,12 +91,12 @@ bool table_checkpoint(struct table *table);
 struct table_content {
     uint64_t format; /* as it was read; TABLE_FORMAT is written */
     struct table_metadata metadata;
-    uint64_t commits;
-    struct raft_image image;
+    uint64_t commits;        /* the count of SQLite commits */
+    struct raft_image image; /* the durable state to start a Raft node from */
     struct raft_entry *entries;
-    struct buffer data; /* the data of all entries */
-    struct buffer meta; /* the Raft library's metadata of the snapshot */
-    struct buffer snapshot;
+    struct buffer data;     /* the data of all entries */
+    struct buffer meta;     /* the Raft library's metadata of the snapshot */
+    struct buffer snapshot; /* the serialized state machine */
     uint64_t n_damaged; /* entries at the end of the log that are left out */
 };
 

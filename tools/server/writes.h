@@ -12,17 +12,17 @@
 #include "tools/server/batch.h"
 #include "tools/server/queue.h"
 
-#define WRITES_LANES 4u
+#define WRITES_LANES 4u /* on each server */
 
 struct server;
 
 /* Consecutive commands of one client. All zero is an empty run. */
 struct writes_run {
-    struct buffer commands; /* until it is sent */
+    struct buffer commands; /* encoded; emptied when put into a batch */
     uint32_t n_commands;
-    struct batch_needs needs;
-    bool is_sent;
-    uint32_t n_before; /* commands of others before it in its batch */
+    struct batch_needs needs; /* the batch format and reply room it needs */
+    bool is_sent;             /* it was put into a batch */
+    uint32_t n_before;        /* commands of others before it in its batch */
 };
 
 /* One session with the leader, and the clients that write through it. */
@@ -30,12 +30,12 @@ struct writes_lane {
     struct queue waiting; /* clients whose runs are not sent yet */
     struct queue sent;    /* those that still wait for `batch`, in its order */
     struct buffer batch;  /* empty if none is in flight */
-    uint64_t session;     /* 0: none yet */
+    uint64_t session;     /* the session's id; 0: none yet */
     uint64_t sequence;    /* the number of `batch` in that session */
     raft_id leader;       /* where the last request was sent */
     uint64_t term;        /* the term in which it was sent last */
-    uint64_t retry_us;    /* when it is sent again */
-    uint64_t moved_us;    /* when a batch was last applied */
+    uint64_t retry_us;    /* server_now_us() at which to resend */
+    uint64_t moved_us;    /* server_now_us() when a batch was last applied */
     bool skipped_entries; /* a snapshot came since the batch began */
 };
 
@@ -55,17 +55,17 @@ void writes_wait(struct server *server, struct kv_client *client);
  * dropped if the first lane is busy. */
 void writes_offer(struct server *server, struct slice command);
 
-/* Sends what can be sent. */
+/* Sends each lane's next batch or session request, or resends it if due. */
 void writes_send(struct server *server);
 
-/* Takes the leader's reply: PEERS_OPENED, PEERS_APPLIED or PEERS_REFUSED. */
+/* Handles the leader's reply, of `kind` PEERS_OPENED, _APPLIED or _REFUSED. */
 void writes_receive(struct server *server, uint8_t kind, struct slice frame);
 
-/* Notes that an entry was applied here, with these replies. */
+/* Hands `replies` to the waiting clients if the applied entry is a lane's. */
 void writes_applied(struct server *server, const struct raft_entry *entry,
                     struct slice replies);
 
-/* Notes that a snapshot came in place of entries. */
+/* Resends each batch, because an installed snapshot may have covered it. */
 void writes_restored(struct server *server);
 
 /* Fails the clients whose commands were sent, because the node has stopped. */

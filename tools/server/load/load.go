@@ -20,10 +20,10 @@ import (
 )
 
 const (
-	keyCount  = 50000
-	valueSize = 100
-	timeout   = 5 * time.Second
-	warmUp    = time.Second // not measured
+	keyCount  = 50000           // distinct keys that are written
+	valueSize = 100             // bytes
+	timeout   = 5 * time.Second // for a connection attempt or a write
+	warmUp    = time.Second     // not measured
 )
 
 // A client has one connection, and waits for each answer.
@@ -93,11 +93,12 @@ func (c *etcdClient) close() {
 
 // A write that was answered.
 type write struct {
-	end  time.Time
-	took time.Duration
+	end  time.Time     // when the answer came
+	took time.Duration // its latency
 }
 
-// runClient writes until end. After an error it goes on with the next server.
+// runClient writes until end, and returns its answered writes and its count of errors.
+// number picks its seed and first server. After an error it tries the next server.
 func runClient(connect func(string) (client, error), addresses []string, number int,
 	end time.Time) (writes []write, errors int) {
 	chance := rand.New(rand.NewSource(int64(number)))
@@ -139,13 +140,14 @@ type result struct {
 	Median          float64 `json:"median_ms"`
 	P99             float64 `json:"p99_ms"`
 	LongestGap      float64 `json:"longest_gap_ms"` // without any answer
-	Errors          int     `json:"errors"`
+	Errors          int     `json:"errors"`         // failed connection attempts and writes
 }
 
 func milliseconds(d time.Duration) float64 {
 	return float64(d.Microseconds()) / 1000
 }
 
+// summary computes the result, without Errors, of the writes answered from begin to end.
 func summary(writes []write, begin, end time.Time) result {
 	sort.Slice(writes, func(i, j int) bool { return writes[i].end.Before(writes[j].end) })
 	var r result
