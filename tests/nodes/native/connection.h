@@ -17,20 +17,20 @@ class Connection
     Connection &operator=(const Connection &) = delete;
     ~Connection();
 
-    bool write(const std::string &text);
-    std::optional<std::string> read(size_t size);
-    std::optional<std::string> read_line();
+    bool write(const std::string &text); // sends all of it; false on an error
+    std::optional<std::string> read(size_t size); // waits for `size` bytes
+    std::optional<std::string> read_line();       // includes the line break
 
     // Connects if needed, sends a line, and returns the reply line or nullopt.
     std::optional<std::string> call(int port, const std::string &request);
 
   private:
-    int stream;
-    std::string unread;
+    int stream;         // the socket's descriptor; -1: closed
+    std::string unread; // bytes received, but not yet returned by a read
 
-    void connect(int port);
-    bool receive();
-    void close();
+    void connect(int port); // leaves `stream` at -1 if it fails
+    bool receive();         // adds to `unread`; false at the end or on an error
+    void close();           // closes the socket, and drops `unread`
 };
 
 // Listens on the port, and calls `answer` in a new thread for each connection.
