@@ -15,10 +15,10 @@ UPTIME_US = 1_000_000_000
 
 # The time that reading a clock takes. It exceeds the error of time.time()'s float, so a
 # sleep or a timeout is seen to end after its deadline.
-READING_US = 1
+CLOCK_READ_US = 1
 
 # Linux's slack of timers makes sleep(0) take this long.
-YIELD_US = 50
+ZERO_SLEEP_US = 50
 
 
 class WallClock:
@@ -32,22 +32,22 @@ wall = WallClock()
 
 
 def monotonic_ns() -> int:
-    scheduler.spend(READING_US)
+    scheduler.spend(CLOCK_READ_US)
     return (UPTIME_US + scheduler.now_us) * 1000
 
 
 def monotonic() -> float:
-    scheduler.spend(READING_US)
+    scheduler.spend(CLOCK_READ_US)
     return (UPTIME_US + scheduler.now_us) / 1e6
 
 
 def time_ns() -> int:
-    scheduler.spend(READING_US)
+    scheduler.spend(CLOCK_READ_US)
     return wall.read_us() * 1000
 
 
 def seconds() -> float:  # replaces time.time()
-    scheduler.spend(READING_US)
+    scheduler.spend(CLOCK_READ_US)
     return wall.read_us() / 1e6
 
 
@@ -64,7 +64,7 @@ def sleep(length: float) -> None:
         raise ValueError("sleep length must be non-negative")
     if length == 0:
         scheduler.offer_switch()
-        scheduler.spend(YIELD_US)
+        scheduler.spend(ZERO_SLEEP_US)
     else:
         scheduler.block((), scheduler.after(length))
 

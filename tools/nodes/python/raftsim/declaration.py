@@ -13,8 +13,8 @@ from .node import Node, defines
 from .pipe import Json, pipe
 
 # Limits for runs that do not test size, because many short runs find more than long ones.
-USUAL_COMMANDS = 200
-USUAL_VALUE_BYTES = 64
+SOFT_MAX_COMMANDS = 200
+SOFT_MAX_VALUE_BYTES = 64
 
 # raftsim's shortest commands have five bytes, and a token has two digits for each.
 MIN_COMMAND_LENGTH = 14
@@ -158,6 +158,6 @@ def declare(kind: Any) -> Json:  # checks the class, and returns the declaration
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
             "detects_damage": kind.detects_damage is True,
-            "usual_commands": USUAL_COMMANDS, "usual_value_bytes": USUAL_VALUE_BYTES,
-            **command_limit(kind),
+            "usual_commands": SOFT_MAX_COMMANDS,
+            "usual_value_bytes": SOFT_MAX_VALUE_BYTES, **command_limit(kind),
             **({"max_nodes": kind.max_nodes} if kind.max_nodes else {})}

@@ -22,7 +22,8 @@ MODE_FLAGS = {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "a": os.O_CREAT | os.O_APPEN
               "x": os.O_CREAT | os.O_EXCL}
 
 # The flags whose numbers are the same on all common processors, unlike O_DIRECTORY's.
-SAME_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_EXCL | os.O_TRUNC | os.O_APPEND | os.O_SYNC
+PORTABLE_FLAGS = (os.O_ACCMODE | os.O_CREAT | os.O_EXCL | os.O_TRUNC | os.O_APPEND
+                  | os.O_SYNC)
 
 READ_SIZE = 1 << 20  # the most bytes in one read of readall() or copy_range()
 
@@ -56,7 +57,7 @@ def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> 
         return real_open(full, flags & (os.O_DIRECTORY | os.O_NOFOLLOW))
     elif scheduler.idle is None:
         raise error(errno.ENOENT, path)
-    sent = flags & SAME_FLAGS | (0o200000 if flags & os.O_DIRECTORY else 0)
+    sent = flags & PORTABLE_FLAGS | (0o200000 if flags & os.O_DIRECTORY else 0)
     number = machine.call("open", -1, paths.name(full), sent, path=path)[0]
     if flags & os.O_CREAT and paths.is_setup():
         paths.setup_files.append(full)
@@ -244,7 +245,7 @@ def closerange(low: int, high: int) -> None:
         table.close(number)
 
 
-def no_terminal(*arguments: Any) -> None:
+def raise_not_a_terminal(*arguments: Any) -> None:
     raise error(errno.ENOTTY)
 
 
@@ -259,7 +260,7 @@ def install() -> None:
         "posix_fadvise": lambda *_: None, "device_encoding": lambda number: None,
         "fsync": fsync, "fdatasync": fsync,
         **dict.fromkeys(("get_terminal_size", "grantpt", "ptsname", "tcgetpgrp",
-                         "tcsetpgrp", "ttyname", "unlockpt"), no_terminal)}
+                         "tcsetpgrp", "ttyname", "unlockpt"), raise_not_a_terminal)}
     for name, simulated in calls.items():
         redirect(os, name, simulated)
     replace(os, open=os_open, truncate=truncate, sync=sync, copy_file_range=copy_range,

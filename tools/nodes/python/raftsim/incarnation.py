@@ -37,14 +37,15 @@ MAX_START_US = 60_000_000
 MAX_START_TIMEOUTS = 10
 
 # The election timeouts after which a node must listen on the port that address() gives.
-UNREACHED_TIMEOUTS = 3
+TIMEOUTS_TO_LISTEN = 3
 
 # Garbage is collected at fixed steps, because finalizers close sockets.
 STEPS_PER_GC = 200
 
-# After QUIET_STEPS steps with only timers and no send, a node that is not the leader gets
-# only QUIET_TICKS steps per election timeout, or per range of that if it is less.
-QUIET_STEPS = 2
+# To save time, a non-leader is quiet after this many timer steps in a row without a send.
+STEPS_UNTIL_QUIET = 2
+# A quiet node is woken at most this often per shortest election timeout, or per the
+# difference between the longest and the shortest one, if that is less.
 QUIET_TICKS = 10
 
 NEVER_US = 10**13  # a duration longer than any run
@@ -228,7 +229,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         now_us, timer = scheduler.now_us, scheduler.next_timer()
         deadline_us = timer[4] if timer else now_us + NEVER_US
         scheduler.slack_us = scheduler.tick_us
-        if (self.n_quiet_steps >= QUIET_STEPS and self.observer.role != "leader"
+        if (self.n_quiet_steps >= STEPS_UNTIL_QUIET and self.observer.role != "leader"
                 and not scheduler.unfinished and self.quiet_us > scheduler.tick_us):
             scheduler.slack_us = self.quiet_us
             deadline_us = max(deadline_us, now_us + self.quiet_us)
@@ -287,7 +288,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
             problems.suspect(
                 "commands", f"node {self.node.me} reaches no other node: it has tried "
                 f"{', '.join(addresses.unknown)}, but {given}. {advice}")
-        if not set(own) & set(ports) and age_us > UNREACHED_TIMEOUTS * self.longest_us:
+        if not set(own) & set(ports) and age_us > TIMEOUTS_TO_LISTEN * self.longest_us:
             problems.suspect(
                 "commands", f"node {self.node.me} listens on {ports or 'no port'}, but "
                 f"{given}. start() must start the server. {advice}")

@@ -13,8 +13,8 @@ from .scheduler import Signal, scheduler
 Call = tuple[str | int, ...]  # the name of a system call, then its arguments
 
 # The calls that an import may make, with the number of descriptors that each opens.
-POSTPONABLE = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0, "bind": 0,
-               "listen": 0, "connect": 0, "provide": 0}
+POSTPONABLE_CALLS = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0,
+                     "bind": 0, "listen": 0, "connect": 0, "provide": 0}
 
 # The most calls with predicted replies that are batched into the next line to raftsim.
 MAX_UNSENT = 32
@@ -109,11 +109,11 @@ class Machine:
     def postpone(self, call: Call) -> list[Any]:
         """Imports run before there is a node. Each incarnation makes their calls when it
         begins, and gets the same descriptors, which are the lowest free ones."""
-        if call[0] not in POSTPONABLE:
+        if call[0] not in POSTPONABLE_CALLS:
             problems.refuse_import(f"calls {call[0]}()")
         self.postponed.append(call)
         free = [n for n in range(len(self.readiness) + 2) if n not in self.readiness]
-        opened = free[:POSTPONABLE[str(call[0])]]
+        opened = free[:POSTPONABLE_CALLS[str(call[0])]]
         for number in opened:
             self.take_events([number, POLLOUT])
         return opened if len(opened) == 1 else [0, *opened]

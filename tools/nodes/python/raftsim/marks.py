@@ -23,7 +23,7 @@ ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
 
 # An installed package is a Raft if one of its first files has one of these, and a vote.
 RAFT_WORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
-MAX_FILES = 200  # the files of a package that are searched
+MAX_SEARCHED_FILES = 200  # the files of a package that are searched
 
 GENERATED_SUFFIXES = "_pb2.py", "_pb2_grpc.py"
 
@@ -37,7 +37,7 @@ FUNCTION_NODES = ast.FunctionDef, ast.AsyncFunctionDef
 
 @functools.cache
 def looks_like_raft(package: str) -> bool:
-    for path in sources_at(package)[:MAX_FILES]:
+    for path in sources_at(package)[:MAX_SEARCHED_FILES]:
         with suppress(OSError), FileIO(path) as file:
             source = file.readall()
             if any(word in source for word in RAFT_WORDS) and b"vote" in source.lower():

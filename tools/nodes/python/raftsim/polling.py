@@ -18,7 +18,7 @@ from .patching import replace
 from .refusals import refusal
 from .scheduler import Signal, scheduler
 
-ALWAYS = POLLERR | POLLHUP | POLLNVAL  # reported even if they are not asked for
+ERROR_EVENTS = POLLERR | POLLHUP | POLLNVAL  # reported even if they are not asked for
 DEFAULT_EVENTS = POLLIN | POLLPRI | POLLOUT
 
 
@@ -55,7 +55,7 @@ class Poll:
         self.wanted: dict[int, int] = {}
 
     def register(self, file: Any, eventmask: int = DEFAULT_EVENTS) -> None:
-        self.wanted[number_of(file)] = eventmask | ALWAYS
+        self.wanted[number_of(file)] = eventmask | ERROR_EVENTS
 
     def modify(self, file: Any, eventmask: int) -> None:
         if number_of(file) not in self.wanted:
@@ -108,7 +108,8 @@ class Epoll:
         if mask is None:
             del self.interests[number]
         else:
-            self.interests[number] = Interest(machine.readiness[number], mask | ALWAYS)
+            self.interests[number] = Interest(machine.readiness[number],
+                                              mask | ERROR_EVENTS)
             self.changed.notify()
 
     def register(self, fd: Any, eventmask: int = DEFAULT_EVENTS) -> None:
@@ -170,7 +171,7 @@ class Epoll:
 
 def select_files(reading: Iterable[Any], writing: Iterable[Any], others: Iterable[Any],
                  timeout: float | None = None) -> tuple[list[Any], ...]:
-    masks = POLLIN | ALWAYS, POLLOUT | POLLERR | POLLNVAL, POLLNVAL
+    masks = POLLIN | ERROR_EVENTS, POLLOUT | POLLERR | POLLNVAL, POLLNVAL
     groups = [{number_of(file): file for file in files}
               for files in (reading, writing, others)]
     wanted: dict[int, int] = {}

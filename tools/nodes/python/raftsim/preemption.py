@@ -31,12 +31,12 @@ LINE_SHARES = (0.1, 0.5, 1.0, 1.0)
 # begins a thread or follows an unlock, because its send can then be late.
 LATE_WEIGHT, OTHER_WEIGHT = 0.4, 0.1
 
-# The nth visit of such a line pauses with the chance VISITS / (VISITS + n).
-VISITS = 2
+# With k for this number, the nth visit of a drawn line pauses with chance k / (k + n).
+HALF_CHANCE_VISIT = 2
 
 # A pause lasts at most this share of the election timeout, so that a heartbeat can
 # overtake it. Those of one thread take at most that share of its time.
-LONGEST_PAUSE = 0.5
+MAX_PAUSE_SHARE = 0.5
 PAUSED_SHARE = 0.25
 MAX_PREEMPTED = 3  # the most threads that are paused at once
 
@@ -44,10 +44,10 @@ MAX_PREEMPTED = 3  # the most threads that are paused at once
 NO_SWITCH_CALLS = "len", "isinstance", "append"
 
 # The files that only inserted code calls, and never the Raft's source.
-INSERTED = busy_loops.__file__, randomness.__file__, marks.__file__
+INSERTED_FILES = busy_loops.__file__, randomness.__file__, marks.__file__
 
 # The paths of Python code that replaces C types, whose operators never switch threads.
-STAND_INS = LIBRARY_FOLDERS[1], LIBRARY_FOLDERS[0] + "_threading_local.py"
+STAND_IN_PATHS = LIBRARY_FOLDERS[1], LIBRARY_FOLDERS[0] + "_threading_local.py"
 NOT_OPERATORS = "__init__", "__enter__", "__exit__"  # these count as ordinary calls
 
 
@@ -59,8 +59,9 @@ def is_own(frame: FrameType | None) -> bool:  # whether the Raft's own code runs
 def is_inserted(frame: FrameType) -> bool:
     """Tells whether the Raft would make no such call without the kit."""
     path, name = frame.f_code.co_filename, frame.f_code.co_name
-    return path in INSERTED or (path.startswith(STAND_INS) and name.startswith("__")
-                                and name not in NOT_OPERATORS)
+    return path in INSERTED_FILES or (
+        path.startswith(STAND_IN_PATHS) and name.startswith("__")
+        and name not in NOT_OPERATORS)
 
 
 def is_in_event_loop() -> bool:
@@ -150,7 +151,7 @@ class Preemptor:  # decides where threads pause, and reports that to raftsim
         # A Raft with one thread has no races but those with the user's propose().
         if not task.locks_held and len(self.threads) == 2 and self.has_budget(task):
             self.visits[path, line] = visits = visits + 1
-            if self.rng.random() * (VISITS + visits) < VISITS:
+            if self.rng.random() * (HALF_CHANCE_VISIT + visits) < HALF_CHANCE_VISIT:
                 if flags & marks.CAN_SWITCH:
                     self.preempt()
                 elif sys.getprofile() is None:
@@ -185,7 +186,7 @@ class Preemptor:  # decides where threads pause, and reports that to raftsim
             return
         frame = next(filter(is_own, walk_up(sys._getframe())))
         self.unreported = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
-        pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.rng.random()**2)
+        pause_us = 1 + int(scheduler.timeout_us * MAX_PAUSE_SHARE * self.rng.random()**2)
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
         budget_us = max(now_us, self.latest.pop(task, Preemption([], 0, 0)).budget_us)
         budget_us += int(pause_us / PAUSED_SHARE)
