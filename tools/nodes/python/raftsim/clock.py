@@ -10,7 +10,7 @@ from typing import Any
 from .patching import replace
 from .scheduler import scheduler
 
-# The monotonic clock's offset. It is small, so that asyncio can add a nanosecond to it.
+# The monotonic clock at simulated time 0. It is small, so asyncio can add 1 ns to it.
 UPTIME_US = 1_000_000_000
 
 # The time that reading a clock takes. It exceeds the error of time.time()'s float, so a
@@ -21,10 +21,10 @@ CLOCK_READ_US = 1
 ZERO_SLEEP_US = 50
 
 
-class WallClock:
-    day_us = 1_700_000_000_000_000  # the time of day at simulated time 0; raftsim sets it
+class WallClock:  # the node's simulated real-time clock
+    day_us = 1_700_000_000_000_000  # the Unix time at simulated time 0; raftsim sets it
 
-    def read_us(self) -> int:
+    def read_us(self) -> int:  # returns microseconds since the Unix epoch
         return self.day_us + scheduler.now_us
 
 
@@ -46,7 +46,7 @@ def time_ns() -> int:
     return wall.read_us() * 1000
 
 
-def seconds() -> float:  # replaces time.time()
+def seconds() -> float:  # replaces time.time(): seconds since the Unix epoch
     scheduler.spend(CLOCK_READ_US)
     return wall.read_us() / 1e6
 
@@ -59,7 +59,7 @@ def clock_gettime_ns(which: int) -> int:
     return time_ns() if which == time.CLOCK_REALTIME else monotonic_ns()
 
 
-def sleep(length: float) -> None:
+def sleep(length: float) -> None:  # replaces time.sleep(); `length` is in seconds
     if length < 0:
         raise ValueError("sleep length must be non-negative")
     if length == 0:
@@ -95,8 +95,8 @@ class Datetime(datetime.datetime, metaclass=DatetimeMetaclass):
 
 
 def replace_today() -> None:
-    """From Python 3.15 on, date.today() reads the real clock. A subclass in the place of
-    date would not be a base of datetime, so the class itself is changed."""
+    """Patches date.today(), which reads the real clock from Python 3.15 on. The class
+    itself is changed, because a subclass of date would not be a base of datetime."""
     def today(kind: Any) -> Any:
         return kind.fromtimestamp(seconds())
 
@@ -106,7 +106,7 @@ def replace_today() -> None:
     getattr(sys, "_clear_internal_caches")()
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into time and datetime
     # A function in C does not become a method when a class stores it, as
     # logging.Formatter does. A staticmethod behaves alike.
     strftime, asctime, fixed = time.strftime, time.asctime, staticmethod

@@ -21,7 +21,8 @@ from .scheduler import scheduler
 from .threads import QuietLock
 from .vfs import layer
 
-FIRST_RETRY_US, LONGEST_RETRY_US = 1000, 100_000  # pauses between retries
+FIRST_RETRY_US = 1000  # the first pause before a locked database is tried again
+LONGEST_RETRY_US = 100_000  # the limit up to which that pause doubles
 
 # These methods can be retried, because they have no effect on a locked database.
 RETRYABLE_METHODS = "execute", "executemany", "executescript", "commit"
@@ -30,10 +31,10 @@ RETRYABLE_METHODS = "execute", "executemany", "executescript", "commit"
 class Disk:  # carries out the file operations that vfs.py has queued
     def __init__(self) -> None:
         self.lock = QuietLock()
-        self.errno: int | None = None
+        self.errno: int | None = None  # the first failed operation's error, or None
 
     def catch_up(self) -> None:
-        """Runs the queue. It stops for good at an error, which SQLite has not seen."""
+        """Runs the queued operations. After the first error, it never runs another."""
         if scheduler.current in (scheduler.observer, self.lock.owner):
             return
         if layer.calls:
@@ -47,7 +48,7 @@ class Disk:  # carries out the file operations that vfs.py has queued
         if not layer.calls:
             layer.forget_closed()
 
-    def check(self) -> None:
+    def check(self) -> None:  # raises that failure, if any, as SQLite's error
         if self.errno is not None and scheduler.current is not scheduler.observer:
             is_full = self.errno == errno.ENOSPC
             error = sqlite3.OperationalError(
@@ -61,14 +62,14 @@ disk = Disk()
 
 
 def raft_thread_id() -> int | None:
-    """Returns the current thread's id, or None in state(), propose() and the like."""
+    """Returns the current thread's id, or None in state() and raftsim's own threads."""
     target = getattr(threading.current_thread(), "_target", None)
     is_kit = str(getattr(target, "__module__", "")).startswith(f"{__package__}.")
     return None if is_kit else scheduler.current.number or None
 
 
 def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
-    """Calls `method`, retries it while the database is locked, and waits for the disk."""
+    """Calls `method`, named `name`, retries it while locked, and waits for the disk."""
     maker = connection.raftsim_thread
     if maker not in (None, scheduler.current.number) and raft_thread_id():
         raise sqlite3.ProgrammingError(
@@ -114,8 +115,8 @@ class Cursor(RealCursor):
     """Replaces sqlite3.Cursor. install() adds its methods, each wrapped in run()."""
 
 
-class Connection(RealConnection):
-    raftsim_thread: int | None = None  # the only one that may use it
+class Connection(RealConnection):  # replaces sqlite3.Connection
+    raftsim_thread: int | None = None  # the only thread that may use it; None: any
 
     def __init__(self, database: Any, timeout: float = 5.0, detect_types: int = 0,
                  isolation_level: Any = "", check_same_thread: bool = True,
@@ -179,7 +180,7 @@ class Connection(RealConnection):
         return super().blobopen(*arguments, **options)
 
 
-def install() -> None:
+def install() -> None:  # puts these classes and the virtual file system into sqlite3
     with closing(RealConnection(":memory:")) as first:
         vfs.install(first)
     for name in "commit", "rollback", "close":

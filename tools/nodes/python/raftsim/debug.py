@@ -1,6 +1,6 @@
 """pdb for 'raftsim replay --debug'. It sees only the user's frames, in all threads.
 
-raftsim has the terminal, so the debugger's lines go through the pipe.
+The raftsim process has the terminal, so pdb's input and output go through a pipe to it.
 """
 
 import io
@@ -25,26 +25,26 @@ class Terminal(io.StringIO):
         return str(pipe.read_line()[0])
 
 
-def is_user_frame(frame: FrameType) -> bool:
+def is_user_frame(frame: FrameType) -> bool:  # False in Python, raftsim and packages
     return not is_library(frame.f_code.co_filename)
 
 
-def refuse_to_block(*arguments: object) -> NoReturn:
+def refuse_to_block(*arguments: object) -> NoReturn:  # replaces scheduler.block()
     raise RuntimeError("this would wait, but time stands still in the debugger")
 
 
 class Debugger(pdb.Pdb):
-    """Stops at the function and line in `stop`, or if it is empty, at the Raft's next."""
+    """Stops at the "function" and "line" in `stop`; if empty, at the next Raft line."""
 
     def __init__(self, stop: Json) -> None:
         terminal = Terminal()
         super().__init__(stdin=terminal, stdout=terminal, nosigint=True, readrc=False)
-        self.stop: Json | None = stop  # None: it has stopped there
+        self.stop: Json | None = stop  # None once it has made that first stop
         self.reset()
         self.botframe = sys._getframe()  # in no thread's stack, so that each is whole
 
     def resume(self) -> None:
-        """A thread begins or goes on. Without a reason to stop, it is not traced."""
+        """Traces the thread that now begins or goes on, if it may have to stop."""
         if self.stoplineno != -1 or self.breaks:
             for frame in filter(is_user_frame, walk_up(sys._getframe())):
                 frame.f_trace = self.trace_dispatch
@@ -80,7 +80,7 @@ class Debugger(pdb.Pdb):
         return above + below, len(above) - 1
 
     def set_quit(self) -> None:
-        """raftsim ends this process."""
+        """Reports the command 'quit' to raftsim, which then ends this process."""
         pipe.write_line(["debugger"])
         pipe.read_line()
 

@@ -1,4 +1,5 @@
-"""Checks the user's subclass of Node, and builds its declaration of itself to raftsim."""
+"""Checks the user's subclass of Node, and builds its declaration: the JSON object that
+tells raftsim what this Raft supports. A parameter `kind` is that subclass."""
 
 import ast
 import functools
@@ -12,11 +13,12 @@ from . import problems
 from .node import Node, defines
 from .pipe import Json, pipe
 
-# Limits for runs that do not test size, because many short runs find more than long ones.
-SOFT_MAX_COMMANDS = 200
-SOFT_MAX_VALUE_BYTES = 64
+# Only tests of large workloads exceed these. Many short runs find more than long ones.
+SOFT_MAX_COMMANDS = 200  # roughly the most commands that clients send in one run
+SOFT_MAX_VALUE_BYTES = 64  # the size of the largest value that a client writes
 
-# raftsim's shortest commands have five bytes, and a token has two digits for each.
+# The least Node.max_command_length, in characters. The Raft gets a command as the text
+# "cmd" + its bytes in hex + "x", and raftsim needs at least 5 bytes: 3 + 2 * 5 + 1.
 MIN_COMMAND_LENGTH = 14
 
 METHODS = {  # for error messages: the signature and the purpose of each method of Node
@@ -32,7 +34,7 @@ METHODS = {  # for error messages: the signature and the purpose of each method 
     "transfer": "(self, to): make the leader transfer its leadership; 0 means any node",
 }
 
-# The optional methods: how many arguments each takes, and which other one it needs.
+# By optional method: (its number of arguments, another method that it needs or "").
 OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
             "compact": (0, "snapshot")}
 
@@ -42,7 +44,8 @@ OPTIONAL_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 @functools.cache
 def is_helper(method: Any, classes: tuple[type, ...]) -> bool:
-    """Returns whether one of the classes uses the method, in the method's file."""
+    """Returns whether one of `classes` has 'self.METHOD' in the method's file. If so,
+    the method is the user's own helper, and raftsim does not test it."""
     tree = ast.parse("".join(linecache.getlines(method.__code__.co_filename)))
     names = [base.__name__ for base in classes]
     return any(isinstance(node, ast.Attribute) and node.attr == method.__name__
@@ -67,13 +70,15 @@ def calls_of(kind: type[Node]) -> list[str]:
         if not is_helper(getattr(kind, name), kind.__mro__)]
 
 
-# Each item of Node.features needs this method, or this other feature.
+# By each name that Node.features may list: the method or other feature that it needs.
 FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
             "joint": "members", "members_at_commit": "members"}
 
 
 def features_of(kind: type[Node]) -> list[str]:
-    """Returns the checked items of Node.features, or [] if it has another purpose."""
+    """Returns the names of FEATURES that `kind.features` lists, and ends with an error
+    if that list is invalid. Returns [] if it lists none, as when the user's class has an
+    unrelated attribute `features`."""
     given: Any = kind.features
     names = [given] if isinstance(given, str) else given
     is_list = isinstance(names, (tuple, list, set, frozenset))
@@ -90,7 +95,7 @@ def features_of(kind: type[Node]) -> list[str]:
     return known
 
 
-def timeouts_us(kind: type[Node]) -> list[int]:  # the shortest and longest for elections
+def timeouts_us(kind: type[Node]) -> list[int]:  # [shortest, longest] election timeout
     timeouts: Any = getattr(kind, "election_timeout", None)
     if not (isinstance(timeouts, (tuple, list)) and len(timeouts) == 2
             and all(isinstance(seconds, (int, float)) for seconds in timeouts)
@@ -103,7 +108,7 @@ def timeouts_us(kind: type[Node]) -> list[int]:  # the shortest and longest for 
 
 
 def command_limit(kind: type[Node]) -> Json:
-    """Returns the declaration's key for Node.max_command_length, or {} for no limit."""
+    """Returns Node.max_command_length as {"max_command_bytes": N}, or {} if None."""
     length: Any = kind.max_command_length
     if length is None:
         return {}
@@ -113,7 +118,7 @@ def command_limit(kind: type[Node]) -> Json:
     return {"max_command_bytes": (length - len("cmdx")) // 2}
 
 
-def check_methods(kind: type[Node]) -> None:
+def check_methods(kind: type[Node]) -> None:  # reports missing or miswritten methods
     needed = ["start", "state", "entry"] + ["propose"] * (not defines(kind, "write"))
     admin = [FEATURES[name] for name in features_of(kind) if FEATURES[name] in METHODS]
     needed += admin

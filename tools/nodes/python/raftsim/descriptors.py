@@ -1,6 +1,7 @@
 """Simulated file descriptors, and replacements for the os and fcntl calls on them.
 
-The Raft sees raftsim's descriptor plus FIRST. A parameter `number` is raftsim's.
+The raftsim process numbers descriptors from 0, and the Raft sees them plus FIRST. A
+parameter `number` is without FIRST. read(), dup() etc. replace their namesakes in os.
 """
 
 import errno
@@ -41,7 +42,7 @@ class Table:
     def __init__(self) -> None:
         self.open: dict[int, Description] = {}
         # As on Linux, a call that blocks keeps its descriptor open until it returns.
-        self.in_use: list[int] = []
+        self.in_use: list[int] = []  # the descriptors of blocked calls, once per call
 
     def add(self, number: int, description: Description) -> int:
         """Registers a descriptor, and returns the number that the Raft sees."""
@@ -59,7 +60,7 @@ class Table:
         if number not in self.in_use:
             machine.close(number)
 
-    def release(self, numbers: Iterable[int]) -> None:
+    def release(self, numbers: Iterable[int]) -> None:  # ends a blocked call's use
         for number in numbers:
             self.in_use.remove(number)
             if number not in self.open and number not in self.in_use:
@@ -91,7 +92,7 @@ def redirect(module: object, name: str, simulated: Callable[..., Any]) -> None:
 
 
 def status(mode: int, inode: int, size: int, time_us: int, links: int) -> os.stat_result:
-    """Builds an os.stat_result from the values of raftsim's call 'stat'."""
+    """Builds an os.stat_result in which all three times are the Unix time `time_us`."""
     times = [time_us // 10**6] * 3 + [time_us / 1e6] * 3 + [time_us * 1000] * 3
     fields: Any = (mode, inode, 0, links, 0, 0, size, *times, 4096, -(-size // 512), 0)
     return os.stat_result(fields)
@@ -112,7 +113,7 @@ def write(number: int, data: Any) -> int:
 
 
 def scatter(take: Callable[[int], bytes], buffers: Iterable[Any]) -> int:
-    """Spreads what one read gives over the buffers, and returns its size."""
+    """Reads once with take(size), fills `buffers` in order, and returns the count."""
     views = [memoryview(buffer).cast("B") for buffer in buffers]
     data = rest = take(sum(map(len, views)))
     for view in views:
@@ -143,7 +144,7 @@ def set_blocking(number: int, blocks: bool) -> None:
     description.flags |= 0 if blocks else os.O_NONBLOCK
 
 
-def fcntl_command(number: int, command: int, argument: Any = 0) -> Any:
+def fcntl_command(number: int, command: int, argument: Any = 0) -> Any:  # fcntl.fcntl()
     description = table.open[number]
     if command == fcntl.F_GETFL:
         return description.flags
@@ -173,7 +174,7 @@ def ioctl(number: int, request: int, argument: Any = 0, mutate_flag: bool = True
     return 0
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into os and fcntl
     calls: dict[str, Callable[..., Any]] = {
         "read": read, "write": write, "close": table.close, "dup": dup, "dup2": dup2,
         "set_blocking": set_blocking,

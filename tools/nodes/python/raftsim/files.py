@@ -1,4 +1,7 @@
-"""Replaces open(), and the os and fcntl calls on open files, by simulated ones."""
+"""Replaces open(), and the os and fcntl calls on open files, by simulated ones.
+
+A parameter `number` is a simulated descriptor as raftsim counts it: the Raft's - FIRST.
+"""
 
 import builtins
 import errno
@@ -18,10 +21,11 @@ from .paths import OWN_FOLDER, NamedFile, absolute, is_folder, paths, with_inode
 from .scheduler import scheduler
 
 NULL_DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")  # opened as /dev/null
+# The flags of os.open(), apart from the access mode, for each mode letter of open().
 MODE_FLAGS = {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "a": os.O_CREAT | os.O_APPEND,
               "x": os.O_CREAT | os.O_EXCL}
 
-# The flags whose numbers are the same on all common processors, unlike O_DIRECTORY's.
+# The open flags that go to raftsim unchanged: all common processors number them alike.
 PORTABLE_FLAGS = (os.O_ACCMODE | os.O_CREAT | os.O_EXCL | os.O_TRUNC | os.O_APPEND
                   | os.O_SYNC)
 
@@ -70,7 +74,7 @@ def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> 
 class FileIO(io.RawIOBase):
     """Replaces io.FileIO, for both simulated and real descriptors."""
 
-    number, closefd = -1, False
+    number, closefd = -1, False  # `number` is here the descriptor that the Raft sees
     known_offset: int | None = None  # seek() returns it while open() sets up buffers
 
     def __init__(self, file: Any, mode: str = "r", closefd: bool = True,
@@ -144,7 +148,7 @@ class FileIO(io.RawIOBase):
 def open_file(file: Any, mode: str = "r", buffering: int = -1,
               encoding: str | None = None, errors: str | None = None,
               newline: str | None = None, closefd: bool = True,
-              opener: Callable[[Any, int], int] | None = None) -> Any:
+              opener: Callable[[Any, int], int] | None = None) -> Any:  # replaces open()
     if "b" in mode and ("t" in mode or encoding or errors or newline is not None):
         raise ValueError("binary mode doesn't take an encoding, errors or newline")
     if "b" not in mode and buffering == 0:
@@ -187,7 +191,8 @@ def pwritev(number: int, buffers: Any, offset: int, flags: int = 0) -> int:
     return size
 
 
-def resize(call: str, number: int, size: int) -> None:  # `call`: "truncate" or "allocate"
+def resize(call: str, number: int, size: int) -> None:
+    """Sets the size in bytes if `call` is "truncate"; "allocate" only grows the file."""
     machine.call(call, number, size)
     mapping.show_change(number, 0, 0)
 
@@ -213,7 +218,7 @@ def status_of(number: int) -> os.stat_result:  # replaces os.fstat()
 
 
 def copy_range(src: int, dst: int, count: int, offset_src: int | None = None,
-               offset_dst: int | None = None) -> int:
+               offset_dst: int | None = None) -> int:  # replaces os.copy_file_range()
     at = os.lseek(src, 0, os.SEEK_CUR) if offset_src is None else offset_src
     data = os.pread(src, min(count, READ_SIZE), at)
     size = os.write(dst, data) if offset_dst is None else os.pwrite(dst, data, offset_dst)
@@ -235,7 +240,7 @@ def flock(file: Any, operation: int) -> None:
 
 
 def lockf(file: Any, *arguments: Any) -> None:
-    """Only checks the descriptor, because such a lock excludes only other processes."""
+    """Only checks the descriptor, because lockf() excludes only other processes."""
     os.fstat(number_of(file))
 
 
@@ -249,7 +254,7 @@ def raise_not_a_terminal(*arguments: Any) -> None:
     raise error(errno.ENOTTY)
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into os, fcntl, io and builtins
     calls: dict[str, Callable[..., Any]] = {
         "pread": pread, "pwrite": pwrite, "pwritev": pwritev, "fstat": status_of,
         "preadv": lambda number, views, offset, flags=0: scatter(

@@ -10,13 +10,13 @@ from types import CodeType, FrameType
 from .patching import is_library
 from .pipe import Json
 
-# The glue file, which has the user's subclass of Node, as tracebacks name it.
+# The path of the glue file: the main script, whose subclass of Node adapts the Raft.
 GLUE = getattr(sys.modules["__main__"], "__file__", "")
 
 # The real working folder at start-up. Later, os.getcwd() gives the simulated one.
 FOLDER = os.getcwd()
 
-# Prefixes of the functions in the glue file that are not part of the Raft.
+# The glue file's functions whose qualified names begin so are not part of the Raft.
 glue_names = ["<module>"]
 
 Location = tuple[CodeType, int]  # a function's code and a line number
@@ -34,7 +34,7 @@ def is_raft_frame(frame: FrameType) -> bool:
 
 
 def sources_at(stem: str) -> list[str]:
-    """Returns the files of a module or a package."""
+    """Returns the .py files of the module or package whose path, less .py, is `stem`."""
     if access(stem + ".py", os.R_OK):
         return [stem + ".py"]
     try:
@@ -45,13 +45,13 @@ def sources_at(stem: str) -> list[str]:
             for path in sources_at(os.path.join(stem, name))]
 
 
-def walk_up(frame: FrameType | None) -> Iterator[FrameType]:
+def walk_up(frame: FrameType | None) -> Iterator[FrameType]:  # frame, then its callers
     while frame is not None:
         yield frame
         frame = frame.f_back
 
 
-def raft_stack(frame: FrameType | None) -> list[Location]:  # innermost frame first
+def raft_stack(frame: FrameType | None) -> list[Location]:  # Raft frames, innermost first
     return [(f.f_code, f.f_lineno) for f in walk_up(frame) if is_raft_frame(f)]
 
 
@@ -62,7 +62,7 @@ def json_of(stack: Iterable[Location]) -> list[Json]:
 
 
 def exception_item(what: str, error: BaseException, stack: Iterable[Location]) -> Json:
-    """Returns the trace item for an exception. `what` is "raise" or "catch"."""
+    """Describes an exception for the failure report. `what` is "raise" or "catch"."""
     try:
         text = f"{type(error).__name__}: {str(error)[:120]}".removesuffix(": ")
     except Exception:  # in the user's __str__()

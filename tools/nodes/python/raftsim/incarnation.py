@@ -1,4 +1,7 @@
-"""Runs one incarnation of a node, from a start to a crash, in a forked process."""
+"""Runs one incarnation of a node, from a start to a crash, in a forked process.
+
+In each step, raftsim sends one input, such as a timer, and the node sends one output.
+"""
 
 import errno
 import gc
@@ -32,14 +35,13 @@ from .service import Service
 from .threads import threads
 from .tracing import Tracer
 
-# The longest that start-up may sleep: this time plus these election timeouts.
-MAX_START_US = 60_000_000
-MAX_START_TIMEOUTS = 10
+MAX_START_US = 60_000_000  # how long the Raft may sleep while it starts up
+MAX_START_TIMEOUTS = 10  # that limit grows by this many longest election timeouts
 
-# The election timeouts after which a node must listen on the port that address() gives.
+# Within this many election timeouts, a node must listen on its port in Node.address().
 TIMEOUTS_TO_LISTEN = 3
 
-# Garbage is collected at fixed steps, because finalizers close sockets.
+# The steps between garbage collections. It is fixed, because finalizers close sockets.
 STEPS_PER_GC = 200
 
 # To save time, a non-leader is quiet after this many timer steps in a row without a send.
@@ -52,20 +54,20 @@ NEVER_US = 10**13  # a duration longer than any run
 
 
 def begin_debugger(stop: Json) -> None:
-    """Starts pdb, to stop at `stop`. It is imported late, because that is slow."""
+    """Starts pdb, to stop at the "function" and "line" in `stop`. Its import is slow."""
     from .debug import Debugger
     scheduler.on_resume = Debugger(stop).resume
 
 
 class Incarnation:  # runs the user's Node, and answers each input with one output
     def __init__(self, kind: type[Node], start: Json) -> None:
-        self.event: Json | None = None  # an input whose turn has yet to come
-        self.output: Json = {}
+        self.event: Json | None = None  # the input received but not yet handled, if any
+        self.output: Json = {}  # what this step will send to raftsim
         self.changed: list[Signal] = []  # the signals that this input notifies
         self.starting = True  # until the first output
         self.n_steps = self.n_quiet_steps = 0
         self.reported_wait_us = self.reported_threads = 0
-        self.born_us = start["now_us"]
+        self.born_us = start["now_us"]  # the simulated time of this start
         me, seed = start["node"], start["seed"]
         node = self.node = kind()
         node.me, node.nodes = me, list(range(1, start["nodes"] + 1))
@@ -101,7 +103,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
             begin_debugger(start["debug"])
 
     def run(self) -> NoReturn:
-        """The main thread outlives start(), as one that waits for its threads does."""
+        """Calls the user's start(), then blocks for ever, so that its threads go on."""
         if scheduler.on_resume is not None:
             scheduler.on_resume()
         try:
@@ -122,8 +124,8 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
             scheduler.block((), None)
 
     def is_started_wrongly(self, error: BaseException) -> bool:
-        """Tells whether start() may be to blame. Another node than 1 fails where node 1
-        has started. That is the Raft's fault, unless it counts its nodes from 0."""
+        """Tells whether the user's start() may be to blame, not the Raft: if node 1 fails
+        its first start, or the last node fails a lookup, as when counting from 0."""
         node = self.node
         if isinstance(error, OSError) and error.errno in (errno.EIO, errno.ENOSPC):
             return False  # a fault of the disk
@@ -145,15 +147,15 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
             problems.raised("the kit", error)
 
     def after_write(self, node: int) -> None:
-        """A Raft that works off a backlog may vote in one term and go on to the next.
-        raftsim has to see each term, vote and role in which it has sent something."""
+        """After a send to `node`, ends the step if the term, vote or role has changed,
+        because raftsim has to see each state in which the Raft has sent something."""
         if pipe.is_traced and self.tracer is not None:
             self.tracer.note_send(node)
         if not (self.starting or scheduler.current is scheduler.observer) and (
                 scheduler.observe(self.observer.has_changed)):
             scheduler.end_step()
 
-    def take(self, event: Json) -> None:
+    def take(self, event: Json) -> None:  # handles one input
         kind = event["input"]
         self.n_quiet_steps = self.n_quiet_steps + 1 if kind == "timer" else 0
         if "day_us" in event:
@@ -179,7 +181,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         if self.n_steps % STEPS_PER_GC == 0:
             gc.collect(2 if self.n_steps % (25 * STEPS_PER_GC) == 0 else 0)
 
-    def finish_step(self) -> None:
+    def finish_step(self) -> None:  # sends the output, and receives the next input
         output = self.output
         if scheduler.has_run:
             state = self.state_at_start() if self.starting else self.state()
@@ -225,7 +227,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         elif self.tracer is not None:
             self.tracer.end()
 
-    def deadline_us(self) -> int:
+    def deadline_us(self) -> int:  # the instant at which raftsim has to wake the node
         now_us, timer = scheduler.now_us, scheduler.next_timer()
         deadline_us = timer[4] if timer else now_us + NEVER_US
         scheduler.slack_us = scheduler.tick_us
@@ -276,7 +278,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         return state
 
     def check_peers(self) -> None:
-        """Wrong addresses must not be reported as a Raft that stalls."""
+        """Flags wrong addresses, so that they are not reported as a stalled Raft."""
         age_us = scheduler.now_us - scheduler.ahead_us - self.born_us
         if not (self.node.peers and self.node.first_start):
             return
@@ -295,8 +297,8 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
 
 
 def run(kind: type[Node]) -> NoReturn:
-    """Serves raftsim until it ends. Each incarnation is a fork of this process, and so
-    begins with the imports done, and with nothing of another incarnation."""
+    """Runs the user's class `kind` until raftsim ends. Each incarnation is a fork of this
+    process, and so begins with the imports done, and with nothing of an earlier one."""
     declaration = declare(kind)
     frames.glue_names += [f"{base.__qualname__}." for base in kind.__mro__]
     entropy.check_imports()

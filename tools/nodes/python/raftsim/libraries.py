@@ -20,7 +20,7 @@ from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads
 
-# The event loops that run, or have run.
+# The event loops of asyncio that run, or have run.
 event_loops: list[Any] = []
 
 
@@ -103,19 +103,19 @@ def adjust_futures(base: Any) -> None:
     base.Future.__hash__ = base.id = serial_hash
 
 
-def adjust_uuid(uuid: Any) -> None:
+def adjust_uuid(uuid: Any) -> None:  # keeps the real clock and MAC address out of UUIDs
     uuid._generate_time_safe = None
     uuid.getnode = lambda: entropy.source.getrandbits(48)
 
 
-def adjust_ssl(ssl: Any) -> None:
+def adjust_ssl(ssl: Any) -> None:  # refuses TLS, and skips loading certificates
     ssl.SSLContext.wrap_socket = ssl.SSLContext.wrap_bio = refusals.refuse_tls
     # httpx reads all certificates for each client, which takes longer than 100 steps.
     for name in "load_verify_locations", "set_default_verify_paths":
         setattr(ssl.SSLContext, name, lambda *arguments, **options: None)
 
 
-def adjust_sqlite(sqlite3: Any) -> None:
+def adjust_sqlite(sqlite3: Any) -> None:  # puts databases on the simulated disk
     if importlib.util.find_spec("_ctypes") is None:
         refusals.refuse("sqlite3 without the module ctypes", "Use a Python that has it.")
     from . import databases
@@ -140,7 +140,7 @@ def adjust_resolver(resolver: Any) -> None:
     resolver.AsyncResolver = lambda loop=None, *_, **__: resolver.ThreadedResolver(loop)
 
 
-ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
+ADJUSTMENTS: dict[str, Callable[[Any], None]] = {  # by module name: what patches it
     "logging": adjust_logging,
     "logging.handlers": adjust_rotation,
     "asyncio": adjust_asyncio,
@@ -163,6 +163,7 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
 
 
 def without_reloader(run_simple: Callable[..., None]) -> Callable[..., None]:
+    """Wraps werkzeug's run_simple(), to turn off its reloader and its debugger."""
     return lambda *arguments, **options: run_simple(
         *arguments, **{**options, "use_reloader": False, "use_debugger": False})
 
@@ -187,14 +188,14 @@ class AdjustingFinder:
         return spec
 
 
-def wait_for_ever(*arguments: Any) -> Any:
+def wait_for_ever(*arguments: Any) -> Any:  # replaces input() and signal.pause()
     scheduler.block((), None)
 
 
 class SilentStdin(io.RawIOBase):
     """Standard input on which nothing ever arrives. Its descriptor is made on demand."""
 
-    number = 0
+    number = 0  # the descriptor, or 0 until fileno() is called
     readinto = wait_for_ever
 
     def readable(self) -> bool:
@@ -205,7 +206,7 @@ class SilentStdin(io.RawIOBase):
         return self.number
 
 
-def install() -> None:
+def install() -> None:  # hooks imports, silences stdin, and fixes the environment
     for name in [name for name in ADJUSTMENTS if name in sys.modules]:
         ADJUSTMENTS.pop(name)(sys.modules[name])
     finder: Any = AdjustingFinder

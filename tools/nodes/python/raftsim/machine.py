@@ -12,11 +12,12 @@ from .scheduler import Signal, scheduler
 
 Call = tuple[str | int, ...]  # the name of a system call, then its arguments
 
-# The calls that an import may make, with the number of descriptors that each opens.
+# The system calls allowed during imports, before a node exists, and repeated at each of
+# its starts. The value is the number of descriptors that the call opens.
 POSTPONABLE_CALLS = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0,
                      "bind": 0, "listen": 0, "connect": 0, "provide": 0}
 
-# The most calls with predicted replies that are batched into the next line to raftsim.
+# A call whose result raftsim has announced is sent later, in a batch of at most so many.
 MAX_UNSENT = 32
 
 
@@ -39,23 +40,24 @@ class Machine:
     """Makes the system calls. Descriptors are raftsim's here, and so count from 0."""
 
     def __init__(self) -> None:
-        self.readiness: dict[int, Readiness] = {}
-        self.results: dict[int, int] = {}  # by the ticket of a finished disk operation
-        self.done = Signal()
-        self.file: list[int] | None = None  # as predicted by the input's "file"
-        self.postponed: list[Call] = []
-        self.write_back: Callable[[], None] | None = None  # while a file is mapped
+        self.readiness: dict[int, Readiness] = {}  # by descriptor
+        self.results: dict[int, int] = {}  # finished disk operations, by ticket (an id)
+        self.done = Signal()  # notified when a disk operation finishes
+        # For predict(): [descriptor, bytes that fit, offset, next fsync's ticket].
+        self.file: list[int] | None = None
+        self.postponed: list[Call] = []  # the calls that imports have made
+        self.write_back: Callable[[], None] | None = None  # saves mapped files, if any
         # The tracer's callback for each call and its result.
         self.on_call: Callable[[Call, int], None] | None = None
 
-    def begin(self) -> None:
+    def begin(self) -> None:  # makes the postponed calls, when the node starts
         still_open = dict(self.readiness)
         for call in self.postponed:
             self.attempt(*call)
         self.readiness = still_open
 
     def attempt(self, *call: str | int) -> list[Any]:
-        """Returns the result, which is negative for an error, and the values."""
+        """Makes a system call. Returns [result or -errno, further values...]."""
         if scheduler.idle is None:
             return self.postpone(call)
         if self.write_back is not None:
@@ -65,7 +67,7 @@ class Machine:
             self.on_call(call, reply[0])
         return reply
 
-    def ask(self, call: Any) -> list[Any]:
+    def ask(self, call: Any) -> list[Any]:  # sends the call, and awaits the reply
         self.file = None
         if call[1:] and (state := self.readiness.get(call[1])) is not None:
             state.room, state.data = 0, ""
@@ -131,7 +133,7 @@ class Machine:
         self.attempt("close", number)
         self.readiness.pop(number, None)
 
-    def wait_for(self, ticket: int) -> int:
+    def wait_for(self, ticket: int) -> int:  # returns that disk operation's result
         if scheduler.current is scheduler.observer:
             return 0
         scheduler.unfinished += 1
@@ -141,7 +143,7 @@ class Machine:
         return self.results.pop(ticket)
 
     def take_input(self, event: Json) -> list[Signal]:
-        """Returns the signals to notify."""
+        """Stores an input's readiness and predictions. Returns the signals to notify."""
         self.file = event.get("file")
         if not (ready := event.get("ready")):
             return []
@@ -152,7 +154,7 @@ class Machine:
         return signals
 
     def take_events(self, ready: Iterable[int]) -> list[Signal]:
-        """Returns the signals to notify."""
+        """Stores [descriptor, poll() events, ...]. Returns the signals to notify."""
         signals: list[Signal] = []
         numbers = iter(ready)
         for number in numbers:
@@ -166,9 +168,9 @@ class Machine:
             state.events, state.room, state.data = events, 0, ""
         return signals
 
-    def take_results(self, done: list[int]) -> None:
+    def take_results(self, done: list[int]) -> None:  # [ticket, result, ticket, ...]
         self.results.update(zip(done[::2], done[1::2]))
         self.done.notify()
 
 
-machine = Machine()
+machine = Machine()  # the node's only one

@@ -1,7 +1,7 @@
 """Replaces mmap.mmap, so that simulated files can be mapped.
 
-A map is a real one, of a copy of the file in memory. Its changes are written before
-each call and at the end of each step, because a killed process would keep them.
+Each map really maps a copy of the file in memory. Its changes go to the simulated file
+before each system call and each output to raftsim: a killed process would keep them.
 """
 
 import errno
@@ -20,7 +20,7 @@ from .machine import error, machine
 from .patching import replace
 from .paths import NamedFile, paths
 
-real_memfd_create = getattr(os, "memfd_create", None)
+real_memfd_create = getattr(os, "memfd_create", None)  # None if this Python lacks it
 
 
 class FileCopy:
@@ -31,11 +31,11 @@ class FileCopy:
                        real_open("/dev/shm", os.O_TMPFILE | os.O_RDWR))
         self.number = -1  # raftsim's descriptor for the file
         self.maps: WeakSet[Map] = WeakSet()
-        self.mapped: Any = bytearray()
-        self.written = bytearray()
+        self.mapped: Any = bytearray()  # the current content
+        self.written = bytearray()  # the content that the simulated file has
 
     def load(self, size: int, start: int, end: int) -> None:
-        """Takes the file's size, and a part of its data."""
+        """Resizes the copy to `size` bytes, and reads bytes `start` to `end` into it."""
         if size != len(self.written):
             ftruncate(self.memory, size)
             self.mapped = real_mmap(self.memory, size) if size else bytearray()
@@ -47,8 +47,8 @@ class FileCopy:
             start += count
 
     def write_back(self, continues: bool) -> bool:
-        """Returns whether anything has changed. The order of the changes is not known,
-        so a kill keeps all or none."""
+        """Writes the changes to the file, and returns whether there were any. A kill
+        keeps all or none, together with the last copy's if this write `continues` it."""
         if self.written == self.mapped:
             return False
         with memoryview(self.mapped) as mapped:
@@ -89,7 +89,8 @@ def write_back() -> None:  # writes the changes in all maps to their simulated f
 
 
 def show_change(number: int, offset: int, size: int) -> None:
-    """Updates a file's maps after a resize, or a write at `offset` (-1: the position)."""
+    """Updates the maps of descriptor `number` after a write of `size` bytes at `offset`
+    (-1: they end at the file position), or after a resize (`size` is 0)."""
     if copies and (found := fstat(number)).st_ino in copies:
         if table.open[number].flags & os.O_APPEND:
             offset = found.st_size - size
@@ -99,7 +100,7 @@ def show_change(number: int, offset: int, size: int) -> None:
 
 
 def with_write_back(name: str) -> Callable[..., Any]:
-    """Wraps mmap's method to save earlier changes first, so a crash can fall between."""
+    """Wraps mmap's method `name` to call write_back() first, so changes stay ordered."""
     method = getattr(real_mmap, name)
 
     def change(self: "Map", *arguments: Any) -> Any:
@@ -110,8 +111,8 @@ def with_write_back(name: str) -> Callable[..., Any]:
 
 
 class Map(real_mmap):  # replaces mmap.mmap
-    copy: FileCopy | None = None  # if its changes reach the file
-    offset = 0
+    copy: FileCopy | None = None  # None unless writes to the map reach a simulated file
+    offset = 0  # where the map begins in the file, in bytes
 
     def __new__(cls, fileno: int, length: int, flags: int = mmap.MAP_SHARED,
                 prot: int = mmap.PROT_READ | mmap.PROT_WRITE, access: int = 0,
@@ -155,7 +156,7 @@ class Map(real_mmap):  # replaces mmap.mmap
 
 
 def open_again(number: int, opened: NamedFile) -> int:
-    """Returns a descriptor whose writes neither append nor block."""
+    """Returns a second descriptor for the file, whose writes neither append nor sync."""
     if opened.flags == os.O_RDWR or fstat(number).st_nlink == 0:
         return int(machine.call("dup", number, -1)[0])
     return int(machine.call("open", -1, paths.name(opened.path), os.O_RDWR)[0])

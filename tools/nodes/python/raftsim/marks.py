@@ -1,7 +1,8 @@
 """Instruments each statement of the Raft's functions, for line coverage and preemption.
 
 The inserted probe, called a mark, makes a call only when its line first runs after the
-node's start, or if preemption.py asks to see it again. Marks alone change no run.
+node's start, or if preemption.py asks to see it again: the line is then "armed".
+Marks alone change no run.
 """
 
 import ast
@@ -18,25 +19,26 @@ from .frames import FOLDER, GLUE, is_raft, sources_at
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json
 
-# The builtins that inserted code calls: per file, per line, and after a loop's body.
-ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
+# The names of the builtins that inserted code calls.
+ADD = "_raftsim_file"  # registers a file's marked lines, when the file is run
+REACH = "_raftsim_reach"  # reports that a marked line is about to run
+TURN = "_raftsim_turn"  # a no-op after a loop's body, at which a thread can be paused
 
-# An installed package is a Raft if one of its first files has one of these, and a vote.
+# An installed package counts as a Raft if a file has one of these words and "vote".
 RAFT_WORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
-MAX_SEARCHED_FILES = 200  # the files of a package that are searched
+MAX_SEARCHED_FILES = 200  # per package, in the search for RAFT_WORDS
 
-GENERATED_SUFFIXES = "_pb2.py", "_pb2_grpc.py"
+GENERATED_SUFFIXES = "_pb2.py", "_pb2_grpc.py"  # protoc's files, which get no marks
 
-# The flags of a statement. CPython can switch threads right before one that
-# begins a function or follows a 'with'. One that uses an attribute or a global variable
-# may share that with other threads.
-CAN_SWITCH, SHARES = 1, 2
+# The bits of a statement's flags.
+CAN_SWITCH = 1  # threads can switch before it: it begins a function or follows a 'with'
+SHARES = 2  # it uses an attribute or a global, which other threads may use too
 
-FUNCTION_NODES = ast.FunctionDef, ast.AsyncFunctionDef
+FUNCTION_NODES = ast.FunctionDef, ast.AsyncFunctionDef  # the syntax nodes of a 'def'
 
 
 @functools.cache
-def looks_like_raft(package: str) -> bool:
+def looks_like_raft(package: str) -> bool:  # `package` is a path, without ".py"
     for path in sources_at(package)[:MAX_SEARCHED_FILES]:
         with suppress(OSError), FileIO(path) as file:
             source = file.readall()
@@ -45,7 +47,7 @@ def looks_like_raft(package: str) -> bool:
     return False
 
 
-def is_installed_raft(path: str) -> bool:
+def is_installed_raft(path: str) -> bool:  # whether its package looks like a Raft
     folder, packages, rest = path.rpartition("-packages" + os.sep)
     top = rest.partition(os.sep)[0].removesuffix(".py")
     return (bool(packages) and not path.startswith(LIBRARY_FOLDERS[1])
@@ -70,7 +72,7 @@ def has_no_code(statement: ast.stmt) -> bool:
 
 
 def may_share(statement: ast.stmt, variables: set[str]) -> bool:
-    """Returns whether the statement, without its body, uses an attribute or a global."""
+    """Returns whether it uses an attribute or a global in `variables`, body aside."""
     parts = [part for part in ast.iter_child_nodes(statement)
              if isinstance(part, ast.expr)]
     methods = set()
@@ -102,7 +104,7 @@ class Marker:  # inserts the marks into the syntax tree of one file
     def __init__(self, path: str, source: bytes) -> None:
         self.path, self.name = path, f"_raftsim_{hash((path, source)) % 2**64:x}"
         self.variables: set[str] = set()  # the names declared 'global' so far
-        self.lines: set[int] = set()
+        self.lines: set[int] = set()  # the lines that have a mark
 
     def mark(self, statement: ast.stmt, can_switch: bool) -> ast.stmt:
         """Returns 'if NAME[line]: REACH(NAME, line, flags)'."""
@@ -144,8 +146,8 @@ class Marker:  # inserts the marks into the syntax tree of one file
 
 
 def insert(tree: ast.Module, source: bytes, path: str) -> None:
-    """Adds the marks, and a first statement that makes their list. That is among the
-    builtins, because a Raft may copy or replace its globals."""
+    """Adds the marks to `tree`, and a first statement that creates the file's list of
+    armed lines. That list is a builtin, because a Raft may replace its globals."""
     marker = Marker(path, source)
     marker.visit(tree, "", False)
     if not marker.lines:
@@ -171,7 +173,7 @@ class Marks:  # records the lines that have run, for raftsim
         return self.unreported.setdefault(path, {"file": path, "ran": []})
 
     def add(self, name: str, lines: tuple[int, ...], path: str = "") -> None:
-        """No line has the number 0, so that item has the path and the lines that ran."""
+        """Creates the builtin list `name`: [(path, lines run), line 1 is armed, ...]."""
         if not hasattr(builtins, name):
             path = os.path.join(FOLDER, path or sys._getframe(1).f_code.co_filename)
             setattr(builtins, name, [(path, set()), *[True] * lines[-1]])
@@ -192,7 +194,7 @@ class Marks:  # records the lines that have run, for raftsim
 marks = Marks()
 
 
-def install() -> None:
+def install() -> None:  # defines the three builtins
     setattr(builtins, ADD, marks.add)
     setattr(builtins, REACH, marks.reach)
     setattr(builtins, TURN, sys.getprofile)  # any function in C without an effect

@@ -14,12 +14,13 @@ from .threads import threads
 # A callback that gets the method's result, and its exception or None.
 OnEnd = Callable[[Any, BaseException | None], None]
 
-# By method: the feature that raftsim tries without faults if the method is suspect.
+# By method of Node: the name of a fault-free check that raftsim runs if the method seems
+# miswritten ("suspect"). Only if that fails too is the user's method blamed.
 PARTS = {"propose": "commands", "write": "writes", "read": "reads",
          "append": "appends", "delete": "deletes", "compact": "snapshots",
          "change": "remove", "transfer": "transfer"}
 
-# The running tasks, because asyncio does not keep them alive.
+# The asyncio tasks of running calls, held here because asyncio does not keep them alive.
 tasks: set[Any] = set()
 
 
@@ -28,7 +29,7 @@ def can_call(method: Any) -> bool:  # False for 'async def' without a running lo
             or any(loop.is_running() for loop in event_loops))
 
 
-def no_loop(name: str) -> str:  # returns the error message for that case
+def no_loop(name: str) -> str:  # the error text for a method that can_call() rejects
     return (f"{name}() is 'async def', but no event loop runs. Write 'def {name}', or "
             "run the loop in start()")
 
@@ -40,7 +41,8 @@ def may_be_mistake(error: BaseException) -> bool:
 
 
 def log_refusal(name: str, error: BaseException | None) -> None:
-    """Prints the error, if any. An AttributeError in the user's file makes it suspect."""
+    """Prints the error with which the method `name` refused a request, if any. An
+    AttributeError in the user's file makes the method suspect."""
     if isinstance(error, AttributeError) and problems.is_in_glue(error):
         problems.suspect(PARTS[name], problems.text_of(f"{name}()", error))
     if error is not None:
@@ -48,6 +50,7 @@ def log_refusal(name: str, error: BaseException | None) -> None:
 
 
 def call(node: Any, name: str, arguments: tuple[Any, ...], on_end: OnEnd) -> None:
+    """Starts node.NAME(*arguments) without waiting. Calls `on_end` when it has ended."""
     method = getattr(node, name)
 
     def end(result: Any, error: BaseException | None) -> None:

@@ -17,12 +17,12 @@ class Refused(Exception):
 
 
 class Members(NamedTuple):
-    """A configuration. The kit gives lists of node numbers. In what entry() returns, a
-    node may also have its name from node_id(), or its address."""
+    """A cluster configuration. raftsim passes lists of node numbers. In what entry()
+    returns, a node may also have its name from node_id(), or its address."""
 
     voters: Collection[Any]
     learners: Collection[Any] = ()
-    old_voters: Collection[Any] = ()  # in joint consensus
+    old_voters: Collection[Any] = ()  # the outgoing voters in joint consensus, or empty
 
 
 class Add(NamedTuple):
@@ -60,8 +60,8 @@ class Node:
     min_nodes = 1
     max_nodes: int | None = None
 
-    # The most characters that the Raft takes in a command or a value, from 14. Without
-    # it, they have up to 340 in 'raftsim test', and 82,000 in one scenario of it.
+    # The most characters that the Raft takes in a command or a value; at least 14. With
+    # None, 'raftsim test' sends up to 340, and 82,000 in one of its scenarios.
     max_command_length: int | None = None
 
     # False if state() cannot tell the vote, which is then not checked.
@@ -71,7 +71,7 @@ class Node:
     leases = False
 
     # True if the Raft notices a flipped bit in its files, and then ends or repairs
-    # itself. 'raftsim test' then has the topic "corruption".
+    # itself. 'raftsim test' then also corrupts files, in its topic "corruption".
     detects_damage = False
 
     # What else to test: "members" with change(), and "transfer" with transfer(). Beside
@@ -79,20 +79,20 @@ class Node:
     # if a change takes effect only when its entry is committed.
     features: Collection[str] = ()
 
-    # These exceptions only end their thread or task. Any other one is a finding.
-    # (Exception,) gets past such a finding.
+    # These exceptions only end their thread or task. Any other uncaught one fails the
+    # run. Set it to (Exception,) to tolerate all.
     tolerated: tuple[type[BaseException], ...] = (OSError, EOFError)
 
-    # A recv() from TCP may return less than has arrived, in multiples of this.
+    # A recv() from TCP may return less than has arrived, in multiples of so many bytes.
     # 1 tests the framing hard, and 10**9 never splits.
     segment_size = 1448
 
     # Set before start(). Nodes are numbered from 1.
-    me: int
-    nodes: list[int]
+    me: int  # this node's number
+    nodes: list[int]  # the numbers of all nodes
     peers: list[int]  # all but this one
-    members: Members  # with that feature: the cluster's first ones, at every start
-    first_start: bool  # in this run: the disk is empty
+    members: Members  # with the feature "members": the initial ones, at every start
+    first_start: bool  # True at the node's first start in a run, with an empty disk
 
     # The module of the script that run_script() runs.
     script: Any
@@ -184,5 +184,5 @@ class Node:
         return found[class_name]
 
 
-def defines(kind: type[Node], method: str) -> bool:  # whether the subclass overrides it
+def defines(kind: type[Node], method: str) -> bool:  # whether `kind` overrides `method`
     return getattr(kind, method) is not getattr(Node, method)

@@ -16,26 +16,27 @@ from .node import Add, Members, Node, Remove, defines
 from .pipe import Json, pipe
 from .scheduler import scheduler
 
-# Finds a command's token, "cmd" + hex + "x", in whatever the Raft wraps around it. The
-# first group takes many digits at once, because repeating a group is slow.
+# The Raft gets each command as a token: the text "cmd" + its bytes in hex + "x". This
+# finds one, and captures the hex. It takes 64 digits at once, which is faster.
 COMMAND = re.compile("cmd((?:[0-9a-f]{64})*(?:[0-9a-f]{2}){0,31})x")
 
-NO_VOTE_TEXTS = "None", "-1", "0", "", "False", "null"
-STATE_USAGE = "return role, term, vote, log, number_of_committed_entries"
+NO_VOTE_TEXTS = "None", "-1", "0", "", "False", "null"  # str(vote) for no vote
+STATE_USAGE = "return role, term, vote, log, number_of_committed_entries"  # for errors
 
 
-def token_of(command: str) -> str:
+def token_of(command: str) -> str:  # `command` is in hex
     return f"cmd{command}x"
 
 
 @functools.lru_cache(maxsize=64)
-def command_in_text(text: str) -> str | None:
+def command_in_text(text: str) -> str | None:  # the hex of its first token, or None
     found = COMMAND.search(text)
     return found[1] if found else None
 
 
 def command_in(content: Any, depth: int = 3) -> str | None:
-    """Returns the hex digits of the first command in an entry's content, or None."""
+    """Returns the hex digits of the first token in an entry's content, or None. It opens
+    `depth` levels of lists, tuples and dicts, and searches the repr() of the rest."""
     kind = type(content)
     if kind is str:
         return command_in_text(content)
@@ -57,7 +58,7 @@ def common_length(a: list[Any], b: list[Any]) -> int:
 
 
 def role_named(value: Any) -> str | None:
-    """Returns the role for a text, a member of an Enum, a class, or an object."""
+    """Returns the Raft role that a text, Enum member, class or object names, or None."""
     if isinstance(value, enum.Enum):
         name = value._name_
     elif isinstance(value, str):
@@ -75,9 +76,9 @@ def role_in(name: str) -> str | None:  # asks raftsim which role a name means, i
 class Observer:  # holds the last reported state, and puts changes in each output
     def __init__(self, node: Node) -> None:
         self.node = node
-        self.compacts = defines(type(node), "snapshot")
-        self.has_members = False  # whether the class has that feature
-        self.routes = dict(addresses.routes)  # as address() has given them
+        self.compacts = defines(type(node), "snapshot")  # whether it takes snapshots
+        self.has_members = False  # whether Node.features has "members"
+        self.routes = dict(addresses.routes)  # the node for each (IP address, port)
         self.votes: dict[str, int | None] = dict.fromkeys(NO_VOTE_TEXTS, 0)
         self.votes.update((str(node.node_id(other)), other) for other in node.nodes)
         # The state that was last reported to raftsim.
@@ -117,8 +118,8 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
 
     def refuse(self, is_first: bool, problem: str, advice: str,
                later: str = "") -> NoReturn:
-        """Ends the run for a value that cannot be read, which is a finding. If it is the
-        first of its kind, it may be a mistake in the user's file instead."""
+        """Fails the run for an unreadable value, with the text `later` or `problem`. If
+        it `is_first` of its kind, the user's file may be blamed, with `advice`."""
         if is_first:
             problems.suspect("commands", f"{problem}{advice and '. '}{advice}")
         problems.invalid(later or problem)
@@ -131,7 +132,7 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
 
     def whole_number(self, value: Any, kind: str, what: str, advice: str,
                      later: str) -> int:
-        """Returns a number from 0 on. `later` begins the text of a finding."""
+        """Returns `value` as an int >= 0, or ends the run. `later` begins that error."""
         try:
             if operator.index(value) >= 0:
                 return operator.index(value)
@@ -172,7 +173,7 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
         return self.votes.get(str(value))
 
     def member_of(self, value: Any) -> int:
-        """A number is raftsim's own, unless node_id() gives numbers too."""
+        """Returns its node number. An int is one, unless node_id() gives ints."""
         node = self.node_named(value)
         if node is None and type(value) is int and value in self.node.nodes and (
                 type(self.node.node_id(value)) is not int):
@@ -318,7 +319,7 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
             output["append"] = self.log[first:]
 
     def check_compaction(self, new: list[Json], may_compact: bool) -> None:
-        """Dropping a committed prefix must not be taken for the loss of it."""
+        """Ends the run if the log `new` seems compacted, without a snapshot()."""
         may_be_all = may_compact and not new
         for dropped in range(1, min(self.commit, len(self.log)) + 1):
             rest = self.log[dropped:]
@@ -332,7 +333,7 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
                                  "committed. That is a defect, unless it is a snapshot: "
                                  "then define snapshot(self)")
 
-    def has_changed(self) -> bool:
+    def has_changed(self) -> bool:  # whether role, term or vote differ from the last
         state: Any = self.node.state()
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
             self.role, self.term, self.vote)
@@ -373,7 +374,7 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
             output["unfinished"] = True
 
     def check_first(self, term: int, commit: int) -> None:
-        """A mistake in counting entries shows before the first election."""
+        """Flags a commit index above 0 in an empty log before the first election."""
         if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
             problems.suspect("commands",
                              f"state() says that {commit} entries are committed "

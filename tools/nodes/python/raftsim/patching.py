@@ -8,14 +8,14 @@ from types import FunctionType, SimpleNamespace
 from typing import Any
 
 LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep,  # Python's standard library
-                   os.path.dirname(__file__) + os.sep)  # this package
+                   os.path.dirname(__file__) + os.sep)  # this package, raftsim
 
-# The original and its replacement, by the id of the original.
+# For each function or class that replace() has replaced: id(old) -> (old, new).
 _replaced: dict[int, tuple[object, Any]] = {}
 
 
 def replace(owner: object, **replacements: Any) -> None:
-    """Sets attributes of a module or class, where this Python has them."""
+    """Replaces attributes of the module or class `owner`. Skips those that it lacks."""
     for name, new in replacements.items():
         if hasattr(owner, name):
             old = getattr(owner, name)
@@ -24,7 +24,7 @@ def replace(owner: object, **replacements: Any) -> None:
             setattr(owner, name, new)
 
 
-def replacement_of(value: Any) -> Any:
+def replacement_of(value: Any) -> Any:  # returns `value` itself if it has none
     while id(value) in _replaced:  # it may have been replaced twice
         value = _replaced[id(value)][1]
     return value
@@ -55,5 +55,5 @@ def rebind() -> None:
 
 @functools.cache
 def is_library(path: str) -> bool:
-    """Returns whether a source file belongs to Python, this kit or a package."""
+    """Returns whether a source file is Python's, raftsim's or an installed package's."""
     return path.startswith(("<", *LIBRARY_FOLDERS)) or "-packages" + os.sep in path

@@ -1,6 +1,7 @@
 """Replaces the os calls that take a path, laying the node's files over the real ones.
 
-A real file is seen unless the node has one of that name, or has removed it.
+A real file is seen unless the node has one of that name, or has removed it. Functions
+such as mkdir() replace their namesakes in os.
 """
 
 import errno
@@ -33,23 +34,23 @@ class Paths:
     """The state of the overlay. All paths here are absolute."""
 
     def __init__(self) -> None:
-        self.home = self.folder = getcwd()
+        self.home = self.folder = getcwd()  # the working folder; `home` stays the first
         self.real_reads: set[str] = set()  # the real files that the Raft has opened
         self.import_reads: set[str] = set()  # the paths that imports have looked for
         self.import_folders: list[str] = []  # the folders that imports have made
-        self.starting = True  # until the first output
+        self.starting = True  # until the node first answers raftsim
         self.setup_files: list[str] = []  # the files that start() itself has made
 
     def is_setup(self) -> bool:
-        """Tells whether start() itself makes a file, such as a configuration. That
-        becomes durable, as a deployment's would be."""
+        """Tells whether the caller is the user's start() itself. A file that it makes,
+        such as a configuration, becomes durable, as a deployment's would be."""
         frame = sys._getframe(1)
         while self.starting and frame.f_back and is_library(frame.f_code.co_filename):
             frame = frame.f_back
         code = frame.f_code
         return code.co_name == "start" and code.co_filename == problems.GLUE
 
-    def end_start(self) -> None:
+    def end_start(self) -> None:  # makes setup_files durable
         self.starting = False
         for path in self.setup_files:
             with suppress(OSError):
@@ -61,15 +62,15 @@ class Paths:
         inside = os.path.join(self.home, "")
         return "." if path == self.home else path.removeprefix(inside)
 
-    def name(self, path: str) -> str:
+    def name(self, path: str) -> str:  # encodes a path for raftsim, in hex
         return os.fsencode(self.short(path)).hex()
 
-    def provide(self, folder: str) -> None:
+    def provide(self, folder: str) -> None:  # creates it and its parents, durably
         if scheduler.idle is None:
             self.import_folders.append(folder)
         machine.call("provide", self.name(folder))
 
-    def simulated(self, path: str) -> os.stat_result:
+    def simulated(self, path: str) -> os.stat_result:  # stat() on the simulated disk
         if scheduler.idle is not None:
             return status(*machine.call("stat", -1, self.name(path))[1:])
         if any(f"{folder}/".startswith(f"{path}/") for folder in self.import_folders):
@@ -87,7 +88,7 @@ class Paths:
     def is_hidden(self, path: str) -> bool:
         return self.is_simulated(self.whiteout_of(path) + "/.removed")
 
-    def hide(self, path: str) -> None:
+    def hide(self, path: str) -> None:  # marks a real file as removed
         if on_host(path, follow=False):
             self.provide(self.whiteout_of(path) + "/.removed")
 
@@ -102,7 +103,7 @@ class Paths:
         return None if is_covered else found
 
     def check_new_file(self, path: str) -> None:
-        """A Raft must find in a file what it wrote there, and nothing else."""
+        """Refuses a write during imports, or to a path whose real file was consulted."""
         if scheduler.idle is None:
             problems.refuse_import(f"writes {self.short(path)}")
         if path in self.real_reads and self.real(path):
@@ -114,7 +115,7 @@ class Paths:
             problems.refuse_import(f"looks for {self.short(path)}", is_now=False)
 
 
-paths = Paths()
+paths = Paths()  # the node's only overlay
 
 
 class NamedFile(Description):
@@ -137,14 +138,14 @@ def is_folder(found: os.stat_result | None) -> bool:
     return found is not None and stat.S_ISDIR(found.st_mode)
 
 
-def folder_of(number: int) -> str:  # returns the path of an open descriptor
+def folder_of(number: int) -> str:  # the path of an open descriptor, such as a dir_fd
     opened = table.get(number - FIRST) if number >= FIRST else None
     if not isinstance(opened, NamedFile):
         raise error(errno.ENOTDIR)
     return opened.path
 
 
-def absolute(path: Any, dir_fd: int | None = None) -> str:
+def absolute(path: Any, dir_fd: int | None = None) -> str:  # normalizes it too
     name = os.fsdecode(path)
     if not name:
         raise error(errno.ENOENT, path)
@@ -164,7 +165,7 @@ def with_inode(found: os.stat_result, path: str) -> os.stat_result:
 
 
 def stat_path(path: Any, *, dir_fd: int | None = None,
-              follow_symlinks: bool = True) -> os.stat_result:
+              follow_symlinks: bool = True) -> os.stat_result:  # replaces os.stat()
     if isinstance(path, int):
         return os.fstat(path)
     full = absolute(path, dir_fd)
@@ -250,7 +251,7 @@ def sync(path: str) -> None:  # calls fsync() on the file or folder
 
 
 def rename_or_link(call: str, src: Any, dst: Any, source: str, target: str) -> None:
-    """Makes `call`. `source` and `target` are the absolute forms of `src` and `dst`."""
+    """`call` is "rename" or "link". `source`, `target`: `src`, `dst` made absolute."""
     paths.check_new_file(target)
     if on_host(source):
         paths.real_reads.discard(source)
@@ -306,7 +307,7 @@ def listdir(path: Any = None) -> list[Any]:
     return [typed_like(path, name) for name in names if full + name != OWN_FOLDER]
 
 
-class DirEntry:
+class DirEntry:  # replaces os.DirEntry
     def __init__(self, folder: Any, name: Any) -> None:
         by_number = isinstance(folder, int)
         self.name, self.path = name, name if by_number else os.path.join(folder, name)
@@ -334,7 +335,7 @@ class DirEntry:
         return stat_path(self.full, follow_symlinks=follow_symlinks)
 
 
-class Scandir(Iterator[DirEntry]):
+class Scandir(Iterator[DirEntry]):  # replaces os.scandir()
     def __init__(self, path: Any = None) -> None:
         path = "." if path is None else path
         self.entries = iter([DirEntry(path, name) for name in listdir(path)])
@@ -367,7 +368,7 @@ def ignore_change(path: Any, *values: Any, dir_fd: Any = None, **options: Any) -
     stat_path(path, dir_fd=dir_fd)
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into os
     replace(os, stat=stat_path, access=access, readlink=readlink, mkdir=mkdir,
             lstat=functools.partial(stat_path, follow_symlinks=False),
             remove=remove, unlink=remove, rmdir=rmdir, rename=rename, replace=rename,

@@ -1,16 +1,19 @@
-"""Exchanges lines of JSON with raftsim: inputs from it, and this node's outputs."""
+"""Exchanges lines of JSON with the raftsim process, which drives this node.
+
+In each step, raftsim sends an input, such as a timer, and the node answers by an output.
+"""
 
 import json
 import os
 from os import _exit, read, write
 from typing import Any, NoReturn
 
-Json = dict[str, Any]
+Json = dict[str, Any]  # a JSON object
 
-# The bytes of the first read of a line. It is small, because Python allocates them all.
+# The bytes that the first read() of a line asks for. Few, because Python allocates all.
 FIRST_READ_SIZE = 4096
 
-# The keys of an output whose texts never need JSON escapes, and so encode faster.
+# The keys of an output whose values never need JSON escapes, and so can encode faster.
 PLAIN_KEYS = {"accepted", "append", "commit", "deadline_us", "role", "sent_to",
               "snapshot", "term", "truncate", "unfinished", "vote"}
 
@@ -20,13 +23,13 @@ class Pipe:
 
     def __init__(self) -> None:
         self.input_fd, self.output_fd = 0, 1
-        self.owes_output = False
-        self.is_forked = False  # whether a parent process outlives this incarnation
-        self.is_traced = False  # whether the last input asks for tracing.py
+        self.owes_output = False  # whether the last input is still unanswered
+        self.is_forked = False  # whether this is a child, forked for one start of a node
+        self.is_traced = False  # whether the last input asks what each statement does
         self.suspicion: Json | None = None  # a likely mistake in the user's file, unsent
         self.guesses: list[str] = []  # assumptions to show to the user, unsent
-        self.unsent: list[str] = []  # calls without a reply, for the next line
-        # json.dumps() makes this anew for each call.
+        self.unsent: list[str] = []  # system calls that need no reply, not yet sent
+        # The encoder is kept, because json.dumps() would make a new one for each call.
         parts: Any = json.encoder
         self.encode = parts.c_make_encoder(None, None, parts.encode_basestring_ascii,
                                            None, ":", ",", False, False, True)
@@ -62,7 +65,7 @@ class Pipe:
             _exit(0)
 
     def receive(self, ends: bool = True) -> Json:
-        """Returns the next input. If it `ends`, "stop" ends the process."""
+        """Returns the next input. With `ends`, the input "stop" ends the process."""
         event: Json = self.read_line()
         if event["input"] == "stop" and ends:
             self.send({})
@@ -79,13 +82,13 @@ class Pipe:
         self.write_line(output, "append" in output and output.keys() <= PLAIN_KEYS)
 
     def ask(self, *question: str) -> list[Any]:
-        """Asks raftsim within a step."""
+        """Sends a question such as ("role", NAME) within a step; returns the reply."""
         self.write_line(question)
         reply: list[Any] = self.read_line()
         return reply
 
     def give_up(self, output: Json) -> NoReturn:
-        """Sends this output from now on. No 'except' of the Raft can prevent that."""
+        """Answers each input by `output` from now on, which no 'except' can prevent."""
         if self.is_forked and "crashed" in output:
             output["stays_alive"] = True
         if self.owes_output:
@@ -95,4 +98,4 @@ class Pipe:
             self.send(output)
 
 
-pipe = Pipe()
+pipe = Pipe()  # the process's only connection to raftsim

@@ -1,6 +1,7 @@
 """Replaces select(), poll() and epoll, which asyncio uses, for simulated descriptors.
 
-raftsim announces each change of readiness. A real descriptor is never readable.
+raftsim announces each change of readiness. A real descriptor is never readable. The Raft
+sees a simulated descriptor as raftsim's number for it plus FIRST.
 """
 
 import errno
@@ -19,10 +20,11 @@ from .refusals import refusal
 from .scheduler import Signal, scheduler
 
 ERROR_EVENTS = POLLERR | POLLHUP | POLLNVAL  # reported even if they are not asked for
-DEFAULT_EVENTS = POLLIN | POLLPRI | POLLOUT
+DEFAULT_EVENTS = POLLIN | POLLPRI | POLLOUT  # if register() is given no mask
 
 
-def events_of(number: int) -> int:  # its poll() events; a real descriptor is negative
+def events_of(number: int) -> int:
+    """Returns the poll() events for raftsim's `number`, which is negative if real."""
     if number < 0:
         return POLLOUT
     if number not in table.open:
@@ -32,7 +34,8 @@ def events_of(number: int) -> int:  # its poll() events; a real descriptor is ne
 
 
 def wait(wanted: dict[int, int], seconds: float | None) -> list[tuple[int, int]]:
-    """Waits for the event masks in `wanted`. Returns (descriptor, events) pairs."""
+    """Waits at most `seconds` (None: for ever) for an event in `wanted`, which has a
+    poll() mask for each of the Raft's descriptors. Returns [(descriptor, events)]."""
     found: list[tuple[int, int]] = []
 
     def look() -> bool:
@@ -50,9 +53,9 @@ def wait(wanted: dict[int, int], seconds: float | None) -> list[tuple[int, int]]
     return found
 
 
-class Poll:
+class Poll:  # replaces select.poll()
     def __init__(self) -> None:
-        self.wanted: dict[int, int] = {}
+        self.wanted: dict[int, int] = {}  # the event mask, by the Raft's descriptor
 
     def register(self, file: Any, eventmask: int = DEFAULT_EVENTS) -> None:
         self.wanted[number_of(file)] = eventmask | ERROR_EVENTS
@@ -81,8 +84,8 @@ class Epoll:
 
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
         self.interests: dict[int, Interest] = {}  # the keys are raftsim's numbers
-        self.changed = Signal()
-        self.closed, self.number = False, 0
+        self.changed = Signal()  # notified when a registration is added or changed
+        self.closed, self.number = False, 0  # `number`: its own descriptor, or 0
 
     fromfd = refusal("epoll.fromfd()", "Pass the epoll object instead of its number.")
 
@@ -170,7 +173,7 @@ class Epoll:
 
 
 def select_files(reading: Iterable[Any], writing: Iterable[Any], others: Iterable[Any],
-                 timeout: float | None = None) -> tuple[list[Any], ...]:
+                 timeout: float | None = None) -> tuple[list[Any], ...]:  # for select()
     masks = POLLIN | ERROR_EVENTS, POLLOUT | POLLERR | POLLNVAL, POLLNVAL
     groups = [{number_of(file): file for file in files}
               for files in (reading, writing, others)]
@@ -189,7 +192,7 @@ def select_files(reading: Iterable[Any], writing: Iterable[Any], others: Iterabl
                  for group, mask in zip(groups, masks))
 
 
-def install() -> None:
+def install() -> None:  # puts these replacements into select and selectors
     replace(select, select=select_files, poll=Poll, epoll=Epoll)
     replace(selectors.SelectSelector, _select=staticmethod(select_files))
     replace(selectors.PollSelector, _selector_cls=Poll)

@@ -1,4 +1,4 @@
-"""Pauses threads that hold no lock, to find races, if the scenario has host.preempts.
+"""Pauses threads that hold no lock, to find races, if the test sets host.preempts.
 
 As in PCT (Burckhardt et al.), there are few pauses, because most races need only one or
 two late threads. Each incarnation (a node from start to crash) draws some lines, and a
@@ -24,31 +24,29 @@ from .patching import LIBRARY_FOLDERS
 from .pipe import Json
 from .scheduler import Task, scheduler
 
-# The fractions of lines that may pause, of which each incarnation draws one.
+# Each incarnation picks one of these: the chance that a source line is drawn for pauses.
 LINE_SHARES = (0.1, 0.5, 1.0, 1.0)
 
-# Factors for the chance of a line that uses no shared data. The first applies if it
-# begins a thread or follows an unlock, because its send can then be late.
-LATE_WEIGHT, OTHER_WEIGHT = 0.4, 0.1
+# That chance is multiplied by one of these, for a line that uses no shared data.
+LATE_WEIGHT = 0.4  # if it begins a thread or follows an unlock: a pause delays its send
+OTHER_WEIGHT = 0.1  # for any other such line
 
 # With k for this number, the nth visit of a drawn line pauses with chance k / (k + n).
 HALF_CHANCE_VISIT = 2
 
-# A pause lasts at most this share of the election timeout, so that a heartbeat can
-# overtake it. Those of one thread take at most that share of its time.
-MAX_PAUSE_SHARE = 0.5
-PAUSED_SHARE = 0.25
+MAX_PAUSE_SHARE = 0.5  # the longest pause, as a fraction of the election timeout
+PAUSED_SHARE = 0.25  # the largest fraction of its time that one thread spends paused
 MAX_PREEMPTED = 3  # the most threads that are paused at once
 
-# Once these calls are specialised, CPython does not look for another thread after them.
+# C functions after which CPython, once it has optimized the call, never switches threads.
 NO_SWITCH_CALLS = "len", "isinstance", "append"
 
-# The files that only inserted code calls, and never the Raft's source.
+# raftsim's files that are called only by the probes that it inserts into the Raft's code.
 INSERTED_FILES = busy_loops.__file__, randomness.__file__, marks.__file__
 
 # The paths of Python code that replaces C types, whose operators never switch threads.
 STAND_IN_PATHS = LIBRARY_FOLDERS[1], LIBRARY_FOLDERS[0] + "_threading_local.py"
-NOT_OPERATORS = "__init__", "__enter__", "__exit__"  # these count as ordinary calls
+NOT_OPERATORS = "__init__", "__enter__", "__exit__"  # their methods that may switch
 
 
 def is_own(frame: FrameType | None) -> bool:  # whether the Raft's own code runs in it
@@ -57,31 +55,32 @@ def is_own(frame: FrameType | None) -> bool:  # whether the Raft's own code runs
 
 
 def is_inserted(frame: FrameType) -> bool:
-    """Tells whether the Raft would make no such call without the kit."""
+    """Tells whether the Raft would not make this Python call without raftsim."""
     path, name = frame.f_code.co_filename, frame.f_code.co_name
     return path in INSERTED_FILES or (
         path.startswith(STAND_IN_PATHS) and name.startswith("__")
         and name not in NOT_OPERATORS)
 
 
-def is_in_event_loop() -> bool:
+def is_in_event_loop() -> bool:  # whether this thread runs an asyncio loop
     events = sys.modules.get("asyncio.events")
     return events is not None and events._get_running_loop() is not None
 
 
-def weight_of(task: Task, flags: int) -> float:  # a factor for a line's chance
+def weight_of(task: Task, flags: int) -> float:
+    """Returns a factor for the chance that a line is drawn, given the line's `flags`."""
     is_late = task.wakes == 0 and flags & marks.CAN_SWITCH or task.just_released
     return 1 if flags & marks.SHARES else LATE_WEIGHT if is_late else OTHER_WEIGHT
 
 
 class Preemption(NamedTuple):  # one pause of a thread
-    stack: list[Location]
-    until_us: int
-    budget_us: int  # the time from which the thread's pauses are within their share
-    before: Any = None  # the state when it began
-    after: Any = None  # the state when the thread went on, or None until then
+    stack: list[Location]  # where the thread is paused
+    until_us: int  # the simulated instant at which the pause ends
+    budget_us: int  # the instant from which the thread is within PAUSED_SHARE again
+    before: Any = None  # the Raft's state when the pause began
+    after: Any = None  # the Raft's state when the pause ended; None while it lasts
 
-    def item(self) -> Json:
+    def item(self) -> Json:  # describes the pause for the failure report
         return {"what": "held", "stack": json_of(self.stack)}
 
 
@@ -89,12 +88,12 @@ class Preemptor:  # decides where threads pause, and reports that to raftsim
     def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
         self.observer, self.until_us = observer, until_us
         self.rng = random.Random(seed)
-        self.share = self.rng.choice(LINE_SHARES)
-        self.visits: Counter[tuple[str, int]] = Counter()
-        self.stable_state: Any = None  # the last one without a half-made change
+        self.share = self.rng.choice(LINE_SHARES)  # the chance that a line is drawn
+        self.visits: Counter[tuple[str, int]] = Counter()  # by drawn (path, line)
+        self.stable_state: Any = None  # the Raft's last state that was not mid-change
         self.threads: set[Task] = set()  # up to two of the Raft's own
         self.latest: dict[Task, Preemption] = {}  # by thread, oldest first
-        self.n_preempted = 0
+        self.n_preempted = 0  # the threads that are paused now
         self.unreported: str | None = None  # the location of this step's preemption
         self.has_started = False
         marks.marks.on_reach, scheduler.on_unlock = self.reach, self.note_state
@@ -102,7 +101,7 @@ class Preemptor:  # decides where threads pause, and reports that to raftsim
 
     # --- whether a thread may be preempted ------------------------------------------
 
-    def left_us(self) -> int:
+    def left_us(self) -> int:  # the time left until pauses end for good
         return self.until_us + scheduler.ahead_us - scheduler.now_us
 
     def state(self) -> Any:
@@ -135,7 +134,8 @@ class Preemptor:  # decides where threads pause, and reports that to raftsim
             last is None or last.budget_us < scheduler.now_us + scheduler.timeout_us)
 
     def reach(self, path: str, line: int, flags: int) -> bool:
-        """state() runs more often in a traced step, so its lines must draw nothing."""
+        """May pause the thread at this line. Returns whether to be called for it again.
+        Lines that state() runs draw nothing, because tracing calls it more often."""
         task = scheduler.current
         if task is scheduler.observer or not self.has_started:
             return True
@@ -206,15 +206,14 @@ class Preemptor:  # decides where threads pause, and reports that to raftsim
         return [last.item()] if last.before != (last.after or self.state()) else []
 
     def report_crash(self, output: Json) -> None:
-        """A crash can come of any variable, and of another thread that is still
-        paused."""
+        """Adds the recent and ongoing pauses to the output that reports a crash."""
         recent = [last for task, last in self.latest.items() if last.until_us
                   + scheduler.timeout_us * (task is scheduler.current) > scheduler.now_us]
         if "watched" in output:
             output["watched"][:0] = [last.item() for last in recent]
 
     def report(self, output: Json) -> None:
-        """Ends a step."""
+        """Adds the latest pause's location, if new, to an output to raftsim."""
         if self.unreported is not None:
             output["held"], self.unreported = self.unreported, None
         self.has_started = True

@@ -1,7 +1,7 @@
 """Replaces the package grpc under raftsim, with unary calls over the simulated TCP.
 
-Generated stubs and servicers run on it unchanged. A name that it lacks can be imported
-and derived from, and is refused when it is called.
+Generated stubs and servicers run on it unchanged. Public names mean what they do in gRPC.
+A name that is not simulated can be imported and derived from, but calling it is refused.
 """
 
 # flake8: noqa: F401
@@ -21,7 +21,7 @@ from .server_base import (HandlerCallDetails, RpcMethodHandler, ServicerContext,
 from .servers import Server
 from .wire import ChannelConnectivity, StatusCode
 
-__version__ = "1.76.0"
+__version__ = "1.76.0"  # the version of gRPC that this package imitates
 
 insecure_channel = Channel
 intercept_channel = InterceptedChannel
@@ -37,9 +37,9 @@ secure_channel = ssl_channel_credentials = ssl_server_credentials = refuse_tls
 # Private names of gRPC's error classes, which users' code catches.
 _InactiveRpcError = _MultiThreadedRendezvous = _Rendezvous = Call
 Call.__name__ = "_InactiveRpcError"
-_channel = _server = _utilities = experimental = sys.modules[__name__]
+_channel = _server = _utilities = experimental = sys.modules[__name__]  # its submodules
 
-# The classes that only exist to be derived from.
+# By name: empty stand-ins for gRPC's abstract classes, which users' code derives from.
 INTERFACES = {name: type(name, (), {}) for name in (
     "ClientCallDetails GenericRpcHandler ServerInterceptor Status "
     "UnaryUnaryClientInterceptor UnaryStreamClientInterceptor "
@@ -55,7 +55,7 @@ def first_version_is_lower(version1: str, version2: str) -> bool:
     return False
 
 
-def __getattr__(name: str) -> Any:
+def __getattr__(name: str) -> Any:  # supplies the names that are not defined above
     if name == "aio":  # asyncio takes long to import
         return importlib.import_module(".aio", __name__)
     return INTERFACES.get(name) or refused_names(

@@ -33,8 +33,8 @@ class Future:
     _is_done = _is_cancelled = False
 
     def _begin(self, wait: Callable[[], bool], lock: QuietLock) -> None:
-        """`wait` returns whether the future is done, or else it never will be. The
-        callbacks of one future hold up all others that share its `lock`."""
+        """In a new thread, calls `wait`, which blocks. If it returns True, completes the
+        future and runs its callbacks, holding `lock`. If False, it stays pending."""
         def run() -> None:
             if not wait():
                 return
@@ -82,7 +82,7 @@ class Future:
 
 
 class Call(RpcError, Future):
-    """As in gRPC, one object is the call, its future and its error."""
+    """An RPC, its future and its error in one. With `blocks`, __init__() awaits it."""
 
     def __init__(self, exchange: Exchange, blocks: bool) -> None:
         self._exchange = exchange
@@ -152,7 +152,7 @@ class Call(RpcError, Future):
         return self._exchange.response
 
 
-class UnaryUnaryMultiCallable(Method):
+class UnaryUnaryMultiCallable(Method):  # a stub's method; calling it makes an RPC
     def __call__(self, request: Any, *more: Any, **options: Any) -> Any:
         return self.begin(True, request, *more, **options).result()
 
@@ -185,7 +185,7 @@ class UnaryUnaryMultiCallable(Method):
                             compression), request)
 
 
-class Channel(BaseChannel):
+class Channel(BaseChannel):  # replaces grpc.Channel
     _method = UnaryUnaryMultiCallable
 
     def close(self) -> None:
@@ -215,7 +215,7 @@ class Channel(BaseChannel):
             self._connector.subscribers.remove(callback)
 
 
-class InterceptedChannel(Channel):
+class InterceptedChannel(Channel):  # replaces grpc.intercept_channel()
     def __init__(self, channel: Channel, *interceptors: Any) -> None:
         self._channel, self._connector = channel, channel._connector
         self._interceptors = [each for each in (*interceptors, *channel._interceptors)

@@ -13,7 +13,7 @@ from . import wire
 from .wire import ChannelConnectivity as State
 from .wire import Link, StatusCode
 
-# gRPC's default options. The minimum backoff is also the timeout of one attempt.
+# gRPC's defaults for reconnecting. The minimum is also one attempt's least timeout.
 RECONNECT_DEFAULTS = {"grpc.initial_reconnect_backoff_ms": 1000,
                       "grpc.min_reconnect_backoff_ms": 20_000,
                       "grpc.max_reconnect_backoff_ms": 120_000}
@@ -28,7 +28,7 @@ NETWORK_CODES = StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED, StatusCode
 
 class RpcError(Exception):
     """Replaces grpc.RpcError. With one of NETWORK_CODES, it counts as a ConnectionError
-    when threads.py decides whether an uncaught exception is tolerated."""
+    for Node.tolerated, which lists the exceptions that may end a thread."""
 
     __hash__ = serial_hash
 
@@ -43,7 +43,7 @@ class Exchange:
     """One unary call: its request and, once it has ended, its status and response."""
 
     code: Any = None  # the StatusCode, or None until the call has ended
-    details = ""
+    details = ""  # the status message
     response: Any = None
     is_cancelled = False
     initial_metadata: tuple[wire.Metadatum, ...] = ()
@@ -55,9 +55,9 @@ class Exchange:
         self.metadata, self.waits_for_ready = wire.pack(metadata), wait_for_ready
         self.deadline = None if timeout is None else wire.now() + timeout
         self.ended = Signal()
-        self.on_end: Callable[[], object] = lambda: None
+        self.on_end: Callable[[], object] = lambda: None  # called once, at the end
         self.call_id = 0  # matches the reply to the request; 0 until the call is queued
-        self.body = wire.convert(method.serializer, request)
+        self.body = wire.convert(method.serializer, request)  # None if serializing failed
 
     def time_remaining(self) -> float | None:
         return None if self.deadline is None else max(self.deadline - wire.now(), 0)
@@ -105,10 +105,10 @@ class Exchange:
     def expire(self) -> None:
         self.give_up(StatusCode.DEADLINE_EXCEEDED, "Deadline Exceeded")
 
-    def wait(self, seconds: float | None = None) -> bool:
+    def wait(self, seconds: float | None = None) -> bool:  # True if the call ended
         return scheduler.wait(lambda: self.code is not None, (self.ended,), seconds)
 
-    def wait_or_expire(self) -> bool:
+    def wait_or_expire(self) -> bool:  # waits, ends it at its deadline, returns True
         if not self.wait(self.time_remaining()):
             self.expire()
         return True
@@ -131,14 +131,14 @@ class Connector:
     def __init__(self, target: str, options: Any) -> None:
         self.target, self.options = target, RECONNECT_DEFAULTS | dict(options or ())
         self.state = State.IDLE
-        self.changed = Signal()
+        self.changed = Signal()  # notified when `state` changes
         self.socket: socket.socket | None = None  # while it connects
         self.link: Link | None = None  # while it is READY
-        self.failure = ""
+        self.failure = ""  # the error text of the last failed attempt to connect
         self.subscribers: list[Callable[[Any], object]] = []
-        self.exchanges: dict[int, Exchange] = {}
-        self.n_exchanges = 0
-        self.callback_lock = QuietLock()  # one thread of gRPC ends all futures
+        self.exchanges: dict[int, Exchange] = {}  # the open calls, by call_id
+        self.n_exchanges = 0  # the calls ever queued, and so the latest call_id
+        self.callback_lock = QuietLock()  # lets one future's callbacks run at a time
 
     def start(self, exchange: Exchange) -> None:
         if exchange.body is None:
@@ -156,7 +156,7 @@ class Connector:
             if self.link is not None:
                 self.link.send(exchange.request())
 
-    def leave_idle(self) -> None:
+    def leave_idle(self) -> None:  # starts to connect, if the state is IDLE
         if self.state is State.IDLE:
             if "methodConfig" in str(self.options.get("grpc.service_config")):
                 refuse("A methodConfig of gRPC", "Configure your Raft without it.")
@@ -259,7 +259,7 @@ class CoreChannel:
 class BaseChannel:
     """The base of grpc.Channel and grpc.aio.Channel. It closes when it is collected."""
 
-    _method: type["Method"]
+    _method: type["Method"]  # the class that unary_unary() instantiates
 
     __hash__ = serial_hash
 

@@ -15,10 +15,10 @@ from ..scheduler import Signal, scheduler
 from . import wire
 from .wire import Link, StatusCode
 
-# gRPC's default limits on a client's pings, and its fixed one while no call is open.
+# gRPC's defaults: the least time between a client's pings, and the early pings tolerated.
 PING_DEFAULTS = {"grpc.http2.min_ping_interval_without_data_ms": 300_000,
                  "grpc.http2.max_ping_strikes": 2}
-IDLE_PING_INTERVAL_MS = 7_200_000
+IDLE_PING_INTERVAL_MS = 7_200_000  # the least time between pings while no call is open
 
 HandlerCallDetails = collections.namedtuple("HandlerCallDetails",
                                             "method invocation_metadata")
@@ -139,13 +139,13 @@ class ServicerContext:
     # --- for the server -------------------------------------------------------------
 
     def _end_at_deadline(self) -> None:
-        """The client's cancel may never arrive."""
+        """Cancels the call at its deadline: the client's cancel may never arrive."""
         if not scheduler.wait(lambda: self._has_ended, (self._server._changed,),
                               self._deadline - wire.now()):
             self._end(is_cancelled=True)
 
     def _request_for(self, handler: Any) -> Any:
-        """Returns None if the servicer is not to be called."""
+        """Returns the parsed request, or ends the call and returns None."""
         if handler is None:
             self._reply(StatusCode.UNIMPLEMENTED, "Method not found!")
         elif handler.unary_unary is None:
@@ -167,13 +167,13 @@ class ServicerContext:
             self._conclude(StatusCode.OK, "", body)
 
     def _raise(self, details: str) -> None:
-        """As with any server that answers with an error, this is not a finding."""
+        """Answers with an error after the servicer raised. The test does not fail."""
         if not self._is_aborted:
             traceback.print_exc()
         self._conclude(StatusCode.UNKNOWN, details)
 
     def _conclude(self, code: Any, details: str, body: bytes = b"") -> None:
-        """What the servicer has set comes first."""
+        """Replies. A code or details that the servicer has set replace these."""
         if self._code is not None:
             code = self._code if type(self._code) is StatusCode else StatusCode.UNKNOWN
         self._reply(code, details if self._details is None else self._details,
@@ -204,10 +204,10 @@ class PingPolicy:
 
     def __init__(self, options: wire.Options) -> None:
         self.options = PING_DEFAULTS | options
-        self.last_at = 0.0
-        self.strikes = 0
+        self.last_at = 0.0  # the time of the last ping, in simulated seconds
+        self.strikes = 0  # the pings that came too early since the server last sent data
 
-    def allows(self, link: Link, calls: Sized) -> bool:
+    def allows(self, link: Link, calls: Sized) -> bool:  # counts a ping; False: too many
         min_interval_ms = self.options["grpc.http2.min_ping_interval_without_data_ms"]
         if not (calls or self.options.get("grpc.keepalive_permit_without_calls")):
             min_interval_ms = IDLE_PING_INTERVAL_MS
@@ -221,7 +221,7 @@ class PingPolicy:
 
 
 class BaseServer:  # listens, reads requests, and has a subclass dispatch them
-    _context_type: type[ServicerContext] = ServicerContext
+    _context_type: type[ServicerContext] = ServicerContext  # created for each call
 
     def __init__(self, thread_pool: Any = None, handlers: Any = None,
                  interceptors: Any = None, options: Any = None,
@@ -231,8 +231,8 @@ class BaseServer:  # listens, reads requests, and has a subclass dispatch them
         self._interceptors, self._options = list(interceptors or ()), dict(options or ())
         self._max_calls, self._n_calls = maximum_concurrent_rpcs, 0
         self._listeners: list[socket.socket] = []
-        self._contexts: dict[Link, dict[int, ServicerContext]] = {}  # of open calls
-        self._changed = Signal()
+        self._contexts: dict[Link, dict[int, ServicerContext]] = {}  # open calls, by id
+        self._changed = Signal()  # notified when a call ends
         self._is_started = self._is_stopping = False
 
     def __del__(self) -> None:

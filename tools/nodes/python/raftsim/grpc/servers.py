@@ -9,7 +9,7 @@ from .server_base import BaseServer, ServicerContext
 from .wire import StatusCode
 
 
-class Server(BaseServer):
+class Server(BaseServer):  # grpc.Server; its public methods mean what they do in gRPC
     def __init__(self, thread_pool: Any, *more: Any, **options: Any) -> None:
         super().__init__(thread_pool, *more, **options)
         self._stopped = threading.Event()
@@ -26,7 +26,7 @@ class Server(BaseServer):
         return self._stopped
 
     def wait_for_termination(self, timeout: float | None = None) -> bool:
-        """Returns whether the time is up."""
+        """Returns True if `timeout` seconds passed before the server stopped."""
         return not self._stopped.wait(timeout)
 
     def _dispatch(self, context: ServicerContext) -> None:

@@ -9,7 +9,8 @@ A frame is a JSON list in one line, and then as many bytes as its last element s
     ["PING", null, counts, 0] and ["PONG", null, 0]             keep-alives
     ["GOAWAY", null, 0]                                         after too many pings
 
-Nothing here needs a lock, because raftsim switches threads only where they block.
+`number` identifies the call, `timeout` is in seconds, and `counts` says whether the ping
+counts towards the server's limit. No locks are needed: threads switch only if they block.
 """
 
 import collections
@@ -33,10 +34,9 @@ MAX_RECEIVED_SIZE = 4 << 20  # gRPC's default limit for a message, in bytes
 MAX_METADATA_SIZE = 16 << 10
 METADATUM_OVERHEAD = 32  # the bytes that each key-value pair adds to that size
 
-# These are gRPC's defaults. The largest time turns keep-alives off.
-NO_KEEPALIVE_MS = 2**31 - 1
-KEEPALIVE_TIMEOUT_MS = 20_000
-MAX_PINGS_WITHOUT_DATA = 2
+NO_KEEPALIVE_MS = 2**31 - 1  # gRPC's default interval of pings, which turns them off
+KEEPALIVE_TIMEOUT_MS = 20_000  # gRPC's default for how long a ping waits for its pong
+MAX_PINGS_WITHOUT_DATA = 2  # gRPC's default limit of pings in a row, without data sent
 
 CODE_NAMES = ("OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND "
               "ALREADY_EXISTS PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION "
@@ -46,6 +46,7 @@ STATE_NAMES = "IDLE CONNECTING READY TRANSIENT_FAILURE SHUTDOWN"
 
 
 def make_grpc_enum(kind: str, names: str) -> Any:
+    """Returns an Enum called `kind`, with gRPC's values (number, text) for `names`."""
     make: Any = enum.Enum
     return make(kind, {name: (number, name.lower().replace("_", " "))
                        for number, name in enumerate(names.split())}, module="grpc")
@@ -55,9 +56,9 @@ StatusCode = make_grpc_enum("StatusCode", CODE_NAMES)
 ChannelConnectivity = make_grpc_enum("ChannelConnectivity", STATE_NAMES)
 
 Metadatum = collections.namedtuple("Metadatum", "key value")
-Options = dict[str, Any]
+Options = dict[str, Any]  # a channel's or server's options, by gRPC's names
 
-refuse_streaming = refusal(
+refuse_streaming = refusal(  # a function that ends the run: streams are not simulated
     "A streaming call of gRPC",
     "In your file, replace the function that makes it by one with unary calls.")
 
@@ -68,6 +69,7 @@ def now() -> float:
 
 
 def background(function: Callable[..., object], *arguments: Any) -> None:
+    """Calls `function` in a new simulated daemon thread."""
     threads.start(threading.Thread(target=function, args=arguments, daemon=True))
 
 
@@ -80,7 +82,7 @@ def call_back(callbacks: Iterable[Callable[..., object]], *arguments: Any) -> No
             traceback.print_exc()
 
 
-def host_and_port(target: str) -> tuple[str, int]:
+def host_and_port(target: str) -> tuple[str, int]:  # parses a target of gRPC
     if target.startswith(("unix:", "unix-abstract:", "xds:")) or "," in target:
         refuse(f"The address {target!r} of gRPC", "Configure your Raft for 'host:port'.")
     name = target.removeprefix("ipv4:").removeprefix("ipv6:")
@@ -104,13 +106,13 @@ def pack(metadata: Any) -> list[tuple[str, str]]:  # checks metadata, and encode
     return pairs
 
 
-def unpack(pairs: Iterable[tuple[str, str]]) -> tuple[Metadatum, ...]:
+def unpack(pairs: Iterable[tuple[str, str]]) -> tuple[Metadatum, ...]:  # undoes pack()
     return tuple(Metadatum(key, text.encode("latin-1") if key.endswith("-bin") else text)
                  for key, text in pairs)
 
 
 def convert(function: Any, message: Any) -> Any:
-    """Serializes or parses. Returns None if that fails, as gRPC does."""
+    """Applies a serializer or parser, if any. Returns None if it fails, as in gRPC."""
     try:
         if function is None:
             return message
@@ -144,7 +146,7 @@ def metadata_too_large(options: Options, pairs: Iterable[tuple[str, str]]) -> st
     return ""
 
 
-def frame(*header: Any, body: bytes = b"") -> bytes:
+def frame(*header: Any, body: bytes = b"") -> bytes:  # encodes one frame
     return json.dumps([*header, len(body)]).encode() + b"\n" + body
 
 
@@ -158,10 +160,10 @@ class Link:
         self.socket = connection
         self.unsent = bytearray()
         self.is_sending = self.is_ending = False
-        self.changed = Signal()  # notified at its end, and at a pong
-        self.heard_at = now()
+        self.changed = Signal()  # notified when the connection ends, and at a pong
+        self.heard_at = now()  # when data last arrived, in simulated seconds
         self.awaits_pong = False
-        self.pings_sent = self.pings_taken = 0  # since this side last sent data
+        self.pings_sent = self.pings_taken = 0  # pings out and in since data was sent
         connection.settimeout(None)
 
     def send(self, frames: bytes) -> None:

@@ -1,5 +1,6 @@
 """Replaces the package grpc.aio under raftsim, with unary calls over the simulated TCP."""
 
+# Public names mean what they do in grpc.aio.
 # flake8: noqa: F401
 
 import sys
@@ -14,7 +15,7 @@ insecure_channel = Channel
 secure_channel = refuse_tls
 server = Server
 Call = UnaryUnaryCall
-_call = _channel = _server = sys.modules[__name__]
+_call = _channel = _server = sys.modules[__name__]  # stand-ins for private submodules
 
 
 def init_grpc_aio() -> None:

@@ -67,7 +67,7 @@ class Metadata:
         return len(self._pairs)
 
 
-class AioRpcError(RpcError):
+class AioRpcError(RpcError):  # what awaiting a failed call raises
     def __init__(self, code: Any, initial_metadata: Any = None,
                  trailing_metadata: Any = None, details: str = "",
                  debug_error_string: str = "") -> None:
@@ -97,7 +97,7 @@ async def run_in_thread(wait: Callable[[], object]) -> None:
 
 
 class UnaryUnaryCall:
-    """A call, which starts before it is awaited. Cancelling its waiter cancels it."""
+    """One RPC. It starts when created. Cancelling the task that awaits it cancels it."""
 
     __hash__ = serial_hash
     __class_getitem__: Any = classmethod(lambda cls, parameters: cls)
@@ -161,12 +161,12 @@ class UnaryUnaryCall:
 
 
 class InterceptedCall:
-    """A call whose task runs the interceptors, and awaits what they return."""
+    """An RPC on a channel with interceptors. `outcome` runs them, in a new task."""
 
     __hash__ = serial_hash
 
     def __init__(self, outcome: Awaitable[Any]) -> None:
-        self._call: Any = None  # or the response that an interceptor has returned
+        self._call: Any = None  # the call or response that the interceptors returned
 
         async def run() -> Any:
             self._call = await outcome
@@ -185,7 +185,7 @@ class InterceptedCall:
     async def wait_for_connection(self) -> None:
         await self
 
-    async def _ask(self, name: str) -> Any:
+    async def _ask(self, name: str) -> Any:  # the ended call's code(), details() etc.
         await asyncio.wait([self._task])
         if self.cancelled():
             ending = AioRpcError(StatusCode.CANCELLED, details=LOCALLY_CANCELLED)
@@ -203,7 +203,7 @@ class InterceptedCall:
     trailing_metadata = functools.partialmethod(_ask, "trailing_metadata")
 
 
-class UnaryUnaryMultiCallable(Method):
+class UnaryUnaryMultiCallable(Method):  # a stub's method; calling it starts an RPC
     def __call__(self, request: Any, *, timeout: float | None = None,
                  metadata: Any = None, credentials: Any = None,
                  wait_for_ready: bool | None = None, compression: Any = None) -> Any:
@@ -221,7 +221,7 @@ class UnaryUnaryMultiCallable(Method):
                                        details.wait_for_ready))
 
     async def intercept(self, details: Any, request: Any) -> Any:
-        """An interceptor returns the call, or its response."""
+        """Sends through the interceptors, and returns the call or its response."""
         async def send(details: Any, request: Any) -> UnaryUnaryCall:
             return self.send(details, request)
 
@@ -232,7 +232,7 @@ class UnaryUnaryMultiCallable(Method):
         return await step(details, request)
 
 
-class Channel(BaseChannel):
+class Channel(BaseChannel):  # replaces grpc.aio.Channel
     _method = UnaryUnaryMultiCallable
 
     async def close(self, grace: float | None = None) -> None:

@@ -15,10 +15,10 @@ class AbortError(BaseError):
     """Raised in a servicer, which is the user's handler of a call, by context.abort()."""
 
 
-class ServicerContext(server_base.ServicerContext):
+class ServicerContext(server_base.ServicerContext):  # one RPC, as its handler sees it
     __class_getitem__: Any = classmethod(lambda cls, parameters: cls)
 
-    _is_async = True  # a servicer that is a plain function awaits nothing
+    _is_async = True  # whether the handler is 'async def', and so awaits abort()
 
     def abort(self, code: Any, details: str = "", trailing_metadata: Any = ()) -> Any:
         def abort() -> None:
@@ -54,14 +54,14 @@ class ServicerContext(server_base.ServicerContext):
         self.add_callback(lambda: loop.call_soon_threadsafe(callback, self))
 
 
-class Server(server_base.BaseServer):
+class Server(server_base.BaseServer):  # replaces grpc.aio.server()
     _context_type = ServicerContext
 
     def __init__(self, migration_thread_pool: Any = None, *more: Any,
                  **options: Any) -> None:
         super().__init__(migration_thread_pool, *more, **options)
         self._stopped = asyncio.Event()
-        self._tasks: set[Any] = set()  # asyncio does not keep them alive
+        self._tasks: set[Any] = set()  # keeps the running handlers' tasks alive
 
     async def start(self) -> None:
         self._loop = asyncio.get_running_loop()
@@ -74,7 +74,7 @@ class Server(server_base.BaseServer):
         self._stopped.set()
 
     async def wait_for_termination(self, timeout: float | None = None) -> bool:
-        """Returns whether the time is up."""
+        """Returns True if `timeout` seconds passed before the server stopped."""
         with suppress(TimeoutError):
             await asyncio.wait_for(self._stopped.wait(), timeout)
         return not self._stopped.is_set()
