@@ -66,20 +66,6 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   UNDECIDED: the run took another way
   in 30 runs
 
-## Rare failures of another property take a longer search, and related ones rule a fix out
-
-  $ rate 5 5; export ERROR=KeyError FAILS=31
-  $ answer
-  UNDECIDED: the run took another way
-  in 100 runs
-  $ sed -i 's/"what": "contract"/"what": "progress"/' f/one-1.json
-  $ answer
-  FIXED: its scenario no longer fails
-  in 100 runs
-  $ FAILS=7 answer
-  UNDECIDED: the run took another way
-  in 100 runs
-
 ## A crash is known by its message and function, and not by its line
 
   $ export FAILS=1

@@ -78,7 +78,7 @@ Test(replay_state, a_rate_that_is_gone_decides_only_what_is_otherwise_open)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
     facts = fix;
     facts.found_other = true;
-    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_DIVERGED);
     facts = fix;
     facts.found_again = true;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_STILL_FAILING);
@@ -87,25 +87,6 @@ Test(replay_state, a_rate_that_is_gone_decides_only_what_is_otherwise_open)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FAILS_OTHERWISE);
     facts.end = REPLAY_OUTDATED;
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
-}
-
-/* Returns the chance that the usual search rules out the rate, although a
- * defect fails each of its runs with the chance `p`, and as another property.
- */
-static double chance_to_pass(const struct rate *rate, double p)
-{
-    uint64_t runs = rate_runs_needed(rate) > 100 ? rate_runs_needed(rate) : 100;
-    double exactly = 1; /* The chance of exactly `others` failures. */
-    double sum = 0;
-    for (uint64_t i = 0; i < runs; i++) {
-        exactly *= 1 - p;
-    }
-    for (uint64_t others = 0; rate_is_gone(rate, runs - others, others);
-         others++) {
-        sum += exactly;
-        exactly *= (double)(runs - others) / (double)(others + 1) * p / (1 - p);
-    }
-    return sum;
 }
 
 /* Returns the chance that a defect which fails with the chance `p` gets a rate
@@ -118,9 +99,13 @@ static double chance_of_escape(double p, uint64_t max_runs)
         for (uint64_t failed = RATE_ENOUGH_FAILED; failed > 0; failed--) {
             open[failed] = open[failed] * (1 - p) + open[failed - 1] * p;
             if (failed == RATE_ENOUGH_FAILED || runs == max_runs) {
-                sum += open[failed] *
-                       chance_to_pass(
-                           &(struct rate){.runs = runs, .failed = failed}, p);
+                uint64_t needed = rate_runs_needed(
+                    &(struct rate){.runs = runs, .failed = failed});
+                double escapes = needed > 0 ? open[failed] : 0;
+                while (needed-- > 0) {
+                    escapes *= 1 - p;
+                }
+                sum += escapes;
                 open[failed] = 0;
             }
         }
@@ -135,8 +120,8 @@ Test(replay_state, a_defect_that_keeps_its_rate_escapes_less_than_once_in_1000)
         for (unsigned per_mille = 1; per_mille < 1000;
              per_mille += 1 + per_mille / 4) {
             double chance = chance_of_escape(per_mille / 1000.0, max_runs);
-            cr_expect((chance > 0 || per_mille > 900) && chance < 0.001,
-                      "%u: %g", per_mille, chance);
+            cr_expect(chance > 0 && chance < 0.001, "%u: %g", per_mille,
+                      chance);
         }
     }
 }

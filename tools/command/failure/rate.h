@@ -5,7 +5,6 @@
 #ifndef TOOLS_RATE_H
 #define TOOLS_RATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A rate is usable from RATE_MIN_FAILED failures on. A fix must then pass as
@@ -37,16 +36,6 @@ static inline uint64_t rate_runs_needed(const struct rate *rate)
         return 0;
     }
     return (RATE_EXPECTED * rate->runs + rate->failed - 1) / rate->failed;
-}
-
-/* Returns whether `passed` runs are enough to rule out the rate. `others`
- * counts runs that violated another property. Each may be the same defect in
- * another form, so each requires as many passing runs again. */
-static inline bool rate_is_gone(const struct rate *rate, uint64_t passed,
-                                uint64_t others)
-{
-    uint64_t needed = rate_runs_needed(rate);
-    return needed > 0 && passed / (others + 1) >= needed;
 }
 
 #endif

@@ -153,6 +153,7 @@ uint64_t replay_diverged_at(const struct replay *replay)
 
 static enum replay_state state_of(const struct replay *replay, bool uses_rate)
 {
+    uint64_t needed = uses_rate ? rate_runs_needed(&replay->rate) : 0;
     const struct replay_search *search = &replay->search;
     return replay_decide(&(struct replay_facts){
         .end = replay->end,
@@ -165,9 +166,7 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .is_check_off = replay->is_check_off,
         .was_searched = search->runs > 0,
         .found_other = search->others > 0,
-        .is_rate_gone =
-            uses_rate && search->others == search->unrelated &&
-            rate_is_gone(&replay->rate, search->passed, search->others),
+        .is_rate_gone = needed > 0 && search->passed >= needed,
     });
 }
 
@@ -206,9 +205,8 @@ struct attempt {
 };
 
 /* Returns an enum replay_end, which a child process hands back as its code. A
- * run that fails or breaks the rule counts as the same, so that the parent
- * makes it. One that passes without a fault that the failure needs shows
- * nothing. */
+ * run that breaks the rule counts as the same, so that the parent makes it. One
+ * that passes without a fault that the failure needs shows nothing. */
 static enum exit_code make_attempt(struct isolated_work *self)
 {
     struct attempt *attempt = (struct attempt *)self;
@@ -219,14 +217,13 @@ static enum exit_code make_attempt(struct isolated_work *self)
     uint64_t missed = (replay->rate.steps & ~struck.steps) |
                       (replay->rate.nemeses & ~struck.nemeses);
     bool misses_step = replay->end == REPLAY_PASSED && missed != 0;
-    return (enum exit_code)(
-        replay->violation_step > 0 || replay->end == REPLAY_OTHER ? REPLAY_SAME
-        : misses_step ? REPLAY_INTERRUPTED
-                      : replay->end);
+    return (enum exit_code)(replay->violation_step > 0 ? REPLAY_SAME
+                            : misses_step              ? REPLAY_INTERRUPTED
+                                                       : replay->end);
 }
 
-/* Makes the attempt in a child process. Returns true if it fails without ending
- * its process, and else counts it. */
+/* Makes the attempt in a child process. Returns false if that has settled it,
+ * and true if it fails the same check without ending its process. */
 static bool survives_and_fails(struct attempt *attempt, const char *directory,
                                struct replay_search *search)
 {
@@ -235,6 +232,7 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     struct death death;
     enum exit_code end;
     if (isolation_run(&attempt->base, &end, &death)) {
+        search->others += (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
         search->passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
         return (enum replay_end)end == REPLAY_SAME;
     }
@@ -272,11 +270,7 @@ static void try_seed(const struct artifact *artifact,
          survives_and_fails(&attempt, directory, search))) {
         enum replay_end end = (enum replay_end)make_attempt(&attempt.base);
         search->passed += end == REPLAY_PASSED ? 1 : 0;
-        if (attempt.replay.end == REPLAY_OTHER) {
-            search->others++;
-            search->unrelated += strcmp(failure_name(&attempt.replay.failure),
-                                        failure_name(&artifact->failure)) != 0;
-        }
+        search->others += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
         search->rule_violations += attempt.replay.violation_step > 0 ? 1 : 0;
         if (attempt.replay.end == REPLAY_SAME) {
             search->found = true;

@@ -11,9 +11,8 @@
 
 /* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
-    uint64_t runs;      /* 0 if there was no search. */
-    uint64_t others;    /* Number of runs that failed another check. */
-    uint64_t unrelated; /* Those of `others` with another failure_name(). */
+    uint64_t runs;            /* 0 if there was no search. */
+    uint64_t others;          /* Runs that failed another check. */
     uint64_t rule_violations; /* Runs that broke the root cause's rule. */
     /* Number of runs that passed with the faults that the rate's failures
      * had. */

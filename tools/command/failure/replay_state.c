@@ -23,15 +23,15 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     if (facts->is_check_off) {
         return REPLAY_STATE_CHECK_OFF;
     }
-    if (facts->is_rate_gone) {
-        return REPLAY_STATE_FIXED;
-    }
     bool made_all_steps = facts->has_recording && facts->diverged_at == 0;
     bool made_guilty_step =
         facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
     if (made_all_steps || (made_guilty_step && facts->was_searched)) {
         return facts->found_other ? REPLAY_STATE_OTHER_SEEDS_FAIL
                                   : REPLAY_STATE_FIXED;
+    }
+    if (facts->is_rate_gone && !facts->found_other) {
+        return REPLAY_STATE_FIXED;
     }
     return facts->diverged_at != 0 ? REPLAY_STATE_DIVERGED
                                    : REPLAY_STATE_UNRECORDED;

@@ -30,14 +30,14 @@ struct replay_facts {
     bool was_searched;    /* Other seeds of the scenario were run. */
     bool found_again;     /* One of them had the same failure. */
     bool found_other;     /* One of them had another failure. */
-    bool is_rate_gone;    /* So many passed that the rate is ruled out. */
+    bool is_rate_gone;    /* So many passed that the rate (rate.h) is gone. */
 };
 
-/* A failure is fixed if its check is on, no run has it or breaks the guilty
- * step's rule, and one of these holds: the rate is gone; no run fails, and the
- * replay made each recorded step; or no run fails, it made them through the
- * guilty one, and there was a search. The states between FIXED and INTERRUPTED
- * are undecided: the replay passed, but the defect may remain. */
+/* A failure is fixed if its check is on, no run fails or breaks the guilty
+ * step's rule, and there is one of three kinds of evidence: the replay made
+ * each recorded step; it made them through the guilty one, and there was a
+ * search; or the rate is gone. The states between FIXED and INTERRUPTED are
+ * undecided: the replay did not fail, but the defect may still be there. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE, /* The replay failed another check. */
