@@ -96,8 +96,9 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                               .root_cause = artifact->root_cause};
     options->rule =
         artifact->root_cause.rule[0] != '\0' ? artifact->root_cause.rule : NULL;
-    /* A deviation from any other rule says nothing about this failure. */
-    if (artifact->failure.type != FAILURE_EXPECTATION) {
+    /* Other rules say nothing about this failure, if its own rule is known. */
+    if (artifact->failure.type != FAILURE_EXPECTATION &&
+        options->rule != NULL) {
         artifact->scenario->expect.keeps_rules = false;
     }
     artifact_prepare_replay(artifact, simulation);
