@@ -156,6 +156,7 @@ static struct replay_facts read_replay(const cJSON *item)
         .end = replay_end_named(json_text_or_empty(item, "end")),
         .has_recording =
             parted != NULL || cJSON_IsTrue(json_member(item, "followed")),
+        .is_check_off = cJSON_IsTrue(json_member(item, "check_off")),
         .breaks_rule = json_member(item, "breaks_rule_in_step") != NULL};
     if (json_text(item, "recorded") != NULL) {
         json_number(parted, &facts.diverged_at);

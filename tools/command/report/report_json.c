@@ -286,6 +286,9 @@ static void put_replay(struct sim_json_writer *json,
     if (replay->binary_changed) {
         sim_json_put_bool(json, "binary_changed", true);
     }
+    if (replay->is_check_off) {
+        sim_json_put_bool(json, "check_off", true);
+    }
     if (replay->root_cause.step > 0) {
         sim_json_put_number(json, "guilty_step", replay->root_cause.step);
     }

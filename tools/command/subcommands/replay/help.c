@@ -64,7 +64,7 @@ static const struct help_line results[] = {
      "run that did not fail, or \"outdated\" in its place if "
      "\"raftsim_changed\". It has \"binary_changed\" if the node names another "
      "build than the file, \"guilty_step\" if the file names such a first "
-     "step, and "
+     "step, \"check_off\" if the check that failed is off for the node, and "
      "\"breaks_rule_in_step\" if the run breaks that step's rule."},
     {NULL, NULL},
 };

@@ -129,6 +129,9 @@ static void put_kept(struct sim_json_writer *writer,
     if (sweep_kept_state(kept) == REPLAY_STATE_BREAKS_RULE) {
         sim_json_put_bool(writer, "breaks_rule", true);
     }
+    if (sweep_kept_state(kept) == REPLAY_STATE_CHECK_OFF) {
+        sim_json_put_bool(writer, "check_off", true);
+    }
     sim_json_put_text(writer, "was", kept->was);
     put_run(writer, &kept->run);
     sim_json_close_object(writer);
@@ -326,6 +329,7 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
         strcmp(json_text_or_empty(item, "state"),
                sweep_kept_words[REPLAY_STATE_UNRECORDED].key) != 0;
     kept.replay.breaks_rule = cJSON_IsTrue(json_member(item, "breaks_rule"));
+    kept.replay.is_check_off = cJSON_IsTrue(json_member(item, "check_off"));
     if (file == NULL || was == NULL ||
         sweep_corpus_find(corpus, file) != NULL ||
         !json_hash(json_member(item, "content"), &kept.content) ||

@@ -61,6 +61,9 @@ char *sweep_kept_text(const struct sweep_kept *kept)
         sim_text_put(&text, "undecided: it did not fail, but it still breaks "
                             "the rule that led to the failure");
         break;
+    case REPLAY_STATE_CHECK_OFF:
+        sim_text_put(&text, "undecided: its check is off for this node");
+        break;
     case REPLAY_STATE_OUTDATED:
         sim_text_put(&text,
                      "outdated: it no longer repeats because raftsim "
@@ -68,7 +71,6 @@ char *sweep_kept_text(const struct sweep_kept *kept)
         break;
     case REPLAY_STATE_DIVERGED:
     case REPLAY_STATE_OTHER_SEEDS_FAIL:
-    case REPLAY_STATE_CHECK_OFF:
     case REPLAY_STATE_INTERRUPTED:
     case REPLAY_STATES:
         sim_text_put(&text, "not failing");
@@ -240,6 +242,7 @@ void sweep_corpus_join(struct sweep_corpus *corpus,
             one->replay.has_recording =
                 one->replay.has_recording && two->replay.has_recording;
             one->replay.breaks_rule |= two->replay.breaks_rule;
+            one->replay.is_check_off |= two->replay.is_check_off;
         } else {
             sweep_corpus_add(corpus, copy_kept(two));
         }
