@@ -168,7 +168,8 @@ static const struct {
     [SIM_COMMITTED_ON_QUORUM] =
         {"committed_on_quorum", TITLE("Committed on a Quorum", "paper, 5.3"),
          "An entry that a server has committed is durable on a majority of the "
-         "voters in its log, on both majorities of a joint configuration, and "
+         "voters in its log or at that entry, on both majorities of a joint "
+         "configuration, and "
          "on at least one voter that is not a witness. A server that has it "
          "never drops it in the term of the commit or a later one, unless its "
          "own write has failed.",
