@@ -58,7 +58,7 @@ static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 }
 
 /* Returns whether the sender of the request has the node's vote already. */
-static bool is_duplicate(const struct rule_step *s)
+static bool has_voted_for_sender(const struct rule_step *s)
 {
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
            s->before->hard_state.term == s->input->message.term &&
@@ -73,7 +73,8 @@ static bool ignores_leader(const struct rule_step *s)
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0 ||
         !(rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||
           rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)) ||
-        !must_heed_leader(s) || s->input->message.granted || is_duplicate(s) ||
+        !must_heed_leader(s) || s->input->message.granted ||
+        has_voted_for_sender(s) ||
         got_timeout_now(s->rec, s->input->from, s->input->message.term,
                         s->record)) {
         return false;
@@ -114,7 +115,8 @@ static int64_t pre_votes_owed(const struct sim_recorder *rec, uint32_t record,
  * names an older log than the node has had ever since, and otherwise NULL. A
  * node that batches events may answer any request that is still open. */
 static const struct rec_message *
-asks_with_older_log(const struct rule_step *s, const struct rec_message *grant)
+find_outdated_request(const struct rule_step *s,
+                      const struct rec_message *grant)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_message *latest = NULL;
@@ -151,7 +153,7 @@ static bool pre_votes_for_older_log(const struct rule_step *s)
     const struct rec_message *grant =
         sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_PRE_VOTE_RESPONSE);
     const struct rec_message *request = grant != NULL && grant->message.granted
-                                            ? asks_with_older_log(s, grant)
+                                            ? find_outdated_request(s, grant)
                                             : NULL;
     return request != NULL &&
            rules__report(s->how,
@@ -184,7 +186,7 @@ static bool restarts_timer(const struct rule_step *s)
                              : "nothing");
 }
 
-static bool ignores_transfer(const struct rule_step *s)
+static bool pre_votes_on_transfer(const struct rule_step *s)
 {
     return rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW) &&
            s->after->role == SIM_PRE_CANDIDATE &&
@@ -263,8 +265,8 @@ static const struct sim_rule rules[] = {
     {"campaigns_when_told", SIM_AVAILABILITY, REC_FACT_ROLE,
      "A server that its leader tells to campaign starts an election at once "
      "(dissertation, 3.10).",
-     .fault = "does not campaign when it is told to", .step = ignores_transfer,
-     .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .fault = "does not campaign when it is told to",
+     .step = pre_votes_on_transfer, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"snapshot_is_installed", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A follower stores the snapshot that its leader sends, if that covers "
      "more than it has committed (paper, Figure 13).",

@@ -5,13 +5,14 @@
 #include "sim/rules/internal.h"
 
 /* Returns whether a leader with known settings gets this input in the step. */
-static bool leads_on(const struct rule_step *s, enum sim_input_kind input)
+static bool is_leader_input(const struct rule_step *s,
+                            enum sim_input_kind input)
 {
     return s->r->input == input && s->after->role == SIM_LEADER &&
            s->r->options != NULL;
 }
 
-static uint64_t limit_us(const struct rule_step *s)
+static uint64_t grace_period_us(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;
     return options->election_timeout_max_us + options->heartbeat_interval_us;
@@ -40,7 +41,7 @@ static bool is_same_input(const struct rec_record *a,
 
 /* Returns whether a leader puts off a request although all of its log is
  * committed. */
-static bool puts_off(const struct rec_record *r)
+static bool defers_needlessly(const struct rec_record *r)
 {
     return r->put_off && r->view.role == SIM_LEADER &&
            r->view.commit_index == r->view.last.index &&
@@ -49,7 +50,7 @@ static bool puts_off(const struct rec_record *r)
 
 /* Returns for how long the leader has put off such requests and taken none.
  * `*transfers` says that it began a transfer meanwhile, and not just now. */
-static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
+static uint64_t deferring_for_us(const struct rule_step *s, bool *transfers)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
@@ -61,12 +62,12 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
         const struct rec_record *step = sim_rec_get(rec, at);
         uint64_t ago_us = r->local_us - step->local_us;
         bool asked = step->input == SIM_INPUT_TRANSFER && step->accepted;
-        if (asked && ago_us <= limit_us(s)) {
+        if (asked && ago_us <= grace_period_us(s)) {
             return 0;
         }
         *transfers = *transfers || asked || sends_transfer(rec, at);
         if (is_same_input(step, r)) {
-            if (!puts_off(step)) {
+            if (!defers_needlessly(step)) {
                 return found_us;
             }
             found_us = ago_us;
@@ -77,16 +78,16 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
 
 /* Returns whether requests are put off for too long. A transfer excuses that
  * for a while, and a few transfers may follow each other. */
-static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
+static bool defers_too_long(const struct rule_step *s, bool after_transfer)
 {
-    if (!puts_off(s->r) || s->r->options == NULL) {
+    if (!defers_needlessly(s->r) || s->r->options == NULL) {
         return false;
     }
     bool transfers;
     const char *commands =
         s->r->in_session ? "commands in sessions" : "commands";
-    uint64_t since_us = puts_off_for_us(s, &transfers);
-    return since_us > 4 * limit_us(s) && transfers == after_transfer &&
+    uint64_t since_us = deferring_for_us(s, &transfers);
+    return since_us > 4 * grace_period_us(s) && transfers == after_transfer &&
            rules__report(
                s->how,
                ", and puts off the %s of its clients, as it has done for %s, "
@@ -105,12 +106,12 @@ static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
 
 static bool takes_no_commands(const struct rule_step *s)
 {
-    return puts_off_too_long(s, false);
+    return defers_too_long(s, false);
 }
 
 static bool transfers_for_ever(const struct rule_step *s)
 {
-    return puts_off_too_long(s, true);
+    return defers_too_long(s, true);
 }
 
 /* --- making way ---------------------------------------------------------- */
@@ -120,7 +121,7 @@ static bool never_transfers(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
-    if (!leads_on(s, SIM_INPUT_TRANSFER) || !r->accepted ||
+    if (!is_leader_input(s, SIM_INPUT_TRANSFER) || !r->accepted ||
         r->rare->transfer_to == SIM_NONE) {
         return false;
     }
@@ -138,7 +139,7 @@ static bool never_transfers(const struct rule_step *s)
             sends_transfer(rec, at)) {
             return false;
         }
-        if (step->local_us - r->local_us > limit_us(s)) {
+        if (step->local_us - r->local_us > grace_period_us(s)) {
             return rules__report(s->how,
                                  ", and accepts to transfer its leadership to "
                                  "%u, but never tells it to campaign, though "
@@ -191,13 +192,13 @@ static bool leads_without_quorum(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
-    if (!leads_on(s, SIM_INPUT_TIMER) || !s->r->options->check_quorum ||
+    if (!is_leader_input(s, SIM_INPUT_TIMER) || !s->r->options->check_quorum ||
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0) {
         return false;
     }
     const struct sim_configuration *members =
         sim_rec_members_of(rec, s->record);
-    uint64_t limit = limit_us(s);
+    uint64_t limit = grace_period_us(s);
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     struct sim_set heard = {{0}};
     sim_set_add(&heard, r->node);
@@ -231,7 +232,7 @@ static bool leads_after_removal(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
-    if (!leads_on(s, SIM_INPUT_TIMER)) {
+    if (!is_leader_input(s, SIM_INPUT_TIMER)) {
         return false;
     }
     const struct sim_configuration *members =
@@ -243,7 +244,8 @@ static bool leads_after_removal(const struct rule_step *s)
     }
     uint32_t at = sim_rec_find_commit(rec, r->node, index, s->record);
     if (at == REC_NONE || !leads_term(rec, at, r->view.hard_state.term) ||
-        r->local_us - sim_rec_get(rec, at)->local_us <= 2 * limit_us(s)) {
+        r->local_us - sim_rec_get(rec, at)->local_us <=
+            2 * grace_period_us(s)) {
         return false;
     }
     sim_show_members(s->evidence, "members", members);

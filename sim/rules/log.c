@@ -58,7 +58,8 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
 /* The search for an unanswered request goes back so many steps of a node. */
 #define RECENT_STEPS 64
 
-static int count_responses(const struct sim_recorder *rec, uint32_t record)
+static int count_append_responses(const struct sim_recorder *rec,
+                                  uint32_t record)
 {
     int count = 0;
     SIM_REC_FOR_EACH_SENT (i, rec, record) {
@@ -84,7 +85,7 @@ static bool has_open_request(const struct rule_step *s)
         open += input != NULL &&
                 input->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
                 input->message.term == s->input->message.term;
-        open -= count_responses(rec, at);
+        open -= count_append_responses(rec, at);
     }
     return open > 0;
 }
@@ -126,7 +127,7 @@ static bool takes_request(const struct rule_step *s)
            rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE);
 }
 
-static void report_match(const struct rule_step *s, uint64_t index)
+static void report_false_match(const struct rule_step *s, uint64_t index)
 {
     sim_text_add(
         s->how,
@@ -150,7 +151,7 @@ static bool skips_consistency_check(const struct rule_step *s)
             sim_phrase_entry(prev).text,
             sim_phrase_entry_at(s->rec->tree, s->tip_before, prev.index).text);
     } else {
-        report_match(s, prev.index);
+        report_false_match(s, prev.index);
         sim_text_add(s->how, "%s", sim_phrase_entry(prev).text);
     }
     return true;
@@ -180,7 +181,7 @@ static bool keeps_conflict(const struct rule_step *s)
         }
         sim_text_add(s->how, "the leader has %s", alike ? "another " : "");
     } else {
-        report_match(s, index);
+        report_false_match(s, index);
     }
     return rules__report(s->how, "%s",
                          sim_phrase_entry_at(rec->tree, expected, index).text);

@@ -4,7 +4,7 @@
 #include "sim/rules/internal.h"
 
 /* So many answers show that a follower is there. */
-#define ENOUGH_RESPONSES 3u
+#define MIN_RESPONSES 3u
 
 /* --- promises ------------------------------------------------------------ */
 
@@ -184,7 +184,7 @@ static bool transfers_too_early(const struct rule_message *m)
            sim_show_nodes(m->evidence, "acknowledged by", &has);
 }
 
-static bool names_other_entry(const struct rule_message *m)
+static bool names_wrong_previous(const struct rule_message *m)
 {
     return rules__is_misplaced(m->rec, m->sent) &&
            rules__report(m->how, ", though its own log has them elsewhere") &&
@@ -304,7 +304,7 @@ static bool repeats_request(const struct rule_step *s, uint32_t number)
         if (since_us <= 4 * s->r->options->election_timeout_max_us) {
             continue;
         }
-        if (granted + rejected < ENOUGH_RESPONSES) {
+        if (granted + rejected < MIN_RESPONSES) {
             break;
         }
         return rules__report(
@@ -357,7 +357,7 @@ static const struct sim_rule rules[] = {
     {"names_previous", SIM_SAFETY, REC_FACT_MESSAGE,
      "A leader's request names the entry that immediately precedes those it "
      "carries (paper, Figure 2).",
-     .fault = "names the wrong previous entry", .message = names_other_entry,
+     .fault = "names the wrong previous entry", .message = names_wrong_previous,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"witness_follows", SIM_AVAILABILITY, REC_FACT_MESSAGE,
      "A witness has no commands to pass on, so a leader sends it only entries "

@@ -35,8 +35,8 @@ static bool show_lag(const struct rule_step *s)
 /* --- leases -------------------------------------------------------------- */
 
 /* Returns another node that leads a later term by then, or SIM_NONE. */
-static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
-                             uint64_t *term)
+static uint32_t find_later_leader(const struct sim_recorder *rec,
+                                  uint32_t record, uint64_t *term)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     *term = r->view.hard_state.term;
@@ -186,7 +186,7 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
         return false;
     }
     uint64_t term;
-    uint32_t other = later_leader(s->rec, asked, &term);
+    uint32_t other = find_later_leader(s->rec, asked, &term);
     if (other == SIM_NONE ||
         was_elected_early(s->rec,
                           sim_rec_find_election(s->rec, other, term, asked))) {
@@ -250,8 +250,8 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
 
 /* Returns the lowest term of the leaders that confirmed a read of the node
  * meanwhile, or UINT64_MAX if none did. */
-static uint64_t confirm_term(const struct sim_recorder *rec, uint32_t record,
-                             uint32_t asked)
+static uint64_t confirming_term(const struct sim_recorder *rec, uint32_t record,
+                                uint32_t asked)
 {
     uint64_t least = UINT64_MAX;
     for (uint32_t at = record; at != REC_NONE && at > asked;
@@ -301,7 +301,7 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
     if (!is_forwarded(s, asked)) {
         return still_leads(s, asked) && rules__lacks_own_commit(s);
     }
-    uint64_t term = confirm_term(rec, s->record, asked);
+    uint64_t term = confirming_term(rec, s->record, asked);
     return term != UINT64_MAX && is_behind_term(rec, s->r, term) &&
            s->after->last_applied >= least_committed(rec, s->record, asked) &&
            !was_wrongly_confirmed(s, asked) &&
@@ -345,7 +345,8 @@ static bool is_used_too_early(const struct sim_recorder *rec,
         for (size_t i = 0; i < r->n_ready; i++) {
             uint32_t asked = sim_rec_find_read(rec, at, i);
             if (at == sent->arrived ||
-                (asked < sent->made && confirm_term(rec, at, asked) == term)) {
+                (asked < sent->made &&
+                 confirming_term(rec, at, asked) == term)) {
                 return true;
             }
         }

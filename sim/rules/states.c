@@ -8,7 +8,7 @@
 
 #include "sim/rules/internal.h"
 
-static uint64_t length_of(const struct sim_recorder *rec, sim_tip tip)
+static uint64_t log_length(const struct sim_recorder *rec, sim_tip tip)
 {
     return sim_log_tree_position(rec->tree, tip).index;
 }
@@ -22,15 +22,15 @@ static uint64_t term_at(const struct sim_recorder *rec, sim_tip tip,
                                : sim_log_tree_position(rec->tree, entry).term;
 }
 
-static bool has_state(const struct rec_record *r)
+static bool is_step_or_start(const struct rec_record *r)
 {
     return r->kind == REC_STEP || r->kind == REC_START;
 }
 
 /* --- votes --------------------------------------------------------------- */
 
-static uint64_t highest_term(const struct sim_recorder *rec, uint32_t node,
-                             uint32_t record)
+static uint64_t highest_term_shown(const struct sim_recorder *rec,
+                                   uint32_t node, uint32_t record)
 {
     uint64_t highest = 0;
     SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
@@ -65,7 +65,7 @@ bool rules__carries_vote(const struct rule_step *s)
     return has.term > had.term && has.vote == had.vote &&
            has.vote != SIM_NONE && has.vote != s->r->node &&
            refuses_candidate(s) &&
-           highest_term(s->rec, has.vote, s->record) < has.term &&
+           highest_term_shown(s->rec, has.vote, s->record) < has.term &&
            rules__report(s->how,
                          ", and keeps its old vote for %u, which has not "
                          "reached that term",
@@ -152,9 +152,9 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
 
 /* Returns the most (`wants_newest`) or least up-to-date end that
  * the node's log had from just before it entered `term` until the record. */
-static struct sim_position extreme_end(const struct sim_recorder *rec,
-                                       uint32_t record, uint64_t term,
-                                       bool wants_newest)
+static struct sim_position extreme_log_end(const struct sim_recorder *rec,
+                                           uint32_t record, uint64_t term,
+                                           bool wants_newest)
 {
     struct sim_position found = sim_rec_get(rec, record)->view.last;
     SIM_REC_FOR_EACH_BACK (at, rec, record) {
@@ -207,8 +207,8 @@ bool rules__elects_older_log(const struct rule_step *s)
                                             SIM_CANDIDATE, has.term)) {
         return false;
     }
-    struct sim_position other = extreme_end(rec, at, has.term, true);
-    struct sim_position own = extreme_end(rec, s->record, has.term, false);
+    struct sim_position other = extreme_log_end(rec, at, has.term, true);
+    struct sim_position own = extreme_log_end(rec, s->record, has.term, false);
     return sim_position_compare(other, own) < 0 && is_vote_given(s) &&
            rules__report(s->how,
                          ", though its own log is more up-to-date: it %s, and "
@@ -228,10 +228,11 @@ static const struct rec_record *leader_of(const struct sim_recorder *rec,
     struct sim_set earlier = {{0}};
     for (uint32_t at = record; at-- > 0 && sim_set_count(&earlier) < rec->n;) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        if (has_state(r) && sim_rec_has_role(&r->view, SIM_LEADER, term)) {
+        if (is_step_or_start(r) &&
+            sim_rec_has_role(&r->view, SIM_LEADER, term)) {
             return r;
         }
-        if (has_state(r) && r->view.hard_state.term < term) {
+        if (is_step_or_start(r) && r->view.hard_state.term < term) {
             sim_set_add(&earlier, r->node);
         }
     }
@@ -250,7 +251,7 @@ static uint64_t newest_term(const struct sim_recorder *rec, sim_tip tip,
                             uint64_t index)
 {
     uint64_t newest = 0;
-    for (; length_of(rec, tip) > index;
+    for (; log_length(rec, tip) > index;
          tip = sim_log_tree_parent(rec->tree, tip)) {
         uint64_t term = sim_log_tree_position(rec->tree, tip).term;
         newest = term > newest ? term : newest;
@@ -344,7 +345,7 @@ static bool all_leaders_have(const struct rule_step *s, sim_tip entry)
     bool is_known = false;
     for (uint32_t at = s->record; at-- > 0;) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        if (!has_state(r) || r->view.role != SIM_LEADER ||
+        if (!is_step_or_start(r) || r->view.role != SIM_LEADER ||
             r->view.hard_state.term < first) {
             continue;
         }
@@ -374,7 +375,7 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
         return false;
     }
     struct sim_position position = sim_log_tree_position(tree, entry);
-    if (length_of(s->rec, s->r->tip) < position.index) {
+    if (log_length(s->rec, s->r->tip) < position.index) {
         return rules__report(s->how, ", though the leader has %s too",
                              sim_phrase_entry(position).text) &&
                sim_show_tip(s->evidence, "it deletes from", tree, entry) &&
@@ -427,12 +428,12 @@ static bool is_on_minority(const struct rule_step *s, sim_tip entry,
     const struct sim_recorder *rec = s->rec;
     const struct sim_configuration *members =
         sim_rec_members_of(rec, s->record);
-    uint64_t index = length_of(rec, entry);
+    uint64_t index = log_length(rec, entry);
     struct sim_set seen = {{0}};
     *holders = seen;
     for (uint32_t at = s->record + 1; at-- > 0 && members != NULL;) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        if (!has_state(r)) {
+        if (!is_step_or_start(r)) {
             continue;
         }
         sim_set_add(&seen, r->node);

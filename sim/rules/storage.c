@@ -42,7 +42,7 @@ static bool starts_with_other_log(const struct rule_step *s)
     return true;
 }
 
-static void show_disk(const struct rule_step *s)
+static void show_applied_and_disk(const struct rule_step *s)
 {
     const struct rec_record *r = s->r;
     if (r->rare->restored.index > 0) {
@@ -56,7 +56,7 @@ static void show_disk(const struct rule_step *s)
                  sim_rec_disk(s->rec, r->node, s->record)->tip);
 }
 
-static void show_snapshot(const struct rule_step *s)
+static void show_untruncated_log(const struct rule_step *s)
 {
     sim_show_text(s->evidence, "the log from before the snapshot",
                   "still on its disk, not truncated");
@@ -77,7 +77,7 @@ static const struct sim_rule rules[] = {
                  ", though its disk does not have all of them"},
                 {SIM_CHECK_RESTORE_BEFORE_DURABLE,
                  ", though its disk does not have that snapshot"}},
-     .show = show_disk},
+     .show = show_applied_and_disk},
     {"snapshot_replaces_log", SIM_SAFETY, REC_FACT_LOG,
      "A server whose log does not have the last entry of its snapshot discards "
      "the whole log (paper, Figure 13).",
@@ -86,7 +86,7 @@ static const struct sim_rule rules[] = {
      .checks = {{SIM_CHECK_ENTRIES_AFTER_REPLACED_LOG,
                  ", though part of the log that its snapshot replaced is still "
                  "on its disk"}},
-     .show = show_snapshot},
+     .show = show_untruncated_log},
 };
 
 const struct sim_rule_group rules__storage = {

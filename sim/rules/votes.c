@@ -270,7 +270,7 @@ static bool report_if_majority(const struct rule_step *s,
 
 /* Returns whether a candidate with a majority does not lead. If votes can come
  * before the report that its own vote is durable, it may wait for that. */
-static bool stays_candidate(const struct rule_step *s)
+static bool ignores_own_majority(const struct rule_step *s)
 {
     bool may_wait =
         (s->machine->type->permits & SIM_PERMITS_SEND_BEFORE_WRITTEN) != 0;
@@ -333,7 +333,7 @@ static bool miscounts_votes(const struct rule_step *s)
     uint64_t term = s->after->hard_state.term;
     if (s->after->role != SIM_LEADER) {
         return s->after->role == SIM_CANDIDATE && !is_late &&
-               stays_candidate(s);
+               ignores_own_majority(s);
     }
     if (sim_rec_has_role(s->before, SIM_LEADER, term) ||
         (is_late && rules__may_have_won(s->rec, s->record, term, SIM_NONE))) {
@@ -383,7 +383,7 @@ static bool leads_as_non_voter(const struct rule_step *s)
            sim_show_members(s->evidence, "members", members);
 }
 
-static bool stays_pre_candidate(const struct rule_step *s)
+static bool ignores_won_pre_vote(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     if (s->after->role != SIM_PRE_CANDIDATE ||
@@ -464,7 +464,7 @@ static const struct sim_rule rules[] = {
      "A server that has the pre-votes of a majority of the voters campaigns "
      "(dissertation, 9.6).",
      .fault = "wins the pre-vote, but does not campaign",
-     .step = stays_pre_candidate, .off_with = SIM_OFF_NO_MESSAGE_READ},
+     .step = ignores_won_pre_vote, .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
 const struct sim_rule_group rules__votes = {

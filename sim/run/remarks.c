@@ -4,8 +4,8 @@
 
 #include "sim/run/internal.h"
 
-static void remark_clients(const struct sim_simulation *simulation,
-                           struct sim_remarks *remarks)
+static void remark_no_reply(const struct sim_simulation *simulation,
+                            struct sim_remarks *remarks)
 {
     if (simulation->scenario->workload.clients > 0 && !simulation->got_reply) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/workload",
@@ -139,7 +139,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
     sim_faults_remark(simulation->faults, simulation->ended, remarks);
     sim_expect_remark(simulation->expect, simulation->scenario, remarks);
     if (simulation->ended) {
-        remark_clients(simulation, remarks);
+        remark_no_reply(simulation, remarks);
         remark_script(simulation, remarks);
         remark_chances(simulation, remarks);
         remark_host(simulation->cluster, remarks);

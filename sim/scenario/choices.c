@@ -59,9 +59,9 @@ bool scenario__duration_range(const struct scenario_reader *reader,
     return *low <= *high;
 }
 
-static uint64_t read_index(struct scenario_reader *reader,
-                           const struct sim_json_value *value,
-                           const struct sim_json_value *list)
+static uint64_t read_choice_index(struct scenario_reader *reader,
+                                  const struct sim_json_value *value,
+                                  const struct sim_json_value *list)
 {
     int64_t index = 0;
     if (!sim_json_integer(value, &index) || index < 0 ||
@@ -85,7 +85,7 @@ static uint64_t drawn_index(struct scenario_reader *reader,
         sim_json_member(&reader->json, value, "drawn");
     if (drawn != NULL &&
         (drawn->kind != SIM_JSON_LIST || drawn->n_values == 0)) {
-        return read_index(reader, drawn, list);
+        return read_choice_index(reader, drawn, list);
     }
     struct sim_prng prng = scenario__stream(reader, list);
     if (drawn == NULL) {
@@ -95,7 +95,7 @@ static uint64_t drawn_index(struct scenario_reader *reader,
     uint64_t index = 0;
     const struct sim_json_value *each = sim_json_first(&reader->json, drawn);
     for (; each != NULL; each = sim_json_next(&reader->json, each)) {
-        uint64_t own = read_index(reader, each, list);
+        uint64_t own = read_choice_index(reader, each, list);
         index = each->place == nth ? own : index;
     }
     return index;
@@ -146,8 +146,8 @@ static void read_one_of(struct scenario_reader *reader,
     scenario__read(reader, drawn, key, out);
 }
 
-static void refuse_one_of(struct scenario_reader *reader,
-                          const struct sim_json_value *value)
+static void refuse_misplaced_one_of(struct scenario_reader *reader,
+                                    const struct sim_json_value *value)
 {
     struct sim_keys top;
     struct sim_text indexes = {0};
@@ -176,7 +176,7 @@ void scenario__read_value(struct scenario_reader *reader,
     } else if (sim_key_draws(key, above)) {
         read_one_of(reader, value, key, out);
     } else {
-        refuse_one_of(reader, value);
+        refuse_misplaced_one_of(reader, value);
     }
     reader->choices = above;
     if (type->check != NULL && type->form < SIM_FORM_LIST) {

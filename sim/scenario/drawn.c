@@ -5,8 +5,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/reader.h"
 
-static bool is_item_of(const struct sim_json *json,
-                       const struct sim_json_value *item, const char *list)
+static bool is_in_top_list(const struct sim_json *json,
+                           const struct sim_json_value *item, const char *list)
 {
     const struct sim_json_value *parent = &json->values[item->parent];
     return item->parent != 0 && parent->parent == 0 &&
@@ -19,7 +19,7 @@ bool scenario__draws_time(struct scenario_reader *reader,
     const struct sim_json *json = &reader->json;
     struct sim_keys keys;
     if ((value->kind != SIM_JSON_OBJECT && !scenario__is_range(value)) ||
-        !is_item_of(json, &json->values[value->parent], "faults")) {
+        !is_in_top_list(json, &json->values[value->parent], "faults")) {
         return false;
     }
     sim_keys_list(scenario__faults.item->keys, &keys);
@@ -33,9 +33,9 @@ bool scenario__draws_time(struct scenario_reader *reader,
     return false;
 }
 
-static void add_drawn(struct scenario_reader *reader,
-                      const struct sim_json_value *value, const char *json,
-                      size_t size)
+static void add_drawn_value(struct scenario_reader *reader,
+                            const struct sim_json_value *value,
+                            const char *json, size_t size)
 {
     struct sim_scenario *scenario = reader->scenario;
     char *pointer = sim_json_pointer(&reader->json, value);
@@ -49,16 +49,16 @@ static void add_drawn(struct scenario_reader *reader,
     free(pointer);
 }
 
-static void note_choice(struct scenario_reader *reader,
-                        const struct sim_json_value *value, uint64_t index)
+static void add_drawn_one_of(struct scenario_reader *reader,
+                             const struct sim_json_value *value, uint64_t index)
 {
     const struct sim_json_value *one =
         scenario__alternative(reader, value, NULL);
     while (one->place != index) {
         one = sim_json_next(&reader->json, one);
     }
-    add_drawn(reader, value, reader->json.text + one->begin,
-              one->end - one->begin);
+    add_drawn_value(reader, value, reader->json.text + one->begin,
+                    one->end - one->begin);
 }
 
 void scenario__note_drawn(struct scenario_reader *reader)
@@ -71,16 +71,16 @@ void scenario__note_drawn(struct scenario_reader *reader)
         const struct sim_json_value *value = &json->values[i];
         uint64_t number = 0;
         i = value->following;
-        if (is_item_of(json, value, "nemeses") &&
+        if (is_in_top_list(json, value, "nemeses") &&
             !scenario->nemeses[value->place].enabled) {
             continue;
         }
         if (scenario__draws(reader, value, &number)) {
-            note_choice(reader, value, number);
+            add_drawn_one_of(reader, value, number);
         } else if (scenario__draws_time(reader, value, &number)) {
             struct sim_phrase time =
                 sim_phrase("\"%s\"", sim_duration(number).text);
-            add_drawn(reader, value, time.text, strlen(time.text));
+            add_drawn_value(reader, value, time.text, strlen(time.text));
         } else {
             i = (size_t)(value - json->values) + 1;
         }

@@ -4,7 +4,7 @@
 /* --- /network ------------------------------------------------------------- */
 
 #define AT(field) SIM_FIELD(struct sim_link_override, field)
-#define AS_NETWORK "as for all links"
+#define LINK_DEFAULT_TEXT "as for all links"
 
 static const struct sim_key link_keys[] = {
     {"from", &scenario__node_numbers, AT(from), .required = true,
@@ -14,25 +14,25 @@ static const struct sim_key link_keys[] = {
     {"both_ways", &scenario__flag, AT(both_ways),
      .text = "Also in the opposite direction."},
     {"delay", &scenario__distribution, AT(settings.delay), AT(has_delay),
-     .changes = true, .default_text = AS_NETWORK,
+     .changes = true, .default_text = LINK_DEFAULT_TEXT,
      .text = "The time that a message takes, one way."},
     {"drop", &scenario__chance, AT(settings.drop_ppm), AT(has_drop),
-     .changes = true, .default_text = AS_NETWORK,
+     .changes = true, .default_text = LINK_DEFAULT_TEXT,
      .text = "The chance that a message is lost."},
     {"duplicate", &scenario__chance, AT(settings.duplicate_ppm),
-     AT(has_duplicate), .changes = true, .default_text = AS_NETWORK,
+     AT(has_duplicate), .changes = true, .default_text = LINK_DEFAULT_TEXT,
      .text = "The chance that a message arrives twice."},
     {"bandwidth", &scenario__bandwidth, AT(settings.bandwidth),
-     AT(has_bandwidth), .changes = true, .default_text = AS_NETWORK,
+     AT(has_bandwidth), .changes = true, .default_text = LINK_DEFAULT_TEXT,
      .text = "Bytes per second, such as `\"10MB/s\"`."},
     {0},
 };
 
-static const struct sim_key_type link_override = {
+static const struct sim_key_type link_override_type = {
     SIM_FORM_OBJECT, .keys = link_keys, .check = scenario__check_ends};
 
-static const struct sim_key_type links = {
-    SIM_FORM_LIST, .item = &link_override,
+static const struct sim_key_type link_list = {
+    SIM_FORM_LIST, .item = &link_override_type,
     .array = SIM_ARRAY(struct sim_scenario, links),
     .hint = "write the links that differ, such as [{\"from\": 1, \"to\": [2, "
             "3], \"delay\": \"40ms\"}]"};
@@ -56,7 +56,7 @@ static const struct sim_key network_keys[] = {
          "what the implementation assumes; `false` for the built-in one",
      .text = "Messages from one node to another arrive in order and at most "
              "once, as over TCP; they may still be lost."},
-    {"links", &links, .text = "Exceptions for some links."},
+    {"links", &link_list, .text = "Exceptions for some links."},
     {"messages", &scenario__rules, .fixed = true,
      .text =
          "[Rules for single messages](#rules-for-single-messages). The first "
@@ -69,7 +69,7 @@ const struct sim_key_type scenario__network = {SIM_FORM_OBJECT,
 
 /* --- /disk ---------------------------------------------------------------- */
 
-static const struct sim_keyword unfinished[] = {
+static const struct sim_keyword unfinished_write_keywords[] = {
     {"random", SIM_UNFINISHED_RANDOM,
      "A prefix of their parts, of any length, drawn at random."},
     {"lost", SIM_UNFINISHED_LOST, "Nothing."},
@@ -85,12 +85,13 @@ static const struct sim_keyword unfinished[] = {
 };
 
 const struct sim_key_type scenario__unfinished = {
-    SIM_FORM_KEYWORD, .keywords = unfinished, .parse = scenario__parse_keyword};
+    SIM_FORM_KEYWORD, .keywords = unfinished_write_keywords,
+    .parse = scenario__parse_keyword};
 
 #undef AT
 #define AT(field) SIM_FIELD(struct sim_disk_settings, field)
 
-static const struct sim_key disk_settings[] = {
+static const struct sim_key disk_setting_keys[] = {
     {"write", &scenario__distribution, AT(write), .default_value = 20,
      .text = "The time that each write takes before the fsync."},
     {"fsync", &scenario__distribution, AT(fsync), .default_value = 500,
@@ -111,37 +112,38 @@ static const struct sim_key disk_settings[] = {
 
 #undef AT
 #define AT(field) SIM_FIELD(struct sim_disk_exception, field)
-#define EXCEPTIONS_HINT                                                        \
+#define BY_NODE_HINT                                                           \
     "write the disks that differ, such as [{\"nodes\": 3, \"fsync\": "         \
     "\"20ms\"}]"
 
-static const struct sim_key exception_keys[] = {
-    {NULL, NULL, AT(disk), .with = disk_settings, .changes = true},
+static const struct sim_key by_node_keys[] = {
+    {NULL, NULL, AT(disk), .with = disk_setting_keys, .changes = true},
     {"nodes", &scenario__node_numbers, AT(nodes), .required = true,
      .text = "The nodes with such a disk."},
     {0},
 };
 
-static void read_exception(struct scenario_reader *reader,
-                           const struct sim_json_value *value,
-                           const struct sim_key *key, void *out)
+static void read_by_node_item(struct scenario_reader *reader,
+                              const struct sim_json_value *value,
+                              const struct sim_key *key, void *out)
 {
     struct sim_disk_exception *exception = out;
     exception->disk = ((struct scenario_whole *)reader->scenario)->disk;
     scenario__read_object(reader, value, key, out);
 }
 
-static const struct sim_key_type exception = {
-    SIM_FORM_OBJECT, .keys = exception_keys, .inherits = true,
-    .hint = EXCEPTIONS_HINT, .read = read_exception};
+static const struct sim_key_type by_node_item = {
+    SIM_FORM_OBJECT, .keys = by_node_keys, .inherits = true,
+    .hint = BY_NODE_HINT, .read = read_by_node_item};
 
-static const struct sim_key_type exceptions = {
-    SIM_FORM_LIST, .item = &exception,
+static const struct sim_key_type by_node_list = {
+    SIM_FORM_LIST, .item = &by_node_item,
     .array = SIM_ARRAY(struct sim_scenario, disk_by_node),
-    .hint = EXCEPTIONS_HINT};
+    .hint = BY_NODE_HINT};
 
 static const struct sim_key disk_keys[] = {
-    {NULL, NULL, SIM_FIELD(struct scenario_whole, disk), .with = disk_settings},
+    {NULL, NULL, SIM_FIELD(struct scenario_whole, disk),
+     .with = disk_setting_keys},
     {"loses_unsynced", &scenario__flag,
      SIM_FIELD(struct sim_scenario, loses_unsynced),
      .text = "Whether a crash is [a power failure](machine.md#crashes) for "
@@ -155,7 +157,7 @@ static const struct sim_key disk_keys[] = {
              "durable, and those of the folders above it, as on ext4, XFS and "
              "btrfs. Otherwise only the `fsync` of its folder does, which is "
              "all that POSIX promises."},
-    {"by_node", &exceptions,
+    {"by_node", &by_node_list,
      .text = "[Disks that differ](#settings-that-differ-between-nodes), such "
              "as one that is always slow, each with any of these keys. What it "
              "leaves out is as for all disks."},
@@ -180,8 +182,8 @@ static const struct sim_key clock_keys[] = {
     {0},
 };
 
-static void note_drawn_clocks(struct scenario_reader *reader,
-                              const struct sim_json_value *value, void *out)
+static void note_drawn_rates(struct scenario_reader *reader,
+                             const struct sim_json_value *value, void *out)
 {
     struct sim_scenario *scenario = out;
     scenario->drawn_clocks = scenario__allocate(reader, value->n_values,
@@ -193,12 +195,12 @@ static void note_drawn_clocks(struct scenario_reader *reader,
     }
 }
 
-static const struct sim_key_type clock_setting = {SIM_FORM_OBJECT,
-                                                  .keys = clock_keys};
+static const struct sim_key_type clock_type = {SIM_FORM_OBJECT,
+                                               .keys = clock_keys};
 
 const struct sim_key_type scenario__clocks = {
-    SIM_FORM_LIST, .item = &clock_setting,
+    SIM_FORM_LIST, .item = &clock_type,
     .array = SIM_ARRAY(struct sim_scenario, clocks),
     .hint = "write the clocks that are wrong, such as [{\"nodes\": 1, "
             "\"rate\": \"10%\"}]",
-    .check = note_drawn_clocks};
+    .check = note_drawn_rates};

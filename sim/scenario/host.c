@@ -4,7 +4,7 @@
 
 #define AT(field) SIM_FIELD(struct sim_host_settings, field)
 
-static const struct sim_key settings[] = {
+static const struct sim_key delay_keys[] = {
     {"timer", &scenario__distribution, AT(timer),
      .text = "How long after its deadline a timer fires."},
     {"written", &scenario__distribution, AT(written),
@@ -21,43 +21,43 @@ static const struct sim_key settings[] = {
 
 #undef AT
 #define AT(field) SIM_FIELD(struct sim_host_exception, field)
-#define EXCEPTIONS_HINT                                                        \
+#define BY_NODE_HINT                                                           \
     "write the hosts that differ, such as [{\"nodes\": 3, \"timer\": "         \
     "\"20ms\"}]"
 
-static const struct sim_key exception_keys[] = {
-    {NULL, NULL, AT(host), .with = settings, .changes = true},
+static const struct sim_key by_node_keys[] = {
+    {NULL, NULL, AT(host), .with = delay_keys, .changes = true},
     {"nodes", &scenario__node_numbers, AT(nodes), .required = true,
      .text = "The nodes with such a host."},
     {0},
 };
 
-static void read_exception(struct scenario_reader *reader,
-                           const struct sim_json_value *value,
-                           const struct sim_key *key, void *out)
+static void read_by_node_item(struct scenario_reader *reader,
+                              const struct sim_json_value *value,
+                              const struct sim_key *key, void *out)
 {
     struct sim_host_exception *exception = out;
     exception->host = reader->scenario->host;
     scenario__read_object(reader, value, key, out);
 }
 
-static const struct sim_key_type exception = {
-    SIM_FORM_OBJECT, .keys = exception_keys, .inherits = true,
-    .hint = EXCEPTIONS_HINT, .read = read_exception};
+static const struct sim_key_type by_node_item = {
+    SIM_FORM_OBJECT, .keys = by_node_keys, .inherits = true,
+    .hint = BY_NODE_HINT, .read = read_by_node_item};
 
-static const struct sim_key_type exceptions = {
-    SIM_FORM_LIST, .item = &exception,
+static const struct sim_key_type by_node_list = {
+    SIM_FORM_LIST, .item = &by_node_item,
     .array = SIM_ARRAY(struct sim_scenario, host_by_node),
-    .hint = EXCEPTIONS_HINT};
+    .hint = BY_NODE_HINT};
 
 static const struct sim_key host_keys[] = {
-    {NULL, NULL, SIM_FIELD(struct sim_scenario, host), .with = settings},
+    {NULL, NULL, SIM_FIELD(struct sim_scenario, host), .with = delay_keys},
     {"preempts", &scenario__flag, SIM_FIELD(struct sim_scenario, preempts),
      .text =
          "Whether a kit may also hold up a thread that has no lock: when it "
          "starts, before it sends, and in Python and Go before a "
          "statement. Other nodes ignore it."},
-    {"by_node", &exceptions,
+    {"by_node", &by_node_list,
      .text = "[Hosts that differ](#settings-that-differ-between-nodes), each "
              "with any of these keys. What it leaves out is as for all hosts."},
     {0},

@@ -22,14 +22,14 @@ void scenario__check_terms(struct scenario_reader *reader,
     }
 }
 
-static void check_log(struct scenario_reader *reader,
-                      const struct sim_json_value *value, void *out)
+static void check_term_order(struct scenario_reader *reader,
+                             const struct sim_json_value *value, void *out)
 {
     scenario__check_terms(reader, value, ((struct sim_initial *)out)->terms);
 }
 
-static void check_term(struct scenario_reader *reader,
-                       const struct sim_json_value *value, void *out)
+static void check_hard_state(struct scenario_reader *reader,
+                             const struct sim_json_value *value, void *out)
 {
     struct sim_initial *initial = out;
     if (!scenario__is_valid(reader, value)) {
@@ -55,8 +55,8 @@ static void check_term(struct scenario_reader *reader,
 }
 
 /* Returns the last entry that two logs share by index and term, or 0. */
-static uint32_t last_common(const struct sim_initial *a,
-                            const struct sim_initial *b)
+static uint32_t last_common_index(const struct sim_initial *a,
+                                  const struct sim_initial *b)
 {
     uint32_t i = a->n_terms < b->n_terms ? a->n_terms : b->n_terms;
     while (i > 0 && a->terms[i - 1] != b->terms[i - 1]) {
@@ -66,12 +66,12 @@ static uint32_t last_common(const struct sim_initial *a,
 }
 
 /* Checks Log Matching: logs that share an entry are the same up to it. */
-static void check_logs(struct scenario_reader *reader,
-                       const struct sim_json_value *log,
-                       const struct sim_initial *before,
-                       const struct sim_initial *initial)
+static void check_log_matching(struct scenario_reader *reader,
+                               const struct sim_json_value *log,
+                               const struct sim_initial *before,
+                               const struct sim_initial *initial)
 {
-    uint32_t common = last_common(before, initial);
+    uint32_t common = last_common_index(before, initial);
     uint32_t i = common;
     while (i > 0 && before->terms[i - 1] == initial->terms[i - 1]) {
         i--;
@@ -105,8 +105,9 @@ static void check_disks(struct scenario_reader *reader,
         bool is_sound =
             each->end <= sound_until && reader->json.n_problems == problems;
         for (uint32_t i = 0; i < each->place && is_sound; i++) {
-            check_logs(reader, sim_json_member(&reader->json, each, "log"),
-                       &disks[i], disk);
+            check_log_matching(reader,
+                               sim_json_member(&reader->json, each, "log"),
+                               &disks[i], disk);
         }
     }
 }
@@ -114,7 +115,7 @@ static void check_disks(struct scenario_reader *reader,
 static const struct sim_key_type log_terms = {
     SIM_FORM_LIST, .item = &scenario__count,
     .array = SIM_ARRAY(struct sim_initial, terms), .hint = SCENARIO_TERMS_HINT,
-    .check = check_log};
+    .check = check_term_order};
 
 #define AT(field) SIM_FIELD(struct sim_initial, field)
 
@@ -131,7 +132,7 @@ static const struct sim_key disk_keys[] = {
 };
 
 static const struct sim_key_type initial_disk = {
-    SIM_FORM_OBJECT, .keys = disk_keys, .check = check_term};
+    SIM_FORM_OBJECT, .keys = disk_keys, .check = check_hard_state};
 
 const struct sim_key_type scenario__initial = {
     SIM_FORM_LIST, .item = &initial_disk,

@@ -21,11 +21,11 @@ struct search {
     const char *name;
     const char *above[SIM_JSON_MAX_DEPTH]; /* the keys that lead to it */
     size_t n_above;
-    const struct location *first; /* an earlier result to avoid, or NULL */
+    const struct location *avoid; /* an earlier result to avoid, or NULL */
     struct location best;
 };
 
-static const struct sim_key *last_of(const struct location *location)
+static const struct sim_key *last_key(const struct location *location)
 {
     return location->rows[location->count - 1];
 }
@@ -33,10 +33,10 @@ static const struct sim_key *last_of(const struct location *location)
 /* Prefers a place near the unknown key, and then one near the top. */
 static void keep_nearest(struct search *search, struct location location)
 {
-    const struct location *first = search->first;
+    const struct location *first = search->avoid;
     const struct location *best = &search->best;
     if (first != NULL && (first->rows[0] == location.rows[0] ||
-                          last_of(first) == last_of(&location))) {
+                          last_key(first) == last_key(&location))) {
         return;
     }
     while (location.n_shared < search->n_above &&
@@ -52,8 +52,8 @@ static void keep_nearest(struct search *search, struct location location)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
-static void walk(struct search *search, const struct sim_key *key,
-                 struct location location)
+static void search_below(struct search *search, const struct sim_key *key,
+                         struct location location)
 {
     struct sim_keys keys;
     sim_keys_below(key, &keys);
@@ -63,17 +63,17 @@ static void walk(struct search *search, const struct sim_key *key,
         if (sim_json_same_key(keys.names[i], search->name)) {
             keep_nearest(search, location);
         }
-        walk(search, keys.rows[i], location);
+        search_below(search, keys.rows[i], location);
     }
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
-static void list_above(const struct sim_json *json,
-                       const struct sim_json_value *value,
-                       struct search *search)
+static void list_enclosing_keys(const struct sim_json *json,
+                                const struct sim_json_value *value,
+                                struct search *search)
 {
     if (value != sim_json_top(json)) {
-        list_above(json, &json->values[value->parent], search);
+        list_enclosing_keys(json, &json->values[value->parent], search);
     }
     if (value->name != NULL && strcmp(value->name, "one_of") != 0) {
         search->above[search->n_above++] = value->name;
@@ -81,17 +81,18 @@ static void list_above(const struct sim_json *json,
 }
 
 /* Searches for the member's key. `best.count` is 0 if it is found nowhere. */
-static struct search find(const struct scenario_reader *reader,
-                          const struct sim_json_value *member,
-                          const struct location *first)
+static struct search find_key(const struct scenario_reader *reader,
+                              const struct sim_json_value *member,
+                              const struct location *first)
 {
     const struct sim_json *json = &reader->json;
     const char *dot = strrchr(member->name, '.'); /* as --set names a key */
     struct search search = {dot != NULL ? dot + 1 : member->name,
-                            .first = first};
+                            .avoid = first};
     if (json->n_problems < MAX_SEARCHES) {
-        list_above(json, &json->values[member->parent], &search);
-        walk(&search, scenario__format(reader)->top, (struct location){0});
+        list_enclosing_keys(json, &json->values[member->parent], &search);
+        search_below(&search, scenario__format(reader)->top,
+                     (struct location){0});
     }
     return search;
 }
@@ -99,7 +100,7 @@ static struct search find(const struct scenario_reader *reader,
 const char *scenario__parent_key(const struct scenario_reader *reader,
                                  const struct sim_json_value *member)
 {
-    const struct search search = find(reader, member, NULL);
+    const struct search search = find_key(reader, member, NULL);
     const struct location *best = &search.best;
     return best->n_shared == search.n_above && best->count > search.n_above + 1
                ? best->rows[search.n_above]->name
@@ -130,14 +131,14 @@ static struct sim_phrase describe_location(const struct location *location)
         return sim_phrase("at the top level");
     }
     const struct sim_key *outer = location->rows[location->count - 2];
-    const struct sim_key *variant = variant_of(outer, last_of(location));
+    const struct sim_key *variant = variant_of(outer, last_key(location));
     return variant != NULL ? sim_phrase("beside \"%s\"", variant->name)
                            : sim_phrase("in \"%s\"", outer->name);
 }
 
 /* Adds the keys that `inner` needs beside it in the value of `key`. */
-static void add_needed(struct sim_text *text, const struct sim_key *key,
-                       const struct sim_key *inner)
+static void add_required_keys(struct sim_text *text, const struct sim_key *key,
+                              const struct sim_key *inner)
 {
     const struct sim_key *variant = variant_of(key, inner);
     struct sim_keys keys;
@@ -164,7 +165,7 @@ static void add_example(struct sim_text *text, const struct location *location,
         return;
     }
     sim_text_put(text, is_list ? "[{" : "{");
-    add_needed(text, key, location->rows[level + 1]);
+    add_required_keys(text, key, location->rows[level + 1]);
     add_example(text, location, level + 1, value);
     sim_text_put(text, is_list ? ", ...}]" : "}");
 }
@@ -172,12 +173,12 @@ static void add_example(struct sim_text *text, const struct location *location,
 char *scenario__where(const struct scenario_reader *reader,
                       const struct sim_json_value *member)
 {
-    const struct location first = find(reader, member, NULL).best;
+    const struct location first = find_key(reader, member, NULL).best;
     if (first.count == 0) {
         return NULL;
     }
-    const struct location locations[2] = {first,
-                                          find(reader, member, &first).best};
+    const struct location locations[2] = {
+        first, find_key(reader, member, &first).best};
     size_t count = locations[1].count > 0 ? 2 : 1;
     struct sim_text text = {0};
     struct sim_phrase value = member->kind == SIM_JSON_LIST

@@ -24,9 +24,9 @@ static bool isolates_each_node(const struct sim_scenario *scenario,
     return true;
 }
 
-static void remark_partition(const struct sim_scenario *scenario,
-                             const struct sim_action *action,
-                             struct sim_remarks *remarks)
+static void remark_singletons(const struct sim_scenario *scenario,
+                              const struct sim_action *action,
+                              struct sim_remarks *remarks)
 {
     if (isolates_each_node(scenario, action)) {
         struct sim_phrase pointer =
@@ -108,8 +108,8 @@ static bool has_no_node_to_draw(const struct sim_action *action)
            sim_target_is_one(action->to.items[0].kind);
 }
 
-static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
-                           bool snapshots, struct sim_remarks *remarks)
+static void remark_idle_nemesis(const struct sim_scenario *scenario, uint32_t i,
+                                bool snapshots, struct sim_remarks *remarks)
 {
     const struct sim_nemesis *nemesis = &scenario->nemeses[i];
     const char *why = NULL;
@@ -162,8 +162,8 @@ static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
 
 /* --- leases --------------------------------------------------------------- */
 
-static void remark_leases(const struct sim_scenario *scenario,
-                          struct sim_remarks *remarks)
+static void remark_leases_off(const struct sim_scenario *scenario,
+                              struct sim_remarks *remarks)
 {
     if (scenario->workload.clients > 0 && !scenario->raft.lease_reads &&
         scenario->workload.weights[SIM_OPERATION_READ_LEASE] > 0) {
@@ -179,16 +179,16 @@ void sim_scenario_remark(const struct sim_scenario *scenario,
 {
     bool snapshots = may_have_snapshots(scenario);
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
-        remark_partition(scenario, &scenario->faults[i].action, remarks);
+        remark_singletons(scenario, &scenario->faults[i].action, remarks);
     }
     for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
         if (scenario->nemeses[i].enabled) {
-            remark_partition(scenario, &scenario->nemeses[i].action, remarks);
-            remark_nemesis(scenario, i, snapshots, remarks);
+            remark_singletons(scenario, &scenario->nemeses[i].action, remarks);
+            remark_idle_nemesis(scenario, i, snapshots, remarks);
         }
     }
     for (uint32_t i = 0; i < scenario->n_clocks; i++) {
         remark_clock(scenario, i, remarks);
     }
-    remark_leases(scenario, remarks);
+    remark_leases_off(scenario, remarks);
 }
