@@ -1,5 +1,7 @@
-/* Checks recorded followers: leader stickiness, pre-votes, timers,
- * snapshots. */
+/* Checks a recorded run for the rules on followers: leader stickiness,
+ * pre-votes, timers, transfers and snapshots. A step is a node's handling of
+ * one input; a record, a step or other event, such as a crash. A check in
+ * `rules` returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -97,7 +99,7 @@ static bool ignores_leader(const struct rule_step *s)
 
 /* --- pre-votes ----------------------------------------------------------- */
 
-/* Returns the pre-votes that `asker` requests in the step, less the answers. */
+/* Returns `asker`'s pre-vote requests in the record, less the answers. */
 static int64_t pre_votes_owed(const struct sim_recorder *rec, uint32_t record,
                               uint32_t asker)
 {
@@ -199,7 +201,7 @@ static bool pre_votes_on_transfer(const struct rule_step *s)
 
 /* --- snapshots ----------------------------------------------------------- */
 
-/* Returns the snapshot chunk that the leader sends after the answer, or NULL.
+/* Returns the snapshot chunk that the leader sends after `response`, or NULL.
  * That is the first chunk again if the node said that it has nothing. */
 static const struct rec_message *next_chunk(const struct sim_recorder *rec,
                                             const struct rec_message *response)

@@ -1,5 +1,7 @@
 /* Checks that recorded leaders take commands, transfer and step down in time.
- * The limit is an election timeout, plus a heartbeat for noticing it. */
+ * The grace period is the longest election timeout, plus a heartbeat for
+ * noticing it. A step is a node's handling of one input. A check in `rules`
+ * returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -48,7 +50,8 @@ static bool defers_needlessly(const struct rec_record *r)
            (r->input == SIM_INPUT_PROPOSAL || r->input == SIM_INPUT_SESSION);
 }
 
-/* Returns for how long the leader has put off such requests and taken none.
+/* Returns for how long the leader has needlessly put off requests and taken
+ * none.
  * `*transfers` says that it began a transfer meanwhile, and not just now. */
 static uint64_t deferring_for_us(const struct rule_step *s, bool *transfers)
 {

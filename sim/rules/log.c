@@ -1,4 +1,6 @@
-/* Checks Raft's rules on changes of logs and of members in a recorded run. */
+/* Checks Raft's rules on changes of logs and of members in a recorded run. A
+ * step is a node's handling of one input; a tip names a log by its last entry.
+ * A check in `rules` returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -55,7 +57,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
     return false;
 }
 
-/* The search for an unanswered request goes back so many steps of a node. */
+/* has_open_request() looks back at most this many steps of a node. */
 #define RECENT_STEPS 64
 
 static int count_append_responses(const struct sim_recorder *rec,
@@ -263,9 +265,9 @@ static bool deletes_committed(const struct rule_step *s)
 
 /* --- members ------------------------------------------------------------- */
 
-/* A change leads from the configuration of entry `former` to the next one. */
+/* A membership change, from the old configuration to the new one. */
 struct change {
-    sim_tip former;
+    sim_tip former; /* the log entry with the old configuration */
     const struct sim_configuration *from, *to; /* Each is NULL if unreadable. */
 };
 

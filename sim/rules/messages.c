@@ -1,9 +1,13 @@
-/* Checks recorded messages: what they promise, and what a leader sends. */
+/* Checks recorded messages: the term, vote or entries that they promise to have
+ * on disk, and what a leader sends. A step is a node's handling of one input; a
+ * record, a step or other event, such as a crash. A tip names a log by its last
+ * entry. A check in `rules` returns true, and reports why, if its rule is
+ * broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
 
-/* So many answers show that a follower is there. */
+/* A follower counts as reachable once it has sent this many answers. */
 #define MIN_RESPONSES 3u
 
 /* --- promises ------------------------------------------------------------ */
@@ -261,8 +265,8 @@ static const struct rec_message *response_to(const struct sim_recorder *rec,
     return NULL;
 }
 
-/* Returns the index up to which the other node is to get the log. A witness
- * gets only what is committed. */
+/* Returns the index up to which node `to` is to get the log. A witness gets
+ * only what is committed. */
 static uint64_t last_index_for(const struct sim_recorder *rec, uint32_t record,
                                uint32_t to)
 {

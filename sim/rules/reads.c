@@ -1,4 +1,7 @@
-/* Checks Raft's rules on reads (ReadIndex and leases) in a recorded run. */
+/* Checks Raft's rules on reads (ReadIndex and leases) in a recorded run. A step
+ * is a node's handling of one input; a record, a step or other event, such as a
+ * crash. `asked` is the record in which the read arrived. A check in `rules`
+ * returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -34,7 +37,7 @@ static bool show_lag(const struct rule_step *s)
 
 /* --- leases -------------------------------------------------------------- */
 
-/* Returns another node that leads a later term by then, or SIM_NONE. */
+/* Returns a leader of a later term at `record`, or SIM_NONE; sets `*term`. */
 static uint32_t find_later_leader(const struct sim_recorder *rec,
                                   uint32_t record, uint64_t *term)
 {
@@ -249,7 +252,7 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
 }
 
 /* Returns the lowest term of the leaders that confirmed a read of the node
- * meanwhile, or UINT64_MAX if none did. */
+ * between `asked` and `record`, or UINT64_MAX if none did. */
 static uint64_t confirming_term(const struct sim_recorder *rec, uint32_t record,
                                 uint32_t asked)
 {
@@ -266,7 +269,7 @@ static uint64_t confirming_term(const struct sim_recorder *rec, uint32_t record,
     return least;
 }
 
-/* Returns whether the node has applied no entry of that term by the record. */
+/* Returns whether the node has applied no entry of `term` by `r`. */
 static bool is_behind_term(const struct sim_recorder *rec,
                            const struct rec_record *r, uint64_t term)
 {

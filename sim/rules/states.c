@@ -1,9 +1,12 @@
-/* These forms of the rules need only the states of the nodes.
+/* Checks Raft's rules on votes, logs, commits and snapshots by the recorded
+ * states of the nodes. A check returns true, and reports why, if its rule is
+ * broken. A step is a node's handling of one input; a record, a step or other
+ * event, such as a crash. A tip names a log by its last entry.
  *
- * They are for a node whose step does not show what it reacts to, because its
- * messages cannot be read, or because its threads handle one long after it has
- * arrived. Each finds a change that no message of a correct node can have asked
- * for, in whatever order the threads ran. */
+ * These checks are for a node whose step does not show what it reacts to,
+ * because its messages cannot be read, or because its threads handle one long
+ * after it has arrived. Each finds a change that no message of a correct node
+ * can have asked for, in whatever order the threads ran. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -469,7 +472,7 @@ static bool relies_on_minority(const struct rule_step *s, uint64_t index)
     return true;
 }
 
-/* A shown commit index covers the snapshot, which the next check handles. */
+/* Leaves a commit by a snapshot to rules__compacts_without_leader(). */
 bool rules__commits_without_leader(const struct rule_step *s)
 {
     return s->r->rare->snapshot.index != s->after->commit_index &&

@@ -33,7 +33,7 @@ static void remark_script(const struct sim_simulation *simulation,
     }
 }
 
-/* Remarks on chances that never came true, if nothing else could hide them. */
+/* Remarks on random faults and message rules that never took effect. */
 static void remark_chances(const struct sim_simulation *simulation,
                            struct sim_remarks *remarks)
 {
@@ -116,7 +116,7 @@ static void remark_storage(const struct sim_cluster *cluster,
     }
 }
 
-/* Adds the remarks on the scenario's text, unless the run has better ones. */
+/* Adds the remarks that need no run, but not on nemeses that never strike. */
 static void remark_scenario(const struct sim_scenario *scenario,
                             struct sim_remarks *remarks)
 {

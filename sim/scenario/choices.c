@@ -1,4 +1,5 @@
-/* Reads a scenario's {"one_of": [...]}, of which the seed picks one value. */
+/* Reads a value of a scenario (a test's JSON file), which may be {"one_of":
+ * [...]}: the run's seed then draws one of these alternatives. */
 #include <stdlib.h>
 
 #include "sim/base/text.h"

@@ -1,7 +1,8 @@
-/* Defines and reads the scenario keys "network", "disk" and "clocks". */
+/* Defines and reads the scenario keys "network", "disk" and "clocks". Each
+ * sim_key_type says how to read one kind of JSON value. AT() names the field
+ * that a key fills. "by_node" lists the disks that differ from the common
+ * settings. */
 #include "sim/scenario/reader.h"
-
-/* --- /network ------------------------------------------------------------- */
 
 #define AT(field) SIM_FIELD(struct sim_link_override, field)
 #define LINK_DEFAULT_TEXT "as for all links"
@@ -66,8 +67,6 @@ static const struct sim_key network_keys[] = {
 
 const struct sim_key_type scenario__network = {SIM_FORM_OBJECT,
                                                .keys = network_keys};
-
-/* --- /disk ---------------------------------------------------------------- */
 
 static const struct sim_keyword unfinished_write_keywords[] = {
     {"random", SIM_UNFINISHED_RANDOM,
@@ -165,8 +164,6 @@ static const struct sim_key disk_keys[] = {
 };
 
 const struct sim_key_type scenario__disk = {SIM_FORM_OBJECT, .keys = disk_keys};
-
-/* --- /clocks -------------------------------------------------------------- */
 
 #undef AT
 #define AT(field) SIM_FIELD(struct sim_clock_setting, field)

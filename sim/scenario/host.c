@@ -1,5 +1,6 @@
 /* Defines and reads the scenario key "host": the delays that the code around a
- * Raft node adds to its timers, writes, messages and applies. */
+ * Raft node adds to its timers, writes, messages and applies. "by_node" lists
+ * the hosts that differ. AT() names the field that a key fills. */
 #include "sim/scenario/reader.h"
 
 #define AT(field) SIM_FIELD(struct sim_host_settings, field)

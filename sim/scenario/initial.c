@@ -1,4 +1,5 @@
-/* Reads and checks the scenario key "initial": the disks before the start. */
+/* Reads and checks the scenario key "initial": each node's term, vote and log
+ * on disk before the start. AT() names the field that a key fills. */
 #include <inttypes.h>
 
 #include "sim/scenario/reader.h"
@@ -54,7 +55,7 @@ static void check_hard_state(struct scenario_reader *reader,
     }
 }
 
-/* Returns the last entry that two logs share by index and term, or 0. */
+/* Returns the last index at which two logs have the same term, or 0. */
 static uint32_t last_common_index(const struct sim_initial *a,
                                   const struct sim_initial *b)
 {

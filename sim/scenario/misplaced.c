@@ -4,25 +4,25 @@
 
 #include "sim/scenario/reader.h"
 
-/* No key of a format has half as many levels above it. */
+/* The most levels of keys that are searched. No format has half as many. */
 #define MAX_LEVELS 12u
 
-/* Each search walks all keys, so it is made only for the first problems. */
+/* A search walks all keys, so none is made after this many input errors. */
 #define MAX_SEARCHES 100u
 
-/* The path of a key: the rows from the top level down to it. */
+/* The path of a known key: the keys from the top level down to it. */
 struct location {
     const struct sim_key *rows[MAX_LEVELS];
-    size_t count;
+    size_t count;    /* the levels in `rows` */
     size_t n_shared; /* the levels in common with the unknown key's object */
 };
 
-struct search {
-    const char *name;
+struct search { /* for the known keys that are named like an unknown one */
+    const char *name;                      /* the unknown key */
     const char *above[SIM_JSON_MAX_DEPTH]; /* the keys that lead to it */
-    size_t n_above;
+    size_t n_above;                        /* the keys in `above` */
     const struct location *avoid; /* an earlier result to avoid, or NULL */
-    struct location best;
+    struct location best;         /* the nearest match so far; count 0: none */
 };
 
 static const struct sim_key *last_key(const struct location *location)
@@ -107,9 +107,8 @@ const char *scenario__parent_key(const struct scenario_reader *reader,
                : NULL;
 }
 
-/* --- the message ---------------------------------------------------------- */
-
-/* Returns the first variant in `outer` that `inner` stands beside, or NULL. */
+/* Returns the first variant (one of several exclusive keys, such as an action)
+ * in `outer` that `inner` may stand beside, or NULL. */
 static const struct sim_key *variant_of(const struct sim_key *outer,
                                         const struct sim_key *inner)
 {

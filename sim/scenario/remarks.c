@@ -5,8 +5,6 @@
 #include "sim/scenario/action_table.h"
 #include "sim/scenario/scenario.h"
 
-/* --- partitions ----------------------------------------------------------- */
-
 /* Returns whether a partition is like [1, 2] among five nodes, which is often
  * meant as [[1, 2], "rest"]. A user that means it writes [[1], [2]]. */
 static bool isolates_each_node(const struct sim_scenario *scenario,
@@ -40,8 +38,6 @@ static void remark_singletons(const struct sim_scenario *scenario,
     }
 }
 
-/* --- events that cannot happen -------------------------------------------- */
-
 static bool is_about_snapshots(const struct sim_trigger *trigger)
 {
     return trigger->event == SIM_EVENT_RESTORED ||
@@ -74,8 +70,6 @@ static bool may_have_snapshots(const struct sim_scenario *scenario)
     }
     return may;
 }
-
-/* --- nemeses -------------------------------------------------------------- */
 
 static uint64_t shortest_us(const struct sim_distribution *distribution)
 {
@@ -129,8 +123,6 @@ static void remark_idle_nemesis(const struct sim_scenario *scenario, uint32_t i,
     }
 }
 
-/* --- clocks --------------------------------------------------------------- */
-
 static bool is_exact_clock(const struct sim_scenario *scenario, uint32_t i)
 {
     return scenario->clocks[i].rate_ppm == 0 &&
@@ -159,8 +151,6 @@ static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
         "this changes no clock: a \"rate\" of 0%% is the usual one, "
         "and there is no \"offset\"");
 }
-
-/* --- leases --------------------------------------------------------------- */
 
 static void remark_leases_off(const struct sim_scenario *scenario,
                               struct sim_remarks *remarks)
