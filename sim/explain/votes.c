@@ -63,9 +63,9 @@ static bool are_witnesses(const struct sim_configuration *members,
 }
 
 /* Adds a change that is in the node's log, but waits for its commit. */
-static void add_unknown_change(const struct sim_recorder *rec,
-                               const struct rec_record *r,
-                               struct sim_text *text)
+static void add_uncommitted_change(const struct sim_recorder *rec,
+                                   const struct rec_record *r,
+                                   struct sim_text *text)
 {
     uint64_t latest = sim_rec_change_in(rec, r->tip).index;
     if (sim_rec_assumes(rec, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
@@ -89,7 +89,7 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
     sim_rec_add_set(text, &round->given);
     sim_text_add(text, " (");
     sim_rec_add_share(text, &round->given, members);
-    add_unknown_change(rec, sim_rec_get(rec, round->record), text);
+    add_uncommitted_change(rec, sim_rec_get(rec, round->record), text);
     sim_text_add(text, ")");
     for (int vote = SIM_VOTE_GRANTED + 1; vote < SIM_VOTE_OUTCOME_COUNT;
          vote++) {

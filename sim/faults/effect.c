@@ -23,7 +23,7 @@ static struct fault_use use_of(const struct sim_cluster *cluster,
 
 /* --- faults that set what was set already --------------------------------- */
 
-#define SET_BEFORE "what it sets was so before"
+#define NO_CHANGE_TEXT "what it sets was so before"
 
 static bool is_same(const struct sim_distribution *a,
                     const struct sim_distribution *b)
@@ -33,8 +33,8 @@ static bool is_same(const struct sim_distribution *a,
            (a->kind == SIM_FIXED || a->high_us == b->high_us);
 }
 
-static bool sets_usual_links(const struct sim_cluster *cluster,
-                             const struct active_fault *fault)
+static bool leaves_links_as_is(const struct sim_cluster *cluster,
+                               const struct active_fault *fault)
 {
     const struct sim_link_settings *usual = &cluster->scenario->network;
     const struct sim_weather *weather = &fault->action->weather;
@@ -52,8 +52,8 @@ static bool sets_usual_links(const struct sim_cluster *cluster,
     return same;
 }
 
-static bool sets_usual_disk(const struct sim_injector *injector,
-                            const struct active_fault *fault, uint32_t node)
+static bool leaves_disk_as_is(const struct sim_injector *injector,
+                              const struct active_fault *fault, uint32_t node)
 {
     const struct sim_action *action = fault->action;
     struct sim_disk_of_node usual =
@@ -68,11 +68,11 @@ static bool sets_usual_disk(const struct sim_injector *injector,
 
 /* --- each returns why the fault makes no difference so far, or NULL ------- */
 
-static const char *look_at_links(const struct sim_cluster *cluster,
-                                 struct active_fault *fault)
+static const char *why_links_idle(const struct sim_cluster *cluster,
+                                  struct active_fault *fault)
 {
-    if (sets_usual_links(cluster, fault)) {
-        return SET_BEFORE;
+    if (leaves_links_as_is(cluster, fault)) {
+        return NO_CHANGE_TEXT;
     }
     for (uint32_t i = 0; i < fault->event->n_links; i++) {
         struct sim_pair link = fault->event->links[i];
@@ -90,13 +90,13 @@ static const char *look_at_links(const struct sim_cluster *cluster,
            "the time";
 }
 
-static const char *look_at_disks(const struct sim_injector *injector,
-                                 struct active_fault *fault)
+static const char *why_disks_idle(const struct sim_injector *injector,
+                                  struct active_fault *fault)
 {
-    const char *idle = SET_BEFORE;
+    const char *idle = NO_CHANGE_TEXT;
     for (uint32_t i = 0; i < fault->event->n_nodes; i++) {
         uint32_t node = fault->event->nodes[i];
-        if (sets_usual_disk(injector, fault, node)) {
+        if (leaves_disk_as_is(injector, fault, node)) {
             continue;
         }
         if (sim_disk_has_unfinished(injector->cluster->machines[node].disk)) {
@@ -108,8 +108,8 @@ static const char *look_at_disks(const struct sim_injector *injector,
     return idle;
 }
 
-static const char *look_at_clocks(const struct sim_injector *injector,
-                                  struct active_fault *fault)
+static const char *why_clocks_idle(const struct sim_injector *injector,
+                                   struct active_fault *fault)
 {
     const char *idle = "no node that it selected was up in that time";
     bool moves_day = sim_action_day_shift_us(fault->action) != 0;
@@ -121,7 +121,7 @@ static const char *look_at_clocks(const struct sim_injector *injector,
         uint32_t node = fault->event->nodes[i];
         if (fault->action->jump_us == 0 &&
             fault->action->rate_ppm == injector__clock_rate(injector, node)) {
-            idle = SET_BEFORE;
+            idle = NO_CHANGE_TEXT;
         } else if (is_up(injector->cluster, node) || (moves_day && has_day)) {
             return NULL;
         } else if (fault->action->has_rate) {
@@ -151,11 +151,11 @@ void injector__note(struct sim_injector *injector, struct active_fault *fault)
 {
     struct fault_note *note = note_of(injector, fault->action);
     fault->idle = sim_action_is_on_links(fault->action)
-                      ? look_at_links(injector->cluster, fault)
+                      ? why_links_idle(injector->cluster, fault)
                   : fault->action->kind == SIM_ACTION_DISK
-                      ? look_at_disks(injector, fault)
+                      ? why_disks_idle(injector, fault)
                   : fault->action->kind == SIM_ACTION_CLOCK
-                      ? look_at_clocks(injector, fault)
+                      ? why_clocks_idle(injector, fault)
                       : NULL;
     fault->used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL) {

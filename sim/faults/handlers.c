@@ -84,7 +84,7 @@ static bool disturb_clock(struct sim_injector *injector,
     return true;
 }
 
-static void mend_clock(struct sim_injector *injector, uint32_t node)
+static void restore_clock(struct sim_injector *injector, uint32_t node)
 {
     sim_cluster_set_clock_rate(injector->cluster, node,
                                injector__clock_rate(injector, node));
@@ -110,7 +110,7 @@ static bool expire_timer(struct sim_injector *injector,
 /* Sets each latency of the disk, and its chance of errors, from the latest
  * fault that has one, or from the scenario. The disk is full, or hangs, as long
  * as one fault says so. */
-static void mix_disk(struct sim_injector *injector, uint32_t node)
+static void update_disk(struct sim_injector *injector, uint32_t node)
 {
     struct sim_cluster *cluster = injector->cluster;
     struct sim_disk_of_node usual = sim_scenario_disk(cluster->scenario, node);
@@ -136,16 +136,16 @@ static bool disturb_disk(struct sim_injector *injector,
                          const struct sim_action *action, uint32_t node)
 {
     (void)action;
-    mix_disk(injector, node);
+    update_disk(injector, node);
     return true;
 }
 
 /* Ends a fault of the disk. A node that went down because a write failed starts
  * again, unless it is to be down for another reason. */
-static void mend_disk(struct sim_injector *injector, uint32_t node)
+static void restore_disk(struct sim_injector *injector, uint32_t node)
 {
     const struct sim_machine *machine = &injector->cluster->machines[node];
-    mix_disk(injector, node);
+    update_disk(injector, node);
     sim_cluster_stop_if_disk_failed(injector->cluster, node);
     if (machine->node == NULL && machine->stopped &&
         !sim_disk_is_full(machine->disk) &&
@@ -213,8 +213,8 @@ static bool disturb_links(struct sim_injector *injector,
     return fault->event->n_links > 0;
 }
 
-static void mend_links(struct sim_injector *injector,
-                       const struct active_fault *fault)
+static void restore_links(struct sim_injector *injector,
+                          const struct active_fault *fault)
 {
     sim_network_remove_weather(injector->cluster->network,
                                (uint32_t)fault->serial);
@@ -259,8 +259,8 @@ static uint32_t step_of(const struct sim_scenario *scenario,
     return is_step ? (uint32_t)action->place + 1 : 0;
 }
 
-static bool ask(struct sim_injector *injector, const struct sim_action *action,
-                uint32_t node)
+static bool send_request(struct sim_injector *injector,
+                         const struct sim_action *action, uint32_t node)
 {
     struct sim_client_action what;
     struct sim_client_order request = {
@@ -299,9 +299,9 @@ static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
     [SIM_ACTION_PAUSE] = {pause_node, end_pause, .is_silent = true},
     [SIM_ACTION_RESUME] = {resume, .is_silent = true},
     [SIM_ACTION_COMPACT] = {.apply_at = compact},
-    [SIM_ACTION_CLOCK] = {.apply_at = disturb_clock, .undo_at = mend_clock},
+    [SIM_ACTION_CLOCK] = {.apply_at = disturb_clock, .undo_at = restore_clock},
     [SIM_ACTION_EXPIRE] = {.apply_at = expire_timer},
-    [SIM_ACTION_DISK] = {.apply_at = disturb_disk, .undo_at = mend_disk},
+    [SIM_ACTION_DISK] = {.apply_at = disturb_disk, .undo_at = restore_disk},
     [SIM_ACTION_CORRUPT] = {.apply_at = corrupt},
     [SIM_ACTION_PARTITION] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_ISOLATE] = {.apply = cut, .undo = end_cut},
@@ -309,10 +309,10 @@ static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
     [SIM_ACTION_BRIDGE] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_MESH] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_CLOG] = {.apply = cut, .undo = end_cut},
-    [SIM_ACTION_LINK] = {.apply = disturb_links, .undo = mend_links},
+    [SIM_ACTION_LINK] = {.apply = disturb_links, .undo = restore_links},
     [SIM_ACTION_HEAL] = {.apply = heal},
-    [SIM_ACTION_PROPOSE] = {.apply_at = ask},
-    [SIM_ACTION_READ] = {.apply_at = ask},
+    [SIM_ACTION_PROPOSE] = {.apply_at = send_request},
+    [SIM_ACTION_READ] = {.apply_at = send_request},
 };
 
 const struct fault_handler *injector__handler(const struct sim_action *action)

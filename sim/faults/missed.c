@@ -18,7 +18,7 @@ static uint64_t reach_of(enum sim_event_kind kind, uint64_t term,
 }
 
 /* Returns the same trigger for any index or term. */
-static struct sim_trigger from_zero(const struct sim_trigger *trigger)
+static struct sim_trigger without_reach(const struct sim_trigger *trigger)
 {
     struct sim_trigger any = *trigger;
     any.index = 0;
@@ -26,7 +26,8 @@ static struct sim_trigger from_zero(const struct sim_trigger *trigger)
     return any;
 }
 
-static bool is_same(const struct sim_trigger *a, const struct sim_trigger *b)
+static bool is_same_trigger(const struct sim_trigger *a,
+                            const struct sim_trigger *b)
 {
     return a->event == b->event && a->node == b->node && a->from == b->from &&
            a->to == b->to && a->term == b->term && a->message == b->message &&
@@ -34,12 +35,12 @@ static bool is_same(const struct sim_trigger *a, const struct sim_trigger *b)
            a->joint == b->joint && a->backlog == b->backlog;
 }
 
-static uint32_t find_or_add(struct sim_faults *faults,
-                            const struct sim_trigger *trigger)
+static uint32_t past_index_of(struct sim_faults *faults,
+                              const struct sim_trigger *trigger)
 {
-    struct sim_trigger any = from_zero(trigger);
+    struct sim_trigger any = without_reach(trigger);
     for (uint32_t i = faults->n_past; i-- > 0;) {
-        if (is_same(&faults->past[i].trigger, &any)) {
+        if (is_same_trigger(&faults->past[i].trigger, &any)) {
             return i;
         }
     }
@@ -55,7 +56,7 @@ void faults__begin_past(struct sim_faults *faults)
         if (faults__awaits_event(faults, i)) {
             const struct sim_trigger *trigger =
                 &faults__step(faults, i)->trigger;
-            faults->steps[i].past = find_or_add(faults, trigger);
+            faults->steps[i].past = past_index_of(faults, trigger);
         }
     }
 }

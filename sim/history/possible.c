@@ -49,7 +49,7 @@ static void try_last_added(struct candidates *candidates, uint32_t number)
 
 /* Tries the value that an operation writes. An unobserved value has no number
  * of its own, so it gets a temporary one. */
-static void try_given(struct candidates *candidates, struct linear_op *op)
+static void try_written(struct candidates *candidates, struct linear_op *op)
 {
     uint64_t value =
         sim_history_get(candidates->history, op->id)->request.value;
@@ -101,7 +101,7 @@ static void try_all(struct candidates *candidates)
             continue;
         }
         if (op->changes) {
-            try_given(candidates, op);
+            try_written(candidates, op);
         }
         if (candidates->window.certain[i] && op->need == LINEAR_NEED_EQUAL &&
             op->needed != LINEAR_IMPOSSIBLE) {

@@ -13,7 +13,7 @@
 /* The writers of a value. Lists are chains of numbers plus one, ended by 0. */
 struct writers {
     uint32_t first;    /* operation; the others follow by `next_writer` */
-    bool is_named;     /* they are in the proof */
+    bool is_in_proof;  /* they are in the proof */
     bool is_in_window; /* if so: one can take effect in the window */
 };
 
@@ -29,11 +29,11 @@ struct finder {
     uint32_t *next_writer;     /* indexed by operation */
     uint32_t *first_step;      /* for each value: the steps that lead to it */
     uint32_t *next_step;
-    bool *is_named; /* indexed by operation */
+    bool *is_in_proof; /* indexed by operation */
     struct wanted *queue;
     uint32_t n_queued;
-    bool *was_queued; /* for each value: an operation needs it */
-    bool *was_grown;  /* for each value: something is appended to it */
+    bool *was_queued;   /* for each value: an operation needs it */
+    bool *was_extended; /* for each value: something is appended to it */
 };
 
 static void index_writers(struct finder *finder)
@@ -59,7 +59,8 @@ static void index_writers(struct finder *finder)
 
 static void queue_value(struct finder *finder, uint32_t value, uint32_t reader)
 {
-    bool *was = reader != LINEAR_NONE ? finder->was_queued : finder->was_grown;
+    bool *was =
+        reader != LINEAR_NONE ? finder->was_queued : finder->was_extended;
     if (value >= LINEAR_FIRST_VALUE && !was[value]) {
         was[value] = true;
         finder->queue[finder->n_queued++] = (struct wanted){value, reader};
@@ -67,27 +68,27 @@ static void queue_value(struct finder *finder, uint32_t value, uint32_t reader)
 }
 
 /* Names an operation that takes effect in the window, if at all. */
-static void name_within(struct finder *finder, uint32_t i)
+static void add_within(struct finder *finder, uint32_t i)
 {
     const struct linear_op *op = &finder->window.key->ops[i];
-    finder->is_named[i] = true;
+    finder->is_in_proof[i] = true;
     if (op->need == LINEAR_NEED_EQUAL) {
         queue_value(finder, op->needed, i);
     }
 }
 
-static void name_writers(struct finder *finder, struct writers *writers)
+static void add_writers(struct finder *finder, struct writers *writers)
 {
     const struct linear_op *ops = finder->window.key->ops;
     uint32_t last = LINEAR_NONE;
-    if (writers->is_named) {
+    if (writers->is_in_proof) {
         return;
     }
     for (uint32_t at = writers->first; at != 0;
          at = finder->next_writer[at - 1]) {
         uint32_t i = at - 1;
         if (ops[i].returned > finder->window.start) {
-            name_within(finder, i);
+            add_within(finder, i);
             writers->is_in_window = true;
         } else if (last == LINEAR_NONE ||
                    ops[last].returned < ops[i].returned) {
@@ -95,22 +96,22 @@ static void name_writers(struct finder *finder, struct writers *writers)
         }
     }
     if (last != LINEAR_NONE) {
-        finder->is_named[last] = true;
+        finder->is_in_proof[last] = true;
     }
-    writers->is_named = true;
+    writers->is_in_proof = true;
 }
 
 /* Names the sources of a value, and returns whether it has any. */
-static bool name_sources(struct finder *finder, uint32_t value)
+static bool add_sources(struct finder *finder, uint32_t value)
 {
-    name_writers(finder, &finder->setters[value]);
+    add_writers(finder, &finder->setters[value]);
     bool has_source = finder->setters[value].first != 0;
     for (uint32_t at = finder->first_step[value]; at != 0;
          at = finder->next_step[at - 1]) {
         const struct linear_step *step =
             &finder->window.key->appends->steps[at - 1];
         struct writers *writers = &finder->appenders[step->appended];
-        name_writers(finder, writers);
+        add_writers(finder, writers);
         has_source = has_source || writers->first != 0;
         if (writers->is_in_window) {
             queue_value(finder, step->from, LINEAR_NONE);
@@ -155,10 +156,10 @@ static struct finder finder_new(struct linear_window window)
         .next_writer = sim_calloc(key->n_ops, sizeof(uint32_t)),
         .first_step = sim_calloc(key->n_values, sizeof(uint32_t)),
         .next_step = sim_calloc(appends->n_steps, sizeof(uint32_t)),
-        .is_named = sim_calloc(key->n_ops, sizeof(bool)),
+        .is_in_proof = sim_calloc(key->n_ops, sizeof(bool)),
         .queue = sim_calloc(2 * (size_t)key->n_values, sizeof(struct wanted)),
         .was_queued = sim_calloc(key->n_values, sizeof(bool)),
-        .was_grown = sim_calloc(key->n_values, sizeof(bool)),
+        .was_extended = sim_calloc(key->n_values, sizeof(bool)),
     };
     finder.window.is_available = sim_calloc(key->n_values, sizeof(bool));
     index_writers(&finder);
@@ -174,10 +175,10 @@ static void finder_free(struct finder *finder)
     free(finder->next_writer);
     free(finder->first_step);
     free(finder->next_step);
-    free(finder->is_named);
+    free(finder->is_in_proof);
     free(finder->queue);
     free(finder->was_queued);
-    free(finder->was_grown);
+    free(finder->was_extended);
 }
 
 struct sim_linearizability_proof
@@ -196,19 +197,19 @@ sim_linearizability_prove(const struct sim_history *history,
     };
     for (uint32_t i = 0; i < key->n_ops; i++) {
         if (finder.window.certain[i]) {
-            name_within(&finder, i);
+            add_within(&finder, i);
         }
     }
     for (uint32_t i = 0; i < finder.n_queued; i++) {
         struct wanted wanted = finder.queue[i];
         if (write_time_matters(&finder.window, wanted) &&
-            !name_sources(&finder, wanted.value) &&
+            !add_sources(&finder, wanted.value) &&
             wanted.reader != LINEAR_NONE && proof.unwritten == 0) {
             proof.unwritten = needed_by(history, key->ops[wanted.reader].id);
         }
     }
     for (uint32_t i = 0; i < key->n_ops; i++) {
-        if (finder.is_named[i]) {
+        if (finder.is_in_proof[i]) {
             proof.operations[proof.n_operations++] = key->ops[i].id;
         }
     }

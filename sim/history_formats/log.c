@@ -141,7 +141,7 @@ static bool ends_run(const struct line *line)
 }
 
 /* Takes one line. `*run_end` is the line that ended the run, or NULL so far. */
-static bool take_line(struct operations *operations, struct line *line,
+static bool read_line(struct operations *operations, struct line *line,
                       const char **run_end)
 {
     struct notes *notes = &operations->notes;
@@ -197,7 +197,7 @@ bool log_read(struct operations *operations, const char *begin)
         struct line line = {.begin = at};
         at = data_line_end(at, end);
         line.end = without_colour(line.begin, at);
-        if (!take_line(operations, &line, &run_end)) {
+        if (!read_line(operations, &line, &run_end)) {
             return false;
         }
     }

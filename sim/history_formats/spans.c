@@ -91,8 +91,8 @@ static bool read_times(struct operations *operations,
 
 /* Refuses a read or a write that "did not succeed". It may have been rejected
  * or have timed out, and only the user knows which. */
-static bool check_plain(struct operations *operations,
-                        const struct fields *fields, bool has_ended)
+static bool check_read_or_write(struct operations *operations,
+                                const struct fields *fields, bool has_ended)
 {
     if (has(fields, FIELD_EXPECTED)) {
         return operations_refuse(operations, fields->map.begin,
@@ -146,7 +146,7 @@ static bool read_result(struct operations *operations,
     *(reads ? &operation->result.value : &request->value) =
         normalize_id(operations, &fields->of[FIELD_VALUE]);
     if (request->kind != SIM_HISTORY_COMPARE_AND_SET) {
-        return check_plain(operations, fields, has_ended);
+        return check_read_or_write(operations, fields, has_ended);
     }
     request->expected = normalize_id(operations, &fields->of[FIELD_EXPECTED]);
     return fields_need(operations, fields, FIELD_EXPECTED,

@@ -30,8 +30,8 @@ struct examples {
     const struct operation *pair_put;   /* a write of a list of two */
 };
 
-static void keep_first(const struct operation **first,
-                       const struct operation *operation, bool applies)
+static void set_if_first(const struct operation **first,
+                         const struct operation *operation, bool applies)
 {
     *first = *first == NULL && applies ? operation : *first;
 }
@@ -44,16 +44,16 @@ static struct examples find_examples(const struct operations *operations)
         bool reads = each->request.kind == SIM_HISTORY_READ;
         struct data_value tuple[2];
         if (!is_tuple(each, &operations->values[i].invoked, tuple)) {
-            keep_first(&examples.plain, each, true);
-            keep_first(&examples.plain_put, each, !reads);
+            set_if_first(&examples.plain, each, true);
+            set_if_first(&examples.plain_put, each, !reads);
         } else if (each->request.kind == SIM_HISTORY_WRITE) {
-            keep_first(&examples.pair_put, each, true);
+            set_if_first(&examples.pair_put, each, true);
         } else if (reads ? tuple[1].kind == DATA_NOTHING
                          : tuple[0].kind != DATA_LIST) {
-            keep_first(reads ? &examples.keyed_read : &examples.keyed_cas, each,
-                       true);
+            set_if_first(reads ? &examples.keyed_read : &examples.keyed_cas,
+                         each, true);
         } else {
-            keep_first(&examples.unclear, each, true);
+            set_if_first(&examples.unclear, each, true);
         }
     }
     return examples;

@@ -106,7 +106,7 @@ struct sim_census sim_kernel_census(const struct sim_kernel *kernel)
 
 /* --- pending events ------------------------------------------------------- */
 
-static void add_ready(struct sim_kernel *kernel, int64_t descriptor)
+static void mark_ready(struct sim_kernel *kernel, int64_t descriptor)
 {
     for (size_t i = 0; i < kernel->ready.count; i++) {
         if (kernel->ready.items[i] == descriptor) {
@@ -129,12 +129,12 @@ void kernel__update_events(struct open_file *file, bool is_new)
     file->events = events;
     if (file->n_descriptors == 1 &&
         kernel__file(kernel, file->descriptor) == file) {
-        add_ready(kernel, file->descriptor);
+        mark_ready(kernel, file->descriptor);
         return;
     }
     for (size_t i = 0; i < kernel->n_files; i++) {
         if (kernel->files[i] == file) {
-            add_ready(kernel, (int64_t)i);
+            mark_ready(kernel, (int64_t)i);
         }
     }
 }

@@ -16,7 +16,8 @@ static const char *label_of(const struct sim_inode *inode)
 
 /* --- between two calls ---------------------------------------------------- */
 
-static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
+static void describe_change(struct sim_text *text, const struct sim_fs *fs,
+                            size_t i)
 {
     bool is_second_half = i > 0 && fs->changes[i - 1].begins_rename;
     const struct fs_change *change = &fs->changes[i - is_second_half];
@@ -63,9 +64,9 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
     bool undoes = cut < fs->n_changes;
     if (undoes && cut > first) {
         sim_text_put(text, "after it ");
-        add_change(text, fs, cut - 1);
+        describe_change(text, fs, cut - 1);
         sim_text_put(text, ", and before it ");
-        add_change(text, fs, cut);
+        describe_change(text, fs, cut);
     }
     for (size_t i = cut; i < fs->n_changes; i++) {
         fs->changes[i].is_chosen = true;
@@ -102,13 +103,13 @@ static uint64_t draw_for(const struct outage *outage,
 }
 
 /* Returns whether a part was written after the inode's current change. */
-static bool is_written(const struct outage *outage,
-                       const struct sim_inode *inode, uint64_t part)
+static bool reached_disk(const struct outage *outage,
+                         const struct sim_inode *inode, uint64_t part)
 {
     return inode->n_seen < draw_for(outage, inode, part, inode->n_waiting + 1);
 }
 
-static void tear(const struct outage *outage, struct fs_change change)
+static void apply_torn(const struct outage *outage, struct fs_change change)
 {
     const struct sim_inode *file = change.inode;
     uint64_t last = draw_for(outage, file, PART_SIZE, file->n_waiting);
@@ -132,7 +133,7 @@ static void scatter(const struct outage *outage, const struct fs_change *change)
     struct sim_inode *file = change->inode;
     struct sim_fs_content *content = &file->durable;
     size_t end = change->offset + change->size;
-    bool has_size = is_written(outage, file, PART_SIZE);
+    bool has_size = reached_disk(outage, file, PART_SIZE);
     file->is_marked =
         file->is_marked || (change->kind == FS_RESIZE && !has_size);
     if (file->is_marked) {
@@ -146,7 +147,7 @@ static void scatter(const struct outage *outage, const struct fs_change *change)
         size_t sector = at / SIM_FS_SECTOR_SIZE;
         size_t next = (sector + 1) * SIM_FS_SECTOR_SIZE;
         next = next < end ? next : end;
-        if (is_written(outage, file, sector)) {
+        if (reached_disk(outage, file, sector)) {
             fs__store(content, at, change->bytes + (at - change->offset),
                       next - at);
         }
@@ -169,8 +170,8 @@ static bool follows_loss(const struct sim_fs *fs, size_t at)
     return false;
 }
 
-static bool keeps_name(const struct sim_fs *fs, const struct outage *outage,
-                       size_t at)
+static bool name_survives(const struct sim_fs *fs, const struct outage *outage,
+                          size_t at)
 {
     const struct fs_change *change = &fs->changes[at];
     if (at > 0 && change[-1].begins_rename) {
@@ -265,12 +266,12 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct fs_change *change = &fs->changes[i];
         if (change->kind == FS_NAME && is_scattered) {
-            change->is_chosen = keeps_name(fs, &outage, i);
+            change->is_chosen = name_survives(fs, &outage, i);
         } else if (change->kind != FS_NAME && is_scattered) {
             scatter(&outage, change);
         } else if (change->kind != FS_NAME &&
                    unfinished == SIM_UNFINISHED_TORN) {
-            tear(&outage, *change);
+            apply_torn(&outage, *change);
         } else {
             change->is_chosen = i < outage.n_kept;
         }
@@ -286,7 +287,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
 
 /* --- the next process ----------------------------------------------------- */
 
-static void copy_durable(struct sim_inode *inode)
+static void reset_to_durable(struct sim_inode *inode)
 {
     const struct sim_fs_content *durable = &inode->durable;
     struct sim_fs_content *live = &inode->live;
@@ -309,7 +310,7 @@ void sim_fs_restart(struct sim_fs *fs)
     sim_fs_confirm(fs);
     for (size_t i = 0; i < fs->n_inodes; i++) {
         if (fs->inodes[i]->is_stale) {
-            copy_durable(fs->inodes[i]);
+            reset_to_durable(fs->inodes[i]);
         }
     }
     for (size_t i = 0; i < fs->n_changes; i++) {

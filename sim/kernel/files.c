@@ -94,8 +94,9 @@ bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
     return file != NULL;
 }
 
-static void note_read(struct sim_kernel *kernel, const struct sim_inode *file,
-                      size_t offset, const uint8_t *bytes, size_t size)
+static void note_damage_read(struct sim_kernel *kernel,
+                             const struct sim_inode *file, size_t offset,
+                             const uint8_t *bytes, size_t size)
 {
     if (file->damaged_byte != 0 && kernel->damage_read == NULL &&
         file->damaged_at >= offset && file->damaged_at - offset < size &&
@@ -231,7 +232,8 @@ static int64_t read_at(struct open_file *file, int64_t size, int64_t offset)
     uint8_t *bytes = kernel__buffer(kernel->all, (size_t)size);
     if (size > 0) {
         sim_fs_read(file->inode, (size_t)offset, bytes, (size_t)size);
-        note_read(kernel, file->inode, (size_t)offset, bytes, (size_t)size);
+        note_damage_read(kernel, file->inode, (size_t)offset, bytes,
+                         (size_t)size);
     }
     kernel__give_bytes(kernel, bytes, (size_t)size);
     return size;
@@ -255,8 +257,8 @@ int64_t files__pread(struct sim_kernel *kernel,
 
 /* Returns the size up to which a file can grow. On a full disk, that is the end
  * of its last block. */
-static size_t room_of(const struct sim_kernel *kernel,
-                      const struct sim_inode *inode)
+static size_t max_size_of(const struct sim_kernel *kernel,
+                          const struct sim_inode *inode)
 {
     return files__is_full(kernel)
                ? (inode->live.size + BLOCK_SIZE - 1) / BLOCK_SIZE * BLOCK_SIZE
@@ -278,7 +280,7 @@ static int64_t write_at(struct open_file *file,
     }
     size_t at =
         (file->flags & LINUX_O_APPEND) != 0 ? inode->live.size : *offset;
-    size_t room = room_of(kernel, inode);
+    size_t room = max_size_of(kernel, inode);
     if (at >= room) {
         return files__is_full(kernel) ? files__fail(kernel, "a write to", inode)
                                       : -LINUX_EFBIG;
@@ -317,7 +319,7 @@ bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
                                             .room = FORESEEN_SIZE,
                                             .offset = file->offset,
                                             .ticket = kernel->last_ticket + 1};
-    return file->offset + FORESEEN_SIZE <= room_of(kernel, file->inode);
+    return file->offset + FORESEEN_SIZE <= max_size_of(kernel, file->inode);
 }
 
 int64_t files__pwrite(struct sim_kernel *kernel,
@@ -401,7 +403,7 @@ int64_t files__allocate(struct sim_kernel *kernel,
     if (size <= 0 || file->inode == NULL || !files__can_write(file)) {
         return size <= 0 ? -LINUX_EINVAL : -LINUX_EBADF;
     }
-    if (size > (int64_t)room_of(kernel, file->inode)) {
+    if (size > (int64_t)max_size_of(kernel, file->inode)) {
         return files__is_full(kernel)
                    ? files__fail(kernel, "allocating", file->inode)
                    : -LINUX_EFBIG;

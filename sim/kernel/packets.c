@@ -86,7 +86,7 @@ void packets__reset(struct sim_kernel *kernel, struct stream_end *end)
 }
 
 /* Ends a connection at this end, with an error for its socket. */
-static void fail(struct stream_end *end, enum linux_error error)
+static void fail_end(struct stream_end *end, enum linux_error error)
 {
     end->state = END_GONE;
     end->has_packet_due = end->awaits_retry = false;
@@ -150,7 +150,7 @@ static void give_up(struct sim_kernels *all, struct stream_end *end)
 {
     struct stream_end *peer = end->peer;
     if (end->state != END_GONE) {
-        fail(end, LINUX_ETIMEDOUT);
+        fail_end(end, LINUX_ETIMEDOUT);
     }
     if (has_update_for_peer(peer)) {
         plan_retry(all, peer);
@@ -160,7 +160,7 @@ static void give_up(struct sim_kernels *all, struct stream_end *end)
     }
 }
 
-static void retry(struct sim_kernel *kernel, struct stream_end *end)
+static void retransmit(struct sim_kernel *kernel, struct stream_end *end)
 {
     uint64_t timeout_s =
         end->state == END_OPEN ? SILENCE_TIMEOUT_S : CONNECT_TIMEOUT_S;
@@ -215,7 +215,7 @@ void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end)
 }
 
 /* Sends a due keep-alive. It takes no time, and no random loss affects it. */
-static void probe(struct sim_kernel *kernel, struct stream_end *end)
+static void send_keepalive(struct sim_kernel *kernel, struct stream_end *end)
 {
     struct sim_kernels *all = kernel->all;
     const struct stream_end *peer = end->peer;
@@ -226,7 +226,7 @@ static void probe(struct sim_kernel *kernel, struct stream_end *end)
             (peer->node == end->node ||
              all->world.is_linked(all->world.context, end->node, peer->node));
         if (gets_reply && peer->state == END_GONE) {
-            fail(end, LINUX_ECONNRESET);
+            fail_end(end, LINUX_ECONNRESET);
         } else if (gets_reply) {
             end->heard_us = now_us;
             end->n_probes = 0;
@@ -243,9 +243,9 @@ void sim_kernels_fire_alarm(struct sim_kernels *kernels, uint64_t alarm)
     struct stream_end *end = kernels->ends[alarm / 2];
     struct sim_kernel *kernel = &kernels->of[end->node];
     if (alarm % 2 == ALARM_RETRY) {
-        retry(kernel, end);
+        retransmit(kernel, end);
     } else {
-        probe(kernel, end);
+        send_keepalive(kernel, end);
     }
     packets__flush(kernel, false);
 }
@@ -335,7 +335,7 @@ static void take_data(struct sim_kernel *kernel, struct stream_end *end,
     if (header->offset > end->peer->arrived &&
         (end->file == NULL ||
          (end->is_shut && end->file->reads_nothing && !end->is_local))) {
-        fail(end, LINUX_ECONNRESET);
+        fail_end(end, LINUX_ECONNRESET);
         packets__schedule(kernel, end);
         return;
     }
@@ -354,7 +354,7 @@ static void take_reset(struct stream_end *end,
     }
     enum linux_error error =
         end->peer->has_ended ? LINUX_EPIPE : LINUX_ECONNRESET;
-    fail(end, end->state == END_CONNECTING ? LINUX_ECONNREFUSED : error);
+    fail_end(end, end->state == END_CONNECTING ? LINUX_ECONNREFUSED : error);
 }
 
 static void take_segment(struct sim_kernel *kernel,
@@ -418,7 +418,7 @@ static bool take_datagram(struct sim_kernel *kernel, uint32_t from,
     return file != NULL;
 }
 
-static bool is_undone(const struct sim_kernel *sender, uint32_t step)
+static bool is_step_undone(const struct sim_kernel *sender, uint32_t step)
 {
     for (size_t i = 0; i < sender->undone_steps.count; i++) {
         if (sender->undone_steps.items[i] == step) {
@@ -434,7 +434,7 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
     struct packet_header header = header_of(bytes);
     struct sim_kernel *sender = &kernels->of[from];
     struct sim_kernel *kernel = &kernels->of[to];
-    if (is_undone(sender, header.step)) {
+    if (is_step_undone(sender, header.step)) {
         sim_kernels_lose(kernels, bytes);
         return;
     }
@@ -480,8 +480,8 @@ void packets__send_datagram(struct open_file *file, uint32_t node,
     }
 }
 
-static uint32_t post(const struct sim_kernels *all,
-                     const struct sim_kernel_packet *packet)
+static uint32_t post_to_network(const struct sim_kernels *all,
+                                const struct sim_kernel_packet *packet)
 {
     return all->is_alone ? 0 : all->world.post(all->world.context, packet);
 }
@@ -523,7 +523,7 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
                                              .is_resent = end->arrived < last,
                                              .number = end->last_posted};
     end->posted = end->written;
-    uint32_t number = post(kernel->all, &packet);
+    uint32_t number = post_to_network(kernel->all, &packet);
     end->last_posted = packet.is_new ? number : end->last_posted;
     free(bytes);
     return packet.is_new || header.kind == PACKET_CONNECT;
@@ -559,11 +559,12 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
     for (const struct datagram *each = kernel->outgoing; each != NULL;
          each = each->next) {
         bool is_new = header_of(each->bytes).kind == PACKET_DATAGRAM;
-        post(kernel->all, &(struct sim_kernel_packet){.from = kernel->node,
-                                                      .to = each->node,
-                                                      .bytes = each->bytes,
-                                                      .size = each->size,
-                                                      .is_new = is_new});
+        post_to_network(kernel->all,
+                        &(struct sim_kernel_packet){.from = kernel->node,
+                                                    .to = each->node,
+                                                    .bytes = each->bytes,
+                                                    .size = each->size,
+                                                    .is_new = is_new});
         has_sent = has_sent || is_new;
     }
     packets__drop_outgoing(kernel);

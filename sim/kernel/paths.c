@@ -41,8 +41,9 @@ static void create_durable_folder(struct sim_kernel *kernel,
 }
 
 /* Goes on to the next part of a path. Returns an error, or 0. */
-static int64_t enter(struct sim_kernel *kernel, struct lookup *lookup,
-                     const uint8_t *part, size_t size, bool creates_folders)
+static int64_t enter_part(struct sim_kernel *kernel, struct lookup *lookup,
+                          const uint8_t *part, size_t size,
+                          bool creates_folders)
 {
     assert(size > 0);
     if (lookup->inode == NULL && creates_folders &&
@@ -68,8 +69,8 @@ static int64_t enter(struct sim_kernel *kernel, struct lookup *lookup,
 }
 
 /* Resolves a path into `lookup`. Returns a negated error, or 0. */
-static int64_t find(struct sim_kernel *kernel, struct path path,
-                    bool creates_folders, struct lookup *lookup)
+static int64_t resolve(struct sim_kernel *kernel, struct path path,
+                       bool creates_folders, struct lookup *lookup)
 {
     const uint8_t *at = path.bytes;
     const uint8_t *end = at + path.size;
@@ -85,14 +86,15 @@ static int64_t find(struct sim_kernel *kernel, struct path path,
         }
         lookup->inode = file->inode;
     } else if (*at != '/') {
-        enter(kernel, lookup, (const uint8_t *)"cwd", 3, false);
+        enter_part(kernel, lookup, (const uint8_t *)"cwd", 3, false);
     }
     lookup->ends_in_slash = end[-1] == '/';
     while (at < end) {
         const uint8_t *slash = memchr(at, '/', (size_t)(end - at));
         size_t size = (size_t)((slash != NULL ? slash : end) - at);
         int64_t error =
-            size == 0 ? 0 : enter(kernel, lookup, at, size, creates_folders);
+            size == 0 ? 0
+                      : enter_part(kernel, lookup, at, size, creates_folders);
         if (error != 0) {
             return error;
         }
@@ -105,10 +107,10 @@ static int64_t find(struct sim_kernel *kernel, struct path path,
 }
 
 /* Follows the path of something that has to exist. */
-static int64_t find_existing(struct sim_kernel *kernel, struct path path,
-                             struct lookup *lookup)
+static int64_t resolve_existing(struct sim_kernel *kernel, struct path path,
+                                struct lookup *lookup)
 {
-    int64_t error = find(kernel, path, false, lookup);
+    int64_t error = resolve(kernel, path, false, lookup);
     return error == 0 && lookup->inode == NULL ? -LINUX_ENOENT : error;
 }
 
@@ -144,7 +146,7 @@ int64_t files__provide(struct sim_kernel *kernel,
 {
     const struct path path = {-1, arguments[0].bytes, arguments[0].size};
     struct lookup lookup;
-    int64_t error = find(kernel, path, true, &lookup);
+    int64_t error = resolve(kernel, path, true, &lookup);
     if (error == 0 && lookup.inode == NULL) {
         create_durable_folder(kernel, &lookup);
     }
@@ -180,7 +182,7 @@ static int64_t open_inode(struct sim_kernel *kernel, struct path path,
                           int64_t flags, struct lookup *lookup)
 {
     bool creates = (flags & LINUX_O_CREAT) != 0;
-    int64_t error = find(kernel, path, creates, lookup);
+    int64_t error = resolve(kernel, path, creates, lookup);
     if (error != 0) {
         return error;
     }
@@ -250,7 +252,7 @@ int64_t files__stat(struct sim_kernel *kernel,
         kind = file->kind;
         lookup.inode = file->inode;
     } else if (kind == OPEN_INODE) {
-        int64_t error = find_existing(kernel, path, &lookup);
+        int64_t error = resolve_existing(kernel, path, &lookup);
         if (error != 0) {
             return error;
         }
@@ -318,7 +320,7 @@ int64_t files__mkdir(struct sim_kernel *kernel,
 {
     const struct path path = path_at(arguments);
     struct lookup lookup;
-    int64_t error = find(kernel, path, true, &lookup);
+    int64_t error = resolve(kernel, path, true, &lookup);
     if (error != 0) {
         return error;
     }
@@ -339,7 +341,7 @@ int64_t files__unlink(struct sim_kernel *kernel,
 {
     const struct path path = path_at(arguments);
     struct lookup lookup;
-    int64_t error = find_existing(kernel, path, &lookup);
+    int64_t error = resolve_existing(kernel, path, &lookup);
     if (error != 0) {
         return error;
     }
@@ -352,7 +354,7 @@ int64_t files__rmdir(struct sim_kernel *kernel,
 {
     const struct path path = path_at(arguments);
     struct lookup lookup;
-    int64_t error = find_existing(kernel, path, &lookup);
+    int64_t error = resolve_existing(kernel, path, &lookup);
     if (error != 0) {
         return error;
     }
@@ -367,13 +369,13 @@ int64_t files__rmdir(struct sim_kernel *kernel,
 }
 
 /* Follows the paths of something that exists, and of its new name. */
-static int64_t find_both(struct sim_kernel *kernel,
-                         const struct sim_call_value *arguments,
-                         struct lookup *from, struct lookup *to)
+static int64_t resolve_both(struct sim_kernel *kernel,
+                            const struct sim_call_value *arguments,
+                            struct lookup *from, struct lookup *to)
 {
-    int64_t error = find_existing(kernel, path_at(arguments), from);
+    int64_t error = resolve_existing(kernel, path_at(arguments), from);
     error =
-        error != 0 ? error : find(kernel, path_at(&arguments[2]), false, to);
+        error != 0 ? error : resolve(kernel, path_at(&arguments[2]), false, to);
     return error == 0 && to->folder->n_links == 0 ? -LINUX_ENOENT : error;
 }
 
@@ -382,7 +384,7 @@ int64_t files__link(struct sim_kernel *kernel,
 {
     struct lookup from;
     struct lookup to;
-    int64_t error = find_both(kernel, arguments, &from, &to);
+    int64_t error = resolve_both(kernel, arguments, &from, &to);
     if (error != 0) {
         return error;
     }
@@ -438,7 +440,7 @@ int64_t files__rename(struct sim_kernel *kernel,
 {
     struct lookup from;
     struct lookup to;
-    int64_t error = find_both(kernel, arguments, &from, &to);
+    int64_t error = resolve_both(kernel, arguments, &from, &to);
     error = error != 0 ? error : check_rename(&from, &to);
     if (error == 0 && from.inode != to.inode) {
         mark_complete(kernel, from.inode, to.inode);

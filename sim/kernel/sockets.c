@@ -17,8 +17,8 @@ enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
 
 /* An ephemeral port is this, plus a multiple of 100, plus the node. So nodes
  * that share an IP address have different ones. */
-#define FIRST_FREE_PORT 32800u
-#define FREE_PORTS 280u
+#define FIRST_EPHEMERAL 32800u
+#define PORTS_PER_NODE 280u
 
 int64_t sockets__take_error(struct open_file *file)
 {
@@ -66,7 +66,7 @@ static void set_option(struct open_file *file, struct socket_option option)
     *set = option;
 }
 
-static int64_t name_of_option(int64_t level, int64_t option)
+static int64_t option_key(int64_t level, int64_t option)
 {
     return (uint16_t)level * OPTION_LEVEL + (uint8_t)option;
 }
@@ -78,7 +78,7 @@ int64_t sockets__setsockopt(struct sim_kernel *kernel,
     int64_t level = arguments[1].number;
     int64_t option = arguments[2].number;
     int64_t value = arguments[3].number;
-    int64_t name = name_of_option(level, option);
+    int64_t name = option_key(level, option);
     bool is_of_tcp = name / OPTION_LEVEL == LINUX_TCP_NODELAY / OPTION_LEVEL;
     if ((is_of_tcp && file->kind != OPEN_STREAM) || name == LINUX_SO_TYPE ||
         name == LINUX_SO_ERROR || name == LINUX_SO_ACCEPTCONN) {
@@ -109,7 +109,7 @@ int64_t sockets__getsockopt(struct sim_kernel *kernel,
     struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t level = arguments[1].number;
     int64_t option = arguments[2].number;
-    int64_t name = name_of_option(level, option);
+    int64_t name = option_key(level, option);
     int64_t value = sockets__option(file, name);
     if (name == LINUX_SO_ERROR) {
         value = sockets__take_error(file);
@@ -125,14 +125,14 @@ int64_t sockets__getsockopt(struct sim_kernel *kernel,
 
 /* --- opening -------------------------------------------------------------- */
 
-static bool is_type(int64_t type)
+static bool is_socket_type(int64_t type)
 {
     return type == LINUX_SOCK_STREAM || type == LINUX_SOCK_DGRAM;
 }
 
 static struct open_file *new_socket(struct sim_kernel *kernel, int64_t type)
 {
-    assert(is_type(type));
+    assert(is_socket_type(type));
     return kernel__new_file(kernel, type == LINUX_SOCK_STREAM ? OPEN_STREAM
                                                               : OPEN_DATAGRAMS);
 }
@@ -141,12 +141,13 @@ int64_t sockets__socket(struct sim_kernel *kernel,
                         const struct sim_call_value *arguments)
 {
     int64_t type = arguments[0].number;
-    return is_type(type) ? kernel__add_descriptor(new_socket(kernel, type))
-                         : -LINUX_ESOCKTNOSUPPORT;
+    return is_socket_type(type)
+               ? kernel__add_descriptor(new_socket(kernel, type))
+               : -LINUX_ESOCKTNOSUPPORT;
 }
 
 /* Connects two new files, and gives their descriptors. */
-static int64_t join(struct open_file *one, struct open_file *other)
+static int64_t join_pair(struct open_file *one, struct open_file *other)
 {
     assert(one->kind == other->kind);
     assert(one->kernel == other->kernel);
@@ -172,8 +173,8 @@ int64_t sockets__pair(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
     int64_t type = arguments[0].number;
-    return is_type(type)
-               ? join(new_socket(kernel, type), new_socket(kernel, type))
+    return is_socket_type(type)
+               ? join_pair(new_socket(kernel, type), new_socket(kernel, type))
                : -LINUX_ESOCKTNOSUPPORT;
 }
 
@@ -184,20 +185,20 @@ int64_t sockets__pipe(struct sim_kernel *kernel,
     struct open_file *writer = kernel__new_file(kernel, OPEN_PIPE);
     (void)arguments;
     reader->writes_nothing = writer->reads_nothing = true;
-    return join(reader, writer);
+    return join_pair(reader, writer);
 }
 
 /* --- ports ---------------------------------------------------------------- */
 
-static bool both_have(const struct open_file *one,
-                      const struct open_file *other, enum linux_option name)
+static bool both_enable(const struct open_file *one,
+                        const struct open_file *other, enum linux_option name)
 {
     return sockets__option(one, name) != 0 && sockets__option(other, name) != 0;
 }
 
 /* Returns whether a connection that was closed in this incarnation keeps the
  * port. */
-static bool lingers_at(const struct sim_kernel *kernel, uint32_t port)
+static bool is_in_time_wait(const struct sim_kernel *kernel, uint32_t port)
 {
     const struct sim_kernels *all = kernel->all;
     uint64_t now_us = kernel__now_us(all);
@@ -226,8 +227,8 @@ static bool is_port_taken(const struct open_file *file, uint32_t port,
         if (other != NULL && other != file && other->kind == file->kind &&
             other->port == port &&
             (other->is_bound || other->listens || !may_share) &&
-            !(may_share && (both_have(file, other, LINUX_SO_REUSEPORT) ||
-                            (both_have(file, other, LINUX_SO_REUSEADDR) &&
+            !(may_share && (both_enable(file, other, LINUX_SO_REUSEPORT) ||
+                            (both_enable(file, other, LINUX_SO_REUSEADDR) &&
                              !other->listens)))) {
             return true;
         }
@@ -241,9 +242,10 @@ void sockets__take_port(struct open_file *file)
 {
     struct sim_kernel *kernel = file->kernel;
     for (uint32_t tries = 1; file->port == 0; tries++) {
-        uint32_t port = FIRST_FREE_PORT + kernel->n_ports++ % FREE_PORTS * 100 +
+        uint32_t port = FIRST_EPHEMERAL +
+                        kernel->n_ports++ % PORTS_PER_NODE * 100 +
                         kernel->node % 100;
-        if (tries == FREE_PORTS || !is_port_taken(file, port, false)) {
+        if (tries == PORTS_PER_NODE || !is_port_taken(file, port, false)) {
             file->port = port;
         }
     }
@@ -261,7 +263,7 @@ int64_t sockets__bind(struct sim_kernel *kernel,
                       (file->kind == OPEN_STREAM &&
                        sockets__option(file, LINUX_SO_REUSEADDR) == 0 &&
                        sockets__option(file, LINUX_SO_REUSEPORT) == 0 &&
-                       lingers_at(kernel, (uint32_t)port)))) {
+                       is_in_time_wait(kernel, (uint32_t)port)))) {
         return -LINUX_EADDRINUSE;
     }
     file->port = (uint32_t)port;
@@ -411,7 +413,7 @@ int64_t sockets__connect(struct sim_kernel *kernel,
 
 /* --- closing -------------------------------------------------------------- */
 
-static void shut(struct sim_kernel *kernel, struct stream_end *end)
+static void shut_for_writing(struct sim_kernel *kernel, struct stream_end *end)
 {
     if (!end->is_shut && end->state == END_OPEN) {
         end->is_shut = true;
@@ -464,7 +466,7 @@ int64_t sockets__shutdown(struct sim_kernel *kernel,
     }
     file->reads_nothing = file->reads_nothing || how != LINUX_SHUT_WR;
     if (how != LINUX_SHUT_RD) {
-        shut(kernel, end);
+        shut_for_writing(kernel, end);
     }
     return 0;
 }
@@ -490,7 +492,7 @@ void sockets__close(struct open_file *file)
         } else if (aborts && file->kind != OPEN_PIPE) {
             packets__reset(file->kernel, end);
         } else {
-            shut(file->kernel, end);
+            shut_for_writing(file->kernel, end);
         }
         kernel__update_events(end->is_local ? end->peer->file : NULL, false);
     }

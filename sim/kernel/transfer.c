@@ -18,7 +18,7 @@ enum linux_event {
 /* These are Linux's limits. */
 #define PIPE_SIZE 65536
 #define ATOMIC_PIPE_SIZE 4096u
-#define DATAGRAM_SIZE 65507u
+#define MAX_DATAGRAM_SIZE 65507u
 
 /* The bytes of the buffer that a datagram takes beside its data. */
 #define DATAGRAM_OVERHEAD 768u
@@ -83,7 +83,7 @@ void sockets__take_datagram(struct open_file *file, uint32_t node,
                             uint32_t port, const uint8_t *bytes, size_t size)
 {
     assert(file->kind == OPEN_DATAGRAMS);
-    assert(size <= DATAGRAM_SIZE);
+    assert(size <= MAX_DATAGRAM_SIZE);
     if (file->n_queued_bytes > (size_t)sockets__option(file, LINUX_SO_RCVBUF)) {
         return;
     }
@@ -151,7 +151,7 @@ int64_t sockets__segment(struct sim_kernel *kernel,
     return 0;
 }
 
-static size_t segment_of(const struct sim_kernel *kernel)
+static size_t segment_size_of(const struct sim_kernel *kernel)
 {
     return kernel->segment_size == 0 ? SEGMENT_SIZE : kernel->segment_size;
 }
@@ -160,7 +160,7 @@ static size_t segment_of(const struct sim_kernel *kernel)
  * still under way. */
 static size_t draw_read_size(struct sim_kernel *kernel, size_t size)
 {
-    size_t segment = segment_of(kernel);
+    size_t segment = segment_size_of(kernel);
     if (size <= segment || !sim_prng_chance(&kernel->prng, SPLIT_PPM)) {
         return size;
     }
@@ -264,7 +264,7 @@ static int64_t write_datagram(struct open_file *file,
     if (port == 0 && file->peer_port == 0 && !is_pair) {
         return -LINUX_EDESTADDRREQ;
     }
-    if (data->size > DATAGRAM_SIZE || file->writes_nothing) {
+    if (data->size > MAX_DATAGRAM_SIZE || file->writes_nothing) {
         return file->writes_nothing ? -LINUX_EPIPE : -LINUX_EMSGSIZE;
     }
     if (file->error != 0 || (is_pair && file->pair_peer == NULL)) {
@@ -281,7 +281,8 @@ static int64_t write_datagram(struct open_file *file,
     return (int64_t)data->size;
 }
 
-static void append(struct stream_end *end, const uint8_t *bytes, size_t size)
+static void buffer_written(struct stream_end *end, const uint8_t *bytes,
+                           size_t size)
 {
     assert(!end->is_shut);
     assert(end->first <= end->read);
@@ -322,7 +323,7 @@ static int64_t write_stream(struct open_file *file,
                       data->size <= ATOMIC_PIPE_SIZE)) {
         return -LINUX_EAGAIN;
     }
-    append(end, data->bytes, size);
+    buffer_written(end, data->bytes, size);
     packets__schedule(file->kernel, end);
     return (int64_t)size;
 }
@@ -367,7 +368,7 @@ bool sim_kernel_foresee_stream(const struct sim_kernel *kernel,
     *foreseen =
         (struct sim_stream_foresight){.room = room > 0 ? (size_t)room : 0};
     size_t size = sockets__unread_of(end);
-    if (size > 0 && size <= segment_of(kernel)) {
+    if (size > 0 && size <= segment_size_of(kernel)) {
         foreseen->bytes = peer->bytes + (peer->read - peer->first);
         foreseen->size = size;
     }

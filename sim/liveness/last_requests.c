@@ -27,8 +27,9 @@ static void set_deadline(struct sim_audit *audit)
 
 /* Reports that the request got no answer. `key` is NULL unless a last read did.
  */
-static void fail(struct sim_audit *audit, enum sim_probe_request request,
-                 const uint8_t *key, uint32_t key_size)
+static void report_unanswered(struct sim_audit *audit,
+                              enum sim_probe_request request,
+                              const uint8_t *key, uint32_t key_size)
 {
     struct sim_cluster *cluster = audit->cluster;
     if (cluster->checker == NULL || !audit__is_fair(audit)) {
@@ -60,7 +61,7 @@ static void fail(struct sim_audit *audit, enum sim_probe_request request,
 /* --- the last reads ------------------------------------------------------- */
 
 /* Returns false if no key is left. */
-static bool read_next(struct sim_audit *audit)
+static bool read_next_key(struct sim_audit *audit)
 {
     struct sim_client_action action;
     audit->began_us = audit->cluster->now_us;
@@ -89,13 +90,13 @@ bool sim_audit_reads_back(struct sim_audit *audit)
         return false;
     }
     if (audit->key == 0 || sim_clients_is_done(audit->clients, audit->reader)) {
-        audit->has_read_back = !audit__is_fair(audit) || !read_next(audit);
+        audit->has_read_back = !audit__is_fair(audit) || !read_next_key(audit);
     } else if (cluster->now_us >= audit->deadline_us &&
                !sim_clients_may_fail(audit->clients, audit->reader)) {
         uint32_t size;
         const uint8_t *key = sim_clients_key(audit->clients, audit->key, &size);
         audit->has_read_back = true;
-        fail(audit, SIM_PROBE_READ, key, size);
+        report_unanswered(audit, SIM_PROBE_READ, key, size);
     }
     return !audit->has_read_back;
 }
@@ -161,7 +162,7 @@ enum liveness_state audit__last_requests_state(struct sim_audit *audit)
         ask(audit, lost ? SIM_PROBE_SESSION : audit->asked + 1);
     } else if (cluster->now_us >= audit->deadline_us) {
         if (!sim_backlog_is_draining(&audit->queued_behind, cluster)) {
-            fail(audit, audit->asked, NULL, 0);
+            report_unanswered(audit, audit->asked, NULL, 0);
             return CHECK_PASSED; /* A violation ends the audit anyway. */
         }
         sim_backlog_update(&audit->queued_behind, cluster);
