@@ -1,4 +1,6 @@
-/* Puts the main cause of a stall into one sentence, for a test's verdict. */
+/* Puts the main cause of a stall (a time without progress) into one sentence. A
+ * diagnosis lists a cause, then its details. An exchange is a cause: requests
+ * of one kind that a node kept sending to another. */
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -30,8 +32,8 @@ static const char *outcome_of(const struct sim_diagnosis *exchange)
     return "without effect";
 }
 
-/* Adds the text for requests of which none was accepted. Returns false if the
- * exchange is of another kind. */
+/* Describes an exchange if most requests were rejected and none was accepted.
+ * Returns whether it did. */
 static bool add_rejections(struct sim_text *text,
                            const struct sim_diagnosis *exchange)
 {

@@ -1,4 +1,6 @@
-/* Describes the rounds of an election. */
+/* Describes a round of an election: the votes that a candidate got, and why it
+ * missed the others. The table has, for each reason: a phrase about one voter,
+ * a phrase about many, and the rule of Raft behind it or NULL. */
 #include <inttypes.h>
 
 #include "sim/explain/cause_text.h"
@@ -62,7 +64,7 @@ static bool are_witnesses(const struct sim_configuration *members,
     return sim_set_is_empty(&others);
 }
 
-/* Adds a change that is in the node's log, but waits for its commit. */
+/* Mentions a logged membership change that counts only once committed. */
 static void add_uncommitted_change(const struct sim_recorder *rec,
                                    const struct rec_record *r,
                                    struct sim_text *text)

@@ -1,6 +1,6 @@
-/* Finds out whether a fault that took effect made a difference to any node: a
- * cut of a node that is down does not, unless the node comes back before it
- * ends. */
+/* Finds out whether an applied fault was idle: made no difference to any node,
+ * like a cut of a node that stays down. Each scripted step and nemesis (random,
+ * recurring fault) has a note that keeps the answer for all its faults. */
 #include "sim/faults/injector_internal.h"
 
 static bool is_up(const struct sim_cluster *cluster, uint32_t node)
@@ -8,8 +8,7 @@ static bool is_up(const struct sim_cluster *cluster, uint32_t node)
     return node == SIM_NONE || cluster->machines[node].node != NULL;
 }
 
-/* Returns how often the nodes were started, and wrote in their latest
- * incarnations. */
+/* Sums the nodes' starts, and the writes since each one's latest start. */
 static struct fault_use use_of(const struct sim_cluster *cluster,
                                const struct sim_set *nodes)
 {
@@ -66,7 +65,7 @@ static bool leaves_disk_as_is(const struct sim_injector *injector,
             action->fsync_error_ppm == usual.fsync_error_ppm);
 }
 
-/* --- each returns why the fault makes no difference so far, or NULL ------- */
+/* --- why a fault is idle so far, or NULL ---------------------------------- */
 
 static const char *why_links_idle(const struct sim_cluster *cluster,
                                   struct active_fault *fault)

@@ -1,5 +1,6 @@
-/* Applies and undoes each action of a scenario, such as a crash: see the table
- * at the end. Faults overlap freely, so an undo looks at those that remain. */
+/* Applies and undoes each action of a scenario; the table at the end lists the
+ * handlers. One that applies returns whether it took effect. Faults overlap
+ * freely, so an undo looks at those that remain. */
 #include "sim/clients/service.h"
 #include "sim/faults/injector_internal.h"
 
@@ -20,8 +21,7 @@ static void start_again(struct sim_injector *injector, uint32_t node)
     }
 }
 
-/* Starts the node, after a crash if it was up. Returns whether either
- * happened. */
+/* Crashes the node if it is up, and starts it. False if neither happened. */
 static bool restart(struct sim_injector *injector,
                     const struct sim_action *action, uint32_t node)
 {
@@ -250,7 +250,7 @@ static enum sim_operation operation_of(const struct sim_action *action)
     return SIM_OPERATION_READ;
 }
 
-/* Returns the action's step in the script, from 1 on, or 0 for a nemesis. */
+/* Returns the action's position in the script, from 1, or 0 if it is random. */
 static uint32_t step_of(const struct sim_scenario *scenario,
                         const struct sim_action *action)
 {

@@ -1,5 +1,6 @@
-/* Notes for the user which scripted and random faults had no effect in a
- * run. */
+/* Adds remarks (notes for the user) on faults that were idle: had no effect. A
+ * step is a scripted fault, a nemesis a random, recurring one, and `i` its
+ * index. `run_ended`: the run reached its planned end. */
 #include "sim/faults/faults_internal.h"
 
 bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)
@@ -17,8 +18,7 @@ bool sim_faults_nemesis_struck(const struct sim_faults *faults,
 
 /* --- steps ---------------------------------------------------------------- */
 
-/* Returns the kind of remark for an idle step. What healing and requests find
- * to do depends on what the seed did before. */
+/* An idle heal or request is harmless: it may find nothing left to do. */
 static enum sim_remark_kind kind_of(const struct sim_fault *fault)
 {
     if (fault->optional) {

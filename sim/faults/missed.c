@@ -1,14 +1,13 @@
-/* Remembers events that came too early for a step of the script, because a step
- * above it had not happened. The report on that step names the last one. Steps
- * that wait for the same event share a record, whatever index or term each
- * needs, so that the cost of an event does not grow with the script. */
+/* Remembers events that came too early for a step of the fault script, because
+ * a step above it had not happened. The report on that step names the last one.
+ * A trigger is the event that a step waits for. Steps whose triggers differ
+ * only in reach share an item of `faults->past`, which keeps events cheap. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/faults/faults_internal.h"
 
-/* Returns the index or term of an event that may go further than a step
- * needs. */
+/* Returns an event's reach: the log index or term that it got to, or 0. */
 static uint64_t reach_of(enum sim_event_kind kind, uint64_t term,
                          uint64_t index)
 {
@@ -17,7 +16,6 @@ static uint64_t reach_of(enum sim_event_kind kind, uint64_t term,
                                                                    : 0;
 }
 
-/* Returns the same trigger for any index or term. */
 static struct sim_trigger without_reach(const struct sim_trigger *trigger)
 {
     struct sim_trigger any = *trigger;

@@ -1,8 +1,8 @@
 /* Stops machines cleanly. A leader first transfers its leadership
- * (dissertation, 3.10). */
+ * (dissertation, 3.10), for at most one election timeout. */
 #include "sim/faults/injector_internal.h"
 
-/* Clients and the operator use other tags. */
+/* Identifies the transfer request; clients and the operator use other tags. */
 #define TAG UINT64_MAX
 
 /* Asks a leader to transfer its leadership, and returns whether it accepts. */

@@ -10,7 +10,8 @@
  * Usually each string is appended once, and then it is clear which value it
  * extended: a needed value that only one operation can write was written by
  * that operation (linear__place_appends()). The append is then an ordinary
- * compare-and-set. */
+ * compare-and-set. A step says that appending a string to one value gives
+ * another. `asked` lists the observed values; `first` is the initial one. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,21 +20,20 @@
 #include "sim/base/table.h"
 #include "sim/history/internal.h"
 
-/* A value of the history, and its bytes. */
 struct text {
     const uint8_t *bytes;
     uint32_t size;
-    uint64_t value;
+    uint64_t value; /* The history's id for these bytes; 0 is nil. */
 };
 
 struct builder {
-    struct linear_appends *appends;
-    const struct sim_history_contents *contents;
+    struct linear_appends *appends; /* The result that is being built. */
+    const struct sim_history_contents *contents; /* Each value's bytes. */
     struct sim_table strings; /* from an appended string to its number */
-    uint64_t *sizes;          /* their sizes, rising, each once */
+    uint64_t *sizes;          /* the strings' sizes, rising, each once */
     uint32_t n_sizes;
-    uint32_t *at;   /* for each offset in the text: the value up to it, or 0 */
-    uint32_t *open; /* offsets from which to go on */
+    uint32_t *at;   /* by offset in the text: its prefix's number, or 0 */
+    uint32_t *open; /* offsets whose prefixes are yet to be walked */
     uint32_t n_open;
     size_t steps_capacity;
 };
@@ -188,8 +188,7 @@ static uint32_t common_size(const struct text *a, const struct text *b)
     return size;
 }
 
-/* Numbers the observed values, and those that can grow into one of them. Other
- * values get no number. */
+/* Numbers only the observed values, and those that can grow into one. */
 static void number_values(struct builder *builder, const uint64_t *asked,
                           uint32_t n_asked)
 {
@@ -280,7 +279,7 @@ void linear__appends_free(struct linear_appends *appends)
     free(appends);
 }
 
-/* --- what it is asked ----------------------------------------------------- */
+/* --- lookups -------------------------------------------------------------- */
 
 uint32_t linear__number(const struct linear_appends *appends, uint64_t value)
 {
@@ -315,10 +314,10 @@ uint32_t linear__append(const struct linear_appends *appends, uint32_t value,
 /* The operations that can write a value. */
 struct writers {
     uint32_t n;
-    uint32_t step; /* the last that leads there, plus one; 0: none */
+    uint32_t step; /* index + 1 of the last step to the value; 0: none */
 };
 
-/* The operations that append one string: their number, and the last of them. */
+/* The operations that append one string: how many, and the last one's index. */
 struct appenders {
     uint32_t n;
     uint32_t last;

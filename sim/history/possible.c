@@ -1,6 +1,8 @@
 /* Helps to explain a history that is not linearizable: finds the values that
  * the last operation of the failing window could have seen, by trying each
- * value that the other operations write or need. */
+ * value that the other operations write or need (read or compare). The window
+ * is a small set of one key's operations that has no valid order. A `number`
+ * stands for a value within the key. */
 #include <assert.h>
 
 #include "sim/history/internal.h"
@@ -12,10 +14,10 @@ struct candidates {
     const struct sim_history *history;
     struct linear_key *key;
     struct linear_window window;
-    uint32_t last; /* The question is about this operation. */
+    uint32_t last; /* Index in `key->ops` of the one that returns last. */
     struct tried {
         uint64_t value;
-        bool possible;
+        bool possible; /* The last operation could have seen `value`. */
     } tried[MAX_TRIED + 1];
     size_t n_tried;
 };
@@ -61,7 +63,7 @@ static void try_written(struct candidates *candidates, struct linear_op *op)
     }
 }
 
-/* Tries the initial value of the key in the same way. */
+/* Tries the key's initial value, whose number is `*first`. */
 static void try_initial(struct candidates *candidates, uint32_t *first)
 {
     uint32_t number = *first;

@@ -1,8 +1,8 @@
 /* Finds a short segment of a long history that is not linearizable, whatever
- * came before it. Nearly all failures are of that kind. Each segment becomes a
- * key of its own, so that its cost does not depend on the length of the
- * history. It has the operations that were open at its start, and overlaps the
- * next by half. */
+ * came before it. Nearly all failures are of that kind. Each segment is checked
+ * as a key (register) of its own, so that its cost does not depend on the
+ * length of the history. It has the operations that were open at its start, and
+ * overlaps the next by half. Work counts searched states. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -15,7 +15,7 @@
 struct segment {
     const struct history_operation **operations; /* sorted by invocation */
     uint32_t n_operations;
-    uint64_t start, end; /* as in struct linear_window */
+    uint64_t start, end; /* its limits, in the history's order of events */
 };
 
 static bool segment_fails(const struct sim_history *history,

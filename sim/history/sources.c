@@ -1,35 +1,37 @@
 /* Builds the proof that a history is not linearizable: the operations of the
- * failing window, and the writes ("sources") whose times it depends on.
+ * failing window (a small set without a valid order), and the writes
+ * ("sources") whose times it depends on.
  *
  * If the window fails even when a needed value is always available, the time of
  * its write does not matter, and it stays available. Otherwise its sources are
- * named in the proof, and the values that they need are tried as well. */
+ * named in the proof, and the values that they need are tried as well. A step
+ * says that appending a string to one value gives another. */
 #include <assert.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/history/internal.h"
 
-/* The writers of a value. Lists are chains of numbers plus one, ended by 0. */
+/* The writers of a value. Lists are chains of indexes plus one, ended by 0. */
 struct writers {
     uint32_t first;    /* operation; the others follow by `next_writer` */
-    bool is_in_proof;  /* they are in the proof */
-    bool is_in_window; /* if so: one can take effect in the window */
+    bool is_in_proof;  /* add_writers() has handled them */
+    bool is_in_window; /* one of them can take effect in the window */
 };
 
 struct wanted {
-    uint32_t value;
-    uint32_t reader; /* LINEAR_NONE: something is appended to it */
+    uint32_t value;  /* a value whose sources are to be found */
+    uint32_t reader; /* the operation that needs it; LINEAR_NONE: an append */
 };
 
 struct finder {
     struct linear_window window;
-    struct writers *setters;   /* indexed by value */
-    struct writers *appenders; /* indexed by what is appended */
+    struct writers *setters;   /* by value: the writes that set it */
+    struct writers *appenders; /* by string: the appends of it */
     uint32_t *next_writer;     /* indexed by operation */
     uint32_t *first_step;      /* for each value: the steps that lead to it */
-    uint32_t *next_step;
-    bool *is_in_proof; /* indexed by operation */
+    uint32_t *next_step; /* by step: the next that leads to the same value */
+    bool *is_in_proof;   /* indexed by operation */
     struct wanted *queue;
     uint32_t n_queued;
     bool *was_queued;   /* for each value: an operation needs it */
@@ -67,7 +69,7 @@ static void queue_value(struct finder *finder, uint32_t value, uint32_t reader)
     }
 }
 
-/* Names an operation that takes effect in the window, if at all. */
+/* Adds to the proof an operation that takes effect in the window, if at all. */
 static void add_within(struct finder *finder, uint32_t i)
 {
     const struct linear_op *op = &finder->window.key->ops[i];
@@ -101,7 +103,7 @@ static void add_writers(struct finder *finder, struct writers *writers)
     writers->is_in_proof = true;
 }
 
-/* Names the sources of a value, and returns whether it has any. */
+/* Adds a value's sources to the proof, and returns whether it has any. */
 static bool add_sources(struct finder *finder, uint32_t value)
 {
     add_writers(finder, &finder->setters[value]);

@@ -27,13 +27,13 @@ static bool contains(const char *at, const char *end, const char *text)
 /* --- an event in a line --------------------------------------------------- */
 
 struct line {
-    const char *begin, *end; /* without blanks in front */
-    struct event event;
+    const char *begin, *end; /* the line's text, without leading blanks */
+    struct event event;      /* what has_event() found in the line */
     const char *event_begin; /* after the logger's words */
-    struct data_reader rest; /* after the function */
+    struct data_reader rest; /* the text after the operation, such as :cas */
 };
 
-/* Reads the word or the string that stands before `at`. */
+/* Reads the event's client: the word or the string before `at`. */
 static bool read_client(struct line *line, const char *at)
 {
     while (at > line->begin && is_blank(at[-1])) {
@@ -103,8 +103,8 @@ static bool has_event(struct line *line)
     return false;
 }
 
-/* Reads the value, if it counts. An error may follow it, behind a tab or the
- * spaces that an editor made of one. */
+/* Reads the value of an :invoke or :ok. An error may follow it, behind a tab or
+ * the spaces that an editor made of one. Returns false if it is malformed. */
 static bool read_value(struct operations *operations, struct line *line)
 {
     struct data_reader *rest = &line->rest;
@@ -140,7 +140,7 @@ static bool ends_run(const struct line *line)
            contains(line->begin, line->end, "Linearizable prefix was");
 }
 
-/* Takes one line. `*run_end` is the line that ended the run, or NULL so far. */
+/* False on an error. `*run_end` is the line that ended the run, or NULL. */
 static bool read_line(struct operations *operations, struct line *line,
                       const char **run_end)
 {

@@ -4,7 +4,7 @@
  * the file, because many stores return a written number as a string. "" and []
  * mean nil there, and in a Jepsen history that has "get" or "append", as
  * Porcupine's do. An appended value is an item on a key that holds lists, and
- * text on any other. */
+ * text on any other. An id is the number of an interned value; 0 is nil. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,7 +15,7 @@
 
 /* --- numbers and strings in JSON Lines ------------------------------------ */
 
-/* An id's note loses a bit when the file has it as a number or a string. */
+/* Bits kept per id, each cleared once the file has the value in that form. */
 enum { NOT_A_NUMBER = 1, NOT_A_STRING = 2 };
 
 uint64_t normalize_id(struct operations *operations,
@@ -58,7 +58,7 @@ static uint64_t as_number(struct operations *operations, uint64_t id)
 
 /* --- values that are the same --------------------------------------------- */
 
-/* Returns what each id stands for, to be freed. */
+/* Returns an array, to be freed: for each id, the id of its normal form. */
 static uint64_t *find_meanings(struct operations *operations, bool has_appends)
 {
     static const uint8_t empty_list[] = {IDS_OTHER, '[', ']'};
@@ -96,7 +96,7 @@ static uint64_t *find_meanings(struct operations *operations, bool has_appends)
 
 /* --- what is appended ----------------------------------------------------- */
 
-/* These bits describe a key's values, apart from the appended ones. */
+/* A shape: what a value is, or a key's values apart from the appended ones. */
 enum { HAS_LISTS = 1, HAS_LISTS_OF_LISTS = 2 };
 
 static uint8_t shape_of(const struct operations *operations, uint64_t value)

@@ -1,4 +1,6 @@
-/* Reads a client history from raftsim's own trace (sim/trace/RECORDS.md). */
+/* Reads a client history from raftsim's own trace, in which each line is a JSON
+ * record. A "call" begins the operation with the id `number`, an "answer" ends
+ * it, and other records are skipped. take_...() return false on an error. */
 #include "sim/history_formats/formats.h"
 
 static bool take_call(struct operations *operations,

@@ -1,7 +1,7 @@
 /* Reads a history in JSON Lines. Each line is a span: an operation with its
  * start and end time. They come in any order, so that files can be joined. Only
  * the order of the times counts, not their unit. At equal times, a start comes
- * before an end. */
+ * before an end. Readers and checks return false for malformed input. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,8 +10,8 @@
 
 /* --- times ---------------------------------------------------------------- */
 
-#define FRACTION_DIGITS 18
-#define MAX_EXPONENT 40
+#define FRACTION_DIGITS 18 /* Digits kept after a time's point. */
+#define MAX_EXPONENT 40    /* Limit of the power of ten in a time. */
 #define DIGITS "0123456789"
 
 /* Reads a number such as 1703361234.5, 1703361234500000000 or 1e-05. The scan
@@ -182,7 +182,7 @@ bool span_take(struct operations *operations, const struct fields *fields)
 
 struct endpoint {
     struct operation_time time;
-    uint32_t operation;
+    uint32_t operation; /* Index of the operation that starts or ends. */
     bool is_end;
 };
 

@@ -23,7 +23,7 @@ static bool is_tuple(const struct operation *operation,
 /* The first operation of each shape, or NULL if there is none. */
 struct examples {
     const struct operation *plain;      /* its value is not a tuple */
-    const struct operation *plain_put;  /* nor is it a read */
+    const struct operation *plain_put;  /* a `plain` that is not a read */
     const struct operation *keyed_read; /* [3 nil] */
     const struct operation *keyed_cas;  /* [3 [5 6]], where 3 is not a list */
     const struct operation *unclear;    /* any other read or compare-and-set */
@@ -93,7 +93,7 @@ static bool has_tuples(struct operations *operations)
 
 /* --- values --------------------------------------------------------------- */
 
-/* Splits the key off the values of an operation. */
+/* Splits the key off an operation's values. False if the keys differ. */
 static bool take_key(struct operations *operations, struct operation *operation,
                      struct operation_values *values)
 {
@@ -112,7 +112,7 @@ static bool take_key(struct operations *operations, struct operation *operation,
                              line_of(operations, operation));
 }
 
-/* Returns whether it begins as [[:r 1 nil] [:w 2 5]] does. */
+/* Returns whether the value begins as [[:r 1 nil] [:w 2 5]] does. */
 static bool is_transaction(const struct data_value *value)
 {
     struct data_reader inside = data_inside(value);
@@ -124,8 +124,8 @@ static bool is_transaction(const struct data_value *value)
             data_is(&step[0], "append"));
 }
 
-/* Sets what a write or a compare-and-set puts. Returns false if the value does
- * not say that. */
+/* Sets the values of a write or compare-and-set. False if `value` lacks
+ * them. */
 static bool read_change(struct operations *operations,
                         const struct data_value *value,
                         struct sim_history_request *request)

@@ -1,4 +1,5 @@
-/* Dispatches the system calls of a simulated kernel, and collects results. */
+/* Dispatches the system calls of a simulated kernel. A call returns a number or
+ * a negated errno, and may "give" further values to its caller. */
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -46,8 +47,8 @@ const struct sim_call_type *sim_call_type_named(const char *name, size_t size)
     return type;
 }
 
-/* Returns the error if the first argument is not the descriptor that it should
- * be, or else 0. */
+/* Returns a negated errno, or 0 if `file` suits the argument's type `code`: 'd'
+ * is any descriptor, 'f' one that can seek, and 'k' a socket. */
 static int64_t check_descriptor(const struct open_file *file, char code)
 {
     if (code != 'd' && code != 'f' && code != 'k') {
@@ -80,7 +81,7 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
         packets__flush(kernel, true);
         kernel__update_events(kernel__file(kernel, first), false);
     }
-    /* The only error with a value is the one that gives a ticket. */
+    /* Only a pending sync gives a value with an error: its ticket. */
     assert(result >= 0 || result == -LINUX_EINPROGRESS ||
            kernel->n_values == 0);
     return (struct sim_call_result){result, kernel->values, kernel->n_values};

@@ -1,5 +1,5 @@
-/* Keeps a simulated kernel's descriptor table and pending poll() events, and
- * implements the system calls that take a descriptor of any kind. */
+/* Keeps a simulated kernel's descriptor table, hands out poll() events and the
+ * results of finished syncs, and implements close, dup, read and write. */
 #include <stdlib.h>
 #include <string.h>
 

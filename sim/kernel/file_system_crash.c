@@ -1,4 +1,7 @@
-/* Decides what a kill or a power failure leaves of a simulated file system. */
+/* Decides what a kill or a power failure leaves of a simulated file system. A
+ * change is a write, resize or folder entry that is not durable yet. An inode's
+ * live content is what the process sees; its durable content is on the disk. A
+ * part is what one random draw decides: a sector, a name, or a PART_ below. */
 #include <string.h>
 
 #include "sim/kernel/file_system_internal.h"
@@ -14,7 +17,7 @@ static const char *label_of(const struct sim_inode *inode)
     return inode->label != NULL ? inode->label : ".";
 }
 
-/* --- between two calls ---------------------------------------------------- */
+/* --- a kill between two system calls -------------------------------------- */
 
 static void describe_change(struct sim_text *text, const struct sim_fs *fs,
                             size_t i)
@@ -83,7 +86,7 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
 
 /* The random choices of one power failure. */
 struct outage {
-    uint64_t salt;
+    uint64_t salt; /* Seeds all draws of draw_for(). */
     size_t n_kept; /* Length of the prefix of changes that is kept. */
 };
 
@@ -102,7 +105,7 @@ static uint64_t draw_for(const struct outage *outage,
     return sim_prng_below(&prng, bound);
 }
 
-/* Returns whether a part was written after the inode's current change. */
+/* Returns whether the disk stored a part after the inode's current change. */
 static bool reached_disk(const struct outage *outage,
                          const struct sim_inode *inode, uint64_t part)
 {

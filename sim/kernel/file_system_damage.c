@@ -1,4 +1,6 @@
-/* Simulates disk corruption: picks a durable bit of a file, and flips it. */
+/* Simulates disk corruption: flips a durable bit of a file, but not in a log's
+ * last record, where it would look like a torn write. An extent is a range that
+ * was written; a batch is the extents of one sync. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,11 +8,11 @@
 #include "sim/base/numbers.h"
 #include "sim/kernel/file_system_internal.h"
 
-/* The last syncs of a log are spared: a record and its commit mark may take one
+/* This many last batches are spared: a record and its commit mark may take one
  * each, and only the record before may show where they begin. */
 #define SPARED_BATCHES 3u
 
-/* The number of bytes other than 0 that count as a file's start. */
+/* Damage to a term or vote hits one of a file's first 16 bytes other than 0. */
 #define START_SIZE 16u
 
 void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change)

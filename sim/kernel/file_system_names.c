@@ -1,5 +1,6 @@
-/* Decides which folder entries a simulated fsync() also makes durable, as on
- * ext4, XFS and btrfs, although POSIX promises none of them. */
+/* Decides which folder entries a simulated fsync() also makes durable
+ * ("implies"), as on ext4, XFS and btrfs, although POSIX promises none. A
+ * chosen change is one that the sync will make durable. Also prints paths. */
 #include <string.h>
 
 #include "sim/kernel/file_system_internal.h"

@@ -1,5 +1,5 @@
-/* Simulated system calls on open files, with syncs and the faults of the
- * disk. */
+/* Simulated system calls on open files, with syncs and the faults of the disk.
+ * A sync that takes time gives a ticket: an id for its later result. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,11 +18,10 @@ enum linux_whence {
 };
 
 #define MAX_FILE_SIZE (INT64_C(1) << 28)
-#define MAX_RANDOM_SIZE (INT64_C(1) << 20)
-#define DISK_SIZE (INT64_C(1) << 36)
+#define MAX_RANDOM_SIZE (INT64_C(1) << 20) /* Bytes per /dev/random read. */
+#define DISK_SIZE (INT64_C(1) << 36) /* The bytes that statfs() reports. */
 
-/* The most bytes of writes that are predicted; more take longer than a
- * reply. */
+/* A process may write this many bytes without waiting for the results. */
 #define FORESEEN_SIZE 65536u
 
 /* --- a disk that fails ---------------------------------------------------- */
@@ -118,8 +117,7 @@ static bool syncs_at_once(const struct sim_kernel *kernel)
            kernel->all->world.has_scratch_files;
 }
 
-/* Syncs a file, or all for NULL. Returns `result`, or gives a ticket that will
- * have it. */
+/* Syncs a file, or all for NULL. Returns `result`, at once or by a ticket. */
 static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
                           int64_t result)
 {
@@ -255,8 +253,7 @@ int64_t files__pread(struct sim_kernel *kernel,
     return read_at(file, size, offset);
 }
 
-/* Returns the size up to which a file can grow. On a full disk, that is the end
- * of its last block. */
+/* On a full disk, a file can grow only to the end of its last block. */
 static size_t max_size_of(const struct sim_kernel *kernel,
                           const struct sim_inode *inode)
 {

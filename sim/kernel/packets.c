@@ -1,18 +1,21 @@
-/* Simulated TCP and UDP: packets, retransmissions and keep-alives. */
+/* Simulates TCP and UDP: packets, retransmissions and keep-alives, and
+ * describes packets for traces. An end is one side of a connection, and a
+ * segment a TCP packet. A step is one turn of a node's process; a kill may undo
+ * it. An alarm is a timer of the simulator. take_...() handle arrivals. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/kernel/internal.h"
 
-/* Linux gives up after these times. */
+/* Linux gives up a connect, or unacknowledged data, after these seconds. */
 #define CONNECT_TIMEOUT_S 127u
 #define SILENCE_TIMEOUT_S 925u
 
-/* How often the wait for a retransmission doubles. */
+/* The wait for a retransmission doubles at most this often. */
 #define MAX_BACKOFFS 2u
 
-/* The most data that a description shows. */
+/* The most characters of data that a description shows. */
 #define PREVIEW_SIZE 110u
 
 enum packet_kind {
@@ -26,11 +29,11 @@ enum packet_kind {
 
 /* A packet begins with this header, which has no padding. The data follows. */
 struct packet_header {
-    uint8_t zero; /* No other message of a program begins with a zero. */
-    uint8_t kind;
-    uint8_t is_last;      /* The sender writes no more. */
+    uint8_t zero;    /* No other message of a program begins with a zero. */
+    uint8_t kind;    /* An enum packet_kind. */
+    uint8_t is_last; /* The sender writes no more. */
     uint8_t is_connected; /* The sender of a datagram hears of errors. */
-    uint32_t step;        /* The sender's step. */
+    uint32_t step;        /* Number of the sender's step that made it. */
     uint32_t end;         /* Number of the sender's stream end. */
     uint16_t from_port, to_port;
     uint64_t offset; /* Offset in the stream at which its data ends. */
@@ -452,9 +455,7 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                                              .to_port = header.from_port},
                      &(struct sim_call_value){.size = 0});
     }
-    /* If there are pending events, a step follows, and sends what is owed with
-     * its data.
-     */
+    /* With events pending, a step follows and sends the due packets. */
     if (!sim_kernel_has_events(kernel)) {
         packets__flush(kernel, false);
     }
@@ -486,7 +487,7 @@ static uint32_t post_to_network(const struct sim_kernels *all,
     return all->is_alone ? 0 : all->world.post(all->world.context, packet);
 }
 
-/* Returns whether it sends another machine something that a step has made. */
+/* Returns whether it sent new data or a connect to another machine. */
 static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
 {
     static const uint8_t kinds[] = {[END_CONNECTING] = PACKET_CONNECT,

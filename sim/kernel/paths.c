@@ -1,18 +1,18 @@
-/* Simulated system calls that take a path: open, stat, mkdir, rename and
- * more. */
+/* Simulated system calls that take a path: open, stat, mkdir, rename and more.
+ * Errors are negated errnos. `creates_folders` makes missing parent folders. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/kernel/internal.h"
 
-#define NAME_SIZE 256u
+#define NAME_SIZE 256u /* Bytes of one part of a path, with its NUL. */
 
 /* --- paths ---------------------------------------------------------------- */
 
 /* Calls name a path by the two arguments DIR and PATH. */
 struct path {
-    int64_t dir; /* -1 stands for the working folder. */
+    int64_t dir; /* Descriptor of its base folder; -1: the working folder. */
     const uint8_t *bytes;
     size_t size;
 };
@@ -26,9 +26,9 @@ static struct path path_at(const struct sim_call_value *arguments)
 
 /* The result of following a path. */
 struct lookup {
-    struct sim_inode *folder;
-    char name[NAME_SIZE];    /* Empty after ".", ".." or the root. */
-    struct sim_inode *inode; /* NULL if nothing has that name. */
+    struct sim_inode *folder; /* Holds `name`, the path's last part. */
+    char name[NAME_SIZE];     /* Empty after ".", ".." or the root. */
+    struct sim_inode *inode;  /* NULL if nothing has that name. */
     bool ends_in_slash;
 };
 
@@ -40,7 +40,7 @@ static void create_durable_folder(struct sim_kernel *kernel,
     sim_fs_sync_at_once(kernel->fs, lookup->folder);
 }
 
-/* Goes on to the next part of a path. Returns an error, or 0. */
+/* Advances `lookup` by the next part of a path. Returns an error, or 0. */
 static int64_t enter_part(struct sim_kernel *kernel, struct lookup *lookup,
                           const uint8_t *part, size_t size,
                           bool creates_folders)
@@ -106,7 +106,6 @@ static int64_t resolve(struct sim_kernel *kernel, struct path path,
                : 0;
 }
 
-/* Follows the path of something that has to exist. */
 static int64_t resolve_existing(struct sim_kernel *kernel, struct path path,
                                 struct lookup *lookup)
 {
@@ -270,7 +269,7 @@ int64_t files__stat(struct sim_kernel *kernel,
     return 0;
 }
 
-/* A name's position in a listing is a hash, as in ext4. */
+/* An item of a folder's listing. Its position is a hash, as in ext4. */
 struct listed {
     uint64_t position;
     const struct sim_fs_name *name;
@@ -415,8 +414,8 @@ static int64_t check_rename(const struct lookup *from, const struct lookup *to)
     return to->inode->live.n_names > 0 ? -LINUX_ENOTEMPTY : 0;
 }
 
-/* Marks a file that is renamed, or those in such a folder, as complete. A log
- * that was written anew is not, because its reader expects a torn end. */
+/* Marks a renamed file, or those in a renamed folder, as complete: no crash can
+ * have torn it. Not so a rewritten log, whose reader expects a torn end. */
 static void mark_complete(const struct sim_kernel *kernel,
                           struct sim_inode *inode,
                           const struct sim_inode *replaced)

@@ -1,4 +1,5 @@
-/* Simulated system calls that open, connect and close sockets and pipes. */
+/* Simulated system calls that open, configure, connect and close sockets and
+ * pipes. An end is one side of a connection. Errors are negated errnos. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +9,7 @@
 enum linux_socket_type { LINUX_SOCK_STREAM = 1, LINUX_SOCK_DGRAM = 2 };
 enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
 
-/* These are Linux's defaults and limits. */
+/* Linux's defaults and limits. The sizes are bytes of a socket's buffer. */
 #define BUFFER_SIZE 212992
 #define MIN_BUFFER_SIZE 4608
 #define MAX_BACKLOG 4096
@@ -146,7 +147,7 @@ int64_t sockets__socket(struct sim_kernel *kernel,
                : -LINUX_ESOCKTNOSUPPORT;
 }
 
-/* Connects two new files, and gives their descriptors. */
+/* Connects two new files; their descriptors become the call's values. */
 static int64_t join_pair(struct open_file *one, struct open_file *other)
 {
     assert(one->kind == other->kind);
@@ -196,8 +197,7 @@ static bool both_enable(const struct open_file *one,
     return sockets__option(one, name) != 0 && sockets__option(other, name) != 0;
 }
 
-/* Returns whether a connection that was closed in this incarnation keeps the
- * port. */
+/* Returns whether a connection closed since the node's start holds the port. */
 static bool is_in_time_wait(const struct sim_kernel *kernel, uint32_t port)
 {
     const struct sim_kernels *all = kernel->all;
@@ -214,9 +214,8 @@ static bool is_in_time_wait(const struct sim_kernel *kernel, uint32_t port)
     return false;
 }
 
-/* A free port is never shared. But one that a connect() has taken does not keep
- * a server from its fixed port: on Linux they meet a hundred times less often.
- */
+/* `may_share`: the port is a fixed one, so SO_REUSE... apply, and an ephemeral
+ * use by connect() does not block it, because on Linux that clash is rare. */
 static bool is_port_taken(const struct open_file *file, uint32_t port,
                           bool may_share)
 {
@@ -236,8 +235,7 @@ static bool is_port_taken(const struct open_file *file, uint32_t port,
     return false;
 }
 
-/* Should all ports be in use, the socket shares one, because the streams do not
- * depend on their ports. */
+/* If all ports are in use, it shares one: streams do not depend on ports. */
 void sockets__take_port(struct open_file *file)
 {
     struct sim_kernel *kernel = file->kernel;

@@ -1,4 +1,5 @@
-/* Simulates reads, writes and poll() events of sockets and pipes. */
+/* Simulates reads, writes and poll() events of sockets and pipes, and predicts
+ * their results. An end is one side of a connection. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,7 +16,7 @@ enum linux_event {
 
 #define LINUX_MSG_PEEK 2
 
-/* These are Linux's limits. */
+/* Linux's limits in bytes: a pipe's buffer, an atomic write, a UDP payload. */
 #define PIPE_SIZE 65536
 #define ATOMIC_PIPE_SIZE 4096u
 #define MAX_DATAGRAM_SIZE 65507u
@@ -23,8 +24,8 @@ enum linux_event {
 /* The bytes of the buffer that a datagram takes beside its data. */
 #define DATAGRAM_OVERHEAD 768u
 
-#define SEGMENT_SIZE 1448u
-#define SPLIT_PPM 250000u /* The chance that a long read is cut short. */
+#define SEGMENT_SIZE 1448u /* Default bytes of data in a TCP packet. */
+#define SPLIT_PPM 250000u  /* Chance per million that a long read is split. */
 
 /* --- events --------------------------------------------------------------- */
 
@@ -107,7 +108,7 @@ void sockets__drop_datagram(struct open_file *file)
     free(datagram);
 }
 
-/* Gives a copy of the data, and its sender. */
+/* Adds the data and its sender to the call's results. Returns `size`. */
 static int64_t give_data(struct sim_kernel *kernel, const uint8_t *bytes,
                          size_t size, uint32_t node, uint32_t port)
 {

@@ -9,10 +9,10 @@
  * may be stale, because no other read then shows a lost write, and if the
  * clients write keys that they do not overwrite.
  *
- * The last requests are a check of the audit (audit.h). The probe, raftsim's
- * own client, asks for a session, a write and a read in it, and the other reads
- * that the nodes offer. While older entries are still being committed, a
- * request waits behind them, and its time begins anew. */
+ * The last requests are part of the audit: the checks that end a run. The
+ * probe, raftsim's own client, asks for a session, a write and a read in it,
+ * and the other reads that the nodes offer. While older entries are still being
+ * committed, a request waits behind them, and its time begins anew. */
 #include <assert.h>
 
 #include "sim/clients/service.h"
@@ -25,8 +25,7 @@ static void set_deadline(struct sim_audit *audit)
         cluster->now_us + cluster->scenario->expect.progress_within_us;
 }
 
-/* Reports that the request got no answer. `key` is NULL unless a last read did.
- */
+/* `key` is the key of an unanswered last read, or NULL for a last request. */
 static void report_unanswered(struct sim_audit *audit,
                               enum sim_probe_request request,
                               const uint8_t *key, uint32_t key_size)

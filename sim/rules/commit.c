@@ -1,4 +1,7 @@
-/* Checks Raft's rules on commits, applies and snapshots in a recorded run. */
+/* Checks Raft's rules on commits, applies and snapshots in a recorded run. A
+ * step `s` is a node's handling of one input, and `record` a step's index. Each
+ * function in `rules` returns true if the step violates its rule, and then adds
+ * the reason to `s->how` and the facts to `s->evidence`. */
 #include <inttypes.h>
 
 #include "sim/base/rare.h"
@@ -256,7 +259,8 @@ static bool snapshot_falls(const struct rule_step *s)
            sim_show_entry(s->evidence, "the one that it had", had);
 }
 
-/* Returns whether a snapshot is taken to be in the log by its index alone. */
+/* Returns whether the node keeps its log for a received snapshot whose last
+ * entry has the same index there, but another term. */
 static bool installs_by_index(const struct rule_step *s)
 {
     if (!rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST)) {
