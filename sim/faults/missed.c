@@ -24,8 +24,7 @@ static struct sim_trigger without_reach(const struct sim_trigger *trigger)
     return any;
 }
 
-static bool is_same_trigger(const struct sim_trigger *a,
-                            const struct sim_trigger *b)
+static bool is_same(const struct sim_trigger *a, const struct sim_trigger *b)
 {
     return a->event == b->event && a->node == b->node && a->from == b->from &&
            a->to == b->to && a->term == b->term && a->message == b->message &&
@@ -38,7 +37,7 @@ static uint32_t past_index_of(struct sim_faults *faults,
 {
     struct sim_trigger any = without_reach(trigger);
     for (uint32_t i = faults->n_past; i-- > 0;) {
-        if (is_same_trigger(&faults->past[i].trigger, &any)) {
+        if (is_same(&faults->past[i].trigger, &any)) {
             return i;
         }
     }

@@ -34,8 +34,8 @@ struct finder {
     bool *is_in_proof;   /* indexed by operation */
     struct wanted *queue;
     uint32_t n_queued;
-    bool *was_queued;   /* for each value: an operation needs it */
-    bool *was_extended; /* for each value: something is appended to it */
+    bool *was_queued; /* for each value: an operation needs it */
+    bool *was_grown;  /* for each value: something is appended to it */
 };
 
 static void index_writers(struct finder *finder)
@@ -61,8 +61,7 @@ static void index_writers(struct finder *finder)
 
 static void queue_value(struct finder *finder, uint32_t value, uint32_t reader)
 {
-    bool *was =
-        reader != LINEAR_NONE ? finder->was_queued : finder->was_extended;
+    bool *was = reader != LINEAR_NONE ? finder->was_queued : finder->was_grown;
     if (value >= LINEAR_FIRST_VALUE && !was[value]) {
         was[value] = true;
         finder->queue[finder->n_queued++] = (struct wanted){value, reader};
@@ -161,7 +160,7 @@ static struct finder finder_new(struct linear_window window)
         .is_in_proof = sim_calloc(key->n_ops, sizeof(bool)),
         .queue = sim_calloc(2 * (size_t)key->n_values, sizeof(struct wanted)),
         .was_queued = sim_calloc(key->n_values, sizeof(bool)),
-        .was_extended = sim_calloc(key->n_values, sizeof(bool)),
+        .was_grown = sim_calloc(key->n_values, sizeof(bool)),
     };
     finder.window.is_available = sim_calloc(key->n_values, sizeof(bool));
     index_writers(&finder);
@@ -180,7 +179,7 @@ static void finder_free(struct finder *finder)
     free(finder->is_in_proof);
     free(finder->queue);
     free(finder->was_queued);
-    free(finder->was_extended);
+    free(finder->was_grown);
 }
 
 struct sim_linearizability_proof

@@ -5,23 +5,22 @@
 #include "sim/base/memory.h"
 #include "sim/kernel/internal.h"
 
-static void add_result_value(struct sim_kernel *kernel,
-                             struct sim_call_value value)
+static void give_value(struct sim_kernel *kernel, struct sim_call_value value)
 {
     SIM_PUSH(kernel->values, kernel->n_values, kernel->values_capacity, value);
 }
 
 void kernel__give_number(struct sim_kernel *kernel, int64_t number)
 {
-    add_result_value(kernel, (struct sim_call_value){.number = number});
+    give_value(kernel, (struct sim_call_value){.number = number});
 }
 
 void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
                         size_t size)
 {
     assert(bytes != NULL || size == 0);
-    add_result_value(kernel, (struct sim_call_value){
-                                 .bytes = size > 0 ? bytes : "", .size = size});
+    give_value(kernel, (struct sim_call_value){.bytes = size > 0 ? bytes : "",
+                                               .size = size});
 }
 
 static const struct sim_call_type types[] = {

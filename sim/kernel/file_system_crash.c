@@ -19,8 +19,7 @@ static const char *label_of(const struct sim_inode *inode)
 
 /* --- a kill between two system calls -------------------------------------- */
 
-static void describe_change(struct sim_text *text, const struct sim_fs *fs,
-                            size_t i)
+static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
 {
     bool is_second_half = i > 0 && fs->changes[i - 1].begins_rename;
     const struct fs_change *change = &fs->changes[i - is_second_half];
@@ -67,9 +66,9 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
     bool undoes = cut < fs->n_changes;
     if (undoes && cut > first) {
         sim_text_put(text, "after it ");
-        describe_change(text, fs, cut - 1);
+        add_change(text, fs, cut - 1);
         sim_text_put(text, ", and before it ");
-        describe_change(text, fs, cut);
+        add_change(text, fs, cut);
     }
     for (size_t i = cut; i < fs->n_changes; i++) {
         fs->changes[i].is_chosen = true;

@@ -93,9 +93,8 @@ bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
     return file != NULL;
 }
 
-static void note_damage_read(struct sim_kernel *kernel,
-                             const struct sim_inode *file, size_t offset,
-                             const uint8_t *bytes, size_t size)
+static void note_read(struct sim_kernel *kernel, const struct sim_inode *file,
+                      size_t offset, const uint8_t *bytes, size_t size)
 {
     if (file->damaged_byte != 0 && kernel->damage_read == NULL &&
         file->damaged_at >= offset && file->damaged_at - offset < size &&
@@ -230,8 +229,7 @@ static int64_t read_at(struct open_file *file, int64_t size, int64_t offset)
     uint8_t *bytes = kernel__buffer(kernel->all, (size_t)size);
     if (size > 0) {
         sim_fs_read(file->inode, (size_t)offset, bytes, (size_t)size);
-        note_damage_read(kernel, file->inode, (size_t)offset, bytes,
-                         (size_t)size);
+        note_read(kernel, file->inode, (size_t)offset, bytes, (size_t)size);
     }
     kernel__give_bytes(kernel, bytes, (size_t)size);
     return size;

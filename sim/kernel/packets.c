@@ -481,8 +481,8 @@ void packets__send_datagram(struct open_file *file, uint32_t node,
     }
 }
 
-static uint32_t post_to_network(const struct sim_kernels *all,
-                                const struct sim_kernel_packet *packet)
+static uint32_t post(const struct sim_kernels *all,
+                     const struct sim_kernel_packet *packet)
 {
     return all->is_alone ? 0 : all->world.post(all->world.context, packet);
 }
@@ -524,7 +524,7 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
                                              .is_resent = end->arrived < last,
                                              .number = end->last_posted};
     end->posted = end->written;
-    uint32_t number = post_to_network(kernel->all, &packet);
+    uint32_t number = post(kernel->all, &packet);
     end->last_posted = packet.is_new ? number : end->last_posted;
     free(bytes);
     return packet.is_new || header.kind == PACKET_CONNECT;
@@ -560,12 +560,11 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
     for (const struct datagram *each = kernel->outgoing; each != NULL;
          each = each->next) {
         bool is_new = header_of(each->bytes).kind == PACKET_DATAGRAM;
-        post_to_network(kernel->all,
-                        &(struct sim_kernel_packet){.from = kernel->node,
-                                                    .to = each->node,
-                                                    .bytes = each->bytes,
-                                                    .size = each->size,
-                                                    .is_new = is_new});
+        post(kernel->all, &(struct sim_kernel_packet){.from = kernel->node,
+                                                      .to = each->node,
+                                                      .bytes = each->bytes,
+                                                      .size = each->size,
+                                                      .is_new = is_new});
         has_sent = has_sent || is_new;
     }
     packets__drop_outgoing(kernel);

@@ -41,9 +41,8 @@ static void create_durable_folder(struct sim_kernel *kernel,
 }
 
 /* Advances `lookup` by the next part of a path. Returns an error, or 0. */
-static int64_t enter_part(struct sim_kernel *kernel, struct lookup *lookup,
-                          const uint8_t *part, size_t size,
-                          bool creates_folders)
+static int64_t descend(struct sim_kernel *kernel, struct lookup *lookup,
+                       const uint8_t *part, size_t size, bool creates_folders)
 {
     assert(size > 0);
     if (lookup->inode == NULL && creates_folders &&
@@ -86,15 +85,14 @@ static int64_t resolve(struct sim_kernel *kernel, struct path path,
         }
         lookup->inode = file->inode;
     } else if (*at != '/') {
-        enter_part(kernel, lookup, (const uint8_t *)"cwd", 3, false);
+        descend(kernel, lookup, (const uint8_t *)"cwd", 3, false);
     }
     lookup->ends_in_slash = end[-1] == '/';
     while (at < end) {
         const uint8_t *slash = memchr(at, '/', (size_t)(end - at));
         size_t size = (size_t)((slash != NULL ? slash : end) - at);
         int64_t error =
-            size == 0 ? 0
-                      : enter_part(kernel, lookup, at, size, creates_folders);
+            size == 0 ? 0 : descend(kernel, lookup, at, size, creates_folders);
         if (error != 0) {
             return error;
         }

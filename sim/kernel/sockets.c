@@ -19,7 +19,7 @@ enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
 /* An ephemeral port is this, plus a multiple of 100, plus the node. So nodes
  * that share an IP address have different ones. */
 #define FIRST_EPHEMERAL 32800u
-#define PORTS_PER_NODE 280u
+#define NODE_PORTS 280u
 
 int64_t sockets__take_error(struct open_file *file)
 {
@@ -240,10 +240,9 @@ void sockets__take_port(struct open_file *file)
 {
     struct sim_kernel *kernel = file->kernel;
     for (uint32_t tries = 1; file->port == 0; tries++) {
-        uint32_t port = FIRST_EPHEMERAL +
-                        kernel->n_ports++ % PORTS_PER_NODE * 100 +
+        uint32_t port = FIRST_EPHEMERAL + kernel->n_ports++ % NODE_PORTS * 100 +
                         kernel->node % 100;
-        if (tries == PORTS_PER_NODE || !is_port_taken(file, port, false)) {
+        if (tries == NODE_PORTS || !is_port_taken(file, port, false)) {
             file->port = port;
         }
     }

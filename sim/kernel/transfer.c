@@ -282,8 +282,7 @@ static int64_t write_datagram(struct open_file *file,
     return (int64_t)data->size;
 }
 
-static void buffer_written(struct stream_end *end, const uint8_t *bytes,
-                           size_t size)
+static void add_bytes(struct stream_end *end, const uint8_t *bytes, size_t size)
 {
     assert(!end->is_shut);
     assert(end->first <= end->read);
@@ -324,7 +323,7 @@ static int64_t write_stream(struct open_file *file,
                       data->size <= ATOMIC_PIPE_SIZE)) {
         return -LINUX_EAGAIN;
     }
-    buffer_written(end, data->bytes, size);
+    add_bytes(end, data->bytes, size);
     packets__schedule(file->kernel, end);
     return (int64_t)size;
 }
