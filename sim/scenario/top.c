@@ -79,8 +79,8 @@ static bool parse_seed(struct scenario_reader *reader,
 }
 
 /* Finds the largest number of nodes that could have been drawn. */
-static void check_nodes(struct scenario_reader *reader,
-                        const struct sim_json_value *value, void *out)
+static void find_max_nodes(struct scenario_reader *reader,
+                           const struct sim_json_value *value, void *out)
 {
     const struct sim_json_value *each = NULL;
     (void)out;
@@ -98,8 +98,9 @@ static void check_nodes(struct scenario_reader *reader,
     }
 }
 
-static void check_duration(struct scenario_reader *reader,
-                           const struct sim_json_value *value, void *out)
+static void unlimit_invalid_duration(struct scenario_reader *reader,
+                                     const struct sim_json_value *value,
+                                     void *out)
 {
     if (!scenario__is_valid(reader, value)) {
         *(uint64_t *)out = UINT64_MAX; /* nothing is beyond it */
@@ -107,8 +108,8 @@ static void check_duration(struct scenario_reader *reader,
 }
 
 /* Completes what has to hold whichever keys the file has. */
-static void finalize(struct scenario_reader *reader,
-                     const struct sim_json_value *value, void *out)
+static void finalize_scenario(struct scenario_reader *reader,
+                              const struct sim_json_value *value, void *out)
 {
     struct scenario_whole *whole = out;
     struct sim_scenario *scenario = reader->scenario;
@@ -148,10 +149,10 @@ static const struct sim_key_type shrunk_with = {SIM_FORM_TEXT,
                                                 .read = read_shrunk_with};
 static const struct sim_key_type seed = {SIM_FORM_SEED, .parse = parse_seed};
 static const struct sim_key_type nodes = {
-    SIM_FORM_COUNT, .parse = scenario__parse_count, .check = check_nodes};
+    SIM_FORM_COUNT, .parse = scenario__parse_count, .check = find_max_nodes};
 static const struct sim_key_type duration = {SIM_FORM_DURATION,
                                              .parse = scenario__parse_duration,
-                                             .check = check_duration};
+                                             .check = unlimit_invalid_duration};
 
 #define AT(field) SIM_FIELD(struct sim_scenario, field)
 
@@ -221,6 +222,6 @@ static const struct sim_key top_keys[] = {
 };
 
 static const struct sim_key_type top = {SIM_FORM_OBJECT, .keys = top_keys,
-                                        .check = finalize};
+                                        .check = finalize_scenario};
 
 const struct sim_key sim_key_top = {.type = &top};

@@ -30,8 +30,8 @@ static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
 }
 
 /* Returns the last message that a round lost by chance, or NULL. */
-static const struct rec_message *find_lost(const struct stall *stall,
-                                           uint32_t record)
+static const struct rec_message *last_lost_message(const struct stall *stall,
+                                                   uint32_t record)
 {
     struct sim_round round = sim_round_of(stall->rec, record);
     struct sim_interval time = {sim_rec_get(stall->rec, record)->time_us,
@@ -80,7 +80,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
                   .max_timeout_us = options->election_timeout_max_us,
                   .took_us = message_us);
     } else if (most == SIM_VOTE_LOST || most == SIM_VOTE_RESPONSE_LOST) {
-        stall__add_origin(stall, find_lost(stall, tally.last[most]));
+        stall__add_origin(stall, last_lost_message(stall, tally.last[most]));
     }
     return true;
 }
@@ -129,8 +129,8 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
 }
 
 /* Returns whether a timer of a node that did not lead fired in that time. */
-static bool has_timeouts(const struct sim_recorder *rec,
-                         struct sim_interval time)
+static bool non_leader_timed_out(const struct sim_recorder *rec,
+                                 struct sim_interval time)
 {
     uint32_t end = sim_rec_count_before(rec, time.until_us);
     for (uint32_t at = sim_rec_count_before(rec, time.from_us); at < end;
@@ -160,8 +160,8 @@ static bool lacks_deadlines(const struct sim_recorder *rec)
 }
 
 /* Returns the longest time without a leader in which no node campaigned. */
-static struct sim_interval find_quiet(const struct stall *stall,
-                                      struct sim_interval time)
+static struct sim_interval longest_lull(const struct stall *stall,
+                                        struct sim_interval time)
 {
     struct sim_extent leaderless =
         sim_timeline_extent(stall->timeline, time, SIM_NONE, SIM_STATE_LEADER);
@@ -177,9 +177,9 @@ static struct sim_interval find_quiet(const struct stall *stall,
     return longest;
 }
 
-static void no_campaign(struct stall *stall, struct sim_interval time)
+static void add_no_campaign(struct stall *stall, struct sim_interval time)
 {
-    struct sim_interval quiet = find_quiet(stall, time);
+    struct sim_interval quiet = longest_lull(stall, time);
     if (lacks_deadlines(stall->rec)) {
         STALL_ADD(stall, SIM_CAUSE_NO_DEADLINE, .time = quiet);
         return;
@@ -190,7 +190,7 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
         at != REC_NONE ? sim_rec_get(stall->rec, at)->node : SIM_NONE;
     const struct sim_node_options *options = stall__options(stall, next);
     bool is_overdue = sim_length_us(quiet) > options->election_timeout_max_us &&
-                      has_timeouts(stall->rec, quiet);
+                      non_leader_timed_out(stall->rec, quiet);
     STALL_ADD(stall, is_overdue ? SIM_CAUSE_NO_CAMPAIGN : SIM_CAUSE_NO_TIMEOUT,
               .time = quiet, .timeout_us = options->election_timeout_min_us,
               .max_timeout_us = options->election_timeout_max_us);
@@ -216,7 +216,7 @@ static bool campaigns_failed(struct stall *stall, struct sim_interval time)
          at = sim_campaign_next(stall->rec, cause.time, at + 1)) {
         cause.count += sim_campaign_begins(stall->rec, at);
     }
-    if (cause.count < 2 || 2 * sim_length_us(find_quiet(stall, time)) >
+    if (cause.count < 2 || 2 * sim_length_us(longest_lull(stall, time)) >
                                sim_length_us(cause.time)) {
         return false;
     }
@@ -232,6 +232,6 @@ void stall__few_elections(struct stall *stall, struct sim_interval time)
         stall__knows_leaders(stall) &&
         !stall__lost_rounds(stall, SIM_NONE, time) &&
         !leader_was_heard(stall, time) && !campaigns_failed(stall, time)) {
-        no_campaign(stall, time);
+        add_no_campaign(stall, time);
     }
 }

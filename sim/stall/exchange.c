@@ -22,7 +22,7 @@ enum purpose {
 };
 
 /* The answer for each purpose. A transfer has none. */
-static const enum sim_message_kind responses[N_PURPOSES] = {
+static const enum sim_message_kind response_kinds[N_PURPOSES] = {
     [FOR_COMMIT] = SIM_MESSAGE_APPEND_RESPONSE,
     [FOR_PRE_VOTE] = SIM_MESSAGE_PRE_VOTE_RESPONSE,
     [FOR_VOTE] = SIM_MESSAGE_VOTE_RESPONSE,
@@ -68,9 +68,9 @@ static enum purpose purpose_of(const struct sim_recorder *rec,
                                                  : N_PURPOSES;
 }
 
-static void take_request(struct receiver *receiver,
-                         const struct rec_message *got, enum purpose purpose,
-                         uint64_t now_us)
+static void count_request(struct receiver *receiver,
+                          const struct rec_message *got, enum purpose purpose,
+                          uint64_t now_us)
 {
     if (got->message.kind == SIM_MESSAGE_APPEND_REQUEST) {
         receiver->asked[got->from] = purpose;
@@ -93,13 +93,13 @@ static void take_request(struct receiver *receiver,
     }
 }
 
-static void take_response(struct receiver *receiver,
-                          const struct rec_message *sent)
+static void count_response(struct receiver *receiver,
+                           const struct rec_message *sent)
 {
     for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
         struct series *series = &receiver->from[sent->to][purpose];
         if (purpose != FOR_HANDOVER &&
-            responses[purpose] == sent->message.kind &&
+            response_kinds[purpose] == sent->message.kind &&
             (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE ||
              receiver->asked[sent->to] == purpose) &&
             series->accepted + series->declined < series->count) {
@@ -110,8 +110,8 @@ static void take_response(struct receiver *receiver,
 }
 
 /* Forgets the series at `node` whose purpose the step achieves. */
-static void take_effects(const struct sim_recorder *rec, uint32_t at,
-                         uint32_t node, struct receiver *receiver)
+static void reset_achieved(const struct sim_recorder *rec, uint32_t at,
+                           uint32_t node, struct receiver *receiver)
 {
     const struct rec_record *r = sim_rec_get(rec, at);
     bool leads = r->view.role == SIM_LEADER;
@@ -153,14 +153,14 @@ static void collect_series(const struct sim_recorder *rec,
         }
         const struct rec_message *got = sim_rec_input(rec, at);
         if (r->node == node && got != NULL) {
-            take_request(receiver, got, purpose_of(rec, got), r->time_us);
+            count_request(receiver, got, purpose_of(rec, got), r->time_us);
         }
         for (uint32_t i = r->node == node ? sim_rec_sent_from(rec, at)
                                           : REC_NONE;
              i < rec->n_messages && rec->messages[i].made == at; i++) {
-            take_response(receiver, &rec->messages[i]);
+            count_response(receiver, &rec->messages[i]);
         }
-        take_effects(rec, at, node, receiver);
+        reset_achieved(rec, at, node, receiver);
     }
 }
 
@@ -203,15 +203,15 @@ static bool ranks_higher(const struct stall *stall, uint32_t node,
     return ranks[0][i] > ranks[1][i];
 }
 
-static void add_count(struct stall *stall, enum sim_cause_kind kind,
-                      uint64_t count)
+static void add_unless_zero(struct stall *stall, enum sim_cause_kind kind,
+                            uint64_t count)
 {
     if (count > 0) {
         STALL_ADD(stall, kind, .count = count);
     }
 }
 
-static void add_state(struct stall *stall, uint32_t record)
+static void add_node_state(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
     STALL_ADD(stall, SIM_CAUSE_EXCHANGE_STATE, .node = r->node,
@@ -228,27 +228,29 @@ static void add_series(struct stall *stall, const struct series *series,
     STALL_ADD(stall, SIM_CAUSE_EXCHANGE, .time = series->time, .node = last->to,
               .other = last->from, .message = last->message.kind,
               .count = series->count);
-    add_count(stall, SIM_CAUSE_EXCHANGE_EMPTY, series->purpose == FOR_COMMIT);
+    add_unless_zero(stall, SIM_CAUSE_EXCHANGE_EMPTY,
+                    series->purpose == FOR_COMMIT);
     if (series->purpose == FOR_ENTRIES) {
         STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES, .count = series->same,
                   .index = last->message.place.index + 1);
     }
-    add_count(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);
-    add_count(stall,
-              series->purpose == FOR_SNAPSHOT ? SIM_CAUSE_EXCHANGE_INCOMPLETE
-                                              : SIM_CAUSE_EXCHANGE_DECLINED,
-              series->declined);
-    add_count(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
-              series->purpose != FOR_HANDOVER &&
-                  series->accepted + series->declined == 0);
+    add_unless_zero(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);
+    add_unless_zero(stall,
+                    series->purpose == FOR_SNAPSHOT
+                        ? SIM_CAUSE_EXCHANGE_INCOMPLETE
+                        : SIM_CAUSE_EXCHANGE_DECLINED,
+                    series->declined);
+    add_unless_zero(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
+                    series->purpose != FOR_HANDOVER &&
+                        series->accepted + series->declined == 0);
     if (series->purpose != FOR_SNAPSHOT &&
         snapshots->accepted >= FEWEST_REPETITIONS) {
         STALL_ADD(stall, SIM_CAUSE_EXCHANGE_SNAPSHOTS,
                   .count = snapshots->accepted,
                   .entry = snapshots->last->message.place);
     }
-    add_state(stall, last->made);
-    add_state(stall, last->arrived);
+    add_node_state(stall, last->made);
+    add_node_state(stall, last->arrived);
 }
 
 bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom)

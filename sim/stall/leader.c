@@ -24,8 +24,8 @@ static const struct rec_message *last_response(const struct sim_recorder *rec,
 
 /* Adds a voter that answers, but for half of the time or longer has not got
  * what the leader had. */
-static void add_stuck(struct stall *stall, uint32_t leader, uint32_t node,
-                      struct sim_interval time)
+static void add_stuck_voter(struct stall *stall, uint32_t leader, uint32_t node,
+                            struct sim_interval time)
 {
     const struct sim_recorder *rec = stall->rec;
     const struct rec_record *r = sim_rec_last_before(rec, node, time.until_us);
@@ -47,8 +47,8 @@ static void add_stuck(struct stall *stall, uint32_t leader, uint32_t node,
     }
 }
 
-static void add_nodes(struct stall *stall, enum sim_cause_kind kind,
-                      struct sim_cause cause)
+static void add_if_any_nodes(struct stall *stall, enum sim_cause_kind kind,
+                             struct sim_cause cause)
 {
     if (!sim_set_is_empty(&cause.nodes)) {
         stall__add(stall, kind, cause);
@@ -88,11 +88,11 @@ static void add_voters(struct stall *stall, uint32_t leader,
             sim_set_add(&answering, node);
         }
     }
-    add_nodes(stall, SIM_CAUSE_SILENT_SINCE, silent);
-    add_nodes(stall, SIM_CAUSE_SILENT, never);
-    add_nodes(stall, SIM_CAUSE_REJECTING, rejecting);
+    add_if_any_nodes(stall, SIM_CAUSE_SILENT_SINCE, silent);
+    add_if_any_nodes(stall, SIM_CAUSE_SILENT, never);
+    add_if_any_nodes(stall, SIM_CAUSE_REJECTING, rejecting);
     SIM_SET_FOR_EACH (node, &answering) {
-        add_stuck(stall, leader, node, time);
+        add_stuck_voter(stall, leader, node, time);
     }
 }
 
@@ -131,7 +131,8 @@ static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
 
 /* Returns the target of the leader's last transfer in the same term, or
  * SIM_NONE if there was none or it named no node. */
-static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
+static uint32_t last_transfer_target(const struct sim_recorder *rec,
+                                     uint32_t record)
 {
     uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
     for (uint32_t at = record;
@@ -149,7 +150,7 @@ static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 /* A stuck leader is asked and serves nothing. An idle one is not asked. */
 static const struct {
     enum sim_cause_kind stuck, idle;
-} kinds[] = {
+} causes_by_symptom[] = {
     [SIM_SYMPTOM_FEW_COMMITS] = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_NO_COMMANDS},
     [SIM_SYMPTOM_FEW_READS] = {SIM_CAUSE_NO_READS, SIM_CAUSE_NO_READ_REQUESTS},
     [SIM_SYMPTOM_FEW_RESPONSES] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
@@ -184,7 +185,7 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
         (kind != SIM_SYMPTOM_FEW_RESPONSES || served == 0)) {
         struct sim_set members = sim_configuration_members(&epoch->members);
         cause.time.from_us = waiting_since(&work, kind);
-        stall__add(stall, kinds[kind].stuck, cause);
+        stall__add(stall, causes_by_symptom[kind].stuck, cause);
         stall__add_faults(stall, SIM_CAUSE_FAULTS, sim_middle_us(cause.time),
                           &members);
         if (stall__knows_kinds(stall)) {
@@ -196,9 +197,9 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
         stall__add(stall, SIM_CAUSE_NO_RESPONSES, cause);
     } else if (work.put_off != REC_NONE && kind != SIM_SYMPTOM_FEW_READS) {
         stall__add(stall, SIM_CAUSE_PUTS_OFF, cause);
-        cause.other = find_successor(stall->rec, work.put_off);
+        cause.other = last_transfer_target(stall->rec, work.put_off);
     } else {
-        stall__add(stall, kinds[kind].idle, cause);
+        stall__add(stall, causes_by_symptom[kind].idle, cause);
     }
     if (cause.other != SIM_NONE) {
         stall__add(stall, SIM_CAUSE_TRANSFERRING, cause);

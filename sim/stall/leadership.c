@@ -59,8 +59,8 @@ static void add_no_pre_vote(struct stall *stall, uint32_t candidate)
 
 /* --- too many elections --------------------------------------------------- */
 
-static bool is_needless(const struct stall *stall,
-                        const struct rec_record *campaign)
+static bool had_other_leader(const struct stall *stall,
+                             const struct rec_record *campaign)
 {
     uint32_t leader =
         stall__at_end(stall, (struct sim_interval){0, campaign->time_us})
@@ -78,7 +78,7 @@ static uint32_t find_campaign(const struct stall *stall,
          at = sim_campaign_next(stall->rec, time, at + 1)) {
         if (sim_campaign_begins(stall->rec, at)) {
             last = at;
-            needless = is_needless(stall, sim_rec_get(stall->rec, last))
+            needless = had_other_leader(stall, sim_rec_get(stall->rec, last))
                            ? last
                            : needless;
         }
@@ -112,7 +112,7 @@ static void add_silence(struct stall *stall, const struct rec_record *campaign,
             stall__traffic(stall, heard->from, node, silence);
         stall__losses(stall, &lately);
     }
-    add_no_pre_vote(stall, is_needless(stall, campaign) ? node : SIM_NONE);
+    add_no_pre_vote(stall, had_other_leader(stall, campaign) ? node : SIM_NONE);
     struct stall_traffic traffic =
         stall__traffic(stall, heard->from, node, time);
     if (2 * traffic.mean_us > timeout_us) {
@@ -151,8 +151,9 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
 /* --- another leader ------------------------------------------------------- */
 
 /* Returns when `from` last told `to` to campaign in that time, or SIM_NEVER. */
-static uint64_t find_handover(const struct sim_recorder *rec, uint32_t from,
-                              uint32_t to, struct sim_interval time)
+static uint64_t last_timeout_now_us(const struct sim_recorder *rec,
+                                    uint32_t from, uint32_t to,
+                                    struct sim_interval time)
 {
     for (size_t i = rec->n_messages; i > 0; i--) {
         const struct rec_message *sent = &rec->messages[i - 1];
@@ -178,7 +179,7 @@ static bool lost_leadership(struct stall *stall, uint32_t node,
     if (led == REC_NONE || end->leader == SIM_NONE) {
         return false;
     }
-    uint64_t transfer_us = find_handover(rec, node, end->leader, time);
+    uint64_t transfer_us = last_timeout_now_us(rec, node, end->leader, time);
     if (transfer_us == SIM_NEVER) {
         add_no_pre_vote(stall, add_step_down(stall, led));
         return true;
@@ -213,8 +214,8 @@ static void add_last_campaign(struct stall *stall, uint32_t node,
 }
 
 /* Adds a transfer of the leadership to the node that failed. */
-static void add_transfer(struct stall *stall, uint32_t node,
-                         struct sim_interval time)
+static void add_failed_transfer(struct stall *stall, uint32_t node,
+                                struct sim_interval time)
 {
     uint32_t first = sim_rec_count_before(stall->rec, time.from_us);
     for (uint32_t at = sim_rec_count_before(stall->rec, time.until_us);
@@ -263,7 +264,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
         } else if (!stall__lost_rounds(stall, node, time)) {
             add_last_campaign(stall, node, time.until_us);
         }
-        add_transfer(stall, node, time);
+        add_failed_transfer(stall, node, time);
     }
     if (end->leader != SIM_NONE &&
         !stall__options(stall, end->leader)->priority_takeover &&

@@ -18,15 +18,15 @@ struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
     return linked;
 }
 
-static struct sim_set find_working(const struct sim_epoch *epoch)
+static struct sim_set working_nodes(const struct sim_epoch *epoch)
 {
     struct sim_set all = sim_epoch_nodes(epoch, 0);
     struct sim_set out = sim_epoch_nodes(epoch, SIM_STATES_NOT_WORKING);
     return sim_set_without(&all, &out);
 }
 
-static bool is_full_voter(const struct sim_configuration *members,
-                          uint32_t node)
+static bool is_non_witness_voter(const struct sim_configuration *members,
+                                 uint32_t node)
 {
     return sim_configuration_is_voter(members, node) &&
            !sim_set_has(&members->witnesses, node);
@@ -34,7 +34,8 @@ static bool is_full_voter(const struct sim_configuration *members,
 
 /* --- at this moment ------------------------------------------------------- */
 
-static bool is_newer(const struct sim_machine *a, const struct sim_machine *b)
+static bool has_newer_log(const struct sim_machine *a,
+                          const struct sim_machine *b)
 {
     return sim_position_compare(a->view.last, b->view.last) > 0;
 }
@@ -47,7 +48,7 @@ static bool has_quorum(const struct sim_cluster *cluster,
     struct sim_set following = stall__linked(epoch, node, working);
     for (uint32_t other = 1; other <= epoch->n; other++) {
         const struct sim_machine *voter = &cluster->machines[other];
-        if (is_newer(voter, own) &&
+        if (has_newer_log(voter, own) &&
             !sim_configuration_same_voters(&voter->members, &own->members)) {
             sim_set_remove(&following, other);
         }
@@ -63,7 +64,8 @@ static const struct sim_machine *find_newest(const struct sim_cluster *cluster,
     const struct sim_machine *newest = NULL;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         if ((sim_set_has(working, node) || sim_set_is_empty(working)) &&
-            (newest == NULL || is_newer(&cluster->machines[node], newest))) {
+            (newest == NULL ||
+             has_newer_log(&cluster->machines[node], newest))) {
             newest = &cluster->machines[node];
         }
     }
@@ -73,7 +75,7 @@ static const struct sim_machine *find_newest(const struct sim_cluster *cluster,
 void stall__note_possible_majority(const struct sim_cluster *cluster,
                                    struct sim_epoch *epoch)
 {
-    struct sim_set working = find_working(epoch);
+    struct sim_set working = working_nodes(epoch);
     bool can_lead = false;
     bool witnesses = false;
     bool reached = false;
@@ -83,7 +85,7 @@ void stall__note_possible_majority(const struct sim_cluster *cluster,
             &cluster->machines[node].members;
         if (sim_set_has(&working, node) &&
             has_quorum(cluster, epoch, node, &working)) {
-            can_lead = can_lead || is_full_voter(members, node);
+            can_lead = can_lead || is_non_witness_voter(members, node);
             witnesses = witnesses || sim_set_has(&members->witnesses, node);
             reached =
                 reached || (epoch->of[node].states & SIM_STATE_NO_CLIENTS) == 0;
@@ -103,13 +105,13 @@ void stall__note_possible_majority(const struct sim_cluster *cluster,
 
 /* --- why there was none --------------------------------------------------- */
 
-static bool could_lead(const struct sim_epoch *epoch,
-                       const struct sim_configuration *members)
+static bool could_elect_leader(const struct sim_epoch *epoch,
+                               const struct sim_configuration *members)
 {
-    struct sim_set working = find_working(epoch);
+    struct sim_set working = working_nodes(epoch);
     SIM_SET_FOR_EACH (node, &working) {
         struct sim_set linked = stall__linked(epoch, node, &working);
-        if (is_full_voter(members, node) &&
+        if (is_non_witness_voter(members, node) &&
             sim_configuration_is_quorum(members, &linked)) {
             return true;
         }
@@ -119,14 +121,14 @@ static bool could_lead(const struct sim_epoch *epoch,
 
 /* Adds the latest change of the members without which there would have been a
  * majority in the epoch of this number. */
-static void add_change(struct stall *stall, size_t number)
+static void add_harmful_change(struct stall *stall, size_t number)
 {
     const struct sim_epoch *now = sim_timeline_get(stall->timeline, number);
     for (size_t i = number; i > 0; i--) {
         const struct sim_epoch *after = sim_timeline_get(stall->timeline, i);
         const struct sim_configuration *before =
             &sim_timeline_get(stall->timeline, i - 1)->members;
-        if (!could_lead(now, before)) {
+        if (!could_elect_leader(now, before)) {
             continue;
         }
         struct sim_set had =
@@ -164,7 +166,7 @@ bool stall__no_majority(struct stall *stall, struct sim_interval time)
               witnesses ? SIM_CAUSE_NO_FULL_VOTER : SIM_CAUSE_NO_MAJORITY,
               .time = lack.longest, .nodes = members);
     stall__add_faults(stall, SIM_CAUSE_FAULTS, lack.longest.from_us, &members);
-    add_change(stall, number);
+    add_harmful_change(stall, number);
     struct sim_set unaware = sim_epoch_nodes(epoch, SIM_STATE_NO_MEMBERS);
     unaware = sim_set_intersection(&epoch->members.voters, &unaware);
     if (!sim_set_is_empty(&unaware)) {

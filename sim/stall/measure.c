@@ -5,7 +5,8 @@
 #include "sim/base/numbers.h"
 #include "sim/stall/internal.h"
 
-static void count(struct stall_counts *counts, const struct rec_message *sent)
+static void count_message(struct stall_counts *counts,
+                          const struct rec_message *sent)
 {
     counts->sent++;
     counts->arrived += sent->arrived != REC_NONE;
@@ -28,8 +29,8 @@ struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
             (to != SIM_NONE && sent->to != to)) {
             continue;
         }
-        count(&traffic.all, sent);
-        count(&traffic.by_kind[sent->message.kind], sent);
+        count_message(&traffic.all, sent);
+        count_message(&traffic.by_kind[sent->message.kind], sent);
         if (sent->arrived != REC_NONE) {
             uint64_t arrived_us = sim_rec_get(rec, sent->arrived)->time_us;
             took_us += arrived_us - sent->left_us;
@@ -145,9 +146,9 @@ static void measure_steps(const struct sim_recorder *rec,
     }
 }
 
-static void measure_operations(const struct sim_recorder *rec,
-                               struct sim_interval time,
-                               struct stall_activity *activity)
+static void measure_client_waits(const struct sim_recorder *rec,
+                                 struct sim_interval time,
+                                 struct stall_activity *activity)
 {
     uint64_t *responses = sim_calloc(rec->n_operations + 1, sizeof *responses);
     size_t n = 0;
@@ -183,6 +184,6 @@ struct stall_activity stall__activity(const struct stall *stall,
 {
     struct stall_activity activity = {0};
     measure_steps(stall->rec, time, &activity);
-    measure_operations(stall->rec, time, &activity);
+    measure_client_waits(stall->rec, time, &activity);
     return activity;
 }

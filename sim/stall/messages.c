@@ -6,8 +6,8 @@ bool stall__knows_kinds(const struct stall *stall)
     return stall->rec->has_readable_messages || stall->rec->n_messages == 0;
 }
 
-static bool matches(const struct sim_message_rule *rule,
-                    const struct rec_message *sent)
+static bool rule_matches(const struct sim_message_rule *rule,
+                         const struct rec_message *sent)
 {
     return (rule->from == SIM_NONE || rule->from == sent->from) &&
            (rule->to == SIM_NONE || rule->to == sent->to) &&
@@ -28,7 +28,8 @@ void stall__add_origin(struct stall *stall, const struct rec_message *lost)
         return;
     }
     for (uint32_t i = 0; i < scenario->n_rules; i++) {
-        if (scenario->rules[i].lost && matches(&scenario->rules[i], lost) &&
+        if (scenario->rules[i].lost &&
+            rule_matches(&scenario->rules[i], lost) &&
             sim_network_has_used(stall->cluster->network, i)) {
             STALL_ADD(stall, SIM_CAUSE_LOSSY_RULE, .index = i);
             return;

@@ -15,8 +15,8 @@ static uint64_t count_served(enum sim_symptom_kind kind,
            (kind != SIM_SYMPTOM_FEW_COMMITS ? activity->reads.served : 0);
 }
 
-static struct sim_interval gap_of(enum sim_symptom_kind kind,
-                                  const struct stall_activity *activity)
+static struct sim_interval longest_gap(enum sim_symptom_kind kind,
+                                       const struct stall_activity *activity)
 {
     return kind == SIM_SYMPTOM_FEW_COMMITS ? activity->commands.gap
            : kind == SIM_SYMPTOM_FEW_READS ? activity->reads.gap
@@ -84,7 +84,7 @@ static bool reads_were_logged(struct stall *stall,
 void stall__service(struct stall *stall, const struct sim_symptom *symptom)
 {
     struct stall_activity activity = stall__activity(stall, symptom->time);
-    struct sim_interval gap = gap_of(symptom->kind, &activity);
+    struct sim_interval gap = longest_gap(symptom->kind, &activity);
     uint64_t leaderless_us =
         stall__knows_leaders(stall)
             ? sim_timeline_extent(stall->timeline, symptom->time, SIM_NONE,
@@ -122,7 +122,7 @@ void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
         return;
     }
     struct stall_activity activity = stall__activity(&stall, symptom->time);
-    struct sim_interval gap = gap_of(symptom->kind, &activity);
+    struct sim_interval gap = longest_gap(symptom->kind, &activity);
     struct sim_extent led;
     uint32_t leader = stall__main_leader(&stall, gap, &led);
     if (leader != SIM_NONE && led.us >= sim_length_us(gap) / 8 &&
@@ -139,7 +139,7 @@ struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
     struct sim_interval time = symptom->time;
     if (is_about_service(symptom->kind)) {
         struct stall_activity activity = stall__activity(&stall, time);
-        return gap_of(symptom->kind, &activity);
+        return longest_gap(symptom->kind, &activity);
     }
     if (symptom->kind == SIM_SYMPTOM_SLOW_RESPONSE) {
         return (struct sim_interval){symptom->wait->from_us,

@@ -4,13 +4,13 @@
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
 
-#define MILLION UINT64_C(1000000)
+#define SECOND_US UINT64_C(1000000)
 
 /* A leader that takes so little may refuse commands of ordinary size. */
-#define FEW_BYTES (UINT64_C(1) << 20)
+#define FEW_UNCOMMITTED_BYTES (UINT64_C(1) << 20)
 
 /* With more messages in flight, entries hardly wait for each other. */
-#define FEW_MESSAGES 4u
+#define FEW_IN_FLIGHT 4u
 
 /* What was measured of the time in question. */
 struct pace {
@@ -100,12 +100,12 @@ static bool leases_are_short(struct stall *stall, const struct pace *pace)
                      .period_us = lease_us, .needs_us = needs_us);
 }
 
-static bool leaders_refuse(struct stall *stall, const struct pace *pace)
+static bool leaders_hit_limit(struct stall *stall, const struct pace *pace)
 {
     const struct stall_requests *commands = &pace->activity->commands;
     const struct stall_requests *reads = &pace->activity->reads;
     if (commands->refused > 0 && commands->refused >= commands->served &&
-        pace->options->max_uncommitted_bytes <= FEW_BYTES) {
+        pace->options->max_uncommitted_bytes <= FEW_UNCOMMITTED_BYTES) {
         return STALL_ADD(stall, SIM_CAUSE_COMMANDS_REFUSED,
                          .count = commands->refused,
                          .limit = pace->options->max_uncommitted_bytes);
@@ -119,7 +119,7 @@ static bool leaders_refuse(struct stall *stall, const struct pace *pace)
 /* Returns whether entries wait far longer in the queue than on the network. */
 static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 {
-    if (pace->options->max_inflight_messages > FEW_MESSAGES ||
+    if (pace->options->max_inflight_messages > FEW_IN_FLIGHT ||
         pace->activity->commit_us <= 3 * pace->round_us) {
         return false;
     }
@@ -134,7 +134,7 @@ static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 /* --- clients -------------------------------------------------------------- */
 
 /* Adds that clients spent a quarter of the time on silent servers. */
-static void add_timeouts(struct stall *stall, const struct pace *pace)
+static void add_client_timeouts(struct stall *stall, const struct pace *pace)
 {
     uint64_t timeout_us = stall->scenario->workload.timeout_us;
     uint64_t timeouts = 0;
@@ -158,19 +158,19 @@ static bool clients_wait(struct stall *stall, const struct pace *pace)
         sim_length_us(pace->time) * activity->n_clients / 2) {
         return false;
     }
-    if (leaders_refuse(stall, pace)) {
+    if (leaders_hit_limit(stall, pace)) {
         return true;
     }
     uint64_t mean_us = activity->waited_us / activity->operations;
     STALL_ADD(stall, SIM_CAUSE_CLIENTS_WAIT, .count = activity->n_clients,
               .took_us = mean_us,
               .per_second =
-                  (activity->n_clients * MILLION + mean_us / 2) / mean_us);
+                  (activity->n_clients * SECOND_US + mean_us / 2) / mean_us);
     if (!stall__losses(stall, &pace->traffic) &&
         mean_us <= 4 * pace->round_us) {
         add_speeds(stall, pace);
     }
-    add_timeouts(stall, pace);
+    add_client_timeouts(stall, pace);
     return true;
 }
 

@@ -19,8 +19,8 @@ static const struct {
 
 /* Returns the time of the wait, as far back as every run keeps its timeline, so
  * that the reason is the same with a recorder and without. */
-static struct sim_interval time_of(const struct sim_timeline *timeline,
-                                   const struct sim_wait *wait)
+static struct sim_interval recent_part(const struct sim_timeline *timeline,
+                                       const struct sim_wait *wait)
 {
     struct sim_interval time = {wait->from_us, wait->until_us};
     size_t last = sim_timeline_find(timeline, stall__last_us(time));
@@ -57,8 +57,9 @@ static void blame_no_majority(const struct stall *stall, struct sim_wait *wait)
 }
 
 /* Sets the reason to what lasted longest, and returns for how long. */
-static uint64_t blame_longest(const struct stall *stall,
-                              struct sim_interval time, struct sim_wait *wait)
+static uint64_t blame_longest_fault(const struct stall *stall,
+                                    struct sim_interval time,
+                                    struct sim_wait *wait)
 {
     bool hides_role = stall->cluster->traits.hides_role;
     uint64_t leaderless_us =
@@ -105,8 +106,8 @@ static void blame_other(const struct stall *stall, struct sim_interval time,
     }
 }
 
-static void copy_settings(const struct sim_scenario *scenario,
-                          struct sim_wait *wait)
+static void note_relevant_limits(const struct sim_scenario *scenario,
+                                 struct sim_wait *wait)
 {
     if (wait->left_us - wait->asked_us >= scenario->workload.timeout_us) {
         wait->timeout_us = scenario->workload.timeout_us;
@@ -125,7 +126,7 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
         (const struct sim_stall_observer *)judge;
     struct stall stall = stall__begin(observer, &diagnosis);
     const struct sim_timeline *timeline = stall.timeline;
-    struct sim_interval time = time_of(timeline, wait);
+    struct sim_interval time = recent_part(timeline, wait);
     uint64_t all_us = sim_length_us(time);
     uint64_t backlog = sim_backlog_size(stall.cluster);
     struct sim_interval whole = {wait->from_us, wait->until_us};
@@ -153,9 +154,9 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
         wait->reason = stall.cluster->traits.hides_role ? SIM_WAIT_NO_ANSWER
                                                         : SIM_WAIT_NO_LEADER;
     } else {
-        copy_settings(stall.scenario, wait);
+        note_relevant_limits(stall.scenario, wait);
         sim_set_add(&wait->nodes, wait->node);
-        uint64_t longest_us = blame_longest(&stall, time, wait);
+        uint64_t longest_us = blame_longest_fault(&stall, time, wait);
         if (wait->reason != SIM_WAIT_LEADER_CUT_OFF &&
             longest_us * (wait->reason == SIM_WAIT_NO_LEADER ? 3 : 2) <
                 all_us) {
@@ -168,7 +169,7 @@ void stall__slow_response(struct stall *stall,
                           const struct sim_symptom *symptom)
 {
     const struct sim_wait *wait = symptom->wait;
-    struct sim_interval time = time_of(stall->timeline, wait);
+    struct sim_interval time = recent_part(stall->timeline, wait);
     if (wait->reason == SIM_WAIT_NO_MAJORITY) {
         stall__no_majority(stall, time);
     } else if (wait->reason == SIM_WAIT_NO_LEADER) {

@@ -9,7 +9,7 @@
 #include "sim/world/cluster_internal.h"
 
 /* With fewer, the node of an open change could be needed for a majority. */
-#define LEAST_MEMBERS 2u
+#define MIN_VOTERS 2u
 
 /* A node has joined once it has run for so many election timeouts. */
 #define JOINING_TIMEOUTS 4u
@@ -53,13 +53,13 @@ static uint32_t changed_node(const struct sim_configuration *members,
     struct sim_set both = sim_set_intersection(&members->voters, &next->voters);
     struct sim_set changed = sim_set_without(&either, &both);
     return sim_set_count(&changed) == 1 && sim_set_is_empty(&next->learners) &&
-                   sim_set_count(&next->voters) >= LEAST_MEMBERS
+                   sim_set_count(&next->voters) >= MIN_VOTERS
                ? sim_set_next(&changed, SIM_NONE)
                : SIM_NONE;
 }
 
-static void count_on(struct sim_cluster *cluster,
-                     const struct sim_configuration *members)
+static void set_sure_members(struct sim_cluster *cluster,
+                             const struct sim_configuration *members)
 {
     struct admin *admin = world_of(cluster)->admin;
     admin->sure = *members;
@@ -93,7 +93,7 @@ struct sim_admin_response cluster__admin_change(struct sim_cluster *cluster,
     admin->n_attempts++;
     sim_set_add(&served->removed, served->changing);
     cluster->machines[served->changing].exempt.removed = true;
-    count_on(cluster, members);
+    set_sure_members(cluster, members);
     cluster__step(cluster, node, input);
     struct sim_admin_response response = step_of(cluster)->response;
     if (!response.accepted) {
@@ -108,8 +108,8 @@ struct sim_admin_response cluster__admin_change(struct sim_cluster *cluster,
 
 /* --- results -------------------------------------------------------------- */
 
-static void complete(struct sim_cluster *cluster, uint32_t node,
-                     uint32_t changed)
+static void complete_change(struct sim_cluster *cluster, uint32_t node,
+                            uint32_t changed)
 {
     struct admin *admin = world_of(cluster)->admin;
     bool is_added = sim_set_has(&admin->next.voters, changed);
@@ -175,7 +175,7 @@ void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
         return;
     }
     if (claim.outcome == SIM_OUTCOME_OK) {
-        complete(cluster, node, claim.changed);
+        complete_change(cluster, node, claim.changed);
     } else if (claim.outcome == SIM_OUTCOME_REFUSED) {
         admin->n_attempts--;
     }

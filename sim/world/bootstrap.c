@@ -68,8 +68,8 @@ static sim_tip grow_initial_log(struct sim_log_tree *tree, sim_tip tip,
     return tip;
 }
 
-static const struct sim_initial *initial_of(const struct sim_scenario *scenario,
-                                            uint32_t node)
+static const struct sim_initial *
+initial_disk_of(const struct sim_scenario *scenario, uint32_t node)
 {
     for (uint32_t i = 0; i < scenario->n_initial; i++) {
         if (scenario->initial[i].node == node) {
@@ -87,9 +87,9 @@ struct beginning {
 };
 
 /* Far more than any configuration takes. */
-#define BOOTSTRAP_MAX ((size_t)1 << 20)
+#define MAX_BOOTSTRAP_BYTES ((size_t)1 << 20)
 
-static struct beginning begin_cluster(struct sim_cluster *cluster)
+static struct beginning bootstrap_state(struct sim_cluster *cluster)
 {
     const struct sim_node_type *type = cluster->type;
     struct beginning begin = {.snapshot = SIM_NO_SNAPSHOT, .log = SIM_ROOT};
@@ -97,11 +97,11 @@ static struct beginning begin_cluster(struct sim_cluster *cluster)
         return begin;
     }
     size_t size = type->bootstrap(&cluster->initial, NULL);
-    if (size > BOOTSTRAP_MAX) {
+    if (size > MAX_BOOTSTRAP_BYTES) {
         sim_cluster_violate(
             cluster, SIM_CHECK_BOOTSTRAP_TOO_LARGE,
             "bootstrap() asks for %zu bytes, but at most %zu are allowed", size,
-            BOOTSTRAP_MAX);
+            MAX_BOOTSTRAP_BYTES);
         return begin;
     }
     uint8_t *bytes = sim_calloc(size + 1, 1);
@@ -124,13 +124,13 @@ static struct beginning begin_cluster(struct sim_cluster *cluster)
 
 /* Puts `begin` on the disk, with the scenario's /initial on top of it. The
  * terms of /initial count from entry 1 on, even if bootstrap() wrote that. */
-static void preload(struct sim_cluster *cluster, uint32_t node,
-                    struct beginning begin)
+static void preload_disk(struct sim_cluster *cluster, uint32_t node,
+                         struct beginning begin)
 {
     const struct sim_initial *initial =
         cluster->traits.refuses_initial_logs
             ? NULL
-            : initial_of(cluster->scenario, node);
+            : initial_disk_of(cluster->scenario, node);
     if (initial != NULL) {
         begin.log = grow_initial_log(cluster->tree, begin.log, initial);
     }
@@ -147,14 +147,14 @@ static void preload(struct sim_cluster *cluster, uint32_t node,
 
 void cluster__preload_disks(struct sim_cluster *cluster)
 {
-    struct beginning begin = begin_cluster(cluster);
+    struct beginning begin = bootstrap_state(cluster);
     struct sim_set members = sim_configuration_members(&cluster->initial);
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        preload(cluster, node,
-                sim_set_has(&members, node)
-                    ? begin
-                    : (struct beginning){.snapshot = SIM_NO_SNAPSHOT,
-                                         .log = SIM_ROOT});
+        preload_disk(cluster, node,
+                     sim_set_has(&members, node)
+                         ? begin
+                         : (struct beginning){.snapshot = SIM_NO_SNAPSHOT,
+                                              .log = SIM_ROOT});
     }
     sim_archive_release(cluster->archive, begin.snapshot);
 }

@@ -28,7 +28,7 @@ void cluster__add_claims(struct sim_cluster *cluster)
 
 /* --- the leader ----------------------------------------------------------- */
 
-static void check(struct sim_cluster *cluster, uint32_t node)
+static void pass_to_checker(struct sim_cluster *cluster, uint32_t node)
 {
     struct claimant *own = &world_of(cluster)->claims->nodes[node];
     if (own->is_unchecked) {
@@ -37,7 +37,8 @@ static void check(struct sim_cluster *cluster, uint32_t node)
     }
 }
 
-static void count(struct sim_cluster *cluster, uint32_t node, uint64_t term)
+static void note_recent_leader(struct sim_cluster *cluster, uint32_t node,
+                               uint64_t term)
 {
     struct claims *claims = world_of(cluster)->claims;
     struct sim_service_counts *served = &cluster->counts.served;
@@ -51,24 +52,25 @@ static void count(struct sim_cluster *cluster, uint32_t node, uint64_t term)
     claims->last_us = cluster->now_us;
 }
 
-static void take_lead(struct sim_cluster *cluster, uint32_t node, uint64_t term)
+static void take_claim_to_lead(struct sim_cluster *cluster, uint32_t node,
+                               uint64_t term)
 {
     struct claimant *nodes = world_of(cluster)->claims->nodes;
     uint32_t leader = sim_cluster_aim(cluster).leader;
-    check(cluster, node);
+    pass_to_checker(cluster, node);
     SIM_REPORT(cluster, SIM_WORLD_CLAIM, .node = node, .term = term);
     nodes[node].leads = true;
     nodes[node].is_unchecked = term > 0;
     nodes[node].term = term;
     nodes[node].time_us = cluster->now_us;
-    count(cluster, node, term);
+    note_recent_leader(cluster, node, term);
     if (leader == SIM_NONE || term >= nodes[leader].term) {
         cluster__aim_at(cluster, node);
     }
 }
 
 /* A stale claim may have drawn the aim away from a node that still leads. */
-static void take_back(struct sim_cluster *cluster, uint32_t node)
+static void retract_claim(struct sim_cluster *cluster, uint32_t node)
 {
     struct claimant *nodes = world_of(cluster)->claims->nodes;
     uint32_t next = SIM_NONE;
@@ -95,14 +97,14 @@ void cluster__take_claim(struct sim_cluster *cluster, uint32_t node,
         *own = (struct claimant){.incarnation = machine->incarnation};
     }
     if (claim.leads) {
-        take_lead(cluster, node, claim.term);
+        take_claim_to_lead(cluster, node, claim.term);
     } else if (claim.follows) {
-        take_back(cluster, node);
+        retract_claim(cluster, node);
     }
     cluster__take_admin_results(cluster, node, claim);
     /* A correct Raft may say that it leads while it still stores its own vote.
      * If it crashes then, another node may win that term. */
     if (!sim_disk_has_unfinished(machine->disk)) {
-        check(cluster, node);
+        pass_to_checker(cluster, node);
     }
 }

@@ -45,8 +45,8 @@ static void queue_wakeup(struct sim_cluster *cluster, uint32_t client,
                                                .a = client});
 }
 
-static void wake_at(struct sim_cluster *cluster, uint32_t client,
-                    uint64_t at_us)
+static void wake_client_at(struct sim_cluster *cluster, uint32_t client,
+                           uint64_t at_us)
 {
     struct sim_wakeup *wakeup = wakeup_of(cluster, client);
     wakeup->at_us = at_us;
@@ -128,7 +128,7 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
                              SIM_QUEUE_REQUEST, action->node, slot);
     }
     if (action->wake_at_us != SIM_NEVER) {
-        wake_at(cluster, action->client, action->wake_at_us);
+        wake_client_at(cluster, action->client, action->wake_at_us);
     }
 }
 

@@ -39,33 +39,35 @@ void sim_disk_set_lies(struct sim_disk *disk, uint32_t fsync_lie_ppm)
 }
 
 /* Returns how many states stay. It draws nothing if the disk did not lie. */
-static size_t states_left(const struct sim_disk *disk, uint64_t now_us,
-                          uint64_t lost_us, enum sim_unfinished unfinished,
-                          struct sim_prng *prng)
+static size_t count_kept_states(const struct sim_disk *disk, uint64_t now_us,
+                                uint64_t lost_us,
+                                enum sim_unfinished unfinished,
+                                struct sim_prng *prng)
 {
-    size_t left = disk->n_past;
-    if (disk->n_safe < left && unfinished == SIM_UNFINISHED_LOST) {
-        left = disk->n_safe;
-    } else if (disk->n_safe < left && unfinished != SIM_UNFINISHED_KEPT) {
-        left = (size_t)sim_prng_between(prng, disk->n_safe, left);
+    size_t n_kept = disk->n_past;
+    if (disk->n_safe < n_kept && unfinished == SIM_UNFINISHED_LOST) {
+        n_kept = disk->n_safe;
+    } else if (disk->n_safe < n_kept && unfinished != SIM_UNFINISHED_KEPT) {
+        n_kept = (size_t)sim_prng_between(prng, disk->n_safe, n_kept);
     }
     uint64_t from_us = lost_us < now_us ? now_us - lost_us : 0;
-    while (lost_us > 0 && left > 1 && disk->past[left - 1].time_us > from_us) {
-        left--;
+    while (lost_us > 0 && n_kept > 1 &&
+           disk->past[n_kept - 1].time_us > from_us) {
+        n_kept--;
     }
-    return left;
+    return n_kept;
 }
 
-static void forget_states(struct sim_disk *disk, size_t left)
+static void truncate_history(struct sim_disk *disk, size_t n_kept)
 {
-    while (disk->n_past > left) {
+    while (disk->n_past > n_kept) {
         disk->n_past--;
         sim_archive_release(disk->archive, disk->past[disk->n_past].snapshot);
     }
-    disk->n_safe = left;
+    disk->n_safe = n_kept;
 }
 
-static void go_back(struct sim_disk *disk, const struct disk_state *state)
+static void restore_state(struct sim_disk *disk, const struct disk_state *state)
 {
     sim_archive_hold(disk->archive, state->snapshot);
     sim_archive_release(disk->archive, disk->snapshot);
@@ -91,16 +93,16 @@ bool sim_disk_take_back(struct sim_disk *disk, uint64_t now_us,
     disk->lies = false;
     disk->time_us = now_us;
     if (lost_us == SIM_ALL_WRITES) {
-        go_back(disk, &(struct disk_state){.tip = SIM_ROOT, .first = 1});
+        restore_state(disk, &(struct disk_state){.tip = SIM_ROOT, .first = 1});
         disk__note_state(disk);
         return true;
     }
-    size_t left = states_left(disk, now_us, lost_us, unfinished, prng);
-    if (left == disk->n_past) {
-        disk->n_safe = left;
+    size_t n_kept = count_kept_states(disk, now_us, lost_us, unfinished, prng);
+    if (n_kept == disk->n_past) {
+        disk->n_safe = n_kept;
         return false;
     }
-    go_back(disk, &disk->past[left - 1]);
-    forget_states(disk, left);
+    restore_state(disk, &disk->past[n_kept - 1]);
+    truncate_history(disk, n_kept);
     return true;
 }

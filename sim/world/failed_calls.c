@@ -6,7 +6,7 @@
 #include "sim/world/cluster_internal.h"
 
 /* Followers often give one reason, and the leader another. */
-#define MAX_QUOTES 3u
+#define MAX_QUOTED_REASONS 3u
 
 /* Writes that were answered with OK stand in for the entries of /snapshots. */
 static void ask_for_snapshots(struct sim_cluster *cluster)
@@ -45,8 +45,8 @@ void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
 }
 
 /* Returns "" unless the call failed during a wait that ends now. */
-static const char *reason_of(const struct sim_cluster *cluster, uint32_t node,
-                             bool of_read)
+static const char *recent_reason(const struct sim_cluster *cluster,
+                                 uint32_t node, bool of_read)
 {
     const struct sim_failed_call *call =
         &cluster->machines[node].failed_calls[of_read];
@@ -60,9 +60,9 @@ static const char *reason_of(const struct sim_cluster *cluster, uint32_t node,
 static bool has_new_reason(const struct sim_cluster *cluster, uint32_t node,
                            bool of_read)
 {
-    const char *reason = reason_of(cluster, node, of_read);
+    const char *reason = recent_reason(cluster, node, of_read);
     uint32_t first = 0; /* Machine 0 has no reason. */
-    while (strcmp(reason_of(cluster, first, of_read), reason) != 0) {
+    while (strcmp(recent_reason(cluster, first, of_read), reason) != 0) {
         first++;
     }
     return first == node;
@@ -78,13 +78,14 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
     if (!cluster->traits.hides_commits) {
         return;
     }
-    for (uint32_t node = 1; node <= cluster->n && count < MAX_QUOTES; node++) {
+    for (uint32_t node = 1; node <= cluster->n && count < MAX_QUOTED_REASONS;
+         node++) {
         if (has_new_reason(cluster, node, of_reads)) {
             sim_text_add(text, "%s at node %u with \"%s\"",
                          count++ > 0
                              ? ","
                              : sim_phrase(". The last %s failed", call).text,
-                         node, reason_of(cluster, node, of_reads));
+                         node, recent_reason(cluster, node, of_reads));
         }
     }
     if (count > 0 && patterns[0] != '\0') {

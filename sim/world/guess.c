@@ -56,12 +56,13 @@ bool sim_seems_to_lead(const struct sim_cluster *cluster, uint32_t node)
 }
 
 /* Heartbeats are more frequent than the shortest election timeout. */
-static uint64_t recent_until_us(const struct sim_cluster *cluster)
+static uint64_t traffic_expiry_us(const struct sim_cluster *cluster)
 {
     return cluster->now_us + cluster->scenario->raft.election_timeout_min_us;
 }
 
-static uint32_t count_partners(const struct sim_cluster *cluster, uint32_t node)
+static uint32_t count_two_way_peers(const struct sim_cluster *cluster,
+                                    uint32_t node)
 {
     const struct traffic *nodes = world_of(cluster)->guess->nodes;
     uint32_t count = 0;
@@ -82,7 +83,7 @@ static uint64_t sends_since_us(const struct sim_cluster *cluster, uint32_t node)
 static bool seems_to_take_over(const struct sim_cluster *cluster, uint32_t node)
 {
     uint32_t leader = sim_cluster_aim(cluster).leader;
-    uint32_t partners = count_partners(cluster, node);
+    uint32_t partners = count_two_way_peers(cluster, node);
     uint64_t since_us = sends_since_us(cluster, node);
     if (partners < cluster->n / 2) {
         return false;
@@ -90,7 +91,7 @@ static bool seems_to_take_over(const struct sim_cluster *cluster, uint32_t node)
     if (leader == SIM_NONE) {
         return since_us > 0 || partners > 1 || cluster->n == 1;
     }
-    uint32_t others = count_partners(cluster, leader);
+    uint32_t others = count_two_way_peers(cluster, leader);
     return partners != others
                ? partners > others && (since_us > 0 || partners > 1)
                : since_us > sends_since_us(cluster, leader);
@@ -104,7 +105,7 @@ void cluster__guess_from_send(struct sim_cluster *cluster,
         if (own->timer_until_us <= cluster->now_us) {
             own->timer_since_us = cluster->now_us + 1;
         }
-        own->timer_until_us = recent_until_us(cluster);
+        own->timer_until_us = traffic_expiry_us(cluster);
     }
 }
 
@@ -118,7 +119,7 @@ void cluster__guess_from_step(struct sim_cluster *cluster,
     }
     if (seen->input->kind == SIM_INPUT_MESSAGE) {
         guess->nodes[node].heard_until_us[seen->input->message.from] =
-            recent_until_us(cluster);
+            traffic_expiry_us(cluster);
     } else if (cluster->n > 1) {
         return;
     }
@@ -149,7 +150,7 @@ void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)
     uint32_t leader = sim_cluster_aim(cluster).leader;
     bool is_led = leader != SIM_NONE &&
                   (!cluster->traits.hides_role ||
-                   count_partners(cluster, leader) >= cluster->n / 2);
+                   count_two_way_peers(cluster, leader) >= cluster->n / 2);
     NOTE_EVENT(cluster, SIM_EVENT_WRITING, .node = node, .vote = !is_led,
                .entries = is_led);
 }

@@ -2,7 +2,7 @@
 #include "sim/world/cluster_internal.h"
 
 /* Takes the leader's members. Unreadable ones are left to the checker. */
-static void look_at_leaders_members(struct sim_cluster *cluster)
+static void adopt_leaders_members(struct sim_cluster *cluster)
 {
     if (cluster->leader == SIM_NONE) {
         return;
@@ -36,7 +36,7 @@ void cluster__find_leader(struct sim_cluster *cluster)
         cluster->last_leaders[1] = cluster->last_leaders[0];
         cluster->last_leaders[0] = cluster->leader;
     }
-    look_at_leaders_members(cluster);
+    adopt_leaders_members(cluster);
 }
 
 bool cluster__update_members(struct sim_cluster *cluster, uint32_t node)
@@ -54,7 +54,7 @@ bool cluster__update_members(struct sim_cluster *cluster, uint32_t node)
         members = logged != NULL ? *logged : members;
     }
     if (node == cluster->leader) {
-        look_at_leaders_members(cluster);
+        adopt_leaders_members(cluster);
     }
     if (sim_configuration_equal(&members, &machine->members)) {
         return false;

@@ -3,7 +3,7 @@
 #include "sim/world/cluster_internal.h"
 
 /* The id of a sync on the disk is its ticket plus this. */
-#define KERNEL_SYNC (UINT64_C(1) << 63)
+#define SYNC_ID_BASE (UINT64_C(1) << 63)
 
 /* Linux repeats a packet after 200 ms, which is about this share of the usual
  * election timeouts of real servers. */
@@ -19,17 +19,17 @@ static uint64_t now_us(void *context)
 }
 
 /* The recorder knows only the messages that steps make. */
-static uint32_t post(void *context, const struct sim_kernel_packet *given)
+static uint32_t post_packet(void *context, const struct sim_kernel_packet *sent)
 {
     struct sim_cluster *cluster = context;
-    struct sim_packet *packet = sim_packets_get(
-        cluster->packets,
-        sim_packets_put(cluster->packets, given->from, given->to, given->bytes,
-                        given->size, 1));
-    packet->given_term = cluster->machines[given->from].view.hard_state.term;
-    packet->recorded = given->is_resent ? given->number : REC_NONE;
-    if (given->is_new) {
-        cluster->machines[given->from].starting_until_us = 0;
+    struct sim_packet *packet =
+        sim_packets_get(cluster->packets,
+                        sim_packets_put(cluster->packets, sent->from, sent->to,
+                                        sent->bytes, sent->size, 1));
+    packet->given_term = cluster->machines[sent->from].view.hard_state.term;
+    packet->recorded = sent->is_resent ? sent->number : REC_NONE;
+    if (sent->is_new) {
+        cluster->machines[sent->from].starting_until_us = 0;
         observers__send(cluster, packet);
     }
     uint32_t number = packet->recorded;
@@ -57,7 +57,7 @@ static void begin_sync(void *context, uint32_t node, uint64_t ticket)
     uint64_t completes_us;
     cluster__guess_write(cluster, node);
     if (sim_disk_sync(cluster->machines[node].disk, cluster->now_us,
-                      KERNEL_SYNC + ticket, &completes_us)) {
+                      SYNC_ID_BASE + ticket, &completes_us)) {
         cluster__await_batch(cluster, node, completes_us);
     }
 }
@@ -68,7 +68,7 @@ static bool is_disk_full(void *context, uint32_t node)
         ((struct sim_cluster *)context)->machines[node].disk);
 }
 
-static void report(void *context, uint32_t node, const char *text)
+static void report_file_event(void *context, uint32_t node, const char *text)
 {
     crashes__add_files(context, node, text);
     SIM_REPORT(context, SIM_WORLD_FILES, .node = node, .text = text);
@@ -98,12 +98,12 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .has_scratch_files = cluster->traits.has_scratch_files,
         .fsync_keeps_names = cluster->scenario->fsync_keeps_names,
         .now_us = now_us,
-        .post = post,
+        .post = post_packet,
         .is_linked = is_linked,
         .set_alarm = set_alarm,
         .begin_sync = begin_sync,
         .is_disk_full = is_disk_full,
-        .report = report};
+        .report = report_file_event};
     world_of(cluster)->kernels = sim_kernels_new(cluster->n, &world);
     for (uint32_t node = 1; node <= cluster->n; node++) {
         cluster->machines[node].kernel =
@@ -175,11 +175,11 @@ void cluster__kernel_event(struct sim_cluster *cluster,
 bool cluster__end_kernel_sync(struct sim_cluster *cluster, uint32_t node,
                               uint64_t id, bool has_failed)
 {
-    if (id < KERNEL_SYNC) {
+    if (id < SYNC_ID_BASE) {
         return false;
     }
     sim_kernel_end_sync(cluster->machines[node].kernel, has_failed);
-    world_of(cluster)->last_ticket = id - KERNEL_SYNC;
+    world_of(cluster)->last_ticket = id - SYNC_ID_BASE;
     return true;
 }
 

@@ -6,8 +6,8 @@
 
 /* --- a start -------------------------------------------------------------- */
 
-static struct sim_entry *read_log(const struct sim_logs *logs,
-                                  struct sim_position last)
+static struct sim_entry *read_log_up_to(const struct sim_logs *logs,
+                                        struct sim_position last)
 {
     const struct sim_cluster *cluster = logs->cluster;
     sim_tip tip = cluster__find_log(cluster, logs->node, last);
@@ -40,8 +40,8 @@ static bool is_committed(const struct sim_logs *logs, struct sim_position entry)
 }
 
 /* Sets the disk, which stands for what the program shows, to what it found. */
-static void take_recovery(struct sim_cluster *cluster, uint32_t node,
-                          const struct sim_image *found)
+static void take_recovered_state(struct sim_cluster *cluster, uint32_t node,
+                                 const struct sim_image *found)
 {
     sim_snapshot_number snapshot = SIM_NO_SNAPSHOT;
     sim_tip tip = SIM_ROOT;
@@ -78,7 +78,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .machine_version = cluster->scenario->machine_version,
         .image = image,
         .kernel = machine->kernel,
-        .logs = {read_log, is_committed, cluster, node},
+        .logs = {read_log_up_to, is_committed, cluster, node},
         .long_commands = world_of(cluster)->long_commands,
         .served = &cluster->counts.served,
         .longest_wait_us = &cluster->counts.longest_wait_us,
@@ -104,7 +104,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     if (!cluster->type->program->begin(machine->node, &start, &found)) {
         return false;
     }
-    take_recovery(cluster, node, &found);
+    take_recovered_state(cluster, node, &found);
     return true;
 }
 
@@ -156,7 +156,7 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
 #define STABLE_TIMEOUTS 4u
 
 /* The node counts as up meanwhile, so that its exits hide no stall. */
-static void await_restart(struct sim_cluster *cluster, uint32_t node)
+static void schedule_restart(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
     uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
@@ -175,7 +175,7 @@ void cluster__handle_exit(struct sim_cluster *cluster, uint32_t node)
         machine->exits++;
         SIM_REPORT(cluster, SIM_WORLD_EXIT, .node = node,
                    .number = end.exit_code);
-        await_restart(cluster, node);
+        schedule_restart(cluster, node);
     }
 }
 
@@ -191,7 +191,7 @@ void sim_cluster_restart_exited(struct sim_cluster *cluster, uint32_t node,
 {
     const struct sim_machine *machine = &cluster->machines[node];
     if (machine->incarnation == incarnation && machine->paused) {
-        await_restart(cluster, node);
+        schedule_restart(cluster, node);
     } else if (machine->incarnation == incarnation &&
                sim_cluster_stop(cluster, node)) {
         sim_cluster_start(cluster, node);
