@@ -1,5 +1,6 @@
-/* Defines and reads the top-level keys of a scenario file. They are read in the
- * order of their rows, so those on which others depend come first. */
+/* Defines and reads the top-level keys of a scenario, a run's JSON file. Keys
+ * are read in the order of top_keys, so those on which others depend come
+ * first. Each sim_key_type says how to read the key of the same name. */
 #include <string.h>
 
 #include "sim/scenario/reader.h"
@@ -78,14 +79,14 @@ static bool parse_seed(struct scenario_reader *reader,
     return fits;
 }
 
-/* Finds the largest number of nodes that could have been drawn. */
+/* Sets `max_nodes` to the most nodes that a random choice could draw. */
 static void find_max_nodes(struct scenario_reader *reader,
                            const struct sim_json_value *value, void *out)
 {
     const struct sim_json_value *each = NULL;
     (void)out;
     if (!scenario__is_valid(reader, value)) {
-        reader->max_nodes = SIM_MAX_NODES; /* no second problem of the first */
+        reader->max_nodes = SIM_MAX_NODES; /* avoids follow-up errors */
         return;
     }
     reader->max_nodes = 0;
@@ -107,7 +108,7 @@ static void unlimit_invalid_duration(struct scenario_reader *reader,
     }
 }
 
-/* Completes what has to hold whichever keys the file has. */
+/* Fills in defaults and derived fields after all keys are read. */
 static void finalize_scenario(struct scenario_reader *reader,
                               const struct sim_json_value *value, void *out)
 {

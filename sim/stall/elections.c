@@ -1,11 +1,12 @@
-/* Diagnoses why a recorded run elected no leader, or too few. */
+/* Adds to a diagnosis why a recorded run elected no leader, or too few. A round
+ * is one request for votes or pre-votes; a record is one event. */
 #include "sim/stall/internal.h"
 
-/* A tally counts an interval's rounds, and the failed votes for each reason. */
+/* The election rounds of an interval. */
 struct tally {
-    uint64_t rounds, lost;
-    uint64_t votes[SIM_VOTE_OUTCOME_COUNT];
-    /* The last such round began in this record. */
+    uint64_t rounds, lost;                  /* all rounds; those not won */
+    uint64_t votes[SIM_VOTE_OUTCOME_COUNT]; /* votes not granted, by reason */
+    /* By reason: the record that began the last round with such a vote. */
     uint32_t last[SIM_VOTE_OUTCOME_COUNT];
 };
 
@@ -85,9 +86,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
     return true;
 }
 
-/* --- no round was lost ---------------------------------------------------- */
-
-/* Returns whether a leader led for most of the time, and followers heard it. */
+/* Adds that followers heard a leader for most of the time; false if not. */
 static bool leader_was_heard(struct stall *stall, struct sim_interval time)
 {
     struct sim_interval rest = time; /* It will begin at the last campaign. */
@@ -203,8 +202,7 @@ static void add_no_campaign(struct stall *stall, struct sim_interval time)
     }
 }
 
-/* Returns whether campaigns followed each other, for which no round has a
- * cause. */
+/* Adds repeated campaigns that no lost round explains; false if none. */
 static bool campaigns_failed(struct stall *stall, struct sim_interval time)
 {
     struct sim_cause cause = {.time = sim_timeline_extent(stall->timeline, time,

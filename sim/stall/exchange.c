@@ -1,5 +1,5 @@
-/* Diagnoses a stalled cluster: finds the request that one node sends to another
- * again and again without achieving its purpose. */
+/* Finds the request that one node of a recorded run repeats to another without
+ * achieving its purpose, and adds it to the diagnosis of a stall. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,15 +9,15 @@
 /* Fewer messages may be one request and its duplicates. */
 #define FEWEST_REPETITIONS 4u
 
-/* What a request is for. Where several repeat, the later one here says more. */
+/* What a request is to achieve. If several repeat, the last here is chosen. */
 enum purpose {
     FOR_COMMIT,   /* a heartbeat: the receiver's commit index rises */
     FOR_PRE_VOTE, /* the sender leads */
-    FOR_VOTE,
+    FOR_VOTE,     /* the sender leads */
     FOR_READ,     /* the sender may answer a read */
     FOR_HANDOVER, /* the receiver leads */
     FOR_ENTRIES,  /* the receiver's log changes */
-    FOR_SNAPSHOT,
+    FOR_SNAPSHOT, /* the receiver's log changes, or it restores a snapshot */
     N_PURPOSES
 };
 
@@ -35,17 +35,17 @@ static const enum sim_message_kind response_kinds[N_PURPOSES] = {
  * last achieved. */
 struct series {
     enum purpose purpose;
-    const struct rec_message *last;
-    struct sim_interval time;
-    uint64_t count, accepted, declined;
-    uint64_t same;   /* So many of the last ones follow the same entry. */
-    uint64_t offset; /* the furthest in a snapshot */
+    const struct rec_message *last; /* the latest request */
+    struct sim_interval time;       /* from the first arrival to the latest */
+    uint64_t count, accepted, declined; /* requests; answers yes; answers no */
+    uint64_t same;   /* the latest requests in a row with the same log index */
+    uint64_t offset; /* the highest byte offset of a snapshot chunk */
 };
 
 /* The series of requests that one node received, by sender and purpose. */
 struct receiver {
     struct series from[SIM_MAX_NODES + 1][N_PURPOSES];
-    enum purpose asked[SIM_MAX_NODES + 1]; /* the last append_request's */
+    enum purpose asked[SIM_MAX_NODES + 1]; /* by sender: its last append's */
 };
 
 /* Returns N_PURPOSES if it is not a request, or has nothing to achieve. */
@@ -219,8 +219,8 @@ static void add_node_state(struct stall *stall, uint32_t record)
     sim_set_add(&stall->exchangers, r->node);
 }
 
-/* `snapshots` are those between the same nodes. A leader falls back on them if
- * its entries are declined, and so they can repeat together. */
+/* Adds the series. `snapshots` is that of snapshots between the same nodes,
+ * which a leader falls back on if its entries are declined. */
 static void add_series(struct stall *stall, const struct series *series,
                        const struct series *snapshots)
 {

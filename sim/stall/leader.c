@@ -1,4 +1,5 @@
-/* Diagnoses a leader that serves nothing: since when, and what it waits for. */
+/* Adds to a recorded run's diagnosis why a leader commits or answers nothing:
+ * since when, and what it waits for. A record is one event of the run. */
 #include "sim/stall/internal.h"
 
 /* --- its followers -------------------------------------------------------- */
@@ -100,9 +101,10 @@ static void add_voters(struct stall *stall, uint32_t leader,
 
 /* The requests that reached the leader. SIM_NEVER and REC_NONE mean none. */
 struct work {
-    uint64_t entry_us; /* It first had an entry to commit then. */
-    uint64_t read_us;  /* It was first asked for a read then. */
-    uint32_t put_off;  /* It last put off a command in this record. */
+    uint64_t entry_us; /* the instant it first had an entry to commit */
+    uint64_t read_us;  /* the instant it was first asked for a read */
+    /* the record in which it last refused a command as busy */
+    uint32_t put_off;
 };
 
 static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
@@ -147,7 +149,7 @@ static uint32_t last_transfer_target(const struct sim_recorder *rec,
     return SIM_NONE;
 }
 
-/* A stuck leader is asked and serves nothing. An idle one is not asked. */
+/* The cause to add if the leader had requests (`stuck`) or none (`idle`). */
 static const struct {
     enum sim_cause_kind stuck, idle;
 } causes_by_symptom[] = {

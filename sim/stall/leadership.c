@@ -1,4 +1,5 @@
-/* Diagnoses why a run had too many elections, or an unexpected leader. */
+/* Adds to a diagnosis why a recorded run had too many elections, or an
+ * unexpected leader. A `record` is the index of one event at one node. */
 #include "sim/stall/internal.h"
 
 static struct sim_interval instant(uint64_t time_us)
@@ -33,7 +34,7 @@ static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
     return REC_NONE;
 }
 
-/* Returns the node whose newer term made it step down, or SIM_NONE. */
+/* Adds a step-down; returns whose newer term caused it, or SIM_NONE. */
 static uint32_t add_step_down(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
@@ -213,7 +214,7 @@ static void add_last_campaign(struct stall *stall, uint32_t node,
     stall__add(stall, kind, cause);
 }
 
-/* Adds a transfer of the leadership to the node that failed. */
+/* Adds the last accepted transfer of the leadership to `node`, if any. */
 static void add_failed_transfer(struct stall *stall, uint32_t node,
                                 struct sim_interval time)
 {

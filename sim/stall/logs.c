@@ -1,4 +1,5 @@
-/* Diagnoses why a run's logs, commits or members are not as expected. */
+/* Adds to a diagnosis why a recorded run's logs, commits or members are not as
+ * expected, and what held back a straggler: a node that is behind. */
 #include "sim/stall/internal.h"
 
 /* A leader usually has fewer messages in flight to a follower. */

@@ -1,9 +1,8 @@
-/* Diagnoses whether a majority of the voters works and is connected. Each node
- * counts by the members in its own log, and a node with other members and a
- * newer log refuses to follow it.
- *
- * This says what Raft cannot do without. sim/liveness/majority.h is stricter,
- * because it says when Raft has to work. */
+/* Diagnoses whether a majority of the voters works and is connected, in an
+ * epoch (a time without changes of faults, leader or members), and why not.
+ * Each node counts by the members in its own log, and a node with other members
+ * and a newer log refuses to follow it. This is what Raft cannot do without;
+ * sim/liveness/majority.h is stricter: when Raft has to work. */
 #include "sim/stall/internal.h"
 
 struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,

@@ -1,4 +1,5 @@
-/* Measures the messages, writes, commits and waits of a recorded interval. */
+/* Measures the messages, writes, commits and client waits in an interval of a
+ * recorded run, to diagnose a stall. A step is a node handling one input. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -80,8 +81,6 @@ uint64_t sim_stall_write_us(const struct sim_recorder *rec,
     return writes > 0 ? took_us / writes : 0;
 }
 
-/* --- requests ------------------------------------------------------------- */
-
 void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
                       uint64_t now_us)
 {
@@ -102,7 +101,7 @@ static void count_requests(struct stall_activity *activity,
     activity->reads.served += r->n_ready;
 }
 
-/* Derives the mean commit time from how many entries wait (Little's law). */
+/* Counts requests, and derives the mean commit time by Little's law. */
 static void measure_steps(const struct sim_recorder *rec,
                           struct sim_interval time,
                           struct stall_activity *activity)

@@ -1,4 +1,5 @@
-/* Diagnoses which messages of a stalled run were lost, slow, or never sent. */
+/* Adds to a stalled run's diagnosis which messages and snapshots were lost,
+ * slow or never sent, and their "origin": the fault or rule that lost them. */
 #include "sim/stall/internal.h"
 
 bool stall__knows_kinds(const struct stall *stall)

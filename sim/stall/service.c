@@ -1,5 +1,5 @@
-/* Diagnoses why a run had too few commits, reads or answers: for a long time
- * there were none, or they were slow all along. */
+/* Diagnoses why a run had too few commits, reads or answers (the symptom): a
+ * gap with none, or slowness. Also picks the interval that a report shows. */
 #include "sim/stall/internal.h"
 
 static bool is_about_service(enum sim_symptom_kind kind)
@@ -23,8 +23,8 @@ static struct sim_interval longest_gap(enum sim_symptom_kind kind,
                                            : activity->unanswered;
 }
 
-/* Returns whether that part of the time is why too few came: at the pace of the
- * rest, there would have been enough. Half of the time always is. */
+/* Returns whether `part_us` without service explains the symptom: at the pace
+ * of the rest, there would have been enough. Half of the time always does. */
 static bool explains_shortfall(const struct sim_symptom *symptom,
                                const struct stall_activity *activity,
                                uint64_t part_us)
@@ -68,7 +68,7 @@ static bool explain_gap(struct stall *stall, enum sim_symptom_kind kind,
     return true;
 }
 
-/* Returns whether there were enough reads with those through the log. */
+/* Adds that reads through the log make up the shortfall; false if not. */
 static bool reads_were_logged(struct stall *stall,
                               const struct sim_symptom *symptom)
 {

@@ -1,5 +1,6 @@
 /* Diagnoses why a cluster that works all the time serves too little: a setting
- * holds it back, clients wait for slow answers, or they ask for no more. */
+ * holds it back, clients wait for slow answers, or they ask for no more. Each
+ * bool function adds its cause to the diagnosis if it returns true. */
 #include "sim/check/settings.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
@@ -12,12 +13,12 @@
 /* With more messages in flight, entries hardly wait for each other. */
 #define FEW_IN_FLIGHT 4u
 
-/* What was measured of the time in question. */
+/* What was measured in the interval in which too little was served. */
 struct pace {
     struct sim_interval time;
-    const struct stall_activity *activity;
+    const struct stall_activity *activity;  /* requests received and served */
     const struct sim_node_options *options; /* its leader's settings */
-    struct stall_traffic traffic;
+    struct stall_traffic traffic;           /* the messages between all nodes */
     uint64_t round_us; /* a message there and back, and a write */
 };
 

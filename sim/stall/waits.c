@@ -1,10 +1,10 @@
 /* Diagnoses why a client waited: from the faults during most of its wait, or
- * else from the latency that the scenario's settings imply. */
+ * else from the latency that the settings imply. To "blame" sets its reason. */
 #include "sim/stall/backlog.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
 
-/* What can be wrong with the server that a client waits for. */
+/* The reason of a wait for each SIM_STATE_* bit of the server asked. */
 static const struct {
     uint32_t states;
     enum sim_wait_reason reason;
@@ -84,8 +84,8 @@ static uint64_t blame_longest_fault(const struct stall *stall,
     return longest_us;
 }
 
-/* Looks for another reason if nothing was wrong with the server for long.
- * Without one, the reason so far stays: a request was lost meanwhile. */
+/* Looks for another reason if nothing was wrong with the server for long. If
+ * there is none, `wait->reason` stays, because a fault lost a request. */
 static void blame_other(const struct stall *stall, struct sim_interval time,
                         struct sim_wait *wait)
 {

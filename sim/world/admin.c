@@ -1,10 +1,9 @@
-/* Follows the admin requests to nodes that hide their state, and so knows their
- * members as an operator does: from the responses alone.
- *
- * All nodes begin as voters. One of them at a time is removed or added again,
- * and that change stays open until an attempt is answered with OK, or all are
- * refused. So the real members differ from the known ones by at most one node,
- * and the others are a majority in either case. */
+/* Follows the admin requests (to change members, transfer or take a snapshot)
+ * to nodes that hide their state, and so knows their members as an operator
+ * does: from the responses alone. All nodes begin as voters. One at a time is
+ * removed or added again, and that change stays open until an attempt is
+ * answered with OK, or all are refused. So the real members differ from the
+ * known ones by at most one node, and the others are a majority either way. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
@@ -15,20 +14,20 @@
 #define JOINING_TIMEOUTS 4u
 
 struct member {
-    uint32_t generation;
-    /* An attempt to change it may still take effect, and must not undo a later
-     * change. */
+    uint32_t generation; /* how often the node was added again */
+    /* It may not be changed again, because an earlier attempt may still take
+     * effect and undo that. */
     bool is_fixed;
 };
 
 struct admin {
     struct sim_configuration next; /* The open change leads to these members. */
-    struct sim_configuration sure; /* These are members with or without it. */
-    uint32_t n_attempts;           /* So many of it have not been refused. */
-    /* This node was added last, and has run in this incarnation since then. */
+    struct sim_configuration sure; /* These are members either way. */
+    uint32_t n_attempts; /* its attempts not refused; 0: none is open */
+    /* The added node that has not joined yet, or SIM_NONE; its start count. */
     uint32_t joiner, joiner_incarnation;
-    uint64_t since_us, last_us;
-    struct member nodes[]; /* The index is the node, from 1. */
+    uint64_t since_us, last_us; /* the joiner runs since; its latest step */
+    struct member nodes[];      /* The index is the node, from 1. */
 };
 
 void cluster__add_admin(struct sim_cluster *cluster)
@@ -43,9 +42,7 @@ uint32_t cluster__generation(const struct sim_cluster *cluster, uint32_t node)
     return admin != NULL ? admin->nodes[node].generation : 0;
 }
 
-/* --- a change begins ------------------------------------------------------ */
-
-/* Returns the one voter that differs, or SIM_NONE if that is not all. */
+/* Returns the one voter that differs, or SIM_NONE for any other change. */
 static uint32_t changed_node(const struct sim_configuration *members,
                              const struct sim_configuration *next)
 {
@@ -106,8 +103,6 @@ struct sim_admin_response cluster__admin_change(struct sim_cluster *cluster,
                     : (struct sim_admin_response){.reason = SIM_LATER};
 }
 
-/* --- results -------------------------------------------------------------- */
-
 static void complete_change(struct sim_cluster *cluster, uint32_t node,
                             uint32_t changed)
 {
@@ -134,8 +129,8 @@ static void complete_change(struct sim_cluster *cluster, uint32_t node,
     }
 }
 
-/* A node may be unable to join if the members change meanwhile. One that runs
- * takes a step in each election timeout. */
+/* Notes a step of the joiner, and clears `joiner` once it has run long enough.
+ * Changes wait for that, because they could keep it from joining. */
 static void follow_joiner(struct sim_cluster *cluster)
 {
     struct admin *admin = world_of(cluster)->admin;

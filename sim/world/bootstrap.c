@@ -1,4 +1,5 @@
-/* Finds a new cluster's members, and fills the disks before the first start. */
+/* Finds a new cluster's members, and fills the disks before the first start.
+ * /initial is that key of the scenario file; a tip is a log's last entry. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -79,14 +80,14 @@ initial_disk_of(const struct sim_scenario *scenario, uint32_t node)
     return NULL;
 }
 
-/* The state that the members of a new cluster begin with. */
+/* What the disks of a new cluster's members begin with. */
 struct beginning {
     sim_snapshot_number snapshot; /* or SIM_NO_SNAPSHOT */
-    sim_tip log;
+    sim_tip log;                  /* SIM_ROOT: empty */
     struct sim_hard_state hard_state;
 };
 
-/* Far more than any configuration takes. */
+/* The limit on the encoded first members, far more than any need. */
 #define MAX_BOOTSTRAP_BYTES ((size_t)1 << 20)
 
 static struct beginning bootstrap_state(struct sim_cluster *cluster)

@@ -3,20 +3,20 @@
  *
  * A claim to lead may come at any time after the election, and the node may
  * have been deposed meanwhile. That does not matter to Election Safety, which
- * is about all leaders that a term has ever had. Faults aim at the node with
- * the highest term, or without terms, at the one that has claimed last. */
+ * is about all leaders that a term has ever had. Faults for the leader hit (the
+ * "aim") the claimant with the highest term, or else the latest. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
 struct claimant {
-    uint32_t incarnation; /* The other fields are about this incarnation. */
+    uint32_t incarnation; /* the start of the node that the fields are about */
     bool leads;           /* It has not taken back its last claim. */
-    bool is_unchecked;
-    uint64_t term, time_us;
+    bool is_unchecked;    /* The checker has not been given that claim yet. */
+    uint64_t term, time_us; /* that claim's term (0: unknown) and instant */
 };
 
 struct claims {
-    uint64_t last_us;        /* The last claim to lead came then. */
+    uint64_t last_us;        /* the instant of any node's last claim */
     struct claimant nodes[]; /* The index is the node, from 1. */
 };
 
@@ -25,8 +25,6 @@ void cluster__add_claims(struct sim_cluster *cluster)
     world_of(cluster)->claims = sim_calloc(
         1, sizeof(struct claims) + (cluster->n + 1) * sizeof(struct claimant));
 }
-
-/* --- the leader ----------------------------------------------------------- */
 
 static void pass_to_checker(struct sim_cluster *cluster, uint32_t node)
 {
@@ -69,7 +67,7 @@ static void take_claim_to_lead(struct sim_cluster *cluster, uint32_t node,
     }
 }
 
-/* A stale claim may have drawn the aim away from a node that still leads. */
+/* Ends the node's claim, and aims at another that still claims to lead. */
 static void retract_claim(struct sim_cluster *cluster, uint32_t node)
 {
     struct claimant *nodes = world_of(cluster)->claims->nodes;

@@ -1,5 +1,5 @@
-/* Carries requests and answers between simulated clients and machines, and
- * schedules the clients' wake-ups. */
+/* Carries requests and answers between simulated clients and machines, unless a
+ * fault has cut that path, and schedules the clients' timers (wake-ups). */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
@@ -71,8 +71,6 @@ bool sim_cluster_is_wakeup_due(struct sim_cluster *cluster,
     return false;
 }
 
-/* --- cuts ----------------------------------------------------------------- */
-
 void sim_cluster_cut_clients(struct sim_cluster *cluster, uint32_t from,
                              uint32_t to, bool cut)
 {
@@ -108,8 +106,6 @@ bool sim_cluster_is_heard(struct sim_cluster *cluster, uint32_t node)
     return false;
 }
 
-/* --- calls ---------------------------------------------------------------- */
-
 void sim_cluster_carry_out(struct sim_cluster *cluster,
                            const struct sim_client_action *action)
 {
@@ -132,8 +128,8 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
     }
 }
 
-/* A service's answer is queued even if it is lost, because it belongs in the
- * history all the same. */
+/* Sends an answer to a client. One from a node's own client API is queued even
+ * if it is lost, because it belongs in the history all the same. */
 void cluster__reply(struct sim_cluster *cluster, uint32_t node,
                     const struct sim_reply *reply)
 {

@@ -1,4 +1,5 @@
-/* Rolls a simulated disk back, so that it loses writes reported as durable. */
+/* Keeps a simulated disk's past states, and rolls it back to lose writes
+ * reported as durable: of the last `lost_us`, or since an fsync that lied. */
 #include <assert.h>
 
 #include "sim/base/memory.h"
@@ -38,7 +39,7 @@ void sim_disk_set_lies(struct sim_disk *disk, uint32_t fsync_lie_ppm)
     disk->fsync_lie_ppm = fsync_lie_ppm;
 }
 
-/* Returns how many states stay. It draws nothing if the disk did not lie. */
+/* Returns how many past states survive. It uses `prng` only if fsync lied. */
 static size_t count_kept_states(const struct sim_disk *disk, uint64_t now_us,
                                 uint64_t lost_us,
                                 enum sim_unfinished unfinished,

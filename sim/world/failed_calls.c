@@ -1,5 +1,6 @@
-/* Records why reads and writes through a node's own client API failed. If the
- * nodes hide their commits, the report of a stall quotes these reasons. */
+/* Records why reads and writes through a node's own client API failed, for the
+ * report of a stall if the nodes hide their commits. A successful write stands
+ * in for a commit: it fires triggers, and counts toward snapshots. */
 #include <stdio.h>
 #include <string.h>
 
@@ -8,7 +9,7 @@
 /* Followers often give one reason, and the leader another. */
 #define MAX_QUOTED_REASONS 3u
 
-/* Writes that were answered with OK stand in for the entries of /snapshots. */
+/* Asks all nodes for a snapshot after each `snapshots.every` good writes. */
 static void ask_for_snapshots(struct sim_cluster *cluster)
 {
     uint64_t every = cluster->scenario->snapshots.every;
@@ -44,7 +45,7 @@ void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
     }
 }
 
-/* Returns "" unless the call failed during a wait that ends now. */
+/* Returns why the node's last read or write failed, or "" if not lately. */
 static const char *recent_reason(const struct sim_cluster *cluster,
                                  uint32_t node, bool of_read)
 {

@@ -1,10 +1,10 @@
 /* Makes guesses about nodes that hide their role or their commits.
  *
- * Faults need a leader to aim at, so one is guessed from the traffic: it
- * exchanges messages with a majority, and with more nodes than any other. Among
- * equals, it is the latest to have begun sending on its own timer. A wrong
- * guess only makes a fault hit another node. No check and no report may use it.
- * If the nodes say when they lead, claims.c names the leader instead.
+ * Faults need a leader to hit (the "aim"), so one is guessed from the traffic:
+ * it exchanges messages with a majority, and with more nodes than any other.
+ * Among equals, it is the latest to have begun sending on its own timer. A
+ * wrong guess only makes a fault hit another node. No check and no report may
+ * use it. If the nodes say when they lead, claims.c names the leader instead.
  *
  * Scripts get stand-ins for the events that they wait for: a new guess is an
  * election, a write that is answered with OK is a commit, and a sync or a
@@ -14,16 +14,16 @@
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
-struct traffic {
-    uint64_t timer_until_us; /* Its last send on a timer counts until then. */
-    uint64_t timer_since_us; /* Such sends have had no gap since then. */
-    /* The last message from each other node counts until then. */
+struct traffic {             /* One node's recent messages. */
+    uint64_t timer_until_us; /* the instant its last send on a timer expires */
+    uint64_t timer_since_us; /* the instant since which those had no gap */
+    /* By sender: the instant at which its last message to this node expires. */
     uint64_t heard_until_us[SIM_MAX_NODES + 1];
 };
 
 struct guess {
-    uint32_t leader, leader_incarnation;
-    uint32_t former_leader;
+    uint32_t leader, leader_incarnation; /* the guessed node; its start count */
+    uint32_t former_leader; /* the node guessed before it, or SIM_NONE */
     struct traffic nodes[]; /* The index is the node, from 1. */
 };
 
@@ -55,7 +55,7 @@ bool sim_seems_to_lead(const struct sim_cluster *cluster, uint32_t node)
                : cluster->machines[node].view.role == SIM_LEADER;
 }
 
-/* Heartbeats are more frequent than the shortest election timeout. */
+/* Returns when a message of now expires: later than the next heartbeat. */
 static uint64_t traffic_expiry_us(const struct sim_cluster *cluster)
 {
     return cluster->now_us + cluster->scenario->raft.election_timeout_min_us;

@@ -1,7 +1,7 @@
-/* Tracks the current leader, and the members by its log. */
+/* Tracks the running leader of the highest term, and each node's members. */
 #include "sim/world/cluster_internal.h"
 
-/* Takes the leader's members. Unreadable ones are left to the checker. */
+/* Sets the cluster's members from the leader's log, unless unreadable. */
 static void adopt_leaders_members(struct sim_cluster *cluster)
 {
     if (cluster->leader == SIM_NONE) {

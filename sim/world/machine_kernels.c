@@ -2,7 +2,7 @@
  * cluster's network, event queue and disks. */
 #include "sim/world/cluster_internal.h"
 
-/* The id of a sync on the disk is its ticket plus this. */
+/* A sync's id on the disk is this plus its ticket, the kernel's own id. */
 #define SYNC_ID_BASE (UINT64_C(1) << 63)
 
 /* Linux repeats a packet after 200 ms, which is about this share of the usual
@@ -18,7 +18,7 @@ static uint64_t now_us(void *context)
     return ((const struct sim_cluster *)context)->now_us;
 }
 
-/* The recorder knows only the messages that steps make. */
+/* Sends a kernel's packet; returns its number in the recording, or REC_NONE. */
 static uint32_t post_packet(void *context, const struct sim_kernel_packet *sent)
 {
     struct sim_cluster *cluster = context;
@@ -123,13 +123,14 @@ void cluster__update_day(struct sim_cluster *cluster, uint32_t node)
                                 second);
 }
 
-/* A leader that wins or commits counts what is on its own disk. */
+/* Ends the kernel's part of a node's step, and returns whether it sent. */
 bool cluster__end_kernel_step(struct sim_cluster *cluster,
                               const struct sim_observation *seen)
 {
     const struct sim_machine *machine = &cluster->machines[seen->node];
     const struct sim_view *before = seen->before;
     const struct sim_view *after = seen->after;
+    /* A leader that wins or commits counts what is on its own disk. */
     bool has_counted = after->role == SIM_LEADER &&
                        (before->role != SIM_LEADER ||
                         before->hard_state.term != after->hard_state.term ||

@@ -1,5 +1,5 @@
-/* Handles nodes that run as child processes (sim/node/program.h): their starts,
- * failures and exits, and the data that they store on their own. */
+/* Handles nodes that run as child processes ("programs"): their starts,
+ * failures and exits, and the data that they store and sync on their own. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 #include "sim/world/store.h"
@@ -39,7 +39,7 @@ static bool is_committed(const struct sim_logs *logs, struct sim_position entry)
     return false;
 }
 
-/* Sets the disk, which stands for what the program shows, to what it found. */
+/* Sets the simulated disk to the state that the program has recovered. */
 static void take_recovered_state(struct sim_cluster *cluster, uint32_t node,
                                  const struct sim_image *found)
 {
@@ -155,7 +155,7 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
 /* A program is back once it has stayed up for so many election timeouts. */
 #define STABLE_TIMEOUTS 4u
 
-/* The node counts as up meanwhile, so that its exits hide no stall. */
+/* Restarts it in an election timeout. It counts as up, to hide no stall. */
 static void schedule_restart(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
