@@ -13,7 +13,7 @@
 #include "tools/command/subcommands/help/pages.h"
 
 /* Prints the error for an unknown command, with a hint if it names a file. */
-static void refuse_word(const char *word)
+static void report_unknown_command(const char *word)
 {
     char *path = shipped_find(word);
     struct strvec manual = manual_names();
@@ -36,7 +36,7 @@ static void refuse_word(const char *word)
     free(path);
 }
 
-static enum exit_code dispatch(int argc, char **argv)
+static enum exit_code run_named_command(int argc, char **argv)
 {
     if (argc < 2) {
         help_print_brief(&help_overview, stderr);
@@ -49,7 +49,7 @@ static enum exit_code dispatch(int argc, char **argv)
     if (argv[1][0] == '-' && strspn(argv[1], "-") < strlen(argv[1])) {
         return command_run(&help_overview, help_pages, argv[0], 2, argv);
     }
-    refuse_word(argv[1]);
+    report_unknown_command(argv[1]);
     return EXIT_BAD_INPUT;
 }
 
@@ -57,7 +57,7 @@ int main(int argc, char **argv)
 {
     signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
     signal(SIGCHLD, SIG_DFL); /* ignored, it hides how a child has ended */
-    enum exit_code code = dispatch(argc, argv);
+    enum exit_code code = run_named_command(argc, argv);
     bool failed = ferror(stdout) != 0;
     const char *reason = "write error";
     if (fflush(stdout) != 0) {

@@ -7,8 +7,8 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 
-static void add_heading(struct sim_text *text,
-                        const struct sim_difference *difference)
+static void add_first_difference(struct sim_text *text,
+                                 const struct sim_difference *difference)
 {
     char parts[SIM_DIFFERENCE_PARTS_SIZE];
     uint64_t time_us = difference->sides[0].time_us;
@@ -26,8 +26,8 @@ static void add_heading(struct sim_text *text,
     sim_text_put(text, ".");
 }
 
-static void add_sides(struct sim_text *text,
-                      const struct sim_difference *difference)
+static void add_both_traces(struct sim_text *text,
+                            const struct sim_difference *difference)
 {
     static const char *const names[2] = {"In the first run:",
                                          "In the second run:"};
@@ -45,9 +45,9 @@ static void add_sides(struct sim_text *text,
 char *report_difference_text(const struct sim_difference *difference)
 {
     struct sim_text text = {0};
-    add_heading(&text, difference);
+    add_first_difference(&text, difference);
     sim_text_put(&text, "\n");
-    add_sides(&text, difference);
+    add_both_traces(&text, difference);
     return text.bytes;
 }
 
@@ -56,8 +56,8 @@ void report_print_difference(const struct sim_difference *difference,
 {
     struct sim_text heading = {0};
     struct sim_text sides = {0};
-    add_heading(&heading, difference);
-    add_sides(&sides, difference);
+    add_first_difference(&heading, difference);
+    add_both_traces(&sides, difference);
     fputc('\n', out);
     terminal_wrap(
         out,

@@ -21,7 +21,7 @@ static char *setting_of(const struct sim_drawn *drawn)
     return setting;
 }
 
-static bool is_of_nemesis(const struct sim_drawn *drawn)
+static bool belongs_to_nemesis(const struct sim_drawn *drawn)
 {
     return strncmp(drawn->path, "nemeses.", strlen("nemeses.")) == 0;
 }
@@ -32,11 +32,11 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
     size_t column = 0;
     uint32_t of_nemeses = 0;
     for (uint32_t i = 0; i < scenario->n_drawn; i++) {
-        of_nemeses += is_of_nemesis(&scenario->drawn[i]) ? 1 : 0;
+        of_nemeses += belongs_to_nemesis(&scenario->drawn[i]) ? 1 : 0;
     }
     bool is_cut = of_nemeses > MAX_NEMESIS_VALUES;
     for (uint32_t i = 0; i < scenario->n_drawn; i++) {
-        if (is_cut && is_of_nemesis(&scenario->drawn[i])) {
+        if (is_cut && belongs_to_nemesis(&scenario->drawn[i])) {
             continue;
         }
         char *setting = setting_of(&scenario->drawn[i]);

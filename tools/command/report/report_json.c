@@ -83,8 +83,8 @@ static void put_latency(struct sim_json_writer *json,
     sim_json_put_number(json, "longest_us", latency->longest_us);
 }
 
-static void put_longest(struct sim_json_writer *json,
-                        const struct sim_wait *wait)
+static void put_longest_wait(struct sim_json_writer *json,
+                             const struct sim_wait *wait)
 {
     char text[SIM_WAIT_TEXT_SIZE];
     if (wait->waited_us == 0) {
@@ -107,8 +107,8 @@ static void put_longest(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-static void put_waits(struct sim_json_writer *json,
-                      const struct sim_result *result, uint32_t nodes)
+static void put_client_waits(struct sim_json_writer *json,
+                             const struct sim_result *result, uint32_t nodes)
 {
     sim_json_open_object(json, "latencies");
     for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
@@ -133,13 +133,14 @@ static void put_waits(struct sim_json_writer *json,
         sim_json_close_object(json);
     }
     sim_json_close_list(json);
-    put_longest(json, &result->longest_wait);
+    put_longest_wait(json, &result->longest_wait);
     sim_json_put_number(json, "overloaded_waits", result->overloaded_waits);
     sim_json_put_number(json, "backlog", result->backlog);
 }
 
 /* Writes the features that the node lacks and the scenario would use. */
-static void put_lacks(struct sim_json_writer *json, const struct report *report)
+static void put_missing_features(struct sim_json_writer *json,
+                                 const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
     bit_names_put(json, "lacks",
@@ -150,9 +151,9 @@ static void put_lacks(struct sim_json_writer *json, const struct report *report)
                   sim_scenario_uses(report->scenario) & ~has, sim_feature_name);
 }
 
-static void put_properties(struct sim_json_writer *json,
-                           const struct report *report,
-                           const struct sim_result *result)
+static void put_property_counts(struct sim_json_writer *json,
+                                const struct report *report,
+                                const struct sim_result *result)
 {
     struct property_counts counts = {.listed = 0};
     for (uint32_t i = 0; i < sim_property_count(); i++) {
@@ -265,8 +266,8 @@ static void put_search(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-static void put_replay(struct sim_json_writer *json,
-                       const struct replay *replay)
+static void put_replay_result(struct sim_json_writer *json,
+                              const struct replay *replay)
 {
     const struct sim_parting *divergence = &replay->divergence;
     sim_json_open_object(json, "replay");
@@ -313,8 +314,8 @@ static void put_replay(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-static void put_difference(struct sim_json_writer *json,
-                           const struct sim_difference *difference)
+static void put_run_difference(struct sim_json_writer *json,
+                               const struct sim_difference *difference)
 {
     static const char *const part_names[SIM_PART_COUNT] = {"moment", "input",
                                                            "outputs", "state"};
@@ -344,7 +345,8 @@ static void put_difference(struct sim_json_writer *json,
 }
 
 /* Writes how the run ended, and what went wrong. */
-static void put_end(struct sim_json_writer *json, const struct report *report)
+static void put_ending(struct sim_json_writer *json,
+                       const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
     struct failure failure;
@@ -375,7 +377,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
     sim_json_put_bool(json, "double_checked", report->twice);
     if (report->difference != NULL) {
-        put_difference(json, report->difference);
+        put_run_difference(json, report->difference);
     }
     failure_of(&failure, result, report->differs);
     put_failure(json, &failure);
@@ -384,7 +386,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
     json_put_if_any(json, "kept", report->saved_path);
     if (report->replay != NULL) {
-        put_replay(json, report->replay);
+        put_replay_result(json, report->replay);
     }
 }
 
@@ -433,13 +435,13 @@ void report_print_json(const struct report *report, FILE *out)
                             report->scenario)) {
         sim_json_put_bool(json, "raftsim_changed", true);
     }
-    put_lacks(json, report);
+    put_missing_features(json, report);
     put_metrics(json, report->outcome);
     if (!report->options->is_brief) {
-        put_waits(json, result, report->scenario->nodes);
+        put_client_waits(json, result, report->scenario->nodes);
     }
     sim_json_put_bool(json, "checks", report->options->simulation.checks);
-    put_properties(json, report, result);
+    put_property_counts(json, report, result);
     put_scope(json, report);
     if (!report->options->is_brief) {
         put_coverage(json, result);
@@ -451,7 +453,7 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->lines != NULL) {
         lines_put(json, report->lines);
     }
-    put_end(json, report);
+    put_ending(json, report);
     sim_json_put_text(json, "repeat", report->repeat);
     json_print_line(json, out);
 }

@@ -48,7 +48,7 @@ static void print_counts(FILE *out, const char *label, const char *nouns,
     }
 }
 
-static void print_speed(FILE *out, const struct runner_outcome *outcome)
+static void print_wall_time(FILE *out, const struct runner_outcome *outcome)
 {
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     print_label(out, "wall time");
@@ -197,7 +197,7 @@ static void print_waits(const struct sim_result *result, FILE *out)
     }
 }
 
-static void print_disks(FILE *out, const struct sim_result *r)
+static void print_disk_counts(FILE *out, const struct sim_result *r)
 {
     bool all_well = r->write_errors + r->torn_records + r->refused_starts == 0;
     print_counts(out, "disks",
@@ -232,7 +232,7 @@ static void print_availability(FILE *out, const struct sim_result *r)
     fputc('\n', out);
 }
 
-static void print_state(FILE *out, const struct sim_result *r)
+static void print_leaders_and_commits(FILE *out, const struct sim_result *r)
 {
     print_label(out, "leaders");
     fprintf(out, "%s elected, ", report_with_commas(r->elections).text);
@@ -243,12 +243,12 @@ static void print_state(FILE *out, const struct sim_result *r)
 
 /* Continues a list after `before`, and returns the next item's separator. */
 static const char *print_features(FILE *out, const char *before,
-                                  uint32_t features, const char *need)
+                                  uint32_t features, const char *necessity)
 {
     for (uint32_t i = 0; i < 32; i++) {
         const char *name = features_keyword(features & UINT32_C(1) << i);
         if (name != NULL) {
-            fprintf(out, "%s%s (%s)", before, name, need);
+            fprintf(out, "%s%s (%s)", before, name, necessity);
             before = ", ";
         }
     }
@@ -257,7 +257,7 @@ static const char *print_features(FILE *out, const char *before,
 
 /* Prints the features that the node does not have: those that the scenario
  * requires, then those that it would only use. */
-static void print_lacks(FILE *out, const struct report *report)
+static void print_missing_features(FILE *out, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
     struct scope scope = scope_of(report->options->simulation.node_type);
@@ -298,7 +298,7 @@ static void print_coverage(FILE *out, const struct sim_result *r)
             SIM_SITUATION_COUNT);
 }
 
-static void print_hash(FILE *out, const struct report *report)
+static void print_hash_and_double_check(FILE *out, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
     print_label(out, "hash");
@@ -325,12 +325,12 @@ void report_print_metrics(const struct report *report, FILE *out)
                   shows_state ? report->options->simulation.node_type->features
                               : 0);
     report_print_drawn(scenario, out);
-    print_lacks(out, report);
+    print_missing_features(out, report);
     print_label(out, "virtual time");
     fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
             report_with_commas(r->steps).text);
     if (shows_state) {
-        print_state(out, r);
+        print_leaders_and_commits(out, r);
     }
     print_metrics_of_features(out, r);
     print_counts(out, "clients", "command|s,answered,read|s,session|s",
@@ -346,10 +346,10 @@ void report_print_metrics(const struct report *report, FILE *out)
     print_counts(out, "messages", "sent,delivered,dropped,duplicated",
                  (uint64_t[]){r->messages_sent, r->messages_delivered,
                               r->messages_dropped, r->messages_duplicated});
-    print_disks(out, r);
+    print_disk_counts(out, r);
     if (report->options->simulation.checks && shows_state) {
         print_coverage(out, r);
     }
-    print_speed(out, outcome);
-    print_hash(out, report);
+    print_wall_time(out, outcome);
+    print_hash_and_double_check(out, report);
 }

@@ -40,8 +40,8 @@ static void add_nodes(struct sim_text *out, const cJSON *nodes)
     }
 }
 
-static void add_request(struct sim_text *out, const cJSON *what,
-                        const char *verb)
+static void add_client_request(struct sim_text *out, const cJSON *what,
+                               const char *verb)
 {
     const char *way = cJSON_GetStringValue(get(what, "as"));
     if (way != NULL && strcmp(way, "set") != 0) {
@@ -60,8 +60,8 @@ static void add_request(struct sim_text *out, const cJSON *what,
     sim_text_put(out, " at ");
 }
 
-static void add_operands(struct sim_text *out, enum sim_operands operands,
-                         const cJSON *value)
+static void add_action_targets(struct sim_text *out, enum sim_operands operands,
+                               const cJSON *value)
 {
     switch (operands) {
     case SIM_OPERANDS_NODES:
@@ -120,7 +120,7 @@ static const char *time_jump_text(const cJSON *clock)
                : NULL;
 }
 
-static void add_step(struct sim_text *out, const cJSON *step)
+static void add_script_step(struct sim_text *out, const cJSON *step)
 {
     const struct sim_action_type *type = script_action(step);
     const cJSON *value = get(step, type->key.name);
@@ -128,11 +128,11 @@ static void add_step(struct sim_text *out, const cJSON *step)
                               ? time_jump_text(value)
                               : disk_fault_text(get(step, "disk"));
     if (type->effect == SIM_EFFECT_CLIENT) {
-        add_request(out, value, type->phrase.before);
+        add_client_request(out, value, type->phrase.before);
     } else {
         sim_text_put(out, type->phrase.before);
     }
-    add_operands(out, type->operands, value);
+    add_action_targets(out, type->operands, value);
     sim_text_put(out, trouble != NULL ? trouble : type->phrase.after);
 }
 
@@ -146,7 +146,7 @@ static void add_endpoint(struct sim_text *out, const char *word,
     }
 }
 
-static void add_rule(struct sim_text *out, const cJSON *rule)
+static void add_message_rule(struct sim_text *out, const cJSON *rule)
 {
     const char *kind = cJSON_GetStringValue(get(rule, "kind"));
     const cJSON *number = get(rule, "number");
@@ -166,7 +166,7 @@ static void add_rule(struct sim_text *out, const cJSON *rule)
 }
 
 /* A description names at most this many steps. */
-#define MAX_DESCRIBED 12
+#define MAX_DESCRIBED_ITEMS 12
 
 static void add_script(struct sim_text *out, const cJSON *scenario)
 {
@@ -177,15 +177,15 @@ static void add_script(struct sim_text *out, const cJSON *scenario)
         const cJSON *each;
         cJSON_ArrayForEach(each, lists[i])
         {
-            if (n_described == MAX_DESCRIBED) {
+            if (n_described == MAX_DESCRIBED_ITEMS) {
                 sim_text_put(out, "; and so on.");
                 return;
             }
             sim_text_put(out, n_described++ == 0 ? " " : "; ");
             if (i == 0) {
-                add_rule(out, each);
+                add_message_rule(out, each);
             } else {
-                add_step(out, each);
+                add_script_step(out, each);
             }
         }
     }
@@ -194,8 +194,8 @@ static void add_script(struct sim_text *out, const cJSON *scenario)
 
 /* --- the description ------------------------------------------------------ */
 
-static char *description(const struct shrink *shrink, const char *file,
-                         unsigned long long seed)
+static char *new_description(const struct shrink *shrink, const char *file,
+                             unsigned long long seed)
 {
     const struct repro *result = &shrink->result;
     struct sim_text out = {0};
@@ -269,7 +269,7 @@ void shrink_describe(struct shrink *shrink, const char *file,
                      unsigned long long seed, const char *node)
 {
     const struct repro *result = &shrink->result;
-    char *text = description(shrink, file, seed);
+    char *text = new_description(shrink, file, seed);
     put(result->scenario, "description", cJSON_CreateString(text));
     drop(result->scenario, "shrunk_with");
     if (!node_is_builtin(node)) {

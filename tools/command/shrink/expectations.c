@@ -8,8 +8,8 @@
 
 /* Returns whether the failure misses `key` in this window, or, for NULL,
  * anything in it. The key "during" stands for all windows. */
-static bool is_missed(const struct failure *failure, uint32_t window,
-                      const char *key)
+static bool is_unmet(const struct failure *failure, uint32_t window,
+                     const char *key)
 {
     bool is_any_window = key != NULL && strcmp(key, "during") == 0;
     for (uint32_t i = 0; i < failure->n_unmet; i++) {
@@ -32,13 +32,12 @@ static bool is_among(const char *key, const char *const *keys)
 }
 
 /* Removes all members but the missed ones and the NULL-terminated `always`. */
-static void keep_missed(cJSON *object, uint32_t window,
-                        const struct failure *failure,
-                        const char *const *always)
+static void keep_unmet(cJSON *object, uint32_t window,
+                       const struct failure *failure, const char *const *always)
 {
     for (cJSON *each = object->child; each != NULL;) {
         cJSON *next = each->next;
-        if (!is_missed(failure, window, each->string) &&
+        if (!is_unmet(failure, window, each->string) &&
             !is_among(each->string, always)) {
             cJSON_Delete(cJSON_DetachItemViaPointer(object, each));
         }
@@ -46,7 +45,7 @@ static void keep_missed(cJSON *object, uint32_t window,
     }
 }
 
-static void keep_windows(cJSON *expect, struct failure *failure)
+static void keep_unmet_windows(cJSON *expect, struct failure *failure)
 {
     cJSON *during = get(expect, "during");
     uint32_t window = 0;
@@ -56,9 +55,9 @@ static void keep_windows(cJSON *expect, struct failure *failure)
     }
     for (cJSON *each = during->child; each != NULL; window++) {
         cJSON *next = each->next;
-        if (is_missed(failure, window, NULL)) {
-            keep_missed(each, window, failure,
-                        (const char *const[]){"from", "until", NULL});
+        if (is_unmet(failure, window, NULL)) {
+            keep_unmet(each, window, failure,
+                       (const char *const[]){"from", "until", NULL});
             failure_move_window(failure, window, left++);
         } else {
             cJSON_Delete(cJSON_DetachItemViaPointer(during, each));
@@ -73,10 +72,10 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     if (expect == NULL) {
         return;
     }
-    keep_missed(expect, FAILURE_WHOLE_RUN, failure,
-                (const char *const[]){"progress_within", "keeps_promises",
-                                      "despite_faults", "no_leaks", NULL});
-    keep_windows(expect, failure);
+    keep_unmet(expect, FAILURE_WHOLE_RUN, failure,
+               (const char *const[]){"progress_within", "keeps_promises",
+                                     "despite_faults", "no_leaks", NULL});
+    keep_unmet_windows(expect, failure);
     if (expect->child == NULL) {
         drop(scenario, "expect");
     }

@@ -15,7 +15,7 @@ struct pass {
     bool repeats;          /* Whether it runs until it changes nothing. */
 };
 
-static bool try_seeds(struct shrink *shrink)
+static bool try_lighter_seed(struct shrink *shrink)
 {
     return shrink->best.form != SHRINK_ANY_SEED &&
            shrink_try_seeds(shrink, SHRINK_LIGHTER);
@@ -54,7 +54,7 @@ static const struct pass reduce_passes[] = {
     {.run_with = settings_simplify, .parameter = 1},
     {.rule = values_drop, .parameter = 2},
     {.run = drop_placeholders},
-    {.run = try_seeds},
+    {.run = try_lighter_seed},
     {.run_with = times_close_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
     {.run_with = times_close_gaps, .from = SHRINK_SCRIPT, .repeats = true},
     {.rule = values_reduce, .parameter = 1},

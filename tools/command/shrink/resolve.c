@@ -15,7 +15,7 @@ static cJSON *drawn_alternative(const cJSON *value)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
-static void resolve_below(cJSON *value)
+static void resolve_choices(cJSON *value)
 {
     drop(value, "comment");
     for (cJSON *each = value->child; each != NULL;) {
@@ -29,7 +29,7 @@ static void resolve_below(cJSON *value)
             cJSON_ReplaceItemViaPointer(value, each, one);
             each = one;
         }
-        resolve_below(each);
+        resolve_choices(each);
         each = next;
     }
 }
@@ -49,7 +49,7 @@ static void resolve_nemeses(cJSON *scenario)
 
 void shrink_resolve(cJSON *scenario)
 {
-    resolve_below(scenario);
+    resolve_choices(scenario);
     if (cJSON_IsFalse(get(get(scenario, "raft"), "check_quorum"))) {
         drop(get(scenario, "raft"), "lease_reads"); /* Leases rest on it. */
     }

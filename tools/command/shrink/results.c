@@ -93,7 +93,7 @@ static void fit_wait(struct shrink *shrink, struct repro *stall)
     }
 }
 
-static void offer_verified(struct shrink *shrink, bool is_confirmed)
+static void take_verified_if_better(struct shrink *shrink, bool is_confirmed)
 {
     struct repro offered = {0};
     repro_assign(&offered, &shrink->verified);
@@ -114,15 +114,16 @@ static void offer_verified(struct shrink *shrink, bool is_confirmed)
 
 void shrink_offer(struct shrink *shrink, bool is_confirmed)
 {
-    offer_verified(shrink, shrink_verify(shrink, true) && is_confirmed);
+    take_verified_if_better(shrink,
+                            shrink_verify(shrink, true) && is_confirmed);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
-static uint64_t count_values(const cJSON *item)
+static uint64_t count_json_values(const cJSON *item)
 {
     uint64_t count = item->child == NULL ? 1 : 0;
     for (const cJSON *each = item->child; each != NULL; each = each->next) {
-        count += is_placeholder(each) ? 0 : count_values(each);
+        count += is_placeholder(each) ? 0 : count_json_values(each);
     }
     return count;
 }
@@ -133,7 +134,7 @@ void shrink_begin_results(struct shrink *shrink)
     uint64_t actions = repro_actions(&shrink->best);
     shrink->original = shrink->best.run;
     shrink->original.actions = actions;
-    shrink->n_original_values = count_values(shrink->best.scenario);
+    shrink->n_original_values = count_json_values(shrink->best.scenario);
     /* A script has to name the elections and the lost messages that a seed gets
      * for nothing. */
     shrink->max_actions = sim_max(actions, SHRINK_FEW_ACTIONS);
@@ -157,12 +158,12 @@ void shrink_finish_results(struct shrink *shrink)
         result->run.steps < shrink->original.steps ||
         repro_actions(result) < shrink->original.actions ||
         (repro_is_small(result) &&
-         count_values(result->scenario) < shrink->n_original_values);
+         count_json_values(result->scenario) < shrink->n_original_values);
 }
 
 /* --- checks --------------------------------------------------------------- */
 
-static void wait_longer(struct shrink *shrink)
+static void lengthen_short_wait(struct shrink *shrink)
 {
     uint64_t whole_us = shrink->original.end_us - shrink->original.time_us;
     shrink->wait_us = shrink->wait_us < whole_us / 8 ? shrink->wait_us * 4 : 0;
@@ -174,7 +175,7 @@ static void revert_to_verified(struct shrink *shrink)
     shrink->is_verified = true;
     while (shrink->wait_us > 0 && !oracle_is_done(&shrink->oracle) &&
            !run_again(shrink, &shrink->best, shrink->wait_us)) {
-        wait_longer(shrink);
+        lengthen_short_wait(shrink);
     }
     shrink->verified_spent = shrink->oracle.spent;
 }
@@ -195,7 +196,7 @@ bool shrink_verify(struct shrink *shrink, bool needed)
         return true;
     }
     if (shrink->wait_us > 0 && !run_again(shrink, &whole, 0)) {
-        wait_longer(shrink);
+        lengthen_short_wait(shrink);
         revert_to_verified(shrink);
         return false;
     }
@@ -203,7 +204,8 @@ bool shrink_verify(struct shrink *shrink, bool needed)
     shrink->verified_spent = shrink->oracle.spent;
     shrink->is_verified = true;
     if (whole.run.total_steps > shrink->original.total_steps) {
-        offer_verified(shrink, false); /* Later there may be no time. */
+        take_verified_if_better(shrink,
+                                false); /* Later there may be no time. */
     }
     return true;
 }

@@ -65,15 +65,16 @@ static void finish_round(struct shrink *shrink)
     shrink_offer(shrink, shrink_confirm_any_seed(shrink));
 }
 
-static bool should_stop(const struct shrink *shrink, unsigned idle_rounds)
+static bool should_stop(const struct shrink *shrink,
+                        unsigned rounds_without_gain)
 {
     uint64_t weight = repro_weight(&shrink->result);
     bool any_seed = shrink->result.form == SHRINK_ANY_SEED;
     if (!repro_is_small(&shrink->result)) {
-        return idle_rounds >= 3;
+        return rounds_without_gain >= 3;
     }
     return shrink->seeds_per_change >= MAX_SEEDS_IF_SMALL ||
-           (any_seed && (weight <= TINY_WEIGHT || idle_rounds > 0));
+           (any_seed && (weight <= TINY_WEIGHT || rounds_without_gain > 0));
 }
 
 /* Reduces an input that is already a script and needs no seed, without adding
@@ -90,11 +91,11 @@ static bool reduce_script(struct shrink *shrink, const struct repro *script)
     return should_stop(shrink, 0);
 }
 
-static void make_rounds(struct shrink *shrink)
+static void run_rounds(struct shrink *shrink)
 {
     struct repro random = {0}; /* The best, before it becomes a script. */
     uint64_t rank = UINT64_MAX;
-    unsigned idle_rounds = 0;
+    unsigned rounds_without_gain = 0;
     repro_assign(&random, &shrink->best);
     bool done = repro_is_script(&random) && reduce_script(shrink, &random);
     for (; !done && shrink->seeds_per_change <= LAST_ROUND_SEEDS;
@@ -107,10 +108,10 @@ static void make_rounds(struct shrink *shrink)
         shrink_resume(shrink, &random);
         finish_round(shrink);
         bool gained = repro_rank(&shrink->result) < rank - rank / 8;
-        idle_rounds = gained ? 0 : idle_rounds + 1;
+        rounds_without_gain = gained ? 0 : rounds_without_gain + 1;
         rank = repro_rank(&shrink->result);
-        done =
-            oracle_is_done(&shrink->oracle) || should_stop(shrink, idle_rounds);
+        done = oracle_is_done(&shrink->oracle) ||
+               should_stop(shrink, rounds_without_gain);
     }
     cJSON_Delete(random.scenario);
 }
@@ -182,7 +183,7 @@ bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
         return false;
     }
     shrink_begin_results(shrink);
-    make_rounds(shrink);
+    run_rounds(shrink);
     shrink_finish_results(shrink);
     return true;
 }

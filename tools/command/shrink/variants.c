@@ -19,7 +19,7 @@
 struct variant_rule {
     edit_rule *rule;
     uint64_t parameter;
-    uint32_t percent;
+    uint32_t max_percent;
 };
 
 static const struct variant_rule variant_rules[] = {
@@ -39,7 +39,7 @@ static cJSON *draw_variant(struct shrink *shrink)
     for (size_t i = 0; i < sizeof variant_rules / sizeof *variant_rules; i++) {
         const struct variant_rule *each = &variant_rules[i];
         variant = edits_draw(shrink, variant, each->rule, each->parameter,
-                             each->percent * scale);
+                             each->max_percent * scale);
     }
     variant = settings_draw(shrink, variant, 40 * scale);
     if (sim_prng_chance(prng, 50 * scale)) {

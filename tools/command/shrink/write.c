@@ -38,8 +38,8 @@ static bool may_expire(const struct shrink *shrink)
                   sim_property_name(SIM_PROGRESS)) != 0;
 }
 
-static cJSON *record_best(struct shrink *shrink,
-                          struct sim_recording *recording)
+static cJSON *record_log_of_best(struct shrink *shrink,
+                                 struct sim_recording *recording)
 {
     const struct candidate candidate = {.scenario = shrink->best.scenario,
                                         .seed = shrink->best.run.seed,
@@ -89,7 +89,7 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
         any_seed ? any_seed_manners : seeded_manners;
     size_t n = any_seed ? sizeof any_seed_manners / sizeof *any_seed_manners
                         : sizeof seeded_manners / sizeof *seeded_manners;
-    cJSON *log = record_best(shrink, recording);
+    cJSON *log = record_log_of_best(shrink, recording);
     bool done = false;
     for (size_t i = 0; log != NULL && i < n && !done; i++) {
         done = (manners[i].elections != SCRIPT_EXPIRES || may_expire(shrink)) &&
@@ -101,7 +101,7 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
 
 bool shrink_rewrite_script(struct shrink *shrink)
 {
-    cJSON *log = record_best(shrink, NULL);
+    cJSON *log = record_log_of_best(shrink, NULL);
     bool done =
         log != NULL &&
         shrink_try_form(shrink, script_of_best(shrink, log, seeded_manners),
@@ -112,7 +112,7 @@ bool shrink_rewrite_script(struct shrink *shrink)
 
 bool shrink_write_elections(struct shrink *shrink)
 {
-    cJSON *log = may_expire(shrink) ? record_best(shrink, NULL) : NULL;
+    cJSON *log = may_expire(shrink) ? record_log_of_best(shrink, NULL) : NULL;
     bool done = false;
     for (const struct script_manner *manner = any_seed_manners;
          log != NULL && manner->elections == SCRIPT_EXPIRES && !done;

@@ -13,7 +13,7 @@
 #include "tools/command/cli/strvec.h"
 
 struct option_values {
-    const char *output;
+    const char *output_path;
     struct strvec fields;
 };
 
@@ -22,7 +22,7 @@ static const struct option_row options[] = {
      .letter = 'o',
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct option_values, output),
+     .offset = offsetof(struct option_values, output_path),
      .preset = "raftsim-node",
      .hint = HINT_FILE,
      .help = "Write the program to FILE. A regular file is replaced only if it "
@@ -48,7 +48,7 @@ static enum exit_code cmd_build_go(const struct command_line *line)
     }
     struct strvec words = {0};
     strvec_add(&words, "%s", kit);
-    strvec_add(&words, "--output=%s", values->output);
+    strvec_add(&words, "--output=%s", values->output_path);
     for (size_t i = 0; i < values->fields.count; i++) {
         strvec_add(&words, "--field=%s", values->fields.items[i]);
     }

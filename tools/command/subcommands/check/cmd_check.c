@@ -50,8 +50,8 @@ static void add_seed_remarks(const char *text, size_t size, uint64_t seed,
     sim_scenario_free(scenario);
 }
 
-static void locate_remarks(const struct sim_remarks *remarks,
-                           struct sim_json *json)
+static void mark_remarks_in_json(const struct sim_remarks *remarks,
+                                 struct sim_json *json)
 {
     for (size_t i = 0; i < json->n_values; i++) {
         char *pointer = sim_json_pointer(json, &json->values[i]);
@@ -88,7 +88,7 @@ static void find_remarks(const char *text, size_t size,
         *remarks = both;
     }
     if (sim_json_open(&json, text, size)) {
-        locate_remarks(remarks, &json);
+        mark_remarks_in_json(remarks, &json);
     }
     sim_json_close(&json, locations);
 }

@@ -95,8 +95,8 @@ static bool check_scenarios(const struct option_values *values)
 }
 
 /* Returns false, after printing why, if the command line is not valid. */
-static bool prepare(struct option_values *values,
-                    const struct command_line *line)
+static bool validate_options(struct option_values *values,
+                             const struct command_line *line)
 {
     if (!take_nodes_and_seeds(values) ||
         !scenario_files_add(&values->scenarios, line->operands,
@@ -189,8 +189,9 @@ static enum exit_code run_and_print(const struct option_values *values)
 static enum exit_code cmd_compare(const struct command_line *line)
 {
     struct option_values *values = line->values;
-    enum exit_code code =
-        prepare(values, line) ? load_nodes(&values->compare) : EXIT_BAD_INPUT;
+    enum exit_code code = validate_options(values, line)
+                              ? load_nodes(&values->compare)
+                              : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         char *path = self_path(line->program);
         values->compare.executable = path;

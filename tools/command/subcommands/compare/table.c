@@ -30,12 +30,12 @@ static struct sim_phrase format_seconds(bool known, uint64_t time_us)
 
 /* Returns a grid with the column `first`, and one more for each node. */
 static struct grid *grid_of_nodes(const struct compare *compare,
-                                  const char *first, bool numbers)
+                                  const char *first, bool aligns_right)
 {
     char names[COMPARE_MAX_NODES][SIM_NODE_NAME_MAX + 2];
     const char *heads[COMPARE_MAX_NODES + 1] = {first};
     for (uint32_t i = 0; i < compare->options.n_nodes; i++) {
-        snprintf(names[i], sizeof names[i], "%s%s", numbers ? ">" : "",
+        snprintf(names[i], sizeof names[i], "%s%s", aligns_right ? ">" : "",
                  compare->options.nodes[i].type->name);
         heads[i + 1] = names[i];
     }
@@ -107,7 +107,7 @@ static void add_worst_result(struct sim_text *text,
     }
 }
 
-static void add_cell(struct grid *grid, const struct compare_cell *cell)
+static void add_result_cell(struct grid *grid, const struct compare_cell *cell)
 {
     struct sim_text text = {0};
     add_worst_result(&text, cell);
@@ -126,7 +126,7 @@ static void print_scenarios(const struct compare *compare, bool markdown,
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
         grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-            add_cell(grid, compare_cell(compare, s, n));
+            add_result_cell(grid, compare_cell(compare, s, n));
         }
     }
     print_heading("By scenario", markdown, out);
@@ -150,7 +150,7 @@ static uint64_t count_results(const struct compare *compare, uint32_t node,
     return count;
 }
 
-static void add_violations(struct grid *grid, const struct compare *compare)
+static void add_violation_rows(struct grid *grid, const struct compare *compare)
 {
     for (size_t i = 0; i < compare->n_violations; i++) {
         grid_add(grid, "  %s", compare->violations[i].what);
@@ -183,7 +183,7 @@ static void print_result_counts(const struct compare *compare, bool markdown,
             grid_add(grid, "%" PRIu64, count_results(compare, n, end));
         }
         if (end == COMPARE_VIOLATED) {
-            add_violations(grid, compare);
+            add_violation_rows(grid, compare);
         }
     }
     print_heading("By implementation", markdown, out);
@@ -192,8 +192,8 @@ static void print_result_counts(const struct compare *compare, bool markdown,
 
 /* --- metrics -------------------------------------------------------------- */
 
-static bool all_completed(const struct compare *compare, uint32_t scenario,
-                          uint64_t i)
+static bool all_nodes_completed(const struct compare *compare,
+                                uint32_t scenario, uint64_t i)
 {
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         if (!compare_cell(compare, scenario, n)->runs[i].whole) {
@@ -213,7 +213,7 @@ static uint64_t sum_metrics(const struct compare *compare, uint32_t node,
     *all = (struct outcome_metrics){0};
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
         for (uint64_t i = 0; i < n_seeds; i++) {
-            if (!all_completed(compare, s, i)) {
+            if (!all_nodes_completed(compare, s, i)) {
                 continue;
             }
             const struct outcome_metrics *one =
@@ -295,8 +295,8 @@ static void print_metrics(const struct compare *compare, bool markdown,
 
 /* --- reasons -------------------------------------------------------------- */
 
-static void print_failures(const struct compare *compare, uint32_t node,
-                           bool markdown, FILE *out)
+static void print_failure_reasons(const struct compare *compare, uint32_t node,
+                                  bool markdown, FILE *out)
 {
     const char *heads[] = {"scenario", ">seed", "why"};
     const char *name = compare->options.nodes[node].type->name;
@@ -320,8 +320,8 @@ static void print_failures(const struct compare *compare, uint32_t node,
     grid_finish(grid, markdown, out);
 }
 
-static void print_differences(const struct compare_node *node, bool markdown,
-                              FILE *out)
+static void print_paper_deviations(const struct compare_node *node,
+                                   bool markdown, FILE *out)
 {
     if (node->type->differences == NULL || node->type->differences[0] == NULL) {
         return;
@@ -373,9 +373,9 @@ void compare_print(const struct compare *compare, bool markdown, FILE *out)
     print_result_counts(compare, markdown, out);
     print_metrics(compare, markdown, out);
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-        print_failures(compare, n, markdown, out);
+        print_failure_reasons(compare, n, markdown, out);
     }
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-        print_differences(&compare->options.nodes[n], markdown, out);
+        print_paper_deviations(&compare->options.nodes[n], markdown, out);
     }
 }

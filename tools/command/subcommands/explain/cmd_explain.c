@@ -102,7 +102,7 @@ static const struct option_row options[] = {
 
 /* --- printing ------------------------------------------------------------- */
 
-static void print_line(const struct sim_why_line *line, FILE *out)
+static void print_step_line(const struct sim_why_line *line, FILE *out)
 {
     struct sim_phrase node_name = line->node != SIM_NONE
                                       ? sim_phrase("%" PRIu32, line->node)
@@ -118,7 +118,7 @@ static void print_causal_steps(const struct sim_why_story *narrative, FILE *out)
 {
     fprintf(out, "\n%13s %8s  node\n", "time, s", "step");
     for (size_t i = 0; i < narrative->n_lines; i++) {
-        print_line(&narrative->lines[i], out);
+        print_step_line(&narrative->lines[i], out);
     }
     if (narrative->n_left_out > 0) {
         fprintf(out,
@@ -275,7 +275,8 @@ static void print_narrative(const struct explanation *explanation,
     }
 }
 
-static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
+static void print_code_diagnosis(const struct diagnosis *diagnosis, bool all,
+                                 FILE *out)
 {
     if (diagnosis->statement.location.text != NULL) {
         print_heading("In the source", out);
@@ -292,8 +293,8 @@ static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
     }
 }
 
-static void print_inevitability(const struct inevitability *inevitability,
-                                FILE *out)
+static void print_when_decided(const struct inevitability *inevitability,
+                               FILE *out)
 {
     char text[256];
     if (inevitability->count == 0) {
@@ -400,9 +401,9 @@ static void explain_as_text(const struct explanation *explanation,
         return;
     }
     print_narrative(explanation, narrative, out);
-    print_source(&explanation->diagnosis, explanation->all, out);
+    print_code_diagnosis(&explanation->diagnosis, explanation->all, out);
     if (explanation->when) {
-        print_inevitability(&explanation->inevitability, out);
+        print_when_decided(&explanation->inevitability, out);
     }
     report_print_remarks(&explanation->remarks, out);
     char *repeat = subject_repeat(&explanation->subject);
@@ -478,7 +479,7 @@ static enum exit_code explain(struct isolated_work *self)
 /* Explains a run in a child process, because its node may crash the process.
  * The last steps before a crash are known only from a saved failure of a
  * crash. */
-static enum exit_code explain_death(struct explanation *explanation)
+static enum exit_code explain_in_child(struct explanation *explanation)
 {
     const struct subject *subject = &explanation->subject;
     const struct artifact *artifact = &subject->artifact;
@@ -530,7 +531,7 @@ static enum exit_code cmd_explain(const struct command_line *line)
     enum exit_code code = subject_read(subject, line);
     if (code == EXIT_AS_EXPECTED) {
         code = isolation_is_needed_for(&subject->artifact, &subject->runner)
-                   ? explain_death(explanation)
+                   ? explain_in_child(explanation)
                    : explain(&explanation->base);
         fflush(stdout);
         origin_print(origin_of_subject(subject, "explain"),

@@ -88,15 +88,15 @@ list_pages_without_aliases(const struct help_page *pages[HELP_MAX_PAGES])
     *pages = NULL;
 }
 
-static void print_page_list(const struct help_format *format, bool of_commands,
-                            FILE *out)
+static void print_page_list(const struct help_format *format,
+                            bool lists_commands, FILE *out)
 {
     struct help_line lines[HELP_MAX_PAGES + 1] = {{NULL, NULL}};
     const struct help_page *pages[HELP_MAX_PAGES];
     size_t count = 0;
     list_pages_without_aliases(pages);
     for (size_t i = 0; pages[i] != NULL; i++) {
-        if ((pages[i]->run != NULL) == of_commands) {
+        if ((pages[i]->run != NULL) == lists_commands) {
             lines[count].term = pages[i]->name;
             lines[count++].text = pages[i]->purpose;
         }
@@ -272,7 +272,7 @@ static const struct help_section help_sections[] = {
     {NULL, NULL},
 };
 
-static void complete_manual_page(const char *prefix)
+static void print_manual_completions(const char *prefix)
 {
     struct strvec names = manual_names();
     for (size_t i = 0; i < names.count; i++) {
@@ -343,7 +343,7 @@ static enum exit_code cmd_help(const struct command_line *line)
         help_complete(&help_overview, pages, line->n_operands, line->operands,
                       stdout);
         if (line->n_operands == 2 && strcmp(line->operands[0], "help") == 0) {
-            complete_manual_page(line->operands[1]);
+            print_manual_completions(line->operands[1]);
         }
         return EXIT_AS_EXPECTED;
     }

@@ -146,14 +146,15 @@ const struct help_page help_rules = {
 
 /* --- one name ------------------------------------------------------------- */
 
-#define CONTRACT "contract"
+#define CONTRACT_FAILURE_NAME "contract"
 
 /* These failures have a name, but are neither a property nor a rule. */
 static const struct help_line other_failures[] = {
-    {CONTRACT, "The node crashed, ended or ran wild, or it did something that "
-               "its interface to the simulator "
-               "does not allow. The failure's message says what. See 'raftsim "
-               "help nodes' and 'raftsim help protocol'."},
+    {CONTRACT_FAILURE_NAME,
+     "The node crashed, ended or ran wild, or it did something that "
+     "its interface to the simulator "
+     "does not allow. The failure's message says what. See 'raftsim "
+     "help nodes' and 'raftsim help protocol'."},
     {"died", "The node ended the process in which it ran, as a panic or a "
              "failed assertion does."},
     {"not_repeatable", "Two runs with the same seed differed, so the node "
@@ -163,7 +164,8 @@ static const struct help_line other_failures[] = {
 static const char *property_name_of(enum sim_check check)
 {
     enum sim_property property = sim_check_property(check);
-    return property == SIM_CONTRACT ? CONTRACT : sim_property_name(property);
+    return property == SIM_CONTRACT ? CONTRACT_FAILURE_NAME
+                                    : sim_property_name(property);
 }
 
 /* Prints the check with its headline, in which {a} becomes A, {b} becomes B,

@@ -54,7 +54,7 @@ static const struct help_line placeholders[] = {
     {NULL, NULL},
 };
 
-static const struct help_line glue_commands[] = {
+static const struct help_line glue_control_lines[] = {
     {"state FROM",
      "Write the line `ROLE TERM VOTE COMMIT`, such as `leader 3 1 17`. If "
      "there is a snapshot, write `snapshot INDEX TERM`. Then write `INDEX "
@@ -79,7 +79,7 @@ static const struct help_line glue_commands[] = {
     {NULL, NULL},
 };
 
-static const struct help_line glue_requests[] = {
+static const struct help_line glue_client_lines[] = {
     {"write KEY WORD",
      "Do what a client's write to this node would do, and wait for the "
      "result. Answer with the line `ok`, `refused` if the write certainly has "
@@ -102,9 +102,9 @@ static const struct key_rows tables[] = {
     {"placeholders", "PLACEHOLDERS", "placeholder | what it becomes",
      placeholders},
     {"glue", "LINES THAT THE GLUE READS FROM 127.0.0.1:1", "line | what to do",
-     glue_commands},
+     glue_control_lines},
     {"service", "LINES THAT THE PROTOCOL glue SENDS TO 127.0.0.1:2",
-     "line | what to do", glue_requests},
+     "line | what to do", glue_client_lines},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -128,20 +128,22 @@ static struct help_line *add_rows(struct help_line *line, const char *prefix,
     return line;
 }
 
-static const struct sim_key *row_at(const char *outer, const char *inner)
+static const struct sim_key *find_nested_key(const char *outer,
+                                             const char *inner)
 {
     return sim_key_below(sim_key_below(&sim_key_server_file, outer), inner);
 }
 
 static void make_rows(void)
 {
-    const struct sim_key *find = sim_key_below(row_at("admin", "add"), "find");
+    const struct sim_key *find =
+        sim_key_below(find_nested_key("admin", "add"), "find");
     if (file_keys->term == NULL) {
         *add_rows(file_keys, "", &sim_key_server_file) =
             (struct help_line){"comment", "Any text."};
-        *add_rows(request_keys, "", row_at("client", "write")) =
+        *add_rows(request_keys, "", find_nested_key("client", "write")) =
             (struct help_line){find->name, find->text};
-        add_rows(turn_keys, "", row_at("form", "first"));
+        add_rows(turn_keys, "", find_nested_key("form", "first"));
     }
 }
 

@@ -66,7 +66,7 @@ static const struct help_section sections[] = {
     {NULL, NULL},
 };
 
-static const struct help_section prose[] = {
+static const struct help_section prose_sections[] = {
     {"DESCRIPTION", description},
     {"COMPLETION IN EDITORS", editor_completion},
 };
@@ -129,9 +129,10 @@ static const struct table {
 
 static void print_prose_and_tables(const struct help_format *format, FILE *out)
 {
-    for (size_t i = 0; i < sizeof prose / sizeof *prose; i++) {
-        format->heading(prose[i].heading, out);
-        format->lines(prose[i].lines, out);
+    for (size_t i = 0; i < sizeof prose_sections / sizeof *prose_sections;
+         i++) {
+        format->heading(prose_sections[i].heading, out);
+        format->lines(prose_sections[i].lines, out);
     }
     format->heading("VALUES", out);
     key_rows_print(value_syntax, NULL, format, out);

@@ -12,8 +12,8 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/help/manual.h"
 
-#define WIDTH 80u
-#define INDENT 4u
+#define PAGE_COLUMNS 80u
+#define INDENT_COLUMNS 4u
 
 static bool starts_with(const char *text, const char *start)
 {
@@ -71,8 +71,8 @@ static char *strip_markup(const char *at, bool quotes)
 static const char **print_code(const char **line, FILE *out)
 {
     for (line++; *line != NULL && strstr(*line, "```") == NULL; line++) {
-        fprintf(out, "%*s%s\n", **line != '\0' ? (int)(2 * INDENT) : 0, "",
-                *line);
+        fprintf(out, "%*s%s\n", **line != '\0' ? (int)(2 * INDENT_COLUMNS) : 0,
+                "", *line);
     }
     return *line != NULL ? line + 1 : line;
 }
@@ -117,8 +117,8 @@ static void print_row(const struct strvec *heads, const struct strvec *cells,
         sim_text_add(&text, text.size > 0 ? "(%s)" : "%s", named.bytes);
     }
     if (cells->count > 0) {
-        terminal_wrap(out, cells->items[0], INDENT, WIDTH);
-        terminal_wrap(out, text.bytes, 2 * INDENT, WIDTH);
+        terminal_wrap(out, cells->items[0], INDENT_COLUMNS, PAGE_COLUMNS);
+        terminal_wrap(out, text.bytes, 2 * INDENT_COLUMNS, PAGE_COLUMNS);
     }
     free(named.bytes);
     free(text.bytes);
@@ -148,7 +148,7 @@ static const char **print_paragraph(const char **line, FILE *out)
 {
     int width = marker_width(*line);
     struct sim_text text = {0};
-    fprintf(out, "%*s%.*s", (int)INDENT, "", width, *line);
+    fprintf(out, "%*s%.*s", (int)INDENT_COLUMNS, "", width, *line);
     sim_text_put(&text, *line + width);
     for (line++; *line != NULL && **line != '\0' && marker_width(*line) == 0 &&
                  !starts_with(*line, "<!--") && strstr(*line, "```") == NULL;
@@ -156,8 +156,8 @@ static const char **print_paragraph(const char **line, FILE *out)
         sim_text_add(&text, " %s", *line);
     }
     char *plain_text = strip_markup(text.bytes, true);
-    terminal_hang(out, TERMINAL_PLAIN, plain_text, INDENT + (unsigned)width,
-                  WIDTH);
+    terminal_hang(out, TERMINAL_PLAIN, plain_text,
+                  INDENT_COLUMNS + (unsigned)width, PAGE_COLUMNS);
     free(plain_text);
     free(text.bytes);
     return line;

@@ -26,7 +26,7 @@ struct announcer {
     char *name; /* The file's name, cleaned for printing. */
 };
 
-static void announce(struct sim_linearizability_listener *base)
+static void print_not_linearizable(struct sim_linearizability_listener *base)
 {
     print_and_free(
         sim_format("%s: not linearizable\n", ((struct announcer *)base)->name));
@@ -52,7 +52,8 @@ static enum exit_code check_file(const char *path,
         }
         return EXIT_BAD_INPUT;
     }
-    struct announcer announcer = {{announce}, sim_strdup(input_name(path))};
+    struct announcer announcer = {{print_not_linearizable},
+                                  sim_strdup(input_name(path))};
     struct verdict verdict;
     sim_utf8_clean(announcer.name);
     options.listener = as_json ? NULL : &announcer.base;
@@ -96,7 +97,7 @@ static bool read_initial(const struct option_row *row, const char *text,
     return true;
 }
 
-static const struct option_type initial_value = {.read = read_initial};
+static const struct option_type initial_value_type = {.read = read_initial};
 
 struct option_values {
     struct verdict_options verdict;
@@ -106,7 +107,7 @@ struct option_values {
 static const struct option_row options[] = {
     {.name = "initial-value",
      .value = "VALUE",
-     .type = &initial_value,
+     .type = &initial_value_type,
      .offset = offsetof(struct option_values, verdict.initial),
      .help = "Let every key have VALUE at first, written as in FILE: 0, "
              "'\"text\"', '[1,2]' (default: no value)."},

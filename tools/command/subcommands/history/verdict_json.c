@@ -111,8 +111,8 @@ static void put_problem(struct sim_json_writer *json, size_t line,
     sim_json_close_object(json);
 }
 
-static void put_notes(struct sim_json_writer *json,
-                      const struct operations *operations)
+static void put_parser_notes(struct sim_json_writer *json,
+                             const struct operations *operations)
 {
     const struct notes *notes = &operations->notes;
     sim_json_put_number(json, "unknown",
@@ -175,7 +175,7 @@ char *verdict_json(const struct verdict *verdict, const char *path)
                     operations->problem);
     }
     if (verdict->is_read) {
-        put_notes(&json, operations);
+        put_parser_notes(&json, operations);
     }
     return json_finish(&json);
 }

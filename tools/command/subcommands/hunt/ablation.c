@@ -12,7 +12,8 @@ static struct hunt_start *start_of(const struct task *task)
     return hunt_start_of(task->hunter->hunt, task->mutant, task->start);
 }
 
-static bool ends_alike(const struct task *task, const struct outcome *outcome)
+static bool fails_like_original(const struct task *task,
+                                const struct outcome *outcome)
 {
     char what[FAILURE_WHAT_SIZE];
     hunt__name_outcome(outcome, what);
@@ -21,7 +22,7 @@ static bool ends_alike(const struct task *task, const struct outcome *outcome)
 
 /* --- ablation ------------------------------------------------------------- */
 
-static void take_ablation(struct task *task, const struct outcome *outcome);
+static void record_ablation(struct task *task, const struct outcome *outcome);
 
 static void begin_ablation(const struct task *found, uint32_t nemesis)
 {
@@ -39,16 +40,16 @@ static void begin_ablation(const struct task *found, uint32_t nemesis)
                               .start = found->start,
                               .nemesis = nemesis,
                               .without = list.bytes,
-                              .take = take_ablation};
+                              .take = record_ablation};
     const char *program = hunter->hunt->corpus->mutants[task.mutant].executable;
     at->n_open++;
     driver_add(&hunter->driver, hunt__single_job(&task, program));
 }
 
-static void take_ablation(struct task *task, const struct outcome *outcome)
+static void record_ablation(struct task *task, const struct outcome *outcome)
 {
     struct hunt_start *at = start_of(task);
-    bool differs = !ends_alike(task, outcome);
+    bool differs = !fails_like_original(task, outcome);
     at->n_open--;
     if (task->nemesis == ALL_NEMESES) {
         at->any_of_several = differs;
@@ -63,7 +64,7 @@ static void take_ablation(struct task *task, const struct outcome *outcome)
 
 /* --- the check ------------------------------------------------------------ */
 
-static void take_control_run(struct task *task, const struct outcome *outcome)
+static void record_control_run(struct task *task, const struct outcome *outcome)
 {
     struct hunter *hunter = task->hunter;
     struct hunt_start *at = start_of(task);
@@ -73,7 +74,7 @@ static void take_control_run(struct task *task, const struct outcome *outcome)
         return;
     }
     at->checked = true;
-    at->shared = ends_alike(task, outcome);
+    at->shared = fails_like_original(task, outcome);
     hunter->n_found += at->shared ? 0 : 1;
     hunt__print_mutant(hunter, task->mutant);
 }
@@ -87,7 +88,7 @@ void hunt__examine_find(const struct task *found)
     const struct task check = {.hunter = hunter,
                                .mutant = found->mutant,
                                .start = found->start,
-                               .take = take_control_run};
+                               .take = record_control_run};
     driver_add(&hunter->driver,
                hunt__single_job(&check, hunter->hunt->options.control));
     at->drawn = sim_calloc(scenario->n_nemeses, sizeof *at->drawn);

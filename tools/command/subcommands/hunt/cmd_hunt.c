@@ -15,10 +15,10 @@
 #include "tools/command/subcommands/hunt/hunt.h"
 #include "tools/command/subcommands/hunt/mechanical.h"
 
-static const char *const corpus_scenarios[] = {
+static const char *const corpus_default_scenarios[] = {
     "scenarios/swarm.json", "scenarios/swarm-leases.json", NULL};
 
-static const char *const node_scenarios[] = {
+static const char *const node_default_scenarios[] = {
     "test/elections",
     "test/replication",
     "test/partitions",
@@ -241,8 +241,8 @@ static struct strvec find_scenarios(const struct option_values *values)
     const char *const *name = given->count > 0   ? given->items
                               : swarms.count > 0 ? swarms.items
                               : values->mechanical.node != NULL
-                                  ? node_scenarios
-                                  : corpus_scenarios;
+                                  ? node_default_scenarios
+                                  : corpus_default_scenarios;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
         strvec_add(&paths, "%s", path);
@@ -255,16 +255,17 @@ static struct strvec find_scenarios(const struct option_values *values)
 /* Returns how many of a mutant's searches have to find it: at least one. */
 static uint32_t required_finds(const struct option_values *values)
 {
-    uint64_t enough = (values->starts * values->share_ppm + 999999) / 1000000;
-    return enough < 1 || values->hunt.once ? 1 : (uint32_t)enough;
+    uint64_t min_finds =
+        (values->starts * values->share_ppm + 999999) / 1000000;
+    return min_finds < 1 || values->hunt.once ? 1 : (uint32_t)min_finds;
 }
 
-static bool is_as_expected(const struct hunt *hunt, uint32_t enough)
+static bool has_hunt_passed(const struct hunt *hunt, uint32_t min_finds)
 {
     bool good = hunt_false_alarms(hunt) == 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         good = good && (hunt->corpus->mutants[m].escapes != NULL ||
-                        hunt_found(hunt, m) >= enough);
+                        hunt_found(hunt, m) >= min_finds);
     }
     for (uint32_t k = 0; k < hunt->n_controls; k++) {
         good = good && hunt->controls[k].over == hunt->controls[k].begun;
@@ -291,8 +292,8 @@ static void print_results(const struct option_values *values,
 }
 
 /* Writes the results to --output, without a date, so they can be diffed. */
-static bool write_page(const struct option_values *values,
-                       const struct results *results, char **argv)
+static bool write_markdown(const struct option_values *values,
+                           const struct results *results, char **argv)
 {
     struct output_capture page;
     output_capture_begin(&page);
@@ -324,7 +325,7 @@ static enum exit_code finish(const struct command_line *line,
     }
     print_results(values, results, false, stdout);
     bool has_page =
-        values->output == NULL || write_page(values, results, line->argv);
+        values->output == NULL || write_markdown(values, results, line->argv);
     char *json =
         values->json != NULL ? mechanical_json(results->mechanical) : NULL;
     bool has_json =
@@ -351,7 +352,7 @@ static enum exit_code hunt_corpus(const struct command_line *line)
             output_check("--output", values->output, FILE_HUNT)) {
             hunt_run(&hunt);
             code = finish(line, &(struct results){hunt.end, &hunt, NULL},
-                          is_as_expected(&hunt, required_finds(values)));
+                          has_hunt_passed(&hunt, required_finds(values)));
         }
         hunt_free(&hunt);
     }

@@ -23,7 +23,7 @@ static bool has_run_enough(const struct task *task,
             control->cpu_us >= hunt->options.budget_us);
 }
 
-static void take_run(struct task *task, const struct outcome *outcome)
+static void record_control_run(struct task *task, const struct outcome *outcome)
 {
     struct driver *driver = &task->hunter->driver;
     const struct hunt *hunt = task->hunter->hunt;
@@ -72,7 +72,7 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground, uint32_t start)
                               .mutant = NO_MUTANT,
                               .ground = ground,
                               .start = start,
-                              .take = take_run};
+                              .take = record_control_run};
     if (any && !control->begun) {
         control->begun = true;
         driver_add(&hunter->driver,

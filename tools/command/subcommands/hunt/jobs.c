@@ -8,9 +8,9 @@
 #include "tools/command/runner/guide.h"
 
 /* Processor time for repeating one run: ten times what a run may take. */
-#define SINGLE_CPU_US UINT64_C(5000000)
+#define SINGLE_RUN_CPU_US UINT64_C(5000000)
 
-static bool take_outcome(struct job *self, struct outcome *outcome)
+static bool pass_outcome_to_task(struct job *self, struct outcome *outcome)
 {
     struct task *task = (struct task *)self;
     task->take(task, outcome);
@@ -18,7 +18,7 @@ static bool take_outcome(struct job *self, struct outcome *outcome)
     return !task->is_over;
 }
 
-static void end_task(struct job *self)
+static void count_and_free_task(struct job *self)
 {
     struct task *task = (struct task *)self;
     if (self->has_begun && task->mutant != NO_MUTANT) {
@@ -41,8 +41,8 @@ static struct job *new_job(const struct task *task, const char *program,
                                         .silence_us = WORKERS_SILENCE_US,
                                         .memory_bytes = WORKERS_MEMORY_BYTES},
                              .refusal = REFUSAL_ALWAYS,
-                             .take = take_outcome,
-                             .end = end_task};
+                             .take = pass_outcome_to_task,
+                             .end = count_and_free_task};
     task->hunter->n_tasks++;
     return &copy->job;
 }
@@ -68,7 +68,7 @@ struct job *hunt__single_job(const struct task *task, const char *program)
     const struct hunt *hunt = task->hunter->hunt;
     const struct hunt_start *at =
         hunt_start_of(hunt, task->mutant, task->start);
-    struct job *job = new_job(task, program, SINGLE_CPU_US);
+    struct job *job = new_job(task, program, SINGLE_RUN_CPU_US);
     job->request = run_request_single(&job->request, at->seed, false);
     job->request.without = task->without;
     memcpy(job->request.draws, at->draws, DRAWS_SIZE);

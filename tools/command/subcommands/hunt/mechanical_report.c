@@ -40,7 +40,8 @@ static char *command_of(const struct mechanical_mutant *mutant)
 
 /* --- for people ----------------------------------------------------------- */
 
-static void add_change(struct grid *grid, const cJSON *change, bool markdown)
+static void add_code_change_cell(struct grid *grid, const cJSON *change,
+                                 bool markdown)
 {
     const char *old = json_text_or_empty(change, "old");
     const char *added = json_text_or_empty(change, "new");
@@ -55,11 +56,12 @@ static void add_change(struct grid *grid, const cJSON *change, bool markdown)
     }
 }
 
-static void add_row(struct grid *grid, const struct mechanical_mutant *mutant,
-                    bool markdown)
+static void add_mutant_row(struct grid *grid,
+                           const struct mechanical_mutant *mutant,
+                           bool markdown)
 {
     grid_add(grid, "%s", json_text_or_empty(mutant->change, "name"));
-    add_change(grid, mutant->change, markdown);
+    add_code_change_cell(grid, mutant->change, markdown);
     if (mutant->result == MECHANICAL_UNNOTICED) {
         grid_add(grid, "unnoticed: changed %" PRIu64 " run%s",
                  mutant->n_changed, mutant->n_changed == 1 ? "" : "s");
@@ -117,7 +119,7 @@ void mechanical_print(const struct mechanical *hunt, bool markdown, FILE *out)
     }
     struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
     for (size_t i = 0; i < hunt->n_mutants; i++) {
-        add_row(grid, &hunt->mutants[i], markdown);
+        add_mutant_row(grid, &hunt->mutants[i], markdown);
     }
     grid_finish(grid, markdown, out);
     print_totals(hunt, markdown, out);
@@ -130,7 +132,7 @@ void mechanical_print(const struct mechanical *hunt, bool markdown, FILE *out)
 
 /* --- JSON ----------------------------------------------------------------- */
 
-static cJSON *json_of(const struct mechanical_mutant *mutant)
+static cJSON *mutant_to_json(const struct mechanical_mutant *mutant)
 {
     cJSON *object = mutant->change != NULL
                         ? cJSON_Duplicate(mutant->change, true)
@@ -160,10 +162,10 @@ char *mechanical_json(const struct mechanical *hunt)
         cJSON_AddNumberToObject(totals, result_names[result].id,
                                 (double)count_results(hunt, result));
     }
-    cJSON_AddItemToObject(root, "control", json_of(&hunt->control));
+    cJSON_AddItemToObject(root, "control", mutant_to_json(&hunt->control));
     cJSON *mutants = cJSON_AddArrayToObject(root, "mutants");
     for (size_t i = 0; i < hunt->n_mutants; i++) {
-        cJSON_AddItemToArray(mutants, json_of(&hunt->mutants[i]));
+        cJSON_AddItemToArray(mutants, mutant_to_json(&hunt->mutants[i]));
     }
     char *text = json_print(root);
     char *line = sim_format("%s\n", text);

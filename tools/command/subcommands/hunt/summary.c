@@ -9,7 +9,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 
-static void print_control(const struct hunt *hunt, FILE *out)
+static void print_control_result(const struct hunt *hunt, FILE *out)
 {
     uint64_t runs = 0;
     uint64_t steps = 0;
@@ -77,7 +77,8 @@ static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
 }
 
 /* Prints the result for the mutants that the hunt is expected to miss. */
-static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
+static void print_expected_misses(const struct hunt *hunt,
+                                  const char *paragraph_gap, FILE *out)
 {
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         const struct corpus_mutant *mutant = &hunt->corpus->mutants[m];
@@ -86,14 +87,14 @@ static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
                     hunt_found(hunt, m) > 0
                         ? "was found, although expected to escape"
                         : "escapes, as expected",
-                    mutant->escapes, gap);
+                    mutant->escapes, paragraph_gap);
         }
     }
 }
 
 /* Prints a ground (a set of scenarios) and the mutants that name it. */
 static void print_ground(const struct hunt *hunt, uint32_t index,
-                         const char *gap, FILE *out)
+                         const char *paragraph_gap, FILE *out)
 {
     const struct hunt_ground *ground = &hunt->grounds[index];
     size_t n = 0;
@@ -111,7 +112,7 @@ static void print_ground(const struct hunt *hunt, uint32_t index,
         n++;
     }
     if (n > 0) {
-        fprintf(out, ".\n%s", gap);
+        fprintf(out, ".\n%s", paragraph_gap);
     }
 }
 
@@ -132,15 +133,15 @@ static void print_median_time(const struct hunt *hunt, FILE *out)
 void hunt_print(const struct hunt *hunt, uint32_t enough, bool markdown,
                 FILE *out)
 {
-    const char *gap = markdown ? "\n" : "";
+    const char *paragraph_gap = markdown ? "\n" : "";
     hunt__print_tables(hunt, markdown, out);
     print_found(hunt, enough, out);
-    fputs(gap, out);
-    print_escapes(hunt, gap, out);
+    fputs(paragraph_gap, out);
+    print_expected_misses(hunt, paragraph_gap, out);
     for (uint32_t i = 0; i < hunt->n_grounds; i++) {
-        print_ground(hunt, i, gap, out);
+        print_ground(hunt, i, paragraph_gap, out);
     }
     print_median_time(hunt, out);
-    fputs(gap, out);
-    print_control(hunt, out);
+    fputs(paragraph_gap, out);
+    print_control_result(hunt, out);
 }

@@ -48,8 +48,8 @@ static void tally_required(const struct hunt *hunt,
     }
 }
 
-static void add_required_nemeses(const struct hunt *hunt, size_t mutant,
-                                 struct grid *grid)
+static void add_required_cell(const struct hunt *hunt, size_t mutant,
+                              struct grid *grid)
 {
     struct tally tally = {0};
     char cell[HUNT_CELL_SIZE];
@@ -65,8 +65,8 @@ static void add_required_nemeses(const struct hunt *hunt, size_t mutant,
     grid_add(grid, "%s", cell);
 }
 
-static void add_mutant(const struct hunt *hunt, size_t mutant,
-                       struct grid *grid)
+static void add_mutant_row(const struct hunt *hunt, size_t mutant,
+                           struct grid *grid)
 {
     grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
     grid_add(grid, "%u of %u", hunt_found(hunt, mutant),
@@ -79,10 +79,11 @@ static void add_mutant(const struct hunt *hunt, size_t mutant,
         grid_add(grid, "%s", hunt__format(median, metric).text);
         grid_add(grid, "%s", hunt__format(worst, metric).text);
     }
-    add_required_nemeses(hunt, mutant, grid);
+    add_required_cell(hunt, mutant, grid);
 }
 
-static void print_mutants(const struct hunt *hunt, bool markdown, FILE *out)
+static void print_mutant_table(const struct hunt *hunt, bool markdown,
+                               FILE *out)
 {
     static const char *const heads[] = {
         "mutant", ">found", "caught by",       "expected",
@@ -90,15 +91,15 @@ static void print_mutants(const struct hunt *hunt, bool markdown, FILE *out)
         ">time",  ">worst", "required nemeses"};
     struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
     for (size_t m = 0; m < hunt->corpus->count; m++) {
-        add_mutant(hunt, m, grid);
+        add_mutant_row(hunt, m, grid);
     }
     grid_finish(grid, markdown, out);
 }
 
 /* --- the nemeses ---------------------------------------------------------- */
 
-static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
-                        struct grid *grid)
+static void add_nemesis_row(const struct hunt *hunt, uint32_t scenario,
+                            uint32_t i, struct grid *grid)
 {
     const struct hunt_scenario *known = &hunt->scenarios[scenario];
     uint32_t drawn = 0;
@@ -124,7 +125,8 @@ static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
     grid_add(grid, "%u", mutants);
 }
 
-static void print_nemeses(const struct hunt *hunt, bool markdown, FILE *out)
+static void print_nemesis_table(const struct hunt *hunt, bool markdown,
+                                FILE *out)
 {
     static const char *const heads[] = {"scenario", "position",  "nemesis",
                                         ">drawn",   ">required", ">mutants"};
@@ -132,7 +134,7 @@ static void print_nemeses(const struct hunt *hunt, bool markdown, FILE *out)
     uint32_t count = 0;
     for (uint32_t s = 0; s < hunt->n_scenarios; s++) {
         for (uint32_t i = 0; i < hunt->scenarios[s].n_nemeses; i++, count++) {
-            add_nemesis(hunt, s, i, grid);
+            add_nemesis_row(hunt, s, i, grid);
         }
     }
     if (count > 0) {
@@ -144,6 +146,6 @@ static void print_nemeses(const struct hunt *hunt, bool markdown, FILE *out)
 
 void hunt__print_tables(const struct hunt *hunt, bool markdown, FILE *out)
 {
-    print_mutants(hunt, markdown, out);
-    print_nemeses(hunt, markdown, out);
+    print_mutant_table(hunt, markdown, out);
+    print_nemesis_table(hunt, markdown, out);
 }
