@@ -1,4 +1,5 @@
-/* The raftsim command: picks the command that the first word names. */
+/* The raftsim program's main(): runs the command that the first argument names,
+ * and fails if standard output could not be written. */
 #define _XOPEN_SOURCE 700
 
 #include <errno.h>
@@ -64,7 +65,7 @@ int main(int argc, char **argv)
         failed = true;
         reason = strerror(errno);
     }
-    /* A command that has said so returned a higher code. */
+    /* A command that reported the write error returned such a code. */
     if (!failed || code >= EXIT_BAD_INPUT) {
         return (int)code;
     }

@@ -1,4 +1,5 @@
-/* Prints the values that a seed chose for a scenario, as --set takes them. */
+/* Prints the random values that a seed chose ("drew") for a scenario: in the
+ * form of --set for summaries and traces, or as JSON. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +9,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/runner/settings.h"
 
-/* With more values of nemeses (random faults), the summary only counts them. */
+/* If nemeses (random faults) drew more values, a summary only counts them. */
 #define MAX_NEMESIS_VALUES 6u
 
 /* Returns the value in the form that --set takes, to be freed. */

@@ -1,6 +1,6 @@
-/* Prints the line of JSON for a run. The names of its fields are released, and
- * must stay. It is written directly, not built with cJSON, because it has
- * numbers of 64 bits, and parts that the playground shares (result_json.h). */
+/* Prints the line of JSON for a run, or for a process that died in one. Its
+ * field names are released, and must stay. It is not built with cJSON, because
+ * it has 64-bit numbers, and parts that the browser build shares. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -170,8 +170,8 @@ static void put_property_counts(struct sim_json_writer *json,
     property_counts_put(json, &counts);
 }
 
-/* Writes the scope. A brief report lists rules that are off only if the type of
- * its node does not show that. */
+/* Writes what the run could not test. A brief report lists unchecked rules only
+ * if they differ from those that the node's type implies. */
 static void put_scope(struct sim_json_writer *json, const struct report *report)
 {
     const struct sim_node_type *type = report->options->simulation.node_type;
@@ -216,7 +216,7 @@ static void put_lines(struct sim_json_writer *json, const char *name,
     sim_json_close_list(json);
 }
 
-/* Writes what went wrong, as far as it can be the same in another run. */
+/* Writes the failure's identity, by which two runs fail in the same way. */
 static void put_failure(struct sim_json_writer *json,
                         const struct failure *failure)
 {
@@ -246,7 +246,7 @@ static void put_rule_violations(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
-/* Writes the result of a replay's search for the failure in other seeds. */
+/* Writes the result of searching other seeds for a saved failure. */
 static void put_search(struct sim_json_writer *json,
                        const struct replay_search *search)
 {

@@ -58,7 +58,7 @@ static void print_wall_time(FILE *out, const struct runner_outcome *outcome)
 }
 
 /* Prints whether pre-vote and check-quorum are on, as far as the node has them.
- * For a single node, it prints only where that differs from the cluster. */
+ * `node` 0 means the cluster; for another node, only differences from it. */
 static void print_settings(FILE *out, const struct sim_scenario *scenario,
                            uint32_t features, uint32_t node)
 {
@@ -80,7 +80,7 @@ static void print_settings(FILE *out, const struct sim_scenario *scenario,
     }
 }
 
-/* Prints the cluster that this seed made of the scenario. */
+/* Prints the cluster's size, settings and enabled nemeses (random faults). */
 static void print_cluster(FILE *out, const struct sim_scenario *scenario,
                           uint32_t features)
 {
@@ -104,7 +104,7 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario,
     fputc('\n', out);
 }
 
-/* Prints the metrics of optional features, if the run has any. */
+/* Prints counts of configurations, operator requests and snapshots, if any. */
 static void print_metrics_of_features(FILE *out, const struct sim_result *r)
 {
     if (r->configurations > 0) {
@@ -241,7 +241,8 @@ static void print_leaders_and_commits(FILE *out, const struct sim_result *r)
     print_counts(out, "commits", "entries", &r->commits);
 }
 
-/* Continues a list after `before`, and returns the next item's separator. */
+/* Prints "name (necessity)" for each SIM_FEATURE_* bit in `features`, the first
+ * after the separator `before`. Returns the next item's separator. */
 static const char *print_features(FILE *out, const char *before,
                                   uint32_t features, const char *necessity)
 {

@@ -1,4 +1,6 @@
-/* Finishes a shrunk scenario: adds its description and seed, and sorts keys. */
+/* Finishes a shrunk scenario: describes its script in English, adds its seed
+ * and the Raft that it was shrunk with, and sorts keys. A script has steps
+ * (timed faults and requests) and rules (the delay or loss of messages). */
 #include "tools/command/shrink/shrink.h"
 
 #include <cjson/cJSON.h>
@@ -13,8 +15,6 @@
 #include "tools/command/load/node.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"
-
-/* --- steps ---------------------------------------------------------------- */
 
 /* Appends "node 2", "nodes 1 and 3", or a word as it is written: "all". */
 /* NOLINTNEXTLINE(misc-no-recursion): groups are lists of lists. */
@@ -165,7 +165,7 @@ static void add_message_rule(struct sim_text *out, const cJSON *rule)
     sim_text_put(out, cJSON_IsTrue(get(rule, "lost")) ? " is lost" : arrival);
 }
 
-/* A description names at most this many steps. */
+/* A description names at most this many steps and rules. */
 #define MAX_DESCRIBED_ITEMS 12
 
 static void add_script(struct sim_text *out, const cJSON *scenario)
@@ -191,8 +191,6 @@ static void add_script(struct sim_text *out, const cJSON *scenario)
     }
     sim_text_put(out, n_described == 0 ? " no fault is needed." : ".");
 }
-
-/* --- the description ------------------------------------------------------ */
 
 static char *new_description(const struct shrink *shrink, const char *file,
                              unsigned long long seed)
@@ -242,8 +240,8 @@ static void sort_keys(cJSON *scenario)
     }
 }
 
-/* Removes the placeholders of nemeses. Those that move up keep their draws, and
- * so the run stays the same. */
+/* Removes placeholders, the disabled nemeses (random faults). One that moves up
+ * gets "draws_as", so that its random stream and the run stay the same. */
 static void drop_placeholders(cJSON *scenario)
 {
     cJSON *nemeses = get(scenario, "nemeses");

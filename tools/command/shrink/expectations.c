@@ -1,13 +1,13 @@
 /* Removes the keys of a scenario's "expect" that the failure being shrunk does
- * not miss. A window is an item of "during": expectations for a time span. */
+ * not violate. A window is an item of "during": a time span's expectations. */
 #include <cjson/cJSON.h>
 #include <string.h>
 
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
-/* Returns whether the failure misses `key` in this window, or, for NULL,
- * anything in it. The key "during" stands for all windows. */
+/* Returns whether `key` (NULL: any key) is unmet in the window with this index,
+ * or FAILURE_WHOLE_RUN. The key "during" stands for all windows. */
 static bool is_unmet(const struct failure *failure, uint32_t window,
                      const char *key)
 {
@@ -31,7 +31,7 @@ static bool is_among(const char *key, const char *const *keys)
     return *keys != NULL;
 }
 
-/* Removes all members but the missed ones and the NULL-terminated `always`. */
+/* Removes all members but the unmet ones and the NULL-terminated `always`. */
 static void keep_unmet(cJSON *object, uint32_t window,
                        const struct failure *failure, const char *const *always)
 {

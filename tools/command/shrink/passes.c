@@ -1,17 +1,19 @@
-/* Lists and runs the shrinker's passes. Each tries one kind of change. */
+/* Lists and runs the shrinker's passes. Each tries one kind of simplification
+ * on "the best", the smallest failing scenario so far. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"
 #include "tools/command/shrink/values.h"
 
-/* A pass has one of the two functions, or else a rule for single values. */
+/* Exactly one of `run`, `run_with` and `rule` is set. The functions return
+ * whether they changed the best. */
 struct pass {
     bool (*run)(struct shrink *shrink);
     bool (*run_with)(struct shrink *shrink, uint64_t parameter);
-    edit_rule *rule;
-    uint64_t parameter;
-    enum shrink_gain gain; /* What the rule has to achieve. */
-    enum shrink_form from; /* Earliest form that the pass applies to. */
+    edit_rule *rule;       /* Proposes a replacement for each single value. */
+    uint64_t parameter;    /* Passed to `run_with` or `rule`. */
+    enum shrink_gain gain; /* Improvement that `rule` has to achieve. */
+    enum shrink_form from; /* Skipped until the best is scripted this far. */
     bool repeats;          /* Whether it runs until it changes nothing. */
 };
 

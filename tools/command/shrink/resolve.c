@@ -1,4 +1,5 @@
-/* Prepares a scenario for shrinking: fixes its random choices as drawn. */
+/* Prepares a scenario for shrinking: replaces random choices with what the seed
+ * drew, and removes comments and parts that then have no effect. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"

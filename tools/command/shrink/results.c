@@ -1,5 +1,7 @@
-/* Decides when the shrinker's best reproducer becomes its result: a stall (no
- * progress) has to last, and no result may be larger than the original. */
+/* Decides when the shrinker's best reproducer (a scenario with a failing run)
+ * becomes its result. No result may be larger than the original. A stall (no
+ * progress) is tried with a short wait, and is "verified" once it has lasted
+ * for the whole wait. The "control" is a correct Raft, which has to pass. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +11,7 @@
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
-/* The first wait for progress, in election timeouts. */
+/* The initial short wait for progress, in election timeouts. */
 #define SHORT_WAIT_TIMEOUTS 10u
 
 #define SECOND_US UINT64_C(1000000)
@@ -41,7 +43,7 @@ static struct waits waits_of(const struct repro *repro)
                : (struct waits){0, 0};
 }
 
-/* Repeats the run with this wait (0: all). Returns whether it still fails. */
+/* Returns whether the run still fails with this wait (0: the scenario's). */
 static bool run_again(struct shrink *shrink, struct repro *repro,
                       uint64_t wait_us)
 {
@@ -55,8 +57,6 @@ static bool run_again(struct shrink *shrink, struct repro *repro,
         .wait_us = wait_us};
     return oracle_test(&shrink->oracle, &candidate, 1, &repro->run) != NULL;
 }
-
-/* --- results -------------------------------------------------------------- */
 
 /* Gives a stall a shorter "progress_within", unless the control needs more. */
 static void shorten_wait(struct shrink *shrink, struct repro *stall,
@@ -160,8 +160,6 @@ void shrink_finish_results(struct shrink *shrink)
         (repro_is_small(result) &&
          count_json_values(result->scenario) < shrink->n_original_values);
 }
-
-/* --- checks --------------------------------------------------------------- */
 
 static void lengthen_short_wait(struct shrink *shrink)
 {

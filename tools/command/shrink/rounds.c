@@ -1,5 +1,6 @@
-/* The shrinker's main loop. Each round has more seeds than the last, and takes
- * the scenario from random faults to a script that fails with any seed. */
+/* The shrinker's setup and main loop. Each round tries more seeds than the
+ * last, and takes "the best", the smallest failing scenario so far, from random
+ * faults to a script (timed faults) that fails with any seed. */
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/shrink/shrink.h"
@@ -10,8 +11,8 @@
 #define FIRST_ROUND_SEEDS 8u
 #define LAST_ROUND_SEEDS 2048u
 
-/* Shrinking stops at this weight if the result fails with any seed, and at this
- * many seeds per change if the result is small. */
+/* A result that fails with any seed is final at this weight (steps, plus ten
+ * for each action). A small result is final at this many seeds per change. */
 #define TINY_WEIGHT 100u
 #define MAX_SEEDS_IF_SMALL 128u
 
@@ -21,8 +22,6 @@
 /* Runs that the first round tries to turn into a script; later ones try
  * more. */
 #define RUNS_TO_SCRIPT 4u
-
-/* --- a round -------------------------------------------------------------- */
 
 /* Tries to turn several runs into a script, because a script does not repeat
  * every detail of a run. Returns whether one of the scripts still fails. */
@@ -116,10 +115,8 @@ static void run_rounds(struct shrink *shrink)
     cJSON_Delete(random.scenario);
 }
 
-/* --- the beginning -------------------------------------------------------- */
-
-/* Reruns the input's seed, or else a script of its recording. Returns whether
- * the failure occurs. */
+/* Reruns the input's seed, or else a script of its `recording` (or NULL), whose
+ * run had `steps` steps. Returns whether the failure occurs. */
 static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                       uint64_t steps)
 {

@@ -1,25 +1,25 @@
 /* The shrinker's random search, for a failure that few seeds show.
  *
  * Single changes do not help then, because each disturbs the run and loses the
- * failure. A variant of the best reproducer has many changes at once, such as
- * more frequent faults, and ends earlier. Variants that fail tend to make the
- * failure likelier, so each accepted one makes the next easier to find. */
+ * failure. A variant of the smallest failing scenario has many changes at once,
+ * such as more frequent faults, and ends earlier. Variants that fail tend to
+ * make the failure likelier, so each accepted one makes the next easier to
+ * find. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"
 #include "tools/command/shrink/values.h"
 
-/* The search is given up after the effort of this many changes. */
+/* The search's budget, as a multiple of that for trying a single change. */
 #define BUDGET_IN_CHANGES 40u
 
 #define PPM_PER_PERCENT 10000u
 
-/* A rule, and the highest chance with which a variant gets each of its
- * changes. */
+/* One kind of change that a variant may get. */
 struct variant_rule {
-    edit_rule *rule;
-    uint64_t parameter;
-    uint32_t max_percent;
+    edit_rule *rule;      /* Proposes a replacement for each single value. */
+    uint64_t parameter;   /* Passed to `rule`. */
+    uint32_t max_percent; /* Highest chance that a proposal is applied. */
 };
 
 static const struct variant_rule variant_rules[] = {

@@ -1,5 +1,7 @@
-/* Turns the run of the best reproducer into a script. Of several ways to write
- * it (script.h), the first that still shows the failure is taken. */
+/* Turns the run of "the best", the shrinker's smallest failing scenario, into a
+ * script of timed faults, and checks whether that fails with any seed. Of the
+ * "manners" of writing a script, the first that still fails is taken. A "log"
+ * lists the faults, requests and messages of a run. */
 #include <assert.h>
 #include <string.h>
 
@@ -27,9 +29,8 @@ static const struct script_manner any_seed_manners[] = {
     {.elections = SCRIPT_SEEDED, .rules = true},
 };
 
-/* Returns whether the script may expire timers. A clock that jumps to an
- * election may break the promise that a lease rests on, as no real clock would.
- * And nodes that wait for the script make no progress by themselves. */
+/* Returns whether the script may force election timeouts. That could break a
+ * lease, and nodes that wait for the script make no progress by themselves. */
 static bool may_expire(const struct shrink *shrink)
 {
     const cJSON *raft = get(shrink->best.scenario, "raft");
@@ -125,7 +126,7 @@ bool shrink_write_elections(struct shrink *shrink)
 }
 
 /* Returns whether every seed fails with the nodes' random numbers of this seed
- * and, unless it is NULL, with this outcome of unfinished writes. */
+ * and, unless it is NULL, with unsynced writes "lost" or "kept" in a crash. */
 static bool always_fails_with(struct shrink *shrink, uint64_t seed,
                               const char *unfinished)
 {

@@ -13,8 +13,8 @@
 #include "tools/command/cli/strvec.h"
 
 struct option_values {
-    const char *output_path;
-    struct strvec fields;
+    const char *output_path; /* The program to write. */
+    struct strvec fields;    /* Values of --field, each "MEANING=NAME". */
 };
 
 static const struct option_row options[] = {

@@ -1,4 +1,5 @@
-/* The command `check` validates scenarios without running them. */
+/* The command `check` validates scenarios and files that configure a server,
+ * without running them. A "remark" warns that a valid part tests nothing. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,8 +18,8 @@
 #include "tools/command/runner/request.h"
 
 struct option_values {
-    struct run_request request;
-    bool json;
+    struct run_request request; /* Options that edit a scenario, as --set. */
+    bool json;                  /* Whether to print JSON in place of text. */
 };
 
 static const struct option_row options[] = {
@@ -33,8 +34,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* A remark, a warning that a part of a valid scenario tests nothing, is printed
- * only if it holds for this many seeds, because each may draw other values. */
+/* A remark is printed only if it holds for this many seeds. */
 #define REMARK_SEEDS UINT64_C(16)
 
 static void add_seed_remarks(const char *text, size_t size, uint64_t seed,

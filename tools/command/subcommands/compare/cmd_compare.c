@@ -1,4 +1,4 @@
-/* The command `compare` runs the same scenarios on several implementations. */
+/* The command `compare` runs scenarios on several Rafts, here "nodes". */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,11 +16,11 @@
 #include "tools/command/subcommands/compare/compare.h"
 
 struct option_values {
-    struct compare_options compare;
-    struct strvec nodes;
-    struct option_seeds seeds;
-    struct strvec scenarios;
-    const char *output;
+    struct compare_options compare; /* What compare_run() gets. */
+    struct strvec nodes;            /* Values of --node. */
+    struct option_seeds seeds;      /* Value of --seeds. */
+    struct strvec scenarios;        /* Paths, with folders expanded. */
+    const char *output;             /* Markdown file to write, or NULL. */
 };
 
 static const struct option_row option_rows[] = {

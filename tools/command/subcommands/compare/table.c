@@ -1,4 +1,5 @@
-/* Prints the tables of `raftsim compare`. A "node" is a Raft implementation. */
+/* Prints the tables of `raftsim compare`: results, metrics and failures of the
+ * same runs on several Raft implementations, here called "nodes". */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -51,8 +52,6 @@ static void print_heading(const char *text, bool markdown, FILE *out)
         fputs("\n\n", out);
     }
 }
-
-/* --- by scenario ---------------------------------------------------------- */
 
 /* Appends a list such as "pre_vote, leases". */
 static void add_features(struct sim_text *text, uint32_t features)
@@ -132,8 +131,6 @@ static void print_scenarios(const struct compare *compare, bool markdown,
     print_heading("By scenario", markdown, out);
     grid_finish(grid, markdown, out);
 }
-
-/* --- by node -------------------------------------------------------------- */
 
 static uint64_t count_results(const struct compare *compare, uint32_t node,
                               enum compare_end end)
@@ -225,12 +222,12 @@ static uint64_t sum_metrics(const struct compare *compare, uint32_t node,
     return count;
 }
 
-#define N_METRICS 9u
+#define N_METRICS 9u /* Rows of the table of metrics. */
 
 struct metrics {
     struct {
-        const char *name;
-        struct sim_phrase value;
+        const char *name;        /* The row's label. */
+        struct sim_phrase value; /* One node's cell, as text. */
     } rows[N_METRICS];
 };
 
@@ -292,8 +289,6 @@ static void print_metrics(const struct compare *compare, bool markdown,
     print_heading(heading.text, markdown, out);
     grid_finish(grid, markdown, out);
 }
-
-/* --- reasons -------------------------------------------------------------- */
 
 static void print_failure_reasons(const struct compare *compare, uint32_t node,
                                   bool markdown, FILE *out)

@@ -1,4 +1,6 @@
-/* `raftsim explain` shows the few steps that led to a failure. */
+/* `raftsim explain` repeats a failing run, and prints its "narrative": the few
+ * steps (inputs to nodes) that led to the failure, as text, JSON or a diagram.
+ * A "rule" says what a correct node does in a single step. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -39,18 +41,17 @@ enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 
 /* The options of the command, and the results of its run. */
 struct explanation {
-    struct isolated_work base;
-    struct subject subject;
-    bool all, when;
+    struct isolated_work base; /* Lets explain() run in a child process. */
+    struct subject subject;    /* The scenario or saved failure to run. */
+    bool all;  /* Whether to print every step found, and every thread. */
+    bool when; /* Whether to find when the failure became inevitable. */
     struct inevitability inevitability; /* Result of --when. */
-    enum format format;
-    struct runner_outcome outcome;
-    struct diagnosis diagnosis;
+    enum format format;                 /* The output's format. */
+    struct runner_outcome outcome;      /* How the run ended. */
+    struct diagnosis diagnosis; /* The cause, in the node's source code. */
     /* Notes on scenario parts that tested nothing; none for a saved failure. */
     struct sim_remarks remarks;
 };
-
-/* --- options -------------------------------------------------------------- */
 
 static const char *const formats[] = {
     [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid", NULL};
@@ -473,8 +474,6 @@ static enum exit_code explain(struct isolated_work *self)
     diagnosis_clear(&explanation->diagnosis);
     return exit_code_of(&explanation->outcome.result);
 }
-
-/* --- a node that ended its process ---------------------------------------- */
 
 /* Explains a run in a child process, because its node may crash the process.
  * The last steps before a crash are known only from a saved failure of a

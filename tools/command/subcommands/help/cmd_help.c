@@ -202,10 +202,10 @@ const struct help_page help_overview = {
 
 /* --- raftsim help --------------------------------------------------------- */
 
-/* The flags of `raftsim help`. `markdown` is --table: it prints a page's table,
- * or without a page the table of all options of all commands. */
 struct option_values {
-    bool man, markdown, complete;
+    bool man;      /* Print the source of a man page. */
+    bool markdown; /* --table: print the page's table as Markdown. */
+    bool complete; /* Print completions for a shell. */
 };
 
 static const struct option_row options[] = {

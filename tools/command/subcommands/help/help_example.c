@@ -2,7 +2,7 @@
  * Raft, the file that runs it under raftsim, and a template for a node. */
 #include "tools/command/cli/help.h"
 
-/* cli/embed.py makes these from the files that command/meson.build names. */
+/* The contents of the three Python files, embedded by the build. */
 extern const char help_example_text[], help_example_node_text[],
     help_template_text[];
 

@@ -1,6 +1,6 @@
 /* The help page, and the manual's tables, about the JSON file that runs a
- * native server under raftsim. "Glue" is code that the user adds to the
- * server. */
+ * native server (a compiled binary) under raftsim. "Glue" is code that the user
+ * adds to the server, to show its Raft state and take requests. */
 #include <assert.h>
 
 #include "sim/scenario/server_file.h"
@@ -14,8 +14,8 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-/* Keys of the file, of a request, and of a node's turn to join the cluster.
- * make_rows() fills them from the definitions in sim/scenario/server_file.c. */
+/* Rows for the keys of the whole file, of a request to the server, and of a
+ * node's turn to join the cluster. make_rows() fills them. */
 static struct help_line file_keys[SIM_MAX_KEYS], request_keys[SIM_MAX_KEYS],
     turn_keys[SIM_MAX_KEYS];
 

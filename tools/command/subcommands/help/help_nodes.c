@@ -1,4 +1,5 @@
-/* The page about running other implementations of Raft. */
+/* The help page about running other implementations of Raft with --node. A
+ * NO_*_NOTE says why this build lacks that library's adapter, or is empty. */
 #include <stddef.h>
 
 #include "tools/command/cli/help.h"

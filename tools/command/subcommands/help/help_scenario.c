@@ -73,10 +73,10 @@ static const struct help_section prose_sections[] = {
 
 static const struct table {
     const char *name; /* Name for `raftsim help --table scenario NAME`. */
-    const char *path;
-    enum key_listing listing;
-    const char *heading;
-    const char *introduction; /* or NULL */
+    const char *path; /* Dotted path of the key to list; "" for the top. */
+    enum key_listing listing; /* Which of its keys or words are listed. */
+    const char *heading;      /* The table's title in the help page. */
+    const char *introduction; /* Text above the table, or NULL. */
 } tables[] = {
     {"distributions", "network.delay", KEYS_OUTLINE, "DISTRIBUTIONS",
      "A duration, which is always the same; a range, which is short for "

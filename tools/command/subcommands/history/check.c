@@ -9,7 +9,8 @@
 #define BASE_STEPS UINT64_C(1000000)
 #define STEPS_PER_OPERATION UINT64_C(10)
 
-/* Returns false, and records the problem, if no operation has a result. */
+/* Returns false, and records the problem, if no operation has a result. Adds a
+ * warning if only writes have one. */
 static bool require_results(struct operations *operations)
 {
     if (operations->count == 0) {

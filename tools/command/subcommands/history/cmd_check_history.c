@@ -1,4 +1,4 @@
-/* The command `check-history` checks whether histories are linearizable. */
+/* The command `check-history` checks client histories for linearizability. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,7 +22,7 @@ static void print_and_free(char *text)
 
 /* Prints "not linearizable" at once, before the slow search for the reason. */
 struct announcer {
-    struct sim_linearizability_listener base;
+    struct sim_linearizability_listener base; /* The checker's callback. */
     char *name; /* The file's name, cleaned for printing. */
 };
 
@@ -100,8 +100,8 @@ static bool read_initial(const struct option_row *row, const char *text,
 static const struct option_type initial_value_type = {.read = read_initial};
 
 struct option_values {
-    struct verdict_options verdict;
-    bool json;
+    struct verdict_options verdict; /* --initial-value and --max-steps. */
+    bool json; /* Whether to print JSON in place of text. */
 };
 
 static const struct option_row options[] = {

@@ -1,14 +1,14 @@
-/* Explains in words why a history is not linearizable. The "window" is the
- * small set of operations on one key that the checker found contradictory. */
+/* Explains in words why a history is not linearizable, and adds hints if its
+ * file may have been misread. The "window" is the small set of operations on
+ * one key that the checker found contradictory; `last` is its last to end. */
 #include <assert.h>
 #include <string.h>
 
 #include "sim/history_formats/value.h"
 #include "tools/command/subcommands/history/verdict.h"
 
-/* Limits on the values that a reason lists, and on a window of appends. */
-#define MAX_LISTED_VALUES 4u
-#define MAX_WINDOW_SIZE 64u
+#define MAX_LISTED_VALUES 4u /* Possible values that a reason lists. */
+#define MAX_WINDOW_SIZE 64u  /* With more operations, no append is blamed. */
 
 static const struct operation *window_operation(const struct verdict *verdict,
                                                 size_t i)
@@ -111,8 +111,8 @@ static uint32_t common_prefix_size(struct value_bytes a, struct value_bytes b)
     return is_list && !is_between && size > 0 ? size - 1 : size;
 }
 
-/* Appends how a value goes on from there: the next item of a list, or the rest
- * of a string. */
+/* Appends the value from byte `from` on: a list's next item, or all of a
+ * string's rest. */
 static void add_rest(struct sim_text *text, const struct verdict *verdict,
                      struct value_bytes value, uint32_t from)
 {
@@ -232,8 +232,6 @@ void verdict_add_reason(struct sim_text *text, const struct verdict *verdict)
         add_append_reason(text, verdict, last);
     }
 }
-
-/* --- hints at a misread history ------------------------------------------- */
 
 void verdict_hint(struct verdict *verdict)
 {

@@ -1,4 +1,6 @@
-/* Writes the verdict on a recorded history as one line of JSON. */
+/* Writes as one line of JSON whether a history of client operations is
+ * linearizable. A "contradiction" is a set of operations that no order fits;
+ * its "sources" are the further operations that its proof needs. */
 #include <stdlib.h>
 
 #include "sim/base/json_write.h"
@@ -16,7 +18,7 @@ static void put_string(struct sim_json_writer *json, const char *name,
     free(text.bytes);
 }
 
-/* Writes any item's text as a string, and a keyword without its colon. */
+/* Writes a scalar as a string; an EDN keyword loses its colon. */
 static void put_item(struct sim_json_writer *json, const char *name,
                      struct value_bytes item)
 {
@@ -27,7 +29,7 @@ static void put_item(struct sim_json_writer *json, const char *name,
     put_string(json, name, item.at + skipped, item.size - skipped);
 }
 
-/* Writes a string, a list of strings, or null. */
+/* Writes the value with this id: a string, a list of strings, or null for 0. */
 static void put_value(struct sim_json_writer *json, const char *name,
                       const struct operations *operations, uint64_t value)
 {

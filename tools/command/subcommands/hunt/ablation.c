@@ -1,5 +1,7 @@
-/* Repeats the run that detected a mutant: without each nemesis (random fault),
- * to learn which are required, and on the control, the unmutated build. */
+/* Repeats the run that detected a mutant (a Raft with a planted defect): on the
+ * control, the unmutated build, and without each nemesis (random fault) in
+ * turn, an "ablation", to learn which are required. A "start" is one search for
+ * one mutant, and a "task" is one worker's job. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <string.h>
@@ -19,8 +21,6 @@ static bool fails_like_original(const struct task *task,
     hunt__name_outcome(outcome, what);
     return strcmp(what, start_of(task)->what) == 0;
 }
-
-/* --- ablation ------------------------------------------------------------- */
 
 static void record_ablation(struct task *task, const struct outcome *outcome);
 
@@ -61,8 +61,6 @@ static void record_ablation(struct task *task, const struct outcome *outcome)
         }
     }
 }
-
-/* --- the check ------------------------------------------------------------ */
 
 static void record_control_run(struct task *task, const struct outcome *outcome)
 {

@@ -1,5 +1,5 @@
-/* The command `hunt` measures how well scenarios find mutants of a Raft: either
- * a corpus of hand-written patches, or generated ("mechanical") changes. */
+/* The command `hunt` measures how well scenarios find mutants (Rafts with a
+ * planted defect): a corpus of patches, or generated ("mechanical") changes. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,11 +29,13 @@ static const char *const node_default_scenarios[] = {
 };
 
 struct option_values {
-    struct hunt_options hunt;
-    struct mechanical_options
-        mechanical; /* A corpus uses `build` and `only` too. */
-    const char *mutants, *output, *json;
-    uint64_t starts, share_ppm;
+    struct hunt_options hunt; /* Options for both kinds of mutants. */
+    struct mechanical_options mechanical; /* Has --build and --only too. */
+    const char *mutants; /* The corpus's folder; NULL: mechanical mutants. */
+    const char *output;  /* Markdown file to write, or NULL. */
+    const char *json;    /* JSON file to write, or NULL. */
+    uint64_t starts;     /* Independent searches for each mutant. */
+    uint64_t share_ppm;  /* Millionths of the searches that must find it. */
     struct strvec scenarios; /* Values of --scenario. */
 };
 
@@ -166,7 +168,7 @@ static bool is_overridden(const struct option_values *values,
     return *field != preset;
 }
 
-/* Returns an error for an option of the other kind of mutants, or NULL. */
+/* Returns an error if corpus and mechanical options are mixed, or NULL. */
 static const char *problem_of_kind(const struct option_values *values)
 {
     const struct hunt_options *hunt = &values->hunt;
@@ -225,7 +227,7 @@ static const char *problem_of(const struct command_line *line)
     return problem_of_kind(values);
 }
 
-/* Returns the paths of the general scenarios, to be freed. */
+/* Returns the paths of --scenario, or else of the defaults, to be freed. */
 static struct strvec find_scenarios(const struct option_values *values)
 {
     const struct strvec *given = &values->scenarios;
@@ -273,11 +275,11 @@ static bool has_hunt_passed(const struct hunt *hunt, uint32_t min_finds)
     return good;
 }
 
-/* The results of a hunt. Exactly one of the two pointers is set. */
+/* The results. Exactly one of the two pointers is set. */
 struct results {
-    enum driver_end end;
-    const struct hunt *hunt;
-    const struct mechanical *mechanical;
+    enum driver_end end;     /* Whether the hunt was completed or stopped. */
+    const struct hunt *hunt; /* Results for a corpus. */
+    const struct mechanical *mechanical; /* Results for generated mutants. */
 };
 
 static void print_results(const struct option_values *values,
@@ -314,7 +316,7 @@ static bool write_markdown(const struct option_values *values,
 }
 
 /* Prints and writes the results, and returns the exit code. `is_good` says that
- * they are as they should be. */
+ * there was no false alarm and no unexpected miss. */
 static enum exit_code finish(const struct command_line *line,
                              const struct results *results, bool is_good)
 {

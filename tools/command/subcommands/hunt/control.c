@@ -1,5 +1,6 @@
-/* Runs the control of a mutation test: the unmutated build, on the scenarios
- * and seeds that the mutants had. Any failure of it is a false alarm. */
+/* Runs the control of a mutation test: the unmutated build, on the scenarios (a
+ * "ground") and seeds (a "start") that the mutants had. Any failure of it is a
+ * false alarm. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>

@@ -1,4 +1,5 @@
-/* Gives each mutant of a mutation test its "ground", a set of scenarios. */
+/* Gives each mutant of a mutation test its "ground", the list of scenarios that
+ * it is run with, and reads those scenarios. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <stdio.h>
@@ -7,8 +8,8 @@
 
 #include "sim/base/memory.h"
 
-/* Finds the scenario with this path, and reads it if it is new. Returns false
- * if it is not valid. */
+/* Sets `*index` to the position of this path in `hunt->scenarios`, and reads
+ * the scenario if it is new. Returns false if it is not valid. */
 static bool find_or_add_scenario(struct hunt *hunt, const char *path,
                                  uint32_t *index)
 {
@@ -22,7 +23,7 @@ static bool find_or_add_scenario(struct hunt *hunt, const char *path,
                                path);
 }
 
-/* Finds or adds the ground with these scenarios, in this order. */
+/* Like find_or_add_scenario(), for the ground of these paths, in this order. */
 static bool find_or_add_ground(struct hunt *hunt, const char *const *paths,
                                size_t count, uint32_t *index)
 {

@@ -1,4 +1,5 @@
-/* Makes the worker jobs of a hunt (a mutation test), and names failures. */
+/* Makes the worker jobs of a hunt (a mutation test), and names failures. A task
+ * is a job with the mutant, scenarios and seeds that it is for. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <stdlib.h>

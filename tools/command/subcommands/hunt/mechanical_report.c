@@ -1,4 +1,5 @@
-/* Prints the results of a hunt of mechanical mutants, as text and as JSON. */
+/* Prints the results of a hunt (a mutation test) of mechanical mutants, which
+ * have one generated change each, as text, Markdown and JSON. */
 #include "tools/command/subcommands/hunt/mechanical.h"
 
 #include <inttypes.h>
@@ -11,7 +12,7 @@
 #define CODE_WIDTH 44
 
 static const struct {
-    const char *id, *text;
+    const char *id, *text; /* `id` is for JSON, `text` for the tables. */
 } result_names[MECHANICAL_RESULTS] = {
     [MECHANICAL_UNDECIDED] = {"undecided", "undecided"},
     [MECHANICAL_FOUND] = {"found", "found by a check"},
@@ -37,8 +38,6 @@ static char *command_of(const struct mechanical_mutant *mutant)
         run_request_single(&mutant->job.request, mutant->seed, false);
     return run_request_command(&request, "raftsim", "run", mutant->scenario);
 }
-
-/* --- for people ----------------------------------------------------------- */
 
 static void add_code_change_cell(struct grid *grid, const cJSON *change,
                                  bool markdown)
@@ -129,8 +128,6 @@ void mechanical_print(const struct mechanical *hunt, bool markdown, FILE *out)
         free(command);
     }
 }
-
-/* --- JSON ----------------------------------------------------------------- */
 
 static cJSON *mutant_to_json(const struct mechanical_mutant *mutant)
 {

@@ -1,5 +1,6 @@
 /* Counts how many starts (independent searches) of a mutation test found each
- * mutant, and computes their cost in runs, steps and time. */
+ * mutant, their cost in runs, steps and time, and false alarms: failures of the
+ * control, the unmutated build. A "shared" find fails there too. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>

@@ -51,7 +51,7 @@ static void print_control_result(const struct hunt *hunt, FILE *out)
     }
 }
 
-/* Prints the result for the mutants that a hunt has to find. */
+/* Prints how many mutants were found by at least `enough` searches each. */
 static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
 {
     const struct corpus *corpus = hunt->corpus;
@@ -116,7 +116,7 @@ static void print_ground(const struct hunt *hunt, uint32_t index,
     }
 }
 
-/* Prints the median over the mutants of the median over the starts. */
+/* Prints the median over all mutants of each one's median time to detection. */
 static void print_median_time(const struct hunt *hunt, FILE *out)
 {
     uint64_t *medians = sim_calloc(hunt->corpus->count, sizeof *medians);

@@ -1,13 +1,12 @@
 /* Prints the tables of a hunt (a mutation test): a row for each mutant, and one
- * for each nemesis (random fault) with how often a find required it. */
+ * for each nemesis (random fault) with how often a find required it, that is,
+ * vanished without it. A "start" is one search for one mutant. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <string.h>
 
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/tally.h"
-
-/* --- the mutants ---------------------------------------------------------- */
 
 /* Adds the mutant's cells for the columns "caught by" and "expected". */
 static void add_caught_by(const struct hunt *hunt, size_t mutant,
@@ -28,7 +27,7 @@ static void add_caught_by(const struct hunt *hunt, size_t mutant,
     grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
 }
 
-/* Counts each action that the start's required nemeses have, once. */
+/* Counts once each kind of fault, such as "crash", that the find required. */
 static void tally_required(const struct hunt *hunt,
                            const struct hunt_start *start, struct tally *tally)
 {
@@ -95,8 +94,6 @@ static void print_mutant_table(const struct hunt *hunt, bool markdown,
     }
     grid_finish(grid, markdown, out);
 }
-
-/* --- the nemeses ---------------------------------------------------------- */
 
 static void add_nemesis_row(const struct hunt *hunt, uint32_t scenario,
                             uint32_t i, struct grid *grid)
