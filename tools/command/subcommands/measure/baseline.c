@@ -39,7 +39,7 @@ static bool refuse_file(const char *operand, const char *problem)
 
 /* Returns whether an earlier row has the same settings, as rows that differ
  * only in their node do. */
-static bool is_repeated(const cJSON *rows, const cJSON *row)
+static bool repeats_earlier_settings(const cJSON *rows, const cJSON *row)
 {
     const cJSON *settings = json_member(row, "settings");
     for (const cJSON *other = rows->child; other != row; other = other->next) {
@@ -50,8 +50,8 @@ static bool is_repeated(const cJSON *rows, const cJSON *row)
     return false;
 }
 
-static void take_settings(const cJSON *settings, struct axes *axes,
-                          struct sim_text *problem)
+static void append_to_axes(const cJSON *settings, struct axes *axes,
+                           struct sim_text *problem)
 {
     for (size_t i = 0; i < axes->count && problem->size == 0; i++) {
         struct axes_column *column = &axes->columns[i];
@@ -71,8 +71,8 @@ static void take_settings(const cJSON *settings, struct axes *axes,
     }
 }
 
-static bool axis_from_rows(const cJSON *file, const char *operand,
-                           struct axes *axes)
+static bool axis_from_baseline(const cJSON *file, const char *operand,
+                               struct axes *axes)
 {
     const cJSON *rows = json_member(file, "rows");
     const cJSON *first = json_member(rows->child, "settings");
@@ -84,8 +84,8 @@ static bool axis_from_rows(const cJSON *file, const char *operand,
     for (const cJSON *row = rows->child;
          row != NULL && axes_count_rows(axes) <= AXES_MAX_ROWS;
          row = row->next) {
-        if (!is_repeated(rows, row)) {
-            take_settings(json_member(row, "settings"), axes, &problem);
+        if (!repeats_earlier_settings(rows, row)) {
+            append_to_axes(json_member(row, "settings"), axes, &problem);
         }
     }
     bool good = problem.size == 0 || refuse_file(operand, problem.bytes);
@@ -106,8 +106,8 @@ static bool settings_agree(const struct axes *axes, const cJSON *own,
     return true;
 }
 
-static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
-                             const struct row *row)
+static const cJSON *matching_row(const cJSON *rows, const struct axes *axes,
+                                 const struct row *row)
 {
     cJSON *own = axes_settings(axes, row->grid_index);
     /* The first is a row of another node, and the second one of the same. */
@@ -152,15 +152,15 @@ static char *baseline_name(const cJSON *file, const char *operand)
 }
 
 /* Gives the rows their baselines. Refuses the file if none gets any. */
-static bool fill_rows(const cJSON *file, const char *operand,
-                      struct measurement *measurement)
+static bool set_baselines(const cJSON *file, const char *operand,
+                          struct measurement *measurement)
 {
     const char *source = json_text(file, "source");
     bool any = false;
     for (size_t i = 0; i < measurement->n_rows; i++) {
         struct row *row = &measurement->rows[i];
         const cJSON *other =
-            find_row(json_member(file, "rows"), &measurement->axes, row);
+            matching_row(json_member(file, "rows"), &measurement->axes, row);
         for (size_t q = 0; q < QUANTITY_COUNT; q++) {
             for (size_t s = 0; s < STATISTIC_COUNT; s++) {
                 row->baseline[q][s] = read_estimate(
@@ -192,10 +192,11 @@ enum exit_code baseline_prepare(struct measurement *measurement,
                     "object of JSON with a list of \"rows\"");
     } else if (file != NULL &&
                (measurement->axes.count > 0 ||
-                axis_from_rows(file, operand, &measurement->axes))) {
+                axis_from_baseline(file, operand, &measurement->axes))) {
         code = measure_prepare(measurement);
     }
-    if (code == EXIT_AS_EXPECTED && !fill_rows(file, operand, measurement)) {
+    if (code == EXIT_AS_EXPECTED &&
+        !set_baselines(file, operand, measurement)) {
         code = EXIT_BAD_INPUT;
     }
     cJSON_Delete(file);

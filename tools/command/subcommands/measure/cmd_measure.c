@@ -18,7 +18,7 @@
 
 enum { OUT_CSV, OUT_JSON, OUT_HTML, N_OUTPUTS };
 
-static char *(*const writers[N_OUTPUTS])(const struct measurement *) = {
+static char *(*const formatters[N_OUTPUTS])(const struct measurement *) = {
     [OUT_CSV] = measure_csv,
     [OUT_JSON] = measure_json,
     [OUT_HTML] = measure_page};
@@ -185,7 +185,7 @@ static enum exit_code run_and_report(struct measure_state *command)
     bool good = measurement->end != DRIVER_GIVEN_UP;
     for (size_t i = 0; i < N_OUTPUTS; i++) {
         good = (command->paths[i] == NULL ||
-                output_put(command->paths[i], writers[i](measurement))) &&
+                output_put(command->paths[i], formatters[i](measurement))) &&
                good;
     }
     enum exit_code code = measure_exit_code(measurement);

@@ -54,8 +54,8 @@ static void end_line(struct sim_text *csv)
     csv->bytes[csv->size - 1] = '\n';
 }
 
-static void add_titles(struct sim_text *csv,
-                       const struct measurement *measurement)
+static void add_header_line(struct sim_text *csv,
+                            const struct measurement *measurement)
 {
     sim_text_put(csv, "scenario,node,");
     for (size_t i = 0; i < measurement->axes.count; i++) {
@@ -123,7 +123,7 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
 char *measure_csv(const struct measurement *measurement)
 {
     struct sim_text csv = {0};
-    add_titles(&csv, measurement);
+    add_header_line(&csv, measurement);
     for (size_t i = 0; i < measurement->n_rows; i++) {
         add_row(&csv, measurement, &measurement->rows[i]);
     }

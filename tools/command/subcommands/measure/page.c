@@ -40,7 +40,7 @@ static void put_count(struct page *page, const char *before, uint64_t count,
     put_text(page, before, report_with_commas(count).text, after);
 }
 
-static void put_label(struct page *page, const struct row *row)
+static void put_row_label(struct page *page, const struct row *row)
 {
     put_and_free(page, "<span class=\"label\">",
                  measure_label(page->measurement, row), "</span>");
@@ -127,7 +127,7 @@ static void put_overview_row(struct page *page, const struct row *row)
 {
     open_row(page, "tr", row);
     put(page, "<th>");
-    put_label(page, row);
+    put_row_label(page, row);
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
         if (measure_has_samples(page->measurement, q)) {
             put(page, "<td class=\"first\">");
@@ -179,7 +179,7 @@ static void put_overview(struct page *page)
     put(page, "</table></div>\n");
 }
 
-static void put_notes(struct page *page)
+static void put_footnotes(struct page *page)
 {
     const struct measurement *measurement = page->measurement;
     const char *source = measurement->baseline_source;
@@ -236,14 +236,14 @@ static void open_rows(struct page *page, size_t quantity)
                  widths[0], widths[1], widths[2]);
 }
 
-static void put_row(struct page *page, const struct plot_axis *axis,
-                    size_t quantity, size_t index)
+static void put_plot_row(struct page *page, const struct plot_axis *axis,
+                         size_t quantity, size_t index)
 {
     const struct row *row = &page->measurement->rows[index];
     const struct summary *summary = &row->summaries[quantity];
     open_row(page, "details", row);
     put(page, "<summary class=\"line\"><span>");
-    put_label(page, row);
+    put_row_label(page, row);
     /* Nearly every run ends with some operation in flight. */
     if (summary->tail_share > 0 ||
         (summary->n_censored > 0 && quantity != SIM_SAMPLED_LATENCY)) {
@@ -326,7 +326,7 @@ static void put_quantity(struct page *page, size_t quantity)
               "<span class=\"cell\">99%</span><span "
               "class=\"cell\">worst</span></div>\n");
     for (size_t i = 0; i < measurement->n_rows; i++) {
-        put_row(page, &axis, quantity, i);
+        put_plot_row(page, &axis, quantity, i);
     }
     put_legend(page, quantity);
     free(series);
@@ -348,7 +348,7 @@ static void put_worst_runs(struct page *page)
         const struct summary *summary = &row->summaries[main_quantity];
         open_row(page, "div", row);
         put(page, "<p>");
-        put_label(page, row);
+        put_row_label(page, row);
         put_text(page, " <span class=\"note\">",
                  quantities[main_quantity].brief, ": ");
         put_estimate(page, summary->estimates[STATISTIC_WORST]);
@@ -371,7 +371,7 @@ static void put_failures(struct page *page)
             const struct row_failure *failure = &row->failures[k];
             open_row(page, "div", row);
             put(page, "<p>");
-            put_label(page, row);
+            put_row_label(page, row);
             put_text(page, " <span class=\"bad\">",
                      sim_count(failure->count, "run").text, ", the first: ");
             put_text(page, "", failure->first.problem, "</span></p>");
@@ -384,7 +384,7 @@ static void put_failures(struct page *page)
     put(page, "</section>\n");
 }
 
-static void put_foot(struct page *page)
+static void put_footer(struct page *page)
 {
     put(page,
         "<footer>\n<p>All times are virtual, and all rows have the same seeds. "
@@ -401,7 +401,7 @@ char *measure_page(const struct measurement *measurement)
     put_head(&page);
     put(&page, "<main>\n");
     put_overview(&page);
-    put_notes(&page);
+    put_footnotes(&page);
     if (measure_exit_code(measurement) != EXIT_AS_EXPECTED) {
         put_failures(&page);
     }
@@ -412,6 +412,6 @@ char *measure_page(const struct measurement *measurement)
     }
     put_worst_runs(&page);
     put(&page, "</main>\n");
-    put_foot(&page);
+    put_footer(&page);
     return page.html.bytes;
 }

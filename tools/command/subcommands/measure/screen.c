@@ -11,7 +11,7 @@
 
 static const struct column {
     enum statistic statistic;
-    const char *head;
+    const char *heading;
 } columns[] = {
     {STATISTIC_MEDIAN, "median"},
     {STATISTIC_P99, "99%"},
@@ -28,10 +28,11 @@ static void print_and_free(char *line, FILE *out)
     free(line);
 }
 
-static void add_keys(struct grid *grid, const struct measurement *measurement,
-                     const struct row *row, bool all)
+static void add_key_cells(struct grid *grid,
+                          const struct measurement *measurement,
+                          const struct row *row, bool all_columns)
 {
-    struct strvec keys = measure_keys(measurement, row, all);
+    struct strvec keys = measure_keys(measurement, row, all_columns);
     for (size_t i = 0; i < keys.count; i++) {
         terminal_make_plain((char *)keys.items[i], TERMINAL_ONE_LINE);
         grid_add(grid, "%s", keys.items[i]);
@@ -44,7 +45,7 @@ static struct grid *new_table(const struct measurement *measurement,
 {
     struct strvec heads = measure_keys(measurement, NULL, false);
     for (size_t i = 0; i < N_COLUMNS; i++) {
-        strvec_add(&heads, ">%s", columns[i].head);
+        strvec_add(&heads, ">%s", columns[i].heading);
         if (columns[i].statistic == STATISTIC_MEDIAN) {
             strvec_add(&heads, ">95%% interval");
         }
@@ -94,13 +95,13 @@ static void print_quantity(const struct measurement *measurement,
     fputc('\n', out);
     struct grid *grid = new_table(measurement, quantity);
     for (size_t i = 0; i < measurement->n_rows; i++) {
-        add_keys(grid, measurement, &measurement->rows[i], false);
+        add_key_cells(grid, measurement, &measurement->rows[i], false);
         add_estimates(grid, measurement, &measurement->rows[i], quantity);
     }
     grid_finish(grid, false, out);
 }
 
-static void print_runs(const struct measurement *measurement, FILE *out)
+static void print_run_counts(const struct measurement *measurement, FILE *out)
 {
     struct strvec heads = measure_keys(measurement, NULL, true);
     strvec_add(&heads, ">runs");
@@ -111,7 +112,7 @@ static void print_runs(const struct measurement *measurement, FILE *out)
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
         size_t main_quantity = measure_main_quantity(row);
-        add_keys(grid, measurement, row, true);
+        add_key_cells(grid, measurement, row, true);
         grid_add(grid, "%" PRIu64, row->n_runs);
         grid_add(grid, "%" PRIu64, row->n_unrecovered);
         grid_add(grid, "%" PRIu64, row->n_failed);
@@ -128,7 +129,7 @@ static void print_runs(const struct measurement *measurement, FILE *out)
     strvec_free(&heads);
 }
 
-static void print_notes(const struct measurement *measurement, FILE *out)
+static void print_footnotes(const struct measurement *measurement, FILE *out)
 {
     bool has_bounds = false;
     for (size_t i = 0; i < measurement->n_rows; i++) {
@@ -159,7 +160,7 @@ static void print_notes(const struct measurement *measurement, FILE *out)
 }
 
 /* Prints the command that shows the run with the longest wait of all rows. */
-static void print_worst(const struct measurement *measurement, FILE *out)
+static void print_worst_run(const struct measurement *measurement, FILE *out)
 {
     const struct row *worst = &measurement->rows[0];
     size_t main_quantity = measure_main_quantity(worst);
@@ -222,7 +223,7 @@ static size_t print_failures(const struct measurement *measurement,
     return n_printed;
 }
 
-static void print_outcome(const struct measurement *measurement, FILE *out)
+static void print_ending(const struct measurement *measurement, FILE *out)
 {
     uint64_t runs = 0;
     uint64_t failed = 0;
@@ -232,12 +233,12 @@ static void print_outcome(const struct measurement *measurement, FILE *out)
     }
     fputs(failed > 0 ? "\n" : "", out);
     size_t grave = print_failures(measurement, false, 0, out);
-    size_t all = print_failures(measurement, true, grave, out);
-    if (all > MAX_SHOWN_FAILURES) {
+    size_t all_columns = print_failures(measurement, true, grave, out);
+    if (all_columns > MAX_SHOWN_FAILURES) {
         fprintf(out, "... and %zu more, which --json and --html list\n",
-                all - MAX_SHOWN_FAILURES);
+                all_columns - MAX_SHOWN_FAILURES);
     }
-    if (all > grave) {
+    if (all_columns > grave) {
         fputs("To measure without the scenario's expectations, add --set "
               "expect=null.\n",
               out);
@@ -270,8 +271,8 @@ void measure_print(const struct measurement *measurement, FILE *out)
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {
         print_quantity(measurement, i, out);
     }
-    print_runs(measurement, out);
-    print_notes(measurement, out);
-    print_worst(measurement, out);
-    print_outcome(measurement, out);
+    print_run_counts(measurement, out);
+    print_footnotes(measurement, out);
+    print_worst_run(measurement, out);
+    print_ending(measurement, out);
 }

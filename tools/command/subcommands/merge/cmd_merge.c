@@ -32,10 +32,10 @@ static const struct option_row options[] = {
 
 /* Prints and writes the merged report of sweeps, and returns the exit code. A
  * missing seed counts as a failure. */
-static enum exit_code print_report(const struct sweep_report *all,
-                                   const char *program,
-                                   const struct report_files *files,
-                                   uint64_t max_alike)
+static enum exit_code publish_sweep(const struct sweep_report *all,
+                                    const char *program,
+                                    const struct report_files *files,
+                                    uint64_t max_alike)
 {
     const struct sweep_summary summary = {
         .program = program, .max_alike = max_alike, .strict = files->strict};
@@ -71,9 +71,9 @@ static enum exit_code print_report(const struct sweep_report *all,
     return code;
 }
 
-static enum exit_code print_verdict(struct test_verdict *all,
-                                    const char *program,
-                                    const struct option_values *command)
+static enum exit_code publish_test(struct test_verdict *all,
+                                   const char *program,
+                                   const struct option_values *command)
 {
     FILE *out = report_files_out(&command->files);
     all->is_missing_shards = all->shards.count > 1;
@@ -153,9 +153,9 @@ static enum exit_code cmd_merge(const struct command_line *line)
         sweep_report_clear(&one.sweep);
     }
     if (code == EXIT_AS_EXPECTED) {
-        code = all.is_test ? print_verdict(&all.verdict, line->program, command)
-                           : print_report(&all.sweep, line->program, files,
-                                          command->request.max_alike);
+        code = all.is_test ? publish_test(&all.verdict, line->program, command)
+                           : publish_sweep(&all.sweep, line->program, files,
+                                           command->request.max_alike);
     }
     test_verdict_clear(&all.verdict);
     sweep_report_clear(&all.sweep);

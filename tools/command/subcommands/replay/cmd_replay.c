@@ -26,7 +26,7 @@ struct replayer {
     struct run_request request;
     const char *program;
     struct runner_options runner;
-    bool is_strict, debugs;
+    bool is_strict, uses_debugger;
     struct program_breakpoint stop;
     bool is_brief;    /* Only the state of each failure is printed. */
     uint64_t *counts; /* Files per replay_state, in shared memory. */
@@ -41,7 +41,7 @@ static const struct option_row options[] = {
              "are fixed."},
     {.name = "debug",
      .type = &option_flag,
-     .offset = offsetof(struct replayer, debugs),
+     .offset = offsetof(struct replayer, uses_debugger),
      .help = "Stop in the node's debugger, pdb or gdb, at the guilty step."},
     {.name = "step",
      .value = "N",
@@ -182,7 +182,7 @@ struct replay_work {
     const char *path;
 };
 
-static enum exit_code run_in_child(struct isolated_work *self)
+static enum exit_code replay_in_child(struct isolated_work *self)
 {
     struct replay_work *work = (struct replay_work *)self;
     return replay_artifact(work->replaying, work->artifact, work->path);
@@ -192,7 +192,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
                                       struct artifact *artifact,
                                       const char *path)
 {
-    struct replay_work work = {{run_in_child}, replaying, artifact, path};
+    struct replay_work work = {{replay_in_child}, replaying, artifact, path};
     struct replay replay = {.has_recording = false};
     struct death death;
     enum exit_code code;
@@ -274,7 +274,7 @@ static enum exit_code replay_file(const struct command_line *line,
                                 &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;
     }
-    if (code == EXIT_AS_EXPECTED && replaying->debugs) {
+    if (code == EXIT_AS_EXPECTED && replaying->uses_debugger) {
         code = debug_artifact(replaying, &artifact, path);
     } else if (code == EXIT_AS_EXPECTED) {
         code = isolation_is_needed_for(&artifact, &replaying->runner)
@@ -376,11 +376,11 @@ static enum exit_code replay_all(const struct command_line *line)
     return code;
 }
 
-static bool check_debug(const struct command_line *line)
+static bool check_debug_options(const struct command_line *line)
 {
     const struct replayer *replaying = line->values;
     const char *path = line->operands[0];
-    if (!replaying->debugs) {
+    if (!replaying->uses_debugger) {
         return replaying->stop.step == 0 ||
                options_usage_error("replay", "--step needs --debug");
     }
@@ -399,7 +399,7 @@ static enum exit_code cmd_replay(const struct command_line *line)
 {
     struct replayer *replaying = line->values;
     struct runner_options *runner = &replaying->runner;
-    if (!check_debug(line)) {
+    if (!check_debug_options(line)) {
         return EXIT_BAD_INPUT;
     }
     replaying->program = line->program;

@@ -138,7 +138,7 @@ struct file_work {
     const struct sim_scenario *scenario;
 };
 
-static enum exit_code run_current(struct isolated_work *self)
+static enum exit_code run_file_work(struct isolated_work *self)
 {
     struct file_work *work = (struct file_work *)self;
     const struct run_state *state = work->run->state;
@@ -174,7 +174,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
             putchar('\n');
         }
         run_add_origin(run, files[i], scenario);
-        struct file_work work = {{run_current}, run, scenario};
+        struct file_work work = {{run_file_work}, run, scenario};
         run_set_current(run, files[i], &text,
                         seed != NULL ? *seed : scenario->seed);
         run_isolated(run, &work.base, &code);
@@ -250,8 +250,8 @@ static enum exit_code run_files(struct run *run, const char *const *files,
 }
 
 /* Runs the scenarios, at least one, and reports them in the order given. */
-static enum exit_code load_and_run(struct run *run, const char *const *files,
-                                   int count)
+static enum exit_code load_node_and_run(struct run *run,
+                                        const char *const *files, int count)
 {
     struct runner_options *runner = &run->runner;
     runner->simulation = run_request_simulation(&run->request);
@@ -296,7 +296,7 @@ static enum exit_code cmd_run(const struct command_line *line)
     }
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
-            ? load_and_run(run, files.items, (int)files.count)
+            ? load_node_and_run(run, files.items, (int)files.count)
             : EXIT_BAD_INPUT;
     duplicates_clear(&run->duplicates);
     free(run->origins.bytes);

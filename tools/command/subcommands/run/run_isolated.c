@@ -16,8 +16,8 @@ void run_set_current(struct run *run, const char *path,
     memcpy(run->state->draws, run->request.draws, DRAWS_SIZE);
 }
 
-static void print_death(struct run *run, const struct death *death,
-                        bool is_allowed)
+static void save_and_report_death(struct run *run, const struct death *death,
+                                  bool is_allowed)
 {
     const char *path = run->state->path;
     uint64_t seed = run->state->seed;
@@ -77,7 +77,7 @@ bool run_isolated(struct run *run, struct isolated_work *work,
         /* Later seeds are not run, and must not seem to have passed. */
         bool is_allowed = !run->many && failure_is_allowed(&death.failure,
                                                            &run->request.allow);
-        print_death(run, &death, is_allowed);
+        save_and_report_death(run, &death, is_allowed);
         *code = is_allowed ? EXIT_AS_EXPECTED : EXIT_BROKEN;
         return false;
     }

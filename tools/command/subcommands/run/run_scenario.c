@@ -194,8 +194,8 @@ static void make_run(const struct run *run, struct report *report,
     }
 }
 
-static bool apply_allow(const struct run *run, const struct report *report,
-                        struct sim_remarks *remarks)
+static bool waive_if_allowed(const struct run *run, const struct report *report,
+                             struct sim_remarks *remarks)
 {
     struct failure failure;
     failure_of(&failure, &report->outcome->result, report->differs);
@@ -282,7 +282,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
         sim_samples_clear(&samples);
         return EXIT_BAD_INPUT;
     }
-    report.is_allowed = apply_allow(run, &report, &remarks);
+    report.is_allowed = waive_if_allowed(run, &report, &remarks);
     if (run->remarks != NULL) {
         remark_counts_add_run(run->remarks, &remarks, seed);
     }

@@ -171,7 +171,7 @@ static bool should_continue(const struct run *run, enum exit_code code)
 }
 
 /* Runs all seeds, and returns the worst exit code. */
-static enum exit_code run_all(struct seed_loop *loop)
+static enum exit_code run_all_seeds(struct seed_loop *loop)
 {
     enum exit_code worst = EXIT_AS_EXPECTED;
     for (uint64_t seed = loop->seeds.first;; seed++) {
@@ -192,7 +192,7 @@ static enum exit_code run_all(struct seed_loop *loop)
 }
 
 /* Returns how many runs file `i` has had. The files take turns. */
-static uint64_t runs_of(const struct seed_loop *loop, int i)
+static uint64_t count_runs(const struct seed_loop *loop, int i)
 {
     uint64_t n_files = (uint64_t)loop->n_files;
     uint64_t done = loop->run->state->n_done;
@@ -204,7 +204,7 @@ static uint64_t print_untested(const struct seed_loop *loop, FILE *out)
 {
     uint64_t idle = 0;
     for (int i = 0; i < loop->n_files; i++) {
-        uint64_t runs = runs_of(loop, i);
+        uint64_t runs = count_runs(loop, i);
         uint64_t own = remark_counts_failed(&loop->files[i].remarks, runs);
         if (own > 0) {
             fprintf(out, "%s:\n", input_name(loop->files[i].path));
@@ -240,7 +240,7 @@ static void print_total(const struct seed_loop *loop)
     }
     for (int i = 0; i < loop->n_files; i++) {
         duplicates_print_hint(&run->duplicates, loop->files[i].path,
-                              runs_of(loop, i), stdout);
+                              count_runs(loop, i), stdout);
     }
     if (run->first_repeat != NULL) {
         printf("To reproduce the first failure%s: %s\n",
@@ -277,7 +277,7 @@ static enum exit_code print_end(const struct seed_loop *loop,
     return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
 }
 
-static bool read_all(struct seed_loop *loop)
+static bool read_all_files(struct seed_loop *loop)
 {
     for (int i = 0; i < loop->n_files; i++) {
         loop->files[i].is_composed = run_request_composes(loop->files[i].path);
@@ -288,11 +288,11 @@ static bool read_all(struct seed_loop *loop)
     return true;
 }
 
-static enum exit_code run_loop(struct isolated_work *self)
+static enum exit_code run_seeds_and_report(struct isolated_work *self)
 {
     struct seed_loop *loop = (struct seed_loop *)self;
     train_guide(loop);
-    enum exit_code code = run_all(loop);
+    enum exit_code code = run_all_seeds(loop);
     progress_bar_clear(&loop->run->bar);
     return print_end(loop, code);
 }
@@ -316,7 +316,8 @@ static void print_end_by_death(const struct run *run)
 
 enum exit_code run_seeds(struct run *run, const char *const *files, int count)
 {
-    struct seed_loop loop = {.base = {run_loop}, .run = run, .n_files = count};
+    struct seed_loop loop = {
+        .base = {run_seeds_and_report}, .run = run, .n_files = count};
     enum exit_code code = EXIT_BAD_INPUT;
     loop.seeds =
         run->request.seeds.given
@@ -334,7 +335,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
     runner_catch_interrupt();
     *run->state = (struct run_state){.io_failed = false};
     run_set_current(run, files[0], &loop.files[0].text, loop.seeds.first);
-    if (read_all(&loop) && !run_isolated(run, &loop.base, &code)) {
+    if (read_all_files(&loop) && !run_isolated(run, &loop.base, &code)) {
         print_end_by_death(run);
     }
     for (int i = 0; i < count; i++) {

@@ -27,7 +27,7 @@
 #include "tools/command/shrink/tree.h"
 #include "tools/command/subcommands/shrink/control.h"
 
-#define DEFAULT_TIME_US UINT64_C(60000000)
+#define DEFAULT_TIME_LIMIT_US UINT64_C(60000000)
 #define REPORT_INTERVAL_US UINT64_C(200000) /* Between progress lines. */
 
 struct shrinker {
@@ -87,7 +87,7 @@ static const struct option_row options[] = {
 };
 
 /* Ends a line on stderr with the implementation that ran. */
-static void end_line(const struct shrinker *command)
+static void end_line_with_raft_name(const struct shrinker *command)
 {
     implementation_end_line(
         command->request.node,
@@ -104,7 +104,7 @@ static bool can_shrink(struct shrinker *command, const char *path,
     shrink->needs_control = failure_unshrinkable(failure, false) != NULL;
     if (reason != NULL) {
         fprintf(stderr, "raftsim: %s: %s", input_name(path), reason);
-        end_line(command);
+        end_line_with_raft_name(command);
     }
     return reason == NULL;
 }
@@ -215,7 +215,7 @@ static enum exit_code print_not_reproduced(const struct shrinker *command,
             "raftsim: %s: the failure could not be reproduced, so it cannot be "
             "shrunk",
             file);
-    end_line(command);
+    end_line_with_raft_name(command);
     return EXIT_UNEXPECTED;
 }
 
@@ -294,7 +294,8 @@ static enum exit_code load_saved_failure(struct shrinker *command,
     return EXIT_AS_EXPECTED;
 }
 
-static enum exit_code read_input(struct shrinker *command, const char *path)
+static enum exit_code load_failure_or_scenario(struct shrinker *command,
+                                               const char *path)
 {
     struct input_text text;
     char *bytes = input_read_any(path, &text.size);
@@ -337,7 +338,7 @@ static bool check_output(const struct shrinker *command, const char *path)
     return output_check("-o", command->output, FILE_SHRUNK);
 }
 
-static bool write_output(const struct shrinker *command)
+static bool write_shrunk_scenario(const struct shrinker *command)
 {
     char *text = json_print(command->shrink.result.scenario);
     char *pretty = sim_json_pretty(text, strlen(text));
@@ -345,7 +346,7 @@ static bool write_output(const struct shrinker *command)
     return output_put(command->output, pretty);
 }
 
-static void print_control(const struct shrinker *command)
+static void print_control_result(const struct shrinker *command)
 {
     if (command->control == NULL) {
         fputs("  not run without the defect: to make sure that it passes "
@@ -368,7 +369,7 @@ static void print_result(const struct shrinker *command)
     uint64_t us = wall_clock_us() - command->started_us;
     fprintf(stderr, "%s, seed %" PRIu64 ": %s", command->file, command->seed,
             shrink->oracle.wanted.what);
-    end_line(command);
+    end_line_with_raft_name(command);
     fprintf(stderr, "  %sfrom %s to %" PRIu64 "%s and %s",
             shrink->is_smaller ? "" : "not shrunk: ",
             sim_count(shrink->original.steps, "step").text, result->run.steps,
@@ -385,13 +386,13 @@ static void print_result(const struct shrinker *command)
                 "%" PRIu64 "\n",
                 command->hit_limit ? why.text : "", result->run.seed);
     }
-    print_control(command);
+    print_control_result(command);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
             shrink->n_tried, shrink->oracle.n_runs,
             sim_seconds_cut(us, 1).text);
 }
 
-static void print_json(const struct shrinker *command)
+static void print_json_summary(const struct shrinker *command)
 {
     const struct shrink *shrink = &command->shrink;
     struct sim_json_writer json = {.text = NULL};
@@ -408,7 +409,7 @@ static enum exit_code shrink_input(struct shrinker *command, const char *path)
     struct shrink *shrink = &command->shrink;
     command->started_us = wall_clock_us();
     if (command->limit_us == 0 && shrink->oracle.max_runs == 0) {
-        command->limit_us = DEFAULT_TIME_US;
+        command->limit_us = DEFAULT_TIME_LIMIT_US;
     }
     shrink->oracle.deadline_us = command->limit_us > 0
                                      ? command->started_us + command->limit_us
@@ -419,7 +420,7 @@ static enum exit_code shrink_input(struct shrinker *command, const char *path)
         command->json && getenv(POOL_WORKER_VARIABLE) != NULL;
     command->bar.wanted |= command->reports_progress;
     enum exit_code code = check_output(command, path)
-                              ? read_input(command, path)
+                              ? load_failure_or_scenario(command, path)
                               : EXIT_BAD_INPUT;
     if (code != EXIT_AS_EXPECTED) {
         return code;
@@ -434,12 +435,12 @@ static enum exit_code shrink_input(struct shrinker *command, const char *path)
                          wall_clock_us() >= shrink->oracle.deadline_us;
     shrink_describe(shrink, command->file, command->seed,
                     command->request.node);
-    if (!write_output(command)) {
+    if (!write_shrunk_scenario(command)) {
         return EXIT_BAD_INPUT;
     }
     print_result(command);
     if (command->json) {
-        print_json(command);
+        print_json_summary(command);
     }
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }

@@ -126,7 +126,7 @@ static bool choose_seeds(struct option_values *command)
     return true;
 }
 
-static bool same_name(const char *a, const char *b)
+static bool have_same_base_name(const char *a, const char *b)
 {
     size_t a_size;
     size_t b_size;
@@ -140,7 +140,7 @@ static bool check_scenarios(const struct sweep_options *sweep)
 {
     for (uint32_t i = 0; i < sweep->n_scenarios; i++) {
         for (uint32_t k = 0; k < i; k++) {
-            if (same_name(sweep->scenarios[k], sweep->scenarios[i])) {
+            if (have_same_base_name(sweep->scenarios[k], sweep->scenarios[i])) {
                 fprintf(stderr,
                         "raftsim: %s and %s have the same name, and so would "
                         "the files of their failures; rename one of them\n",
@@ -153,8 +153,8 @@ static bool check_scenarios(const struct sweep_options *sweep)
 }
 
 /* Returns false, after printing why, if the command line is not valid. */
-static bool prepare(struct option_values *command,
-                    const struct command_line *line)
+static bool prepare_options(struct option_values *command,
+                            const struct command_line *line)
 {
     struct run_request *request = &command->sweep.request;
     if (request->max_steps.given && request->max_steps.value == 0) {
@@ -195,10 +195,10 @@ static bool can_explain(const struct failed_run *failure)
 
 /* Prints the command for the file of the first failure that it can work on. */
 static void print_command(const struct sweep *sweep, const char *name,
-                          bool (*can)(const struct failed_run *failure),
+                          bool (*is_suitable)(const struct failed_run *failure),
                           FILE *out)
 {
-    const char *path = sweep_first_saved(sweep, can);
+    const char *path = sweep_first_saved(sweep, is_suitable);
     if (path != NULL) {
         char *command = quoting_command(sweep->options.program, name, path);
         fprintf(out, "To %s the first failure: %s\n", name, command);
@@ -220,7 +220,7 @@ static bool is_cut_short(const struct sweep *sweep)
     return sweep->end == DRIVER_INTERRUPTED || sweep->end == DRIVER_GIVEN_UP;
 }
 
-static void print_end(const struct sweep *sweep, FILE *out)
+static void print_final_summary(const struct sweep *sweep, FILE *out)
 {
     const struct sweep_report *report = &sweep->report;
     const struct sweep_summary summary = {
@@ -271,15 +271,15 @@ static bool draw_failures(struct sweep *sweep, const char *pages)
 }
 
 static enum exit_code run_sweep(const struct option_values *command,
-                                bool *failed)
+                                bool *has_failed_runs)
 {
     struct sweep sweep;
     enum exit_code code = EXIT_BAD_INPUT;
     if (sweep_init(&sweep, &command->sweep)) {
         sweep_run(&sweep);
-        print_end(&sweep, command->sweep.out);
+        print_final_summary(&sweep, command->sweep.out);
         code = sweep_report_code(&sweep.report);
-        *failed = sweep_report_failed(&sweep.report) > 0;
+        *has_failed_runs = sweep_report_failed(&sweep.report) > 0;
         struct report_files files = command->files;
         files.strict =
             command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED;
@@ -309,7 +309,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
     struct sweep_options *sweep = &command->sweep;
     /* The node is loaded here, so that not every worker prints its error. */
     enum exit_code code =
-        prepare(command, line)
+        prepare_options(command, line)
             ? run_request_load(&sweep->request, NULL, NULL, line, &sweep->type)
             : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
@@ -321,12 +321,12 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         sweep->plan.executable = path;
         sweep->out = report_files_out(&command->files);
         struct sweep_streams streams = {0};
-        bool failed = false;
+        bool has_failed_runs = false;
         code =
             sweep_streams_save(&streams, &command->scenarios, &sweep->request)
-                ? run_sweep(command, &failed)
+                ? run_sweep(command, &has_failed_runs)
                 : EXIT_BAD_INPUT;
-        sweep_streams_end(&streams, sweep->request.failures, failed);
+        sweep_streams_end(&streams, sweep->request.failures, has_failed_runs);
         free(path);
     }
     strvec_free(&command->scenarios);

@@ -123,8 +123,8 @@ struct replayer {
     struct sweep *sweep;
 };
 
-static void take_replay(struct plan *self, const struct plan_batch *batch,
-                        struct driver *driver)
+static void report_replay(struct plan *self, const struct plan_batch *batch,
+                          struct driver *driver)
 {
     struct sweep *sweep = ((struct replayer *)self)->sweep;
     const struct sweep_corpus_file *old = &sweep->corpus[batch->item];
@@ -166,7 +166,7 @@ enum driver_end sweep__replay_corpus(struct sweep *sweep)
     struct replayer replayer = {options->plan, sweep};
     replayer.plan.items = items;
     replayer.plan.n_items = sweep->n_corpus;
-    replayer.plan.take = take_replay;
+    replayer.plan.take = report_replay;
     replayer.plan.shards = 0;
     replayer.plan.time_us = 0;
     replayer.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_BAR;

@@ -10,7 +10,7 @@
 /* A table in the summary has at most this many rows. */
 #define MAX_ROWS 100u
 
-static void annotate_kept(const struct sweep_kept *kept, FILE *out)
+static void annotate_corpus_failure(const struct sweep_kept *kept, FILE *out)
 {
     char *text = sweep_kept_text(kept);
     char *title = sim_format("raftsim: corpus, %s", kept->file);
@@ -32,7 +32,7 @@ static void print_cell(FILE *out, const char *text)
     fputc(' ', out);
 }
 
-static void print_rows(const struct sweep_report *report, FILE *out)
+static void print_failure_table(const struct sweep_report *report, FILE *out)
 {
     uint64_t rows = 0;
     uint64_t failed = sweep_report_failed(report);
@@ -59,7 +59,7 @@ static void print_rows(const struct sweep_report *report, FILE *out)
 }
 
 /* Prints the failures of the corpus that still fail or have diverged. */
-static void print_corpus(const struct sweep_report *report, FILE *out)
+static void print_corpus_table(const struct sweep_report *report, FILE *out)
 {
     const struct sweep_corpus *corpus = &report->corpus;
     uint64_t rows = 0;
@@ -82,7 +82,7 @@ static void print_corpus(const struct sweep_report *report, FILE *out)
     }
 }
 
-static void add_summary(const struct sweep_report *report)
+static void add_job_summary(const struct sweep_report *report)
 {
     const struct sweep_summary all = {.program = "raftsim",
                                       .max_alike = UINT64_MAX};
@@ -93,8 +93,8 @@ static void add_summary(const struct sweep_report *report)
     sweep_print_missing(report, text.file);
     sweep_print_first(report, text.file);
     output_capture_begin(&details);
-    print_corpus(report, details.file);
-    print_rows(report, details.file);
+    print_corpus_table(report, details.file);
+    print_failure_table(report, details.file);
     if (report->diagram != NULL) {
         fprintf(details.file,
                 "\nHow the first failure came about:\n\n```mermaid\n%s```\n",
@@ -110,7 +110,7 @@ void sweep_report_to_github(const struct sweep_report *report, FILE *out)
 {
     for (size_t i = 0; i < report->corpus.count; i++) {
         if (sweep_kept_fails(&report->corpus.items[i])) {
-            annotate_kept(&report->corpus.items[i], out);
+            annotate_corpus_failure(&report->corpus.items[i], out);
         }
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
@@ -124,6 +124,6 @@ void sweep_report_to_github(const struct sweep_report *report, FILE *out)
         }
     }
     if (github_summary_path() != NULL) {
-        add_summary(report);
+        add_job_summary(report);
     }
 }

@@ -16,28 +16,29 @@
 
 /* --- the plain fields ----------------------------------------------------- */
 
-#define AT(field) FIELD_AT(struct sweep_report, field)
+#define REPORT_AT(field) FIELD_AT(struct sweep_report, field)
 #define SCENARIO_AT(field) FIELD_AT(struct sweep_scenario, field)
 
 const struct field sweep_report_fields[] = {
-    {"by_time", FIELD_FLAG, AT(by_time)},
-    {"node", FIELD_TEXT, AT(node),
+    {"by_time", FIELD_FLAG, REPORT_AT(by_time)},
+    {"node", FIELD_TEXT, REPORT_AT(node),
      .mismatch =
          "it ran another Raft implementation (--node) than the other reports"},
-    {"substituted", FIELD_STRINGS, AT(substituted),
+    {"substituted", FIELD_STRINGS, REPORT_AT(substituted),
      FIELD_IF_SET | FIELD_CHECKED,
      .mismatch =
          "its node was built with other libraries than that of the other "
          "reports"},
-    {"guesses", FIELD_STRINGS, AT(guesses), FIELD_IF_SET,
+    {"guesses", FIELD_STRINGS, REPORT_AT(guesses), FIELD_IF_SET,
      .merge = FIELD_GUESSES},
-    {"double_check", FIELD_SEED, AT(double_check), FIELD_IF_SET | FIELD_CHECKED,
+    {"double_check", FIELD_SEED, REPORT_AT(double_check),
+     FIELD_IF_SET | FIELD_CHECKED,
      .mismatch =
          "it ran other seeds twice (--double-check) than the other reports"},
-    {"guided", FIELD_FLAG, AT(guided), FIELD_IF_SET,
+    {"guided", FIELD_FLAG, REPORT_AT(guided), FIELD_IF_SET,
      .mismatch =
          "a guided sweep (--guided) cannot be joined with one that is not"},
-    {"single", FIELD_FLAG, AT(single), FIELD_IF_SET,
+    {"single", FIELD_FLAG, REPORT_AT(single), FIELD_IF_SET,
      .mismatch = "its nodes are programs, and those of the other reports are "
                  "not, or the other way round"},
     {0},
@@ -48,9 +49,9 @@ static const char limits_mismatch[] =
     "the other reports";
 
 const struct field sweep_limit_fields[] = {
-    {"steps", FIELD_NUMBER, AT(max_steps), FIELD_IF_SET | FIELD_CHECKED,
+    {"steps", FIELD_NUMBER, REPORT_AT(max_steps), FIELD_IF_SET | FIELD_CHECKED,
      .unset = SIM_UNLIMITED, .mismatch = limits_mismatch},
-    {"virtual_time_us", FIELD_NUMBER, AT(max_time_us),
+    {"virtual_time_us", FIELD_NUMBER, REPORT_AT(max_time_us),
      FIELD_IF_SET | FIELD_CHECKED, .mismatch = limits_mismatch},
     {0},
 };
@@ -83,8 +84,8 @@ static void put_ranges(struct sim_json_writer *writer, const char *name,
     sim_json_close_list(writer);
 }
 
-static void put_shards(struct sim_json_writer *writer,
-                       const struct sweep_report *report)
+static void put_finished_shards(struct sim_json_writer *writer,
+                                const struct sweep_report *report)
 {
     struct shards whole = report->shards;
     for (uint32_t shard = 1; shard <= whole.count; shard++) {
@@ -114,8 +115,8 @@ static void put_run(struct sim_json_writer *writer,
     sim_json_put_text(writer, "repeat", failure->repeat);
 }
 
-static void put_kept(struct sim_json_writer *writer,
-                     const struct sweep_kept *kept)
+static void put_replayed(struct sim_json_writer *writer,
+                         const struct sweep_kept *kept)
 {
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "file", kept->file);
@@ -145,7 +146,7 @@ static void put_corpus(struct sim_json_writer *writer,
     }
     sim_json_open_list(writer, "corpus");
     for (size_t i = 0; i < corpus->count; i++) {
-        put_kept(writer, &corpus->items[i]);
+        put_replayed(writer, &corpus->items[i]);
     }
     sim_json_close_list(writer);
 }
@@ -208,7 +209,7 @@ char *sweep_report_json(const struct sweep_report *report)
     put_ranges(&writer, "seeds", &report->seeds);
     const struct field *rest =
         field_rows_put(&writer, sweep_report_fields, report, "node");
-    put_shards(&writer, report);
+    put_finished_shards(&writer, report);
     field_rows_put_object(&writer, "limits", sweep_limit_fields, report);
     field_rows_put(&writer, rest, report, NULL);
     sim_json_put_bool(&writer, "complete", sweep_report_is_complete(report));
@@ -261,7 +262,7 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
     return true;
 }
 
-#define NAME_LETTERS "abcdefghijklmnopqrstuvwxyz_"
+#define ID_LETTERS "abcdefghijklmnopqrstuvwxyz_"
 #define HASH_DIGITS "0123456789abcdef"
 
 /* Returns whether it consists of these characters, and fits into `room`. */
@@ -281,8 +282,8 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
     struct failed_run read = {.seed = 0};
     if (!json_seed(json_member(item, "seed"), &read.seed) ||
         (what != NULL) != fails ||
-        (what != NULL && !consists_of(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
-        (rule != NULL && !consists_of(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        (what != NULL && !consists_of(what, FAILURE_WHAT_SIZE, ID_LETTERS)) ||
+        (rule != NULL && !consists_of(rule, FAILURE_WHAT_SIZE, ID_LETTERS)) ||
         json_text(item, "repeat") == NULL ||
         !quoting_is_safe_repeat(json_text(item, "repeat")) ||
         (json_text(item, "problem") != NULL) != fails ||
@@ -318,7 +319,7 @@ static bool read_failure(struct sweep_scenario *scenario, const cJSON *item)
     return true;
 }
 
-static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
+static bool read_replayed(struct sweep_corpus *corpus, const cJSON *item)
 {
     struct sweep_kept kept = {0};
     const char *file = json_text(item, "file");
@@ -352,7 +353,7 @@ static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
     corpus->wanted = list != NULL;
     cJSON_ArrayForEach(item, list)
     {
-        if (!read_kept(corpus, item)) {
+        if (!read_replayed(corpus, item)) {
             return false;
         }
     }

@@ -9,7 +9,7 @@
 #include "tools/command/subcommands/sweep/report.h"
 
 /* A scenario fails with this message if none of its runs failed. */
-#define IDLE_MESSAGE                                                           \
+#define UNTESTED_MESSAGE                                                       \
     "a part of the scenario tested nothing, or not what it seems to "          \
     "(--strict)"
 
@@ -29,8 +29,8 @@ static void add_failure(struct sim_text *text, const struct failed_run *failure)
 }
 
 /* Appends what tested nothing, a line each. */
-static void add_remarks(struct sim_text *text,
-                        const struct sweep_scenario *scenario)
+static void add_untested_parts(struct sim_text *text,
+                               const struct sweep_scenario *scenario)
 {
     uint64_t runs = ranges_size(&scenario->done);
     struct output_capture capture;
@@ -43,7 +43,7 @@ static void add_remarks(struct sim_text *text,
 
 /* Returns the case with all failures. The message is that of the first. */
 static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
-                                          bool idle)
+                                          bool is_untested)
 {
     const struct failed_run *first = scenario->failures;
     struct junit_case one = {.name = scenario->path};
@@ -51,9 +51,9 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
         one.failure = failure_name(&first->id);
         sim_text_add(&one.message, "seed %" PRIu64 ": %s", first->seed,
                      first->problem);
-    } else if (idle) {
+    } else if (is_untested) {
         one.failure = "tested_nothing";
-        sim_text_put(&one.message, IDLE_MESSAGE);
+        sim_text_put(&one.message, UNTESTED_MESSAGE);
     } else if (scenario->done.count == 0) {
         sim_text_put(&one.message, "no seed was run");
     }
@@ -64,16 +64,16 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
     for (size_t i = 0; i < scenario->n_failures; i++) {
         add_failure(&one.text, &scenario->failures[i]);
     }
-    if (idle && scenario->n_failures > 0) {
-        sim_text_put(&one.text, "Besides, " IDLE_MESSAGE ":\n");
+    if (is_untested && scenario->n_failures > 0) {
+        sim_text_put(&one.text, "Besides, " UNTESTED_MESSAGE ":\n");
     }
-    if (idle) {
-        add_remarks(&one.text, scenario);
+    if (is_untested) {
+        add_untested_parts(&one.text, scenario);
     }
     return one;
 }
 
-static struct junit_case case_of_kept(const struct sweep_kept *kept)
+static struct junit_case case_of_corpus_entry(const struct sweep_kept *kept)
 {
     struct junit_case one = {.name = kept->file};
     char *what = sweep_kept_text(kept);
@@ -94,12 +94,12 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
 {
     struct junit_suite suites[] = {{.name = "corpus"}, {.name = "sweep"}};
     for (size_t i = 0; i < report->corpus.count; i++) {
-        junit_add(&suites[0], case_of_kept(&report->corpus.items[i]));
+        junit_add(&suites[0], case_of_corpus_entry(&report->corpus.items[i]));
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
-        bool idle = strict && sweep_scenario_is_idle(report, scenario);
-        junit_add(&suites[1], case_of_scenario(scenario, idle));
+        bool is_untested = strict && sweep_scenario_is_idle(report, scenario);
+        junit_add(&suites[1], case_of_scenario(scenario, is_untested));
     }
     if (merged && !sweep_report_is_complete(report)) {
         struct junit_case one = {.name = "all shards", .failure = "incomplete"};

@@ -11,7 +11,7 @@ static bool is_drawable(const struct failed_run *failure)
            failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
-static struct subcommand new_subcommand(const struct sweep *sweep)
+static struct subcommand new_drawing_subcommand(const struct sweep *sweep)
 {
     return (struct subcommand){.plan = &sweep->options.plan,
                                .complaint =
@@ -20,7 +20,7 @@ static struct subcommand new_subcommand(const struct sweep *sweep)
 
 bool sweep_make_pages(const struct sweep *sweep, const char *folder)
 {
-    struct subcommand view = new_subcommand(sweep);
+    struct subcommand view = new_drawing_subcommand(sweep);
     for (uint32_t i = 0; i < sweep->report.n_scenarios; i++) {
         const struct sweep_scenario *scenario = &sweep->report.scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
@@ -45,7 +45,7 @@ char *sweep_draw_first(const struct sweep *sweep)
     static const char *const argv_start[] = {"explain", "--format", "mermaid",
                                              NULL};
     const char *path = sweep_first_saved(sweep, is_drawable);
-    struct subcommand explain = new_subcommand(sweep);
+    struct subcommand explain = new_drawing_subcommand(sweep);
     if (path != NULL) {
         subcommand_add(&explain, argv_start, path);
     }

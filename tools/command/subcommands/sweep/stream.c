@@ -29,9 +29,9 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
     return true;
 }
 
-static struct sim_scenario *edit_and_parse(const struct run_request *request,
-                                           const char *name, const char *bytes,
-                                           size_t size)
+static struct sim_scenario *
+parse_with_overrides(const struct run_request *request, const char *name,
+                     const char *bytes, size_t size)
 {
     char *copy = memcpy(sim_calloc(size + 1, 1), bytes, size);
     copy = run_request_edit(request, name, copy, &size);
@@ -49,7 +49,7 @@ static char *save_stream(struct sweep_streams *streams, const char *name,
     size_t size = 0;
     char *bytes = input_read(name, &size); /* Each reader edits it. */
     struct sim_scenario *scenario =
-        bytes != NULL ? edit_and_parse(request, name, bytes, size) : NULL;
+        bytes != NULL ? parse_with_overrides(request, name, bytes, size) : NULL;
     char *path = NULL;
     if (scenario != NULL && make_folder(streams, folder)) {
         path = sim_format("%s/stdin-%08" PRIx32, folder,

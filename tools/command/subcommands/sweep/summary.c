@@ -10,7 +10,7 @@
 #include "tools/command/subcommands/sweep/report.h"
 
 /* At most this many ranges are printed. */
-#define MAX_RANGES 4u
+#define MAX_SEED_RANGES 4u
 
 /* The fewest runs for which a bound on the failure rate is printed. */
 #define MIN_RUNS_FOR_BOUND 10u
@@ -62,7 +62,7 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
                            bool strict, FILE *out)
 {
     uint64_t runs = ranges_size(&scenario->done);
-    char *seeds = ranges_text(&scenario->done, MAX_RANGES);
+    char *seeds = ranges_text(&scenario->done, MAX_SEED_RANGES);
     fprintf(out, "%s: ", scenario->path);
     if (runs == 0) {
         fputs("no seed was run\n", out);
@@ -170,7 +170,7 @@ void sweep_print_first(const struct sweep_report *report, FILE *out)
     }
 }
 
-static void print_shards(const struct sweep_report *report, FILE *out)
+static void print_missing_shards(const struct sweep_report *report, FILE *out)
 {
     struct ranges missing = {0};
     for (uint32_t shard = 1; shard <= report->shards.count; shard++) {
@@ -190,11 +190,11 @@ static void print_shards(const struct sweep_report *report, FILE *out)
 
 void sweep_print_missing(const struct sweep_report *report, FILE *out)
 {
-    print_shards(report, out);
+    print_missing_shards(report, out);
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         struct ranges missing = {0};
         sweep_report_missing(report, &report->scenarios[i], &missing);
-        char *seeds = ranges_text(&missing, MAX_RANGES);
+        char *seeds = ranges_text(&missing, MAX_SEED_RANGES);
         if (missing.count > 0) {
             fprintf(out, "%s: not run: seeds %s\n", report->scenarios[i].path,
                     seeds);

@@ -25,12 +25,12 @@
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
 
-#define DEFAULT_TIME_US UINT64_C(60000000)
+#define DEFAULT_TIME_LIMIT_US UINT64_C(60000000)
 
 static const char *const runs_choices[] = {"required", NULL};
 
-static bool read_runs(const struct option_row *row, const char *text,
-                      void *field)
+static bool parse_runs_option(const struct option_row *row, const char *text,
+                              void *field)
 {
     uint64_t *runs = field;
     if (strcmp(text, runs_choices[0]) == 0) {
@@ -44,7 +44,7 @@ static bool read_runs(const struct option_row *row, const char *text,
                           OPTION_JSON_MAX);
 }
 
-static const struct option_type runs_type = {.read = read_runs};
+static const struct option_type runs_option_type = {.read = parse_runs_option};
 
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct test, request)},
@@ -58,7 +58,7 @@ static const struct option_row options[] = {
              "replays that explain a failure are made even if the time is up."},
     {.name = "runs",
      .value = "N|required",
-     .type = &runs_type,
+     .type = &runs_option_type,
      .offset = offsetof(struct test, budget.runs),
      .choices = runs_choices,
      .help =
@@ -224,7 +224,7 @@ static void init_test(struct test *test)
     }
     test->has_budget = test->time_us > 0 || test->budget.runs > 0;
     if (!test->has_budget) {
-        test->time_us = DEFAULT_TIME_US;
+        test->time_us = DEFAULT_TIME_LIMIT_US;
     }
     verdict->node = sim_strdup(test->request.node);
     strvec_add_all(&verdict->substituted, program_substituted(test->type));

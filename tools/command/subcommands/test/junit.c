@@ -6,8 +6,8 @@
 #include "tools/command/subcommands/test/screen.h"
 
 /* Returns the worst finding for which the topic fails, or NULL. */
-static const struct test_finding *failure_in(const struct test_verdict *verdict,
-                                             uint32_t topic)
+static const struct test_finding *
+worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
@@ -34,7 +34,7 @@ static void set_location(struct junit_case *one,
 static struct junit_case case_of_topic(const struct test_verdict *verdict,
                                        uint32_t topic, const char *program)
 {
-    const struct test_finding *failure = failure_in(verdict, topic);
+    const struct test_finding *failure = worst_failure_of_topic(verdict, topic);
     struct junit_case one = {.name = test_topics[topic].name};
     if (failure != NULL) {
         set_location(&one, failure);
@@ -70,8 +70,8 @@ static void add_warning(struct junit_suite *suite,
     free(warning);
 }
 
-static void add_properties(struct junit_suite *suite,
-                           const struct test_verdict *verdict)
+static void add_property_results(struct junit_suite *suite,
+                                 const struct test_verdict *verdict)
 {
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         enum test_property_result result = test_property_result(verdict, i);
@@ -90,7 +90,7 @@ char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program)
 {
     struct junit_suite suite = {.name = "test"};
-    add_properties(&suite, verdict);
+    add_property_results(&suite, verdict);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         junit_add(&suite, case_of_topic(verdict, topic, program));
     }

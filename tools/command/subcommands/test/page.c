@@ -73,8 +73,8 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
     html_add_text(html, "", text + indent, "</code></div>\n");
 }
 
-static void add_source(struct sim_text *html,
-                       const struct diagnosis_frame *frame)
+static void add_source_excerpt(struct sim_text *html,
+                               const struct diagnosis_frame *frame)
 {
     html_add_text(html, "<figure><figcaption>", frame->file, "");
     sim_text_add(html, ":%" PRIu64, frame->line);
@@ -88,8 +88,8 @@ static void add_source(struct sim_text *html,
     sim_text_put(html, "</figure>\n");
 }
 
-static void add_location(struct sim_text *html,
-                         const struct diagnosis *diagnosis)
+static void add_defect_location(struct sim_text *html,
+                                const struct diagnosis *diagnosis)
 {
     const struct diagnosis_location *location =
         diagnosis_first_location(diagnosis);
@@ -101,16 +101,16 @@ static void add_location(struct sim_text *html,
     html_add_text(html, "<p>",
                   is_statement ? location->text : "A thread is stuck here",
                   ":</p>\n");
-    add_source(html, location->frames);
+    add_source_excerpt(html, location->frames);
     const struct diagnosis_location *held = &diagnosis->statement.preemption;
     if (is_statement && held->n_frames > 0) {
         html_add_text(html, "<p>", held->text, ":</p>\n");
-        add_source(html, held->frames);
+        add_source_excerpt(html, held->frames);
     }
 }
 
 /* The link has only the file's name, so that the folder can be moved. */
-static void add_link(struct sim_text *html, const char *path)
+static void add_viewer_link(struct sim_text *html, const char *path)
 {
     const char *slash = strrchr(path, '/');
     sim_text_put(html, "<p class=\"picture\"><a href=\"");
@@ -124,12 +124,13 @@ static void add_link(struct sim_text *html, const char *path)
     sim_text_put(html, "\">See how it happened, step by step</a></p>\n");
 }
 
-static void add_files(struct sim_text *html, const struct test_verdict *verdict,
-                      const struct test_finding *cause, const char *program)
+static void add_commands(struct sim_text *html,
+                         const struct test_verdict *verdict,
+                         const struct test_finding *cause, const char *program)
 {
     const struct test_example *example = &cause->example;
     if (example->page != NULL) {
-        add_link(html, example->page);
+        add_viewer_link(html, example->page);
     }
     if (example->run.saved != NULL) {
         char *command = test_next_command(verdict, cause, program);
@@ -157,8 +158,8 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
     if (cause->example.faults != NULL) {
         html_add_text(html, "<p>Faults: ", cause->example.faults, "</p>\n");
     }
-    add_location(html, &cause->example.diagnosis);
-    add_files(html, verdict, cause, program);
+    add_defect_location(html, &cause->example.diagnosis);
+    add_commands(html, verdict, cause, program);
     sim_text_put(html, "</article>\n");
 }
 

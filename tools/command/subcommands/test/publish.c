@@ -4,8 +4,8 @@
 #include "tools/command/cli/github.h"
 #include "tools/command/subcommands/test/screen.h"
 
-static void annotate(const struct test_verdict *verdict, const char *program,
-                     FILE *out)
+static void annotate_causes_for_github(const struct test_verdict *verdict,
+                                       const char *program, FILE *out)
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
@@ -48,7 +48,7 @@ bool test_publish(const struct test_verdict *verdict,
         }
         good = output_put(files->lcov, lines_lcov(&verdict->lines)) && good;
     }
-    annotate(verdict, program, report_files_out(files));
+    annotate_causes_for_github(verdict, program, report_files_out(files));
     if (github_summary_path() != NULL) {
         struct output_capture text;
         output_capture_begin(&text);

@@ -146,8 +146,8 @@ static void print_files(const struct test_verdict *verdict,
     print_command(verdict, example, program, "view", out);
 }
 
-static void add_follow_up(struct sim_text *text,
-                          const struct test_finding *finding)
+static void add_attack_outcome(struct sim_text *text,
+                               const struct test_finding *finding)
 {
     const struct test_follow_up *follow_up = &finding->follow_up;
     if (finding->result != TEST_DEVIATES || finding->is_allowed) {
@@ -233,7 +233,7 @@ void test_print_cause(const struct test_verdict *verdict,
         const struct test_finding *other = &verdict->findings[i];
         if (other == cause || (other->follow_up.harm != NULL &&
                                test_cause_of(verdict, other) == cause)) {
-            add_follow_up(&text, other);
+            add_attack_outcome(&text, other);
             test_print_paragraph(&text, INDENT, out);
         }
     }

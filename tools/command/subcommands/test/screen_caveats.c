@@ -8,8 +8,8 @@
 #include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 
-static void add_unchecked(struct sim_text *text,
-                          const struct test_verdict *verdict)
+static void add_unchecked_properties(struct sim_text *text,
+                                     const struct test_verdict *verdict)
 {
     const char *before =
         "Not checked with this node ('raftsim run' says why): ";
@@ -34,8 +34,8 @@ static void add_unparsed_reads(struct sim_text *text,
     }
 }
 
-static void add_settings(struct sim_text *text,
-                         const struct test_verdict *verdict)
+static void add_set_options(struct sim_text *text,
+                            const struct test_verdict *verdict)
 {
     for (size_t i = 0; i < verdict->set.count; i++) {
         sim_text_put(text,
@@ -44,8 +44,8 @@ static void add_settings(struct sim_text *text,
     }
 }
 
-static void add_admin_requests(struct sim_text *text,
-                               const struct test_verdict *verdict)
+static void add_admin_feature_caveat(struct sim_text *text,
+                                     const struct test_verdict *verdict)
 {
     uint32_t declared = PROGRAM_ADMIN_FEATURES & ~verdict->lacks;
     scope_add_missing(text, &verdict->scope,
@@ -77,7 +77,7 @@ struct strvec test_caveats(const struct test_verdict *verdict,
         scope_add_missing(&text, &verdict->scope,
                           verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
     } else if (verdict->scope.claims_lead) {
-        add_admin_requests(&text, verdict);
+        add_admin_feature_caveat(&text, verdict);
     }
     flush_caveat(&caveats, &text);
     scope_add_untested(&text, &verdict->scope);
@@ -93,13 +93,13 @@ struct strvec test_caveats(const struct test_verdict *verdict,
     }
     add_unparsed_reads(&text, verdict);
     flush_caveat(&caveats, &text);
-    add_unchecked(&text, verdict);
+    add_unchecked_properties(&text, verdict);
     flush_caveat(&caveats, &text);
     if (lists_rules_off) {
         scope_add_rules_off(&text, &verdict->scope);
         flush_caveat(&caveats, &text);
     }
-    add_settings(&text, verdict);
+    add_set_options(&text, verdict);
     const char *before =
         ", except those that it does not fit, which were left out: ";
     for (size_t i = 0; i < verdict->left_out.count; i++, before = ", ") {
@@ -116,16 +116,16 @@ struct strvec test_caveats(const struct test_verdict *verdict,
     return caveats;
 }
 
-static void add_gap(struct strvec *gaps, int count, const char *one,
-                    const char *several)
+static void add_gap(struct strvec *gaps, int count, const char *singular,
+                    const char *plural)
 {
     if (count > 0) {
-        strvec_add(gaps, "%d %s", count, count == 1 ? one : several);
+        strvec_add(gaps, "%d %s", count, count == 1 ? singular : plural);
     }
 }
 
-static void list_gaps_without_state(struct strvec *gaps,
-                                    const struct scope *scope, uint32_t lacks)
+static void list_black_box_gaps(struct strvec *gaps, const struct scope *scope,
+                                uint32_t lacks)
 {
     strvec_add(gaps, "the %svotes and logs that the server hides",
                scope->claims_term ? "" : "roles, terms, ");
@@ -162,7 +162,7 @@ static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
         }
     }
     if (!scope_tests_state(scope)) {
-        list_gaps_without_state(gaps, scope, lacks);
+        list_black_box_gaps(gaps, scope, lacks);
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
@@ -208,7 +208,7 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
     test_print_paragraph(&text, 0, out);
     add_unparsed_reads(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    add_settings(&text, verdict);
+    add_set_options(&text, verdict);
     test_print_paragraph(&text, 0, out);
     strvec_free(&gaps);
 }

@@ -11,22 +11,22 @@ static bool has_room(const struct test_last_line *end, size_t size)
     return strlen(end->word) + end->line.size + size <= end->width;
 }
 
-static void add_remark(struct test_last_line *end, const char *remark)
+static void add_note(struct test_last_line *end, const char *note)
 {
-    if (has_room(end, strlen("; ") + strlen(remark))) {
-        sim_text_add(&end->line, "; %s", remark);
+    if (has_room(end, strlen("; ") + strlen(note))) {
+        sim_text_add(&end->line, "; %s", note);
     } else {
         sim_text_add(&end->above, "%s%s",
-                     end->above.size > 0 ? "; " : "Note: ", remark);
+                     end->above.size > 0 ? "; " : "Note: ", note);
     }
 }
 
-static void add_counted(struct test_last_line *end, size_t count,
-                        const char *noun, const char *rest)
+static void note_count(struct test_last_line *end, size_t count,
+                       const char *noun, const char *suffix)
 {
     if (count > 0) {
-        add_remark(end,
-                   sim_phrase("%s %s", sim_count(count, noun).text, rest).text);
+        add_note(end,
+                 sim_phrase("%s %s", sim_count(count, noun).text, suffix).text);
     }
 }
 
@@ -43,7 +43,7 @@ static void add_deviations(struct test_last_line *end,
         }
     }
     if (test_verdict_failures(verdict) > 0) {
-        add_counted(end, count, "deviation", "from the paper");
+        note_count(end, count, "deviation", "from the paper");
     } else if (count > 0) {
         sim_text_add(&end->line, "; %s %s broken, which fails with --rules",
                      count == 1 ? rule : sim_count(count, "safety rule").text,
@@ -51,12 +51,12 @@ static void add_deviations(struct test_last_line *end,
     }
 }
 
-static void add_waived(struct test_last_line *end,
-                       const struct test_verdict *verdict)
+static void add_waived_checks(struct test_last_line *end,
+                              const struct test_verdict *verdict)
 {
     size_t count = 0;
     uint64_t cut_runs = 0; /* Runs that a waived check ended. */
-    struct sim_text rest = {0};
+    struct sim_text suffix = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         count += finding->is_allowed ? 1 : 0;
@@ -64,18 +64,18 @@ static void add_waived(struct test_last_line *end,
                         ? test_sum(finding->runs)
                         : 0;
     }
-    sim_text_put(&rest, "waived by --allow");
+    sim_text_put(&suffix, "waived by --allow");
     if (cut_runs > 0) {
-        sim_text_put(&rest, ", which ended ");
-        test_add_count(&rest, cut_runs, "run");
-        sim_text_put(&rest, " early");
+        sim_text_put(&suffix, ", which ended ");
+        test_add_count(&suffix, cut_runs, "run");
+        sim_text_put(&suffix, " early");
     }
-    add_counted(end, count, "check", rest.bytes);
-    free(rest.bytes);
+    note_count(end, count, "check", suffix.bytes);
+    free(suffix.bytes);
 }
 
-static void add_gaps(struct test_last_line *end,
-                     const struct test_verdict *verdict)
+static void add_untested_notes(struct test_last_line *end,
+                               const struct test_verdict *verdict)
 {
     size_t unreached = 0;
     bool lacks_tolerance = false;
@@ -88,13 +88,13 @@ static void add_gaps(struct test_last_line *end,
             (has_runs || verdict->skipped[topic] != TEST_NOT_OMITTED) &&
             test_topic_result(verdict, topic) == TEST_NOT_TESTED;
     }
-    add_counted(end, unreached, "topic", "not reached");
+    note_count(end, unreached, "topic", "not reached");
     if (lacks_tolerance) {
-        add_remark(end, "fault tolerance was not tested");
+        add_note(end, "fault tolerance was not tested");
     }
-    add_counted(end, verdict->left_out.count, "scenario", "left out by --set");
+    note_count(end, verdict->left_out.count, "scenario", "left out by --set");
     if (verdict->is_cut_short) {
-        add_remark(end, "the test was cut short");
+        add_note(end, "the test was cut short");
     }
 }
 
@@ -118,8 +118,8 @@ struct test_last_line test_last_line_of(const struct test_verdict *verdict,
     }
     test_add_count(&end.line, test_verdict_runs(verdict), "run");
     add_deviations(&end, verdict);
-    add_waived(&end, verdict);
-    add_gaps(&end, verdict);
+    add_waived_checks(&end, verdict);
+    add_untested_notes(&end, verdict);
     if (end.above.size > 0) {
         sim_text_put(&end.above, ".");
     }

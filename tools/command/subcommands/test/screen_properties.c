@@ -7,7 +7,7 @@
 
 /* Appends the lead and "A, B and C." for the properties with this result, if
  * there are any. Beyond `max_names` names, it ends in "and 3 more". */
-static void add_names(struct sim_text *text, const char *lead,
+static void add_names(struct sim_text *text, const char *prefix,
                       const struct test_verdict *verdict,
                       enum test_property_result result, uint32_t max_names)
 {
@@ -23,7 +23,7 @@ static void add_names(struct sim_text *text, const char *lead,
         strvec_add(&names, "%u more", count - (unsigned)max_names);
     }
     if (count > 0) {
-        sim_text_put(text, lead);
+        sim_text_put(text, prefix);
         strvec_enumerate(text, &names);
         sim_text_put(text, ".");
     }

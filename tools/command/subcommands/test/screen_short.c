@@ -11,8 +11,8 @@
 #define INDENT 4u
 
 /* Limits in rows. A terminal has 24, and the prompt takes one. */
-#define FAILURE_ROWS 23u
-#define PASS_ROWS 16u
+#define MAX_FAILURE_ROWS 23u
+#define MAX_PASS_ROWS 16u
 #define PREVIEW_SOURCE_ROWS 16u
 
 /* With little room, a pass names only the properties of Raft's Figure 3. */
@@ -72,7 +72,7 @@ static void print_repeat(const struct screen *screen,
 
 /* Prints a cause that does not get the screen to itself. */
 static void print_briefly(const struct screen *screen,
-                          const struct test_finding *cause, bool has_sentence,
+                          const struct test_finding *cause, bool shows_text,
                           FILE *out)
 {
     const struct test_example *example = &cause->example;
@@ -82,7 +82,7 @@ static void print_briefly(const struct screen *screen,
     if (cause->is_allowed) {
         return;
     }
-    if (has_sentence) {
+    if (shows_text) {
         terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
     }
     if (location != NULL) {
@@ -145,8 +145,8 @@ static void print_others_shrunk(const struct test_verdict *verdict,
 
 /* Prints what shrinking and drawing have added to the worst cause, and the end.
  */
-static void print_next(const struct screen *screen,
-                       const struct test_finding *cause, FILE *out)
+static void print_next_steps(const struct screen *screen,
+                             const struct test_finding *cause, FILE *out)
 {
     const struct test_example *example = &cause->example;
     if (example->page != NULL) {
@@ -203,11 +203,11 @@ static size_t source_rows_for(const struct screen *screen,
             : NULL;
     output_capture_begin(&capture);
     print_fully(screen, &plain, 0, capture.file);
-    print_next(screen, &plain, capture.file);
+    print_next_steps(screen, &plain, capture.file);
     size_t rows = test_count_rows(&capture);
     rows += test_verdict_failures(screen->verdict) > 1; /* for the others */
     free(plain.example.shrunk);
-    return rows < FAILURE_ROWS ? FAILURE_ROWS - rows : 1;
+    return rows < MAX_FAILURE_ROWS ? MAX_FAILURE_ROWS - rows : 1;
 }
 
 void test_print_preview(const struct test_verdict *verdict,
@@ -239,7 +239,7 @@ static void print_raft_name(const struct screen *screen, FILE *out)
     free(node);
 }
 
-static void print_failed(const struct screen *screen, FILE *out)
+static void print_failed_test(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     const struct test_finding *worst = worst_cause(verdict);
@@ -268,8 +268,8 @@ static bool topic_held(const struct test_verdict *verdict, uint32_t topic)
            (result == TEST_PASSED || result == TEST_DEVIATES);
 }
 
-static void print_held(const struct test_verdict *verdict, bool has_all_names,
-                       FILE *out)
+static void print_what_held(const struct test_verdict *verdict,
+                            bool has_all_names, FILE *out)
 {
     struct sim_text text = {0};
     uint64_t count = 0;
@@ -290,15 +290,15 @@ static void print_held(const struct test_verdict *verdict, bool has_all_names,
 }
 
 /* Prints the first `max_shown` causes, and counts the others. */
-static void print_harmless(const struct screen *screen, size_t max_shown,
-                           bool has_sentences, FILE *out)
+static void print_harmless_causes(const struct screen *screen, size_t max_shown,
+                                  bool shows_texts, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
     size_t count = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         if (test_is_cause(verdict, finding) && ++count <= max_shown) {
-            print_briefly(screen, finding, has_sentences, out);
+            print_briefly(screen, finding, shows_texts, out);
         }
     }
     if (count > max_shown) {
@@ -318,11 +318,11 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
     struct sim_text text = {0};
     print_raft_name(screen, out);
     if (!screen->is_quiet) {
-        print_harmless(screen,
-                       verdict->n_findings - (brevity > 2 ? brevity - 2 : 0),
-                       brevity < 2, out);
+        print_harmless_causes(
+            screen, verdict->n_findings - (brevity > 2 ? brevity - 2 : 0),
+            brevity < 2, out);
         if (!test_verdict_is_undecided(verdict)) {
-            print_held(verdict, brevity == 0, out);
+            print_what_held(verdict, brevity == 0, out);
             test_add_pairs(&text, verdict);
             test_print_paragraph(&text, 0, out);
             test_print_line_coverage(&verdict->lines, false, out);
@@ -337,14 +337,14 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
     test_print_last_line(&screen->end, out);
 }
 
-static size_t brevity_for(const struct screen *screen)
+static size_t fitting_brevity(const struct screen *screen)
 {
     size_t brevity = 0;
     for (; brevity < screen->verdict->n_findings + 2; brevity++) {
         struct output_capture capture;
         output_capture_begin(&capture);
         print_not_failed(screen, brevity, capture.file);
-        if (test_count_rows(&capture) <= PASS_ROWS) {
+        if (test_count_rows(&capture) <= MAX_PASS_ROWS) {
             break;
         }
     }
@@ -357,7 +357,7 @@ void test_print_short_causes(const struct test_verdict *verdict,
     struct screen screen = {verdict, program, is_quiet,
                             test_last_line_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
-        print_failed(&screen, out);
+        print_failed_test(&screen, out);
     }
     test_last_line_clear(&screen.end);
 }
@@ -369,9 +369,9 @@ void test_print_short_rest(const struct test_verdict *verdict,
                             test_last_line_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
         print_others_shrunk(verdict, worst_cause(verdict), out);
-        print_next(&screen, worst_cause(verdict), out);
+        print_next_steps(&screen, worst_cause(verdict), out);
     } else {
-        print_not_failed(&screen, brevity_for(&screen), out);
+        print_not_failed(&screen, fitting_brevity(&screen), out);
     }
     test_last_line_clear(&screen.end);
 }
