@@ -1,6 +1,6 @@
 /* Reads the baseline that --beside shows with a measurement: an earlier report
- * in JSON, or a file of the same form with published estimates. Only its "rows"
- * are needed, and of each only what is known:
+ * in JSON, or a file of the same form with published estimates. `operand` is
+ * its name, as typed. Only "rows" is required:
  *
  *   {"name": "paper", "source": "Figure 16 of ...", "rows": [
  *     {"settings": {"raft.election_timeout": ["150ms", "155ms"]},
@@ -22,7 +22,7 @@
 #include "tools/command/runner/settings.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-/* The baseline's name is short, because it heads several columns. */
+/* The baseline's name heads columns; if longer, "beside" replaces it. */
 #define MAX_NAME_BYTES 16u
 
 /* The largest estimate that is still exact in thousandths. */
@@ -37,8 +37,7 @@ static bool refuse_file(const char *operand, const char *problem)
     return false;
 }
 
-/* Returns whether an earlier row has the same settings, as rows that differ
- * only in their node do. */
+/* Rows that differ only in their node have the same settings. */
 static bool repeats_earlier_settings(const cJSON *rows, const cJSON *row)
 {
     const cJSON *settings = json_member(row, "settings");

@@ -1,4 +1,5 @@
-/* The command `raftsim measure`: its options, and the files that it writes. */
+/* The command `raftsim measure` runs a scenario with each row of a grid of
+ * settings, and reports statistics. Here are its options and output files. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +14,7 @@
 #include "tools/command/process/pool.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-/* The limit on seeds. All samples of a row stay in memory until it is done. */
+/* The most seeds. All samples of a row stay in memory until it is done. */
 #define MAX_SEEDS 1000000u
 
 enum { OUT_CSV, OUT_JSON, OUT_HTML, N_OUTPUTS };
@@ -25,8 +26,8 @@ static char *(*const formatters[N_OUTPUTS])(const struct measurement *) = {
 
 struct measure_state {
     struct measurement measurement;
-    const char *baseline;
-    const char *paths[N_OUTPUTS]; /* NULL: not wanted */
+    const char *baseline; /* File of --beside to compare with, or NULL. */
+    const char *paths[N_OUTPUTS]; /* Output files; NULL: not wanted. */
 };
 
 static const struct option_row options[] = {

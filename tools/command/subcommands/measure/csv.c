@@ -1,4 +1,5 @@
-/* Writes the results of `raftsim measure` as CSV (RFC 4180), a line per row. */
+/* Writes the statistics of `raftsim measure` as CSV (RFC 4180), a line per row
+ * (settings and Raft). A quantity is a measured value, such as latency. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,7 +27,7 @@ static bool needs_apostrophe(const char *text)
            strpbrk(text, "0123456789") != NULL;
 }
 
-/* Appends a cell and its comma. The last comma goes when the line ends. */
+/* Appends a cell and its comma; end_line() replaces the last comma. */
 static void add_cell(struct sim_text *csv, const char *text)
 {
     bool is_quoted = strpbrk(text, ",;\"\t\r\n") != NULL;

@@ -1,4 +1,5 @@
-/* Writes the results of `raftsim measure` as JSON. Its keys are stable. */
+/* Writes the statistics of `raftsim measure` as JSON with stable keys. A row is
+ * a Raft with one choice of settings; a quantity is, say, its latency. */
 #include <stdlib.h>
 #include <string.h>
 

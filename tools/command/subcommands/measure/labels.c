@@ -1,4 +1,4 @@
-/* Makes the texts that the outputs of a measurement share. */
+/* Names, labels, commands and queries that all outputs of a measurement use. */
 #include <stdlib.h>
 
 #include "tools/command/cli/terminal.h"

@@ -1,4 +1,6 @@
-/* Writes the results of `raftsim measure` as one HTML page without scripts. */
+/* Writes the statistics of `raftsim measure` as an HTML page without scripts. A
+ * row is a Raft with one choice of settings; a quantity is, say, its latency.
+ * The baseline is earlier results. put...() functions append to the page. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,7 +22,7 @@ static void put(struct page *page, const char *markup)
     sim_text_put(&page->html, markup);
 }
 
-/* Escapes what a user or a node wrote, and puts it between two tags. */
+/* Appends `text`, escaped, between the markup `before` and `after`. */
 static void put_text(struct page *page, const char *before, const char *text,
                      const char *after)
 {
@@ -212,8 +214,7 @@ static void widen_to_fit(size_t *width, const char *text)
     *width = strlen(text) > *width ? strlen(text) : *width;
 }
 
-/* Opens the rows with the widths of the longest label, interval and estimate,
- * because each row is a grid of its own. */
+/* Opens the rows' container, and sets the column widths that they share. */
 static void open_rows(struct page *page, size_t quantity)
 {
     size_t widths[3] = {0, 0, 0};

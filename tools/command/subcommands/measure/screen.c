@@ -1,4 +1,5 @@
-/* Prints the results of `raftsim measure` as tables, and then its failures. */
+/* Prints `raftsim measure`'s table for each quantity (such as latency), with a
+ * row for each Raft and choice of settings (keys), and then the failures. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -204,8 +205,8 @@ static void print_failure(const struct measurement *measurement,
     free(label);
 }
 
-/* Prints the unmet expectations, or else the graver failures. Returns the count
- * so far. */
+/* Prints the unmet expectations if `of_expectations`, else the other failures.
+ * Returns `n_printed` plus their number, even beyond MAX_SHOWN_FAILURES. */
 static size_t print_failures(const struct measurement *measurement,
                              bool of_expectations, size_t n_printed, FILE *out)
 {

@@ -1,4 +1,5 @@
-/* The command `raftsim merge` joins the JSON reports of sweeps or of tests. */
+/* The command `raftsim merge` joins the JSON reports of `raftsim sweep` (runs
+ * of many seeds) or of `raftsim test`, and prints and writes the result. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -10,8 +11,8 @@
 #include "tools/command/subcommands/test/screen.h"
 
 struct option_values {
-    struct report_files files;
-    struct run_request request;
+    struct report_files files;  /* The reports to write. */
+    struct run_request request; /* Only its --strict and --max-alike. */
     bool verbose;
 };
 
@@ -30,8 +31,8 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Prints and writes the merged report of sweeps, and returns the exit code. A
- * missing seed counts as a failure. */
+/* Prints and writes the merged sweep, with up to `max_alike` equal failures.
+ * Returns the exit code; a missing seed counts as a failure. */
 static enum exit_code publish_sweep(const struct sweep_report *all,
                                     const char *program,
                                     const struct report_files *files,

@@ -1,5 +1,5 @@
 /* The command `raftsim replay` runs saved failures (artifacts) again, and
- * reports whether each still fails. */
+ * reports whether each still fails. "Isolated" means in a child process. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -23,12 +23,12 @@
 #include "tools/command/subcommands/replay/debug.h"
 
 struct replayer {
-    struct run_request request;
-    const char *program;
-    struct runner_options runner;
-    bool is_strict, uses_debugger;
-    struct program_breakpoint stop;
-    bool is_brief;    /* Only the state of each failure is printed. */
+    struct run_request request;     /* Options shared with `raftsim run`. */
+    const char *program;            /* raftsim's name, as typed. */
+    struct runner_options runner;   /* Options of the simulation. */
+    bool is_strict, uses_debugger;  /* --strict and --debug. */
+    struct program_breakpoint stop; /* Where the debugger stops. */
+    bool is_brief;                  /* Print only whether each still fails. */
     uint64_t *counts; /* Files per replay_state, in shared memory. */
 };
 
@@ -329,7 +329,7 @@ static void print_totals(const struct replayer *replaying, uint64_t n_files)
     putchar('\n');
 }
 
-/* Returns false, after printing why, if a folder has no files. */
+/* Expands the operands; returns false, with an error, for an empty folder. */
 static bool list_files(const struct command_line *line, struct strvec *files)
 {
     struct replayer *replaying = line->values;

@@ -1,4 +1,5 @@
-/* The command `raftsim run`: its options, and the loop over scenario files. */
+/* The command `raftsim run`: its options, the loop that simulates each scenario
+ * file with one seed, and the JUnit report. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <stdio.h>
@@ -184,8 +185,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     return code;
 }
 
-/* Adds a test case for the file that has just been run. If it failed, the last
- * entry of `failures` may describe it. */
+/* Adds a case for the file just run, with its entry in `failures`, if any. */
 static void add_junit_case(struct junit_suite *suite,
                            const struct failure_list *failures,
                            const char *path, enum exit_code code)

@@ -1,5 +1,5 @@
-/* If a node may end its process, `raftsim run` makes its runs in another
- * process, so that this one can report the death and the totals. */
+/* If a Raft node may end its process ("die"), `raftsim run` makes its runs in a
+ * child, and reports the death here. `is_allowed`: --allow waives it. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,5 @@
-/* Makes one run of `raftsim run`, saves its failure and reports it. */
+/* Makes one run of `raftsim run`, saves its failure and reports it. It also
+ * handles the trace file, and warns of a scenario shrunk with another Raft. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -70,7 +71,7 @@ void run_print_origins(const struct run *run)
 
 /* --- the run -------------------------------------------------------------- */
 
-/* Prints the report. With `surplus`, enough equal failures were printed. */
+/* A `surplus` failure is one of too many equal ones; only JSON prints it. */
 static void print_report(struct run *run, const struct report *report,
                          bool surplus)
 {

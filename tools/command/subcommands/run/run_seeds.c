@@ -1,4 +1,5 @@
-/* Runs scenarios with many seeds, for --seeds and for the workers of sweeps. */
+/* Runs scenarios with many seeds and prints the totals, for --seeds and for the
+ * workers of `raftsim sweep`. `i` is an index in a seed_loop's `files`. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -16,17 +17,17 @@ struct scenario_file {
     struct input_text text;           /* Read once: it may be standard input. */
     struct sim_scenario_text *parsed; /* NULL if the text is not JSON. */
     bool is_composed;                 /* The text is made anew for each seed. */
-    struct remark_counts remarks;
-    struct guide *guide;
+    struct remark_counts remarks;     /* Its parts that tested nothing. */
+    struct guide *guide; /* Coverage-guided search (--guided), or NULL. */
 };
 
 struct seed_loop {
-    struct isolated_work base;
-    struct run *run;
+    struct isolated_work base; /* Lets a child process run the loop. */
+    struct run *run;           /* The command's options and state. */
     struct scenario_file *files;
     int n_files;
     struct seeds seeds;
-    uint64_t n_double_checked;
+    uint64_t n_double_checked; /* Runs made twice and compared. */
 };
 
 void run_print_short(struct run *run, const struct report *report)
@@ -64,8 +65,7 @@ static void show_progress(struct seed_loop *loop)
                       known ? (last + 1) * files : 0, text);
 }
 
-/* Reads the text of file `i` for a seed. If that fails, any earlier text stays.
- */
+/* Reads file `i` for a seed. If it returns false, the old text stays. */
 static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
 {
     struct run_request request =
@@ -170,7 +170,6 @@ static bool should_continue(const struct run *run, enum exit_code code)
             (has_failed && !run->request.until_failure));
 }
 
-/* Runs all seeds, and returns the worst exit code. */
 static enum exit_code run_all_seeds(struct seed_loop *loop)
 {
     enum exit_code worst = EXIT_AS_EXPECTED;
@@ -191,7 +190,7 @@ static enum exit_code run_all_seeds(struct seed_loop *loop)
     }
 }
 
-/* Returns how many runs file `i` has had. The files take turns. */
+/* Returns how many runs file `i` has had; the files take turns. */
 static uint64_t count_runs(const struct seed_loop *loop, int i)
 {
     uint64_t n_files = (uint64_t)loop->n_files;
@@ -219,7 +218,7 @@ static uint64_t print_untested(const struct seed_loop *loop, FILE *out)
     return idle;
 }
 
-/* Prints the verdict, and what to do next. */
+/* Prints how many runs passed, and the commands for the first failure. */
 static void print_total(const struct seed_loop *loop)
 {
     const struct run *run = loop->run;

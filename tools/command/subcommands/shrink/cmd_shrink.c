@@ -1,4 +1,5 @@
-/* The command `shrink` reduces a failure to a small scenario. */
+/* The command `shrink` reduces a failure to a small scenario. The oracle runs
+ * the candidates; the control is a correct Raft that must pass the result. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -32,17 +33,17 @@
 
 struct shrinker {
     struct shrink shrink; /* First, so that callbacks can find the command. */
-    struct run_request request;
+    struct run_request request; /* Options shared with `raftsim run`. */
     const struct command_line *line;
     const char *output;  /* Path of the result, or "-". */
     const char *control; /* Value of --control or its default; may be NULL. */
-    uint64_t limit_us, started_us; /* Wall-clock times. */
+    uint64_t limit_us, started_us; /* Time limit (0: none); start instant. */
     const char *file;              /* Scenario file of the failure. */
     uint64_t seed;                 /* Seed of the failure. */
     bool json;                     /* Whether to print a summary as JSON. */
     bool hit_limit;                /* Whether the time or the runs ran out. */
     struct artifact artifact;      /* Saved failure; zeroed for a scenario. */
-    char *origin;                  /* Warning of origin.h, or NULL. */
+    char *origin;                  /* Warning if the Raft differs, or NULL. */
     struct progress_bar bar;
     bool reports_progress; /* Whether lines of JSON replace the bar. */
 };
@@ -86,7 +87,6 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Ends a line on stderr with the implementation that ran. */
 static void end_line_with_raft_name(const struct shrinker *command)
 {
     implementation_end_line(
@@ -167,7 +167,7 @@ static enum exit_code choose_node(struct shrinker *command, const char *node,
     return code;
 }
 
-/* Returns the name of the limit that has stopped the oracle. */
+/* Returns "runs" or "time", whichever limit has stopped the oracle. */
 static const char *limit_name(const struct oracle *oracle)
 {
     return oracle_is_out_of_runs(oracle) ? "runs" : "time";

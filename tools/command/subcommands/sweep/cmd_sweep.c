@@ -1,4 +1,5 @@
-/* The command `raftsim sweep` runs many seeds in parallel worker processes. */
+/* The command `raftsim sweep` runs scenarios with many seeds in parallel worker
+ * processes, saves the failures, and prints and writes a report. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,13 +20,13 @@
 
 struct option_values {
     struct sweep_options sweep;
-    struct option_seeds seeds;
-    struct option_number start;
-    const char *corpus;  /* Directory of --corpus, or NULL. */
+    struct option_seeds seeds;  /* --seeds, before --start-from shifts it. */
+    struct option_number start; /* Seed of --start-from. */
+    const char *corpus;         /* Saved failures to replay first, or NULL. */
     const char *command; /* Executable of the workers; NULL means this one. */
-    struct strvec scenarios;
-    struct report_files files;
-    const char *pages; /* Directory of --html, or NULL. */
+    struct strvec scenarios;   /* Paths of the scenario files. */
+    struct report_files files; /* The reports to write. */
+    const char *pages;         /* Directory of --html, or NULL. */
 };
 
 static const struct option_row options[] = {
@@ -193,7 +194,7 @@ static bool can_explain(const struct failed_run *failure)
     return failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
-/* Prints the command for the file of the first failure that it can work on. */
+/* Prints subcommand `name` for the first saved failure that `is_suitable`. */
 static void print_command(const struct sweep *sweep, const char *name,
                           bool (*is_suitable)(const struct failed_run *failure),
                           FILE *out)
@@ -206,7 +207,6 @@ static void print_command(const struct sweep *sweep, const char *name,
     }
 }
 
-/* Prints what to do next with the failures. */
 static void print_next_steps(const struct sweep *sweep, FILE *out)
 {
     fprintf(out, "Failures are saved in %s.\n",
@@ -254,7 +254,7 @@ static void print_final_summary(const struct sweep *sweep, FILE *out)
     }
 }
 
-/* Makes web pages and a diagram of failures. Returns false if a page fails. */
+/* Draws failures (pages: a folder or NULL). Returns false if a page fails. */
 static bool draw_failures(struct sweep *sweep, const char *pages)
 {
     bool good = true;

@@ -21,7 +21,7 @@ struct sweep_corpus_file {
     char *name, *path;
     uint64_t content; /* Hash of the file's bytes. */
     struct failure failure;
-    char *was; /* The failure in words. */
+    char *was; /* The saved failure in words. */
     uint64_t seed;
 };
 
@@ -119,7 +119,7 @@ void sweep__free_corpus(struct sweep *sweep)
 }
 
 struct replayer {
-    struct plan plan;
+    struct plan plan; /* The workers' jobs; first, so callbacks can cast it. */
     struct sweep *sweep;
 };
 

@@ -1,5 +1,6 @@
 /* Reports a sweep (a run of many seeds) to GitHub Actions: as annotations on
- * the output, and as a job summary in Markdown. */
+ * the output, and as a job summary in Markdown. The corpus is the saved
+ * failures that it replayed; `kept` is one of them. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -19,7 +20,7 @@ static void annotate_corpus_failure(const struct sweep_kept *kept, FILE *out)
     free(text);
 }
 
-/* Prints a cell with the bar before it. A bar in its text needs an escape. */
+/* Prints "| " and the text of a table cell, escaped for Markdown. */
 static void print_cell(FILE *out, const char *text)
 {
     fputs("| ", out);

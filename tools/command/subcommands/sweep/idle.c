@@ -1,8 +1,9 @@
-/* Reports the scenarios that a sweep left untested, wholly or in part. */
+/* Reports "idle" scenarios, which a sweep (a run of many seeds) left untested,
+ * wholly or in part, and fails the sweep for them under --strict. */
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 
-/* Returns whether no seed was run. A single shard may have no batch. */
+/* Returns whether no seed was run; false if the sweep is split into shards. */
 static bool has_no_run(const struct sweep_report *report,
                        const struct sweep_scenario *scenario)
 {

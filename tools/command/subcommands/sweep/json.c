@@ -1,4 +1,7 @@
-/* Writes the report of `raftsim sweep` as JSON, and reads it back. */
+/* Writes the report of `raftsim sweep` as JSON, reads it back, and publishes
+ * its other forms. The corpus is the saved failures that were replayed (`kept`:
+ * one). A remark names a part of a scenario that tested nothing. A digest is a
+ * hash of how a batch of seeds ended. Readers return false on bad input. */
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -265,7 +268,7 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
 #define ID_LETTERS "abcdefghijklmnopqrstuvwxyz_"
 #define HASH_DIGITS "0123456789abcdef"
 
-/* Returns whether it consists of these characters, and fits into `room`. */
+/* Returns whether `text` has 1 to `room` - 1 bytes, all from `characters`. */
 static bool consists_of(const char *text, size_t room, const char *characters)
 {
     size_t size = strspn(text, characters);
@@ -346,7 +349,6 @@ static bool read_replayed(struct sweep_corpus *corpus, const cJSON *item)
     return true;
 }
 
-/* Reads the corpus, which a report need not have. */
 static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
 {
     const cJSON *item;

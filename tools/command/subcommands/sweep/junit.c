@@ -1,6 +1,6 @@
-/* Writes the report of a sweep as JUnit's XML. The corpus is a suite with a
- * test case for each saved failure, and the scenarios are a suite with a test
- * case for each. */
+/* Writes the report of a sweep (a run of many seeds) as JUnit XML. One suite
+ * has a test case for each replayed failure of the corpus (a folder of saved
+ * failures), and another has one for each scenario. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -8,7 +8,7 @@
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/sweep/report.h"
 
-/* A scenario fails with this message if none of its runs failed. */
+/* The message for a scenario that fails only because of --strict. */
 #define UNTESTED_MESSAGE                                                       \
     "a part of the scenario tested nothing, or not what it seems to "          \
     "(--strict)"
@@ -28,7 +28,6 @@ static void add_failure(struct sim_text *text, const struct failed_run *failure)
     sim_text_add(text, "To reproduce it: %s\n", failure->repeat);
 }
 
-/* Appends what tested nothing, a line each. */
 static void add_untested_parts(struct sim_text *text,
                                const struct sweep_scenario *scenario)
 {

@@ -1,4 +1,5 @@
-/* Reads a sweep's scenarios when it begins, and compares them at its end. */
+/* Sets up and frees a sweep (a run of many seeds). It reads the scenario files
+ * at the start, and checks at the end that they have not changed. */
 #include <stdlib.h>
 #include <string.h>
 

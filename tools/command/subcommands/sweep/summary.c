@@ -1,4 +1,4 @@
-/* Prints the summary of `raftsim sweep`: its totals, failures and gaps. */
+/* Prints the totals, failures and missing seeds of `raftsim sweep`. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -9,7 +9,6 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/subcommands/sweep/report.h"
 
-/* At most this many ranges are printed. */
 #define MAX_SEED_RANGES 4u
 
 /* The fewest runs for which a bound on the failure rate is printed. */

@@ -1,5 +1,6 @@
 /* The command `raftsim test` runs the shipped scenarios on a Raft, and gives
- * one verdict. The "floor" is the set of runs that a pass requires. */
+ * one verdict. The "floor" is the set of runs that a pass requires. A topic is
+ * a group of scenarios, and a finding is all runs that failed one check. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -161,7 +162,7 @@ static bool check_options(const struct test *test,
            driver_can_afford(test->workers.n_workers);
 }
 
-/* A job that lacks --node passes whatever its own Raft does. */
+/* Without --node, a CI job would test the built-in Raft instead of its own. */
 static void warn_of_missing_node(const struct test *test)
 {
     const struct report_files *files = &test->files;
@@ -194,8 +195,8 @@ static uint64_t hash_settings(const struct test *test)
     return sum;
 }
 
-/* Returns the properties that the node hides, except those of features that it
- * lacks, which their topics report. */
+/* Returns a bit for each enum sim_property that the node shows too little state
+ * to check, except those of features that it lacks. */
 static uint32_t hidden_properties(const struct sim_node_type *type)
 {
     struct sim_node_type able = sim_node_type_complete(type);
@@ -267,8 +268,8 @@ static void advise_on_time(const struct test *test)
     }
 }
 
-/* Returns whether a limit on commands that the file does not state may explain
- * the findings, and prints it. No such limit excuses what is unsafe. */
+/* Returns whether an undeclared limit on the size of the server's commands may
+ * explain the findings, and prints it. False if any finding violates safety. */
 static bool is_explained_by_limit(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;

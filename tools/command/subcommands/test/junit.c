@@ -1,11 +1,11 @@
 /* Writes the verdict of `raftsim test` as JUnit XML, with a test case for each
- * topic, which is a group of scenarios. */
+ * topic, which is a group of scenarios. A finding is all runs that failed one
+ * check. */
 #include <stdlib.h>
 
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/test/screen.h"
 
-/* Returns the worst finding for which the topic fails, or NULL. */
 static const struct test_finding *
 worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)
 {

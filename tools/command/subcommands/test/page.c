@@ -1,4 +1,5 @@
-/* Writes the verdict of `raftsim test` as one HTML page. */
+/* Writes the verdict of `raftsim test` as an HTML page: its causes (distinct
+ * defects), properties, topics (groups of scenarios) and what went untested. */
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -17,8 +18,7 @@ static const char *const css_classes[] = {
     [TERMINAL_TITLE] = "plain",
 };
 
-/* Appends the words between two tags unless there are none, and empties them.
- */
+/* Appends `text`, if any, between `before` and `after`, and empties it. */
 static void flush_text(struct sim_text *html, const char *before,
                        struct sim_text *text, const char *after)
 {

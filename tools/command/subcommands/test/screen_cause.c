@@ -1,4 +1,6 @@
-/* Prints one defect that `raftsim test` found, with its files and commands. */
+/* Prints a cause (one defect that `raftsim test` found), and builds the
+ * commands for its example run. An attack adds faults to exploit a broken
+ * rule. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,7 +9,7 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/test/screen.h"
 
-#define INDENT 4u
+#define INDENT 4u /* Columns before a cause's details. */
 
 size_t test_cause_number(const struct test_verdict *verdict,
                          const struct test_finding *cause)
@@ -87,7 +89,7 @@ static void print_command(const struct test_verdict *verdict,
     free(line);
 }
 
-/* Prints the size of the failure if shrinking has fallen short. */
+/* Prints the failure's steps if shrinking was cut short or gained nothing. */
 static void print_size(const struct test_example *example, FILE *out)
 {
     const struct test_shrinking *shrinking = &example->shrinking;

@@ -1,4 +1,5 @@
-/* Describes what `raftsim test` could not check with the Raft under test. */
+/* Describes what `raftsim test` could not check with a Raft, as caveats
+ * (paragraphs) or gaps (phrases). A black box shows only its answers. */
 #include <inttypes.h>
 #include <stdlib.h>
 

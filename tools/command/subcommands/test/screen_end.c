@@ -30,7 +30,7 @@ static void note_count(struct test_last_line *end, size_t count,
     }
 }
 
-/* A pass names a broken safety rule in its last line, however long that is. */
+/* Notes the safety rules broken without harm; a pass does so on the line. */
 static void add_deviations(struct test_last_line *end,
                            const struct test_verdict *verdict)
 {

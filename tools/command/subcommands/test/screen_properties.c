@@ -1,11 +1,12 @@
-/* Prints which properties held in `raftsim test`, and their evaluations. */
+/* Prints which properties held in `raftsim test`, and how often each was
+ * evaluated. */
 #include <string.h>
 
 #include "sim/check/checks.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
 
-/* Appends the lead and "A, B and C." for the properties with this result, if
+/* Appends `prefix` and "A, B and C." for the properties with this result, if
  * there are any. Beyond `max_names` names, it ends in "and 3 more". */
 static void add_names(struct sim_text *text, const char *prefix,
                       const struct test_verdict *verdict,

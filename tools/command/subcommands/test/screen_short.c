@@ -1,5 +1,6 @@
 /* Prints the short verdict of `raftsim test`, which fits on one screen. A
- * failed test ends with its worst cause, so that this stays in sight. */
+ * failed test ends with its worst cause (defect), so that this stays in sight.
+ */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,9 +9,9 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
 
-#define INDENT 4u
+#define INDENT 4u /* Columns before a cause's details. */
 
-/* Limits in rows. A terminal has 24, and the prompt takes one. */
+/* Rows for a failure, a pass, and source shown mid-test. A terminal has 24. */
 #define MAX_FAILURE_ROWS 23u
 #define MAX_PASS_ROWS 16u
 #define PREVIEW_SOURCE_ROWS 16u
@@ -20,9 +21,9 @@
 
 struct screen {
     const struct test_verdict *verdict;
-    const char *program;
-    bool is_quiet;
-    struct test_last_line end;
+    const char *program; /* raftsim's name, as typed. */
+    bool is_quiet; /* Print only what prevents a pass, and the last line. */
+    struct test_last_line end; /* The closing PASSED or FAILED line. */
 };
 
 /* --- causes --------------------------------------------------------------- */
@@ -70,7 +71,7 @@ static void print_repeat(const struct screen *screen,
     free(command);
 }
 
-/* Prints a cause that does not get the screen to itself. */
+/* Prints a cause without source; `shows_text` adds its description. */
 static void print_briefly(const struct screen *screen,
                           const struct test_finding *cause, bool shows_text,
                           FILE *out)
@@ -119,8 +120,7 @@ worst_cause(const struct test_verdict *verdict)
     return finding;
 }
 
-/* Prints one line on what shrinking has made of the causes besides the worst.
- */
+/* Prints one line on how many causes besides the worst were shrunk. */
 static void print_others_shrunk(const struct test_verdict *verdict,
                                 const struct test_finding *worst, FILE *out)
 {
@@ -143,8 +143,7 @@ static void print_others_shrunk(const struct test_verdict *verdict,
     }
 }
 
-/* Prints what shrinking and drawing have added to the worst cause, and the end.
- */
+/* Prints the cause's web page, the commands to run next, and the last line. */
 static void print_next_steps(const struct screen *screen,
                              const struct test_finding *cause, FILE *out)
 {
@@ -309,8 +308,8 @@ static void print_harmless_causes(const struct screen *screen, size_t max_shown,
     }
 }
 
-/* With each step of `brevity`, first some names of properties are left out,
- * then the sentences of the causes, and then one more cause. */
+/* `brevity` 0 prints all; 1 drops some names of properties, 2 also the causes'
+ * descriptions, and each further step one more cause. */
 static void print_not_failed(const struct screen *screen, size_t brevity,
                              FILE *out)
 {
