@@ -94,8 +94,8 @@ static bool has_lost_campaign(const struct sim_checker *checker,
                                 node->asked_with) < 0;
 }
 
-static void check_recovered(struct sim_checker *checker, uint32_t id,
-                            sim_tip tip, struct sim_hard_state found)
+static void check_promises_kept(struct sim_checker *checker, uint32_t id,
+                                sim_tip tip, struct sim_hard_state found)
 {
     const struct checker_node *node = &checker->nodes[id];
     struct sim_hard_state promised = node->promised;
@@ -158,7 +158,7 @@ void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
         withdraw_vote(checker, id);
     }
     checker->n_recoveries += node->promised.term > 0;
-    check_recovered(checker, id, tip, found);
+    check_promises_kept(checker, id, tip, found);
     node->hard_state = (struct sim_hard_state){.term = 0};
     node->had_snapshot = 0;
     node->asked_term = 0;

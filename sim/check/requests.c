@@ -117,8 +117,8 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
         id, sim_phrase_position(position).text, what);
 }
 
-static bool is_unindexed(const struct sim_checker *checker,
-                         const struct sim_entry *entry)
+static bool was_accepted_without_index(const struct sim_checker *checker,
+                                       const struct sim_entry *entry)
 {
     uint64_t digest = digest_of(entry);
     size_t i = checker->n_unindexed;
@@ -169,7 +169,7 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
     size_t slot = acceptance_slot(checker, position);
     if (slot == checker->n_acceptances ||
         !checker__is_same(checker->acceptances[slot].position, position)) {
-        return is_unindexed(checker, &entry) ||
+        return was_accepted_without_index(checker, &entry) ||
                report_unasked(checker, id, tip);
     }
     struct checker_acceptance acceptance = checker->acceptances[slot];
@@ -180,8 +180,8 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
            report_different(checker, acceptance.node, position, "content");
 }
 
-static void postpone(struct checker_changes *changes, uint64_t term,
-                     const struct sim_configuration *members)
+static void remember_change(struct checker_changes *changes, uint64_t term,
+                            const struct sim_configuration *members)
 {
     if (changes->n_postponed > 0 && changes->postponed[0].term != term) {
         changes->n_postponed = 0;
@@ -195,15 +195,16 @@ static void postpone(struct checker_changes *changes, uint64_t term,
              (struct checker_change){term, *members});
 }
 
-SIM_RARE static void note_postponed(struct sim_checker *checker,
-                                    const struct sim_observation *seen)
+SIM_RARE static void note_postponed_change(struct sim_checker *checker,
+                                           const struct sim_observation *seen)
 {
     for (size_t i = 0; i < seen->outputs->count; i++) {
         const struct sim_output *output = &seen->outputs->items[i];
         if (output->kind == SIM_OUTPUT_REJECTED &&
             output->rejected.reason == SIM_LATER) {
-            postpone(&checker->changes[seen->node],
-                     seen->after->hard_state.term, seen->input->change.members);
+            remember_change(&checker->changes[seen->node],
+                            seen->after->hard_state.term,
+                            seen->input->change.members);
         }
     }
 }
@@ -217,10 +218,10 @@ void checker__take_request(struct sim_checker *checker,
         note_unindexed(checker, seen);
     }
     if (checker->request != NULL && seen->input->kind == SIM_INPUT_CHANGE) {
-        note_postponed(checker, seen);
+        note_postponed_change(checker, seen);
         if (checker->exempt.interleaving) { /* SIM_NONE has those of all. */
-            postpone(&checker->changes[SIM_NONE], 0,
-                     seen->input->change.members);
+            remember_change(&checker->changes[SIM_NONE], 0,
+                            seen->input->change.members);
         }
     }
     if (checker->request == NULL ||

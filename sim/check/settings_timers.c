@@ -119,7 +119,7 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
 }
 
 /* In longest election timeouts; see SIM_PROMISES_STEPPING_DOWN. */
-#define DISK_TIMEOUTS 3u
+#define HUNG_DISK_TIMEOUTS 3u
 
 static void check_stepping_down(struct sim_settings *settings,
                                 const struct sim_observation *seen)
@@ -128,8 +128,8 @@ static void check_stepping_down(struct sim_settings *settings,
     const struct settings_node *node = &settings->nodes[id];
     uint64_t waited_us =
         node->write_id > node->written_id ? node->now_us - node->disk_us : 0;
-    bool hangs =
-        waited_us >= DISK_TIMEOUTS * node->options->election_timeout_max_us;
+    bool hangs = waited_us >=
+                 HUNG_DISK_TIMEOUTS * node->options->election_timeout_max_us;
     struct sim_set others =
         sim_set_without(&node->members.voters, &node->members.witnesses);
     struct sim_set responders = {{0}};

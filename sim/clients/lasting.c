@@ -16,8 +16,9 @@
 /* A list gets so many appends. That keeps reads small and the check quick. */
 #define LIST_LENGTH 12u
 
-static const uint8_t *bytes_of(const struct sim_history_contents *contents,
-                               uint64_t value, uint32_t *size)
+static const uint8_t *
+bytes_of_value(const struct sim_history_contents *contents, uint64_t value,
+               uint32_t *size)
 {
     return sim_intern_bytes(((const struct client_contents *)contents)->values,
                             value, size);
@@ -35,7 +36,7 @@ void sim_clients_offer(struct sim_clients *clients,
     clients->has_lasting = appends || deletes || lasting->once_ppm > 0;
     if (appends) {
         clients->contents =
-            (struct client_contents){{bytes_of}, clients->values};
+            (struct client_contents){{bytes_of_value}, clients->values};
         sim_history_keep(clients->history, 0);
         sim_history_set_contents(clients->history, &clients->contents.base);
     }
@@ -60,15 +61,15 @@ void clients__keep_key(struct client *client, uint64_t key)
              key);
 }
 
-static struct sim_phrase own_key(const struct sim_clients *clients,
-                                 const struct client *client, size_t i)
+static struct sim_phrase own_key_name(const struct sim_clients *clients,
+                                      const struct client *client, size_t i)
 {
     uint32_t size;
     const uint8_t *key = sim_clients_key(clients, client->own_keys[i], &size);
     return sim_phrase("%.*s", (int)size, (const char *)key);
 }
 
-static bool draw(struct client *client, uint32_t ppm)
+static bool draw_chance(struct client *client, uint32_t ppm)
 {
     return ppm > 0 && sim_prng_chance(&client->prng, ppm);
 }
@@ -79,15 +80,15 @@ bool clients__draw_lasting(struct sim_clients *clients, struct client *client,
     const struct sim_lasting *lasting = &clients->lasting;
     client->write_way = SIM_WRITE_SET;
     client->writes_once = false;
-    if (draw(client, lasting->appends_ppm)) {
+    if (draw_chance(client, lasting->appends_ppm)) {
         clients->n_appends += writes;
         uint64_t before = clients->n_appends > 0 ? clients->n_appends - 1 : 0;
         client->write_way = SIM_WRITE_APPEND;
         *key = sim_phrase("a%" PRIu64, before / LIST_LENGTH);
         return true;
     }
-    bool deletes = draw(client, lasting->deletes_ppm);
-    if (!deletes && !draw(client, lasting->once_ppm)) {
+    bool deletes = draw_chance(client, lasting->deletes_ppm);
+    if (!deletes && !draw_chance(client, lasting->once_ppm)) {
         return false;
     }
     if (!writes && client->n_own_keys == 0) {
@@ -95,11 +96,11 @@ bool clients__draw_lasting(struct sim_clients *clients, struct client *client,
     }
     if (!writes) {
         client->read_key = (client->read_key + 1) % client->n_own_keys;
-        *key = own_key(clients, client, client->read_key);
+        *key = own_key_name(clients, client, client->read_key);
     } else if (deletes && client->n_deleted < client->n_own_keys) {
         /* The oldest key is the likeliest to be in every node's state. */
         client->write_way = SIM_WRITE_DELETE;
-        *key = own_key(clients, client, client->n_deleted++);
+        *key = own_key_name(clients, client, client->n_deleted++);
     } else {
         *key = clients__new_key(clients, client);
     }

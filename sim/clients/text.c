@@ -45,7 +45,7 @@ static const char *key_text(const struct sim_history_words *base, uint64_t key,
     return text;
 }
 
-static bool is_written(const struct sim_clients *clients, uint64_t value)
+static bool has_known_writer(const struct sim_clients *clients, uint64_t value)
 {
     return value != 0 && *sim_intern_note(clients->values, value) != NO_WRITER;
 }
@@ -55,13 +55,13 @@ uint64_t clients__take_part(const struct sim_clients *clients,
 {
     uint32_t from = 0;
     uint64_t part = sim_intern_find(clients->values, bytes, *size);
-    if (!is_written(clients, part) && clients->service_appends &&
+    if (!has_known_writer(clients, part) && clients->service_appends &&
         *size > PART_BYTES) {
         from = *size - PART_BYTES;
         part = sim_intern_find(clients->values, bytes + from, PART_BYTES);
     }
     *size = from;
-    return is_written(clients, part) ? part : 0;
+    return has_known_writer(clients, part) ? part : 0;
 }
 
 /* Returns "v3+v7+v9" for a list of several written values, or else "". A long
@@ -72,7 +72,7 @@ static struct sim_phrase list_text(const struct sim_clients *clients,
     struct sim_phrase phrase = {""};
     uint32_t size;
     const uint8_t *bytes = sim_clients_value(clients, value, &size);
-    while (size > 0 && !is_written(clients, value)) {
+    while (size > 0 && !has_known_writer(clients, value)) {
         uint64_t part = clients__take_part(clients, bytes, &size);
         if (part == 0) {
             return (struct sim_phrase){""};
@@ -104,7 +104,7 @@ static const char *value_text(const struct sim_history_words *base,
     return text;
 }
 
-static const char *origin_text(const struct sim_history_words *base,
+static const char *writer_text(const struct sim_history_words *base,
                                uint64_t value, char *text, size_t size)
 {
     const struct sim_clients *clients = clients_of(base);
@@ -128,7 +128,7 @@ struct sim_clients_words sim_clients_words(const struct sim_clients *clients)
             {
                 .key = key_text,
                 .value = value_text,
-                .origin = origin_text,
+                .origin = writer_text,
                 .legend = "v1, v2 ... are the values in the order in which "
                           "clients first sent them, also in the trace",
             },

@@ -10,7 +10,7 @@ struct wording {
     const char *name, *text;
 };
 
-static const struct wording requests[] = {
+static const struct wording request_wordings[] = {
     [SIM_OPERATION_SET] = {"set", "to set"},
     [SIM_OPERATION_COMPARE_AND_SET] = {"compare_and_set", "to compare and set"},
     [SIM_OPERATION_READ] = {"read", "to read"},
@@ -19,7 +19,7 @@ static const struct wording requests[] = {
     [SIM_WAITS_FOR_SESSION] = {"session", "for a session"},
 };
 
-static const struct wording reasons[] = {
+static const struct wording reason_wordings[] = {
     [SIM_WAIT_NO_ANSWER] = {"no_answer", "servers without a fault were slow"},
     [SIM_WAIT_NO_LEADER] = {"no_leader", "there was no leader"},
     [SIM_WAIT_DOWN] = {"node_down", "servers were down"},
@@ -43,13 +43,13 @@ static const struct wording reasons[] = {
 const char *sim_waits_for_name(uint32_t asks_for)
 {
     assert(asks_for < SIM_WAITS_FOR_COUNT);
-    return requests[asks_for].name;
+    return request_wordings[asks_for].name;
 }
 
 const char *sim_wait_reason_name(enum sim_wait_reason reason)
 {
     assert(reason < SIM_WAIT_REASON_COUNT);
-    return reasons[reason].name;
+    return reason_wordings[reason].name;
 }
 
 /* --- what a client waited for, and why ------------------------------------ */
@@ -57,7 +57,7 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason)
 static void add_request(struct sim_text *out, const struct sim_wait *wait)
 {
     assert(wait->asks_for < SIM_WAITS_FOR_COUNT);
-    sim_text_add(out, " %s%s%s", requests[wait->asks_for].text,
+    sim_text_add(out, " %s%s%s", request_wordings[wait->asks_for].text,
                  wait->key[0] != '\0' ? " " : "", wait->key);
 }
 
@@ -256,7 +256,7 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
             break;
         }
         sim_text_add(&out, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
-                     counts->late_by[most], reasons[most].text);
+                     counts->late_by[most], reason_wordings[most].text);
         is_named[most] = true;
     }
     return text;

@@ -98,9 +98,9 @@ static void check_count(struct sim_expect_tracker *tracker,
     }
 }
 
-static void check_terms(struct sim_expect_tracker *tracker,
-                        const struct window_state *state,
-                        const struct sim_expect_sample *sample)
+static void check_term_rise(struct sim_expect_tracker *tracker,
+                            const struct window_state *state,
+                            const struct sim_expect_sample *sample)
 {
     assert(state->start.highest_term <= sample->highest_term);
     uint64_t seen = sample->highest_term - state->start.highest_term;
@@ -172,9 +172,10 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
     }
 }
 
-static void check_leader(struct sim_expect_tracker *tracker,
-                         const struct window_state *state, uint64_t end_us,
-                         const struct sim_expect_sample *sample)
+static void check_final_leader(struct sim_expect_tracker *tracker,
+                               const struct window_state *state,
+                               uint64_t end_us,
+                               const struct sim_expect_sample *sample)
 {
     const struct sim_expect_window *window = state->window;
     struct late late = {.kind = LATE_LEADER,
@@ -191,9 +192,10 @@ static void check_leader(struct sim_expect_tracker *tracker,
     }
 }
 
-static void check_voters(struct sim_expect_tracker *tracker,
-                         const struct window_state *state, uint64_t end_us,
-                         const struct sim_expect_sample *sample)
+static void check_final_voters(struct sim_expect_tracker *tracker,
+                               const struct window_state *state,
+                               uint64_t end_us,
+                               const struct sim_expect_sample *sample)
 {
     struct sim_configuration wanted = {.voters = state->window->voters};
     struct late late = {
@@ -212,9 +214,9 @@ static void check_voters(struct sim_expect_tracker *tracker,
                  "expected voters %s at the end, saw %s", text[0], text[1]);
 }
 
-static void check_log(struct sim_expect_tracker *tracker,
-                      const struct window_state *state, uint64_t end_us,
-                      uint32_t i, const struct sim_expect_sample *sample)
+static void check_log_terms(struct sim_expect_tracker *tracker,
+                            const struct window_state *state, uint64_t end_us,
+                            uint32_t i, const struct sim_expect_sample *sample)
 {
     assert(i < state->window->n_logs);
     const struct sim_expect_log *log = &state->window->logs[i];
@@ -253,7 +255,7 @@ static void check_log(struct sim_expect_tracker *tracker,
 /* So many of the counts below, the first ones, need the nodes' state. */
 #define COUNTS_OF_STATE 4u
 
-#define COUNT(field) offsetof(struct sim_expect_sample, field)
+#define OFFSET(field) offsetof(struct sim_expect_sample, field)
 
 void expect__check(struct sim_expect_tracker *tracker,
                    const struct window_state *state, uint64_t end_us,
@@ -265,24 +267,24 @@ void expect__check(struct sim_expect_tracker *tracker,
     uint64_t answers = state->answers != NULL ? state->answers->at_least : 0;
     const struct count counts[] = {
         {"commit", window->commits_at_least, window->commits_at_most,
-         COUNT(commits), SIM_SYMPTOM_FEW_COMMITS, SIM_SYMPTOM_MANY_COMMITS},
+         OFFSET(commits), SIM_SYMPTOM_FEW_COMMITS, SIM_SYMPTOM_MANY_COMMITS},
         {"election", window->elections_at_least, window->elections_at_most,
-         COUNT(elections), SIM_SYMPTOM_FEW_ELECTIONS,
+         OFFSET(elections), SIM_SYMPTOM_FEW_ELECTIONS,
          SIM_SYMPTOM_MANY_ELECTIONS},
         {"snapshot", window->snapshots_at_least, SIM_UNLIMITED,
-         COUNT(snapshots), SIM_SYMPTOM_FEW_SNAPSHOTS, SIM_SYMPTOM_NONE},
+         OFFSET(snapshots), SIM_SYMPTOM_FEW_SNAPSHOTS, SIM_SYMPTOM_NONE},
         {"install", window->installs_at_least, window->installs_at_most,
-         COUNT(installs), SIM_SYMPTOM_FEW_INSTALLS, SIM_SYMPTOM_MANY_INSTALLS},
-        {"read", window->reads_at_least, SIM_UNLIMITED, COUNT(reads),
+         OFFSET(installs), SIM_SYMPTOM_FEW_INSTALLS, SIM_SYMPTOM_MANY_INSTALLS},
+        {"read", window->reads_at_least, SIM_UNLIMITED, OFFSET(reads),
          SIM_SYMPTOM_FEW_READS, SIM_SYMPTOM_NONE},
-        {"answer", answers, SIM_UNLIMITED, COUNT(answers),
+        {"answer", answers, SIM_UNLIMITED, OFFSET(answers),
          SIM_SYMPTOM_FEW_RESPONSES, SIM_SYMPTOM_NONE},
         {"write_error", window->write_errors_at_least, SIM_UNLIMITED,
-         COUNT(write_errors), SIM_SYMPTOM_FEW_WRITE_ERRORS, SIM_SYMPTOM_NONE},
+         OFFSET(write_errors), SIM_SYMPTOM_FEW_WRITE_ERRORS, SIM_SYMPTOM_NONE},
         {"torn_record", window->torn_records_at_least, SIM_UNLIMITED,
-         COUNT(torn_records), SIM_SYMPTOM_FEW_TORN_RECORDS, SIM_SYMPTOM_NONE},
+         OFFSET(torn_records), SIM_SYMPTOM_FEW_TORN_RECORDS, SIM_SYMPTOM_NONE},
         {"refused_start", window->refused_starts_at_least, SIM_UNLIMITED,
-         COUNT(refused_starts), SIM_SYMPTOM_FEW_REFUSED_STARTS,
+         OFFSET(refused_starts), SIM_SYMPTOM_FEW_REFUSED_STARTS,
          SIM_SYMPTOM_NONE},
     };
     for (size_t i = tracker->hides_state ? COUNTS_OF_STATE : 0;
@@ -293,12 +295,12 @@ void expect__check(struct sim_expect_tracker *tracker,
     if (tracker->hides_state) {
         return;
     }
-    check_terms(tracker, state, sample);
+    check_term_rise(tracker, state, sample);
     check_leader_within(tracker, state, end_us);
     check_new_leader(tracker, state, end_us);
-    check_voters(tracker, state, end_us, sample);
-    check_leader(tracker, state, end_us, sample);
+    check_final_voters(tracker, state, end_us, sample);
+    check_final_leader(tracker, state, end_us, sample);
     for (uint32_t i = 0; i < window->n_logs; i++) {
-        check_log(tracker, state, end_us, i, sample);
+        check_log_terms(tracker, state, end_us, i, sample);
     }
 }

@@ -21,8 +21,9 @@ bool expect__voters_fit(const struct sim_expect_window *window,
            sim_set_equal(&seen->voters, &window->voters);
 }
 
-static bool log_fits(const struct sim_log_tree *tree,
-                     const struct sim_expect_log *log, const sim_tip *tips)
+static bool has_expected_terms(const struct sim_log_tree *tree,
+                               const struct sim_expect_log *log,
+                               const sim_tip *tips)
 {
     sim_tip tip = tips[log->node];
     if (tip == SIM_NO_TIP ||
@@ -53,7 +54,8 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
     case LATE_VOTERS:
         return expect__voters_fit(late->window, sample);
     case LATE_LOG:
-        return log_fits(tree, &late->window->logs[late->log], sample->tips);
+        return has_expected_terms(tree, &late->window->logs[late->log],
+                                  sample->tips);
     }
     return false;
 }
@@ -71,7 +73,7 @@ struct sim_phrase expect__seconds(uint64_t time_us)
                : sim_phrase("%" PRIu64 " s", time_us / 1000000);
 }
 
-static struct sim_phrase describe_outcome(const struct late *late)
+static struct sim_phrase describe_late_event(const struct late *late)
 {
     switch (late->kind) {
     case LATE_COUNT:
@@ -112,6 +114,7 @@ void expect__add_lateness(const struct late *late, char *text, size_t size)
         when = ", when the run was continued after its end";
     }
     snprintf(text + used, size - used, "; %s at %s, %s too late%s",
-             describe_outcome(late).text, expect__seconds(late->came_us).text,
+             describe_late_event(late).text,
+             expect__seconds(late->came_us).text,
              by_us > 0 ? expect__seconds(by_us).text : "just", when);
 }

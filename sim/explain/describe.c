@@ -55,8 +55,8 @@ bool why__keeps_files(const struct sim_recorder *rec, uint32_t start)
     return true;
 }
 
-static void add_loss(struct sim_text *text, const struct sim_recorder *rec,
-                     uint32_t record)
+static void add_lost_state(struct sim_text *text,
+                           const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct rec_record *crash = sim_rec_get(rec, r->before);
@@ -107,7 +107,7 @@ static void describe_start(const struct sim_recorder *rec, uint32_t record,
                      r->view.snapshot.index);
     }
     if (r->before != REC_NONE) {
-        add_loss(text, rec, record);
+        add_lost_state(text, rec, record);
     }
 }
 
@@ -131,8 +131,8 @@ static void add_campaign(struct sim_text *text, const struct sim_recorder *rec,
                  sim_phrase_end(sim_rec_view_before(rec, record).last).text);
 }
 
-static void add_leader(struct sim_text *text, const struct sim_recorder *rec,
-                       uint32_t record)
+static void add_election(struct sim_text *text, const struct sim_recorder *rec,
+                         uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     struct sim_set votes = sim_rec_votes(rec, record, NULL);
@@ -156,7 +156,7 @@ static void describe_role(const struct sim_recorder *rec, uint32_t record,
     struct sim_view before = sim_rec_view_before(rec, record);
     switch (r->view.role) {
     case SIM_LEADER:
-        add_leader(text, rec, record);
+        add_election(text, rec, record);
         break;
     case SIM_CANDIDATE:
         add_campaign(text, rec, record);

@@ -90,7 +90,7 @@ static void describe_install(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-static bool installs(const struct sim_recorder *rec, uint32_t record)
+static bool installs_snapshot(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     struct sim_position position = r->rare->snapshot;
@@ -112,7 +112,7 @@ void why__describe_log(const struct sim_recorder *rec,
     bool leads = r->view.role == SIM_LEADER;
     bool is_installed =
         sent != NULL && sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST;
-    if (installs(rec, fact->record)) {
+    if (installs_snapshot(rec, fact->record)) {
         describe_install(rec, fact->record, text);
         return;
     }

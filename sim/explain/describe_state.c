@@ -26,7 +26,7 @@ static const char *name_of(enum sim_message_kind kind)
     return names[kind];
 }
 
-static const char *verb_of(const struct sim_message *message)
+static const char *sending_phrase(const struct sim_message *message)
 {
     switch (message->kind) {
     case SIM_MESSAGE_OTHER:
@@ -64,7 +64,7 @@ static const char *verb_of(const struct sim_message *message)
     return "sends something to";
 }
 
-static const char *const outcomes[] = {
+static const char *const delivery_texts[] = {
     [REC_ARRIVED] = "",
     [REC_IN_FLIGHT] = "",
     [REC_NEVER_LEFT] = "; it is never sent",
@@ -98,7 +98,7 @@ void why__describe_message(const struct sim_recorder *rec, uint32_t number,
 {
     const struct rec_message *sent = &rec->messages[number];
     const struct sim_message *message = &sent->message;
-    sim_text_add(text, "%s %u", verb_of(message), sent->to);
+    sim_text_add(text, "%s %u", sending_phrase(message), sent->to);
     if (message->kind != SIM_MESSAGE_OTHER) {
         sim_text_add(text, " in term %" PRIu64, message->term);
     }
@@ -123,7 +123,7 @@ void why__describe_message(const struct sim_recorder *rec, uint32_t number,
                                sent->left_us != SIM_NEVER &&
                                sim_rec_is_cut(rec, sent, sent->left_us)
                            ? "; no message passes there"
-                           : outcomes[sent->outcome]);
+                           : delivery_texts[sent->outcome]);
 }
 
 /* Describes the input of a step whose effects have no text of their own. */

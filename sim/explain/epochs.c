@@ -10,18 +10,18 @@
 
 /* Returns those of `among` to which the node's links are cut, or else
  * degraded. */
-static struct sim_set affected(const struct sim_epoch *epoch, bool cut,
-                               uint32_t node, const struct sim_set *among)
+static struct sim_set faulty_peers(const struct sim_epoch *epoch, bool cut,
+                                   uint32_t node, const struct sim_set *among)
 {
     return sim_set_intersection(among, cut ? &epoch->of[node].blocked
                                            : &epoch->of[node].degraded);
 }
 
-static bool has_links(const struct sim_epoch *epoch, bool cut,
-                      const struct sim_set *among)
+static bool has_faulty_links(const struct sim_epoch *epoch, bool cut,
+                             const struct sim_set *among)
 {
     SIM_SET_FOR_EACH (node, among) {
-        struct sim_set to = affected(epoch, cut, node, among);
+        struct sim_set to = faulty_peers(epoch, cut, node, among);
         if (!sim_set_is_empty(&to)) {
             return true;
         }
@@ -37,11 +37,11 @@ static void add_directions(struct sim_text *text, const struct sim_epoch *epoch,
     uint32_t named = 0;
     for (uint32_t from = sim_set_next(&left, SIM_NONE); from != SIM_NONE;
          from = sim_set_next(&left, SIM_NONE)) {
-        struct sim_set to = affected(epoch, cut, from, among);
+        struct sim_set to = faulty_peers(epoch, cut, from, among);
         struct sim_set senders = {{0}};
         for (uint32_t node = from; node != SIM_NONE;
              node = sim_set_next(&left, node)) {
-            struct sim_set own = affected(epoch, cut, node, among);
+            struct sim_set own = faulty_peers(epoch, cut, node, among);
             if (sim_set_equal(&own, &to)) {
                 sim_set_add(&senders, node);
             }
@@ -81,8 +81,8 @@ static uint32_t count_groups(const struct sim_epoch *epoch,
     return groups;
 }
 
-static void add_groups(struct sim_text *text, const struct sim_epoch *epoch,
-                       const struct sim_set *among)
+static void add_partition(struct sim_text *text, const struct sim_epoch *epoch,
+                          const struct sim_set *among)
 {
     struct sim_set left = *among;
     struct sim_set unreached = sim_epoch_nodes(epoch, SIM_STATE_NO_CLIENTS);
@@ -107,7 +107,7 @@ static void add_cuts(struct sim_text *text, const char *before,
     struct sim_set all = sim_epoch_nodes(epoch, 0);
     all = sim_epoch_running(epoch, &all);
     struct sim_set running = sim_set_intersection(among, &all);
-    if (!has_links(epoch, true, &running)) {
+    if (!has_faulty_links(epoch, true, &running)) {
         return;
     }
     uint32_t groups = count_groups(epoch, &all);
@@ -115,15 +115,15 @@ static void add_cuts(struct sim_text *text, const char *before,
     if (groups > NAMED_DIRECTIONS && groups == sim_set_count(&all)) {
         sim_text_put(text, "no node reaches any other");
     } else if (groups > 0) {
-        add_groups(text, epoch, &all);
+        add_partition(text, epoch, &all);
     } else {
         sim_text_put(text, "no message passes");
         add_directions(text, epoch, true, &running);
     }
 }
 
-static void add_clients(struct sim_text *text, const char *string,
-                        const struct sim_set *nodes)
+static void add_nodes_if_any(struct sim_text *text, const char *string,
+                             const struct sim_set *nodes)
 {
     if (!sim_set_is_empty(nodes)) {
         sim_text_put(text, string);
@@ -157,8 +157,8 @@ void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
         sim_text_put(text, ":");
         add_directions(text, alone, false, &all);
     }
-    add_clients(text, "; no client reaches ", &unreached);
-    add_clients(text, "; no client hears ", &unheard);
+    add_nodes_if_any(text, "; no client reaches ", &unreached);
+    add_nodes_if_any(text, "; no client hears ", &unheard);
     sim_timeline_free(&timeline);
 }
 
@@ -207,7 +207,7 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
             separator = "; ";
         }
     }
-    if (has_links(epoch, false, &running)) {
+    if (has_faulty_links(epoch, false, &running)) {
         sim_text_add(text, "%sa fault delays or drops messages", separator);
         add_directions(text, epoch, false, &running);
         separator = "; ";

@@ -47,8 +47,8 @@ find_response(const struct sim_recorder *rec,
 }
 
 /* Returns the step in which the service answered, or REC_NONE. */
-static uint32_t find_result(const struct sim_recorder *rec,
-                            const struct sim_history_operation *operation)
+static uint32_t find_answer_step(const struct sim_recorder *rec,
+                                 const struct sim_history_operation *operation)
 {
     const struct rec_result *result = find_response(rec, operation);
     return result != NULL ? result->record : REC_NONE;
@@ -117,7 +117,7 @@ void why__depend_on_result(struct why_walk *walk, uint32_t number, uint32_t gap)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct sim_history_operation *operation = operation_of(walk, number);
-    uint32_t record = find_result(rec, operation);
+    uint32_t record = find_answer_step(rec, operation);
     sim_tip entry = find_entry(walk, operation);
     if (record == REC_NONE) {
         return;
@@ -134,8 +134,9 @@ void why__depend_on_result(struct why_walk *walk, uint32_t number, uint32_t gap)
 
 /* --- text ----------------------------------------------------------------- */
 
-static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
-                      struct sim_text *text)
+static void add_commit_status(const struct why_walk *walk,
+                              const struct why_fact *fact,
+                              struct sim_text *text)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct sim_history_operation *operation =
@@ -197,12 +198,12 @@ void why__describe_result(const struct why_walk *walk,
         sim_text_add(text, ", though %u has won term %" PRIu64,
                      (uint32_t)elected->node, elected->view.hard_state.term);
     }
-    add_entry(walk, fact, text);
+    add_commit_status(walk, fact, text);
 }
 
 /* --- the rule ------------------------------------------------------------- */
 
-#define WRITES_LAST                                                            \
+#define WRITES_PERSIST                                                         \
     "A write that is answered with OK has to last, and every later read has "  \
     "to see it or a newer value (dissertation, 6.3 and 6.4). If no read has "  \
     "ever returned a value, check its request."
@@ -210,23 +211,23 @@ void why__describe_result(const struct why_walk *walk,
     "A call takes effect at most once. A snapshot is labelled with the last "  \
     "entry that its state includes (paper, 7), and a server that passes a "    \
     "write on must not send it again without a session (dissertation, 6.3)."
-#define DELETES_LAST                                                           \
+#define DELETES_PERSIST                                                        \
     "A delete that is answered with OK has to last, and every later read has " \
     "to see it (dissertation, 6.4). A snapshot replaces the whole state, and " \
     "is not merged into it (paper, 7)."
-#define UNLESS_STALE " If reads may be stale on purpose, "
-#define UNLESS_ONLY_WRITES                                                     \
-    UNLESS_STALE                                                               \
+#define STALE_HINT_START " If reads may be stale on purpose, "
+#define STALE_HINT                                                             \
+    STALE_HINT_START                                                           \
     "give raftsim only the write, or set `stale_reads` in a JSON file."
 #define LEADER_CONFIRMS                                                        \
     "A leader answers a read only after a majority has confirmed that it "     \
-    "still leads (dissertation, 6.4)." UNLESS_ONLY_WRITES
+    "still leads (dissertation, 6.4)." STALE_HINT
 #define LEASE_ENDS_FIRST                                                       \
     "A lease has to end before another node can be elected (dissertation, "    \
     "6.4.1). It counts from when the heartbeats were sent, and voters have "   \
     "to wait it out, also after a restart. No lease survives a scenario in "   \
     "which clocks drift apart."
-#define UNLESS_BY_LEASE                                                        \
+#define LEASE_HINT                                                             \
     " Tests make clocks drift and jump, which no lease survives. If it reads " \
     "by lease, set `leases` in your file, or assume `steady_clocks`, and "     \
     "test anew."
@@ -244,7 +245,7 @@ static bool is_premature(const struct why_walk *walk,
     }
     uint32_t committed = find_commit(rec, entry);
     return committed == REC_NONE ||
-           (committed > find_result(rec, operation) &&
+           (committed > find_answer_step(rec, operation) &&
             sim_rec_get(rec, committed)->time_us > last->invoked_us);
 }
 
@@ -301,12 +302,12 @@ const char *why__rule_of_service(const struct why_walk *walk,
         rule = "A read returns only what is committed (paper, 5.3). Until "
                "then, another leader may replace the entry.";
     }
-    uint32_t record = find_result(walk->rec, last);
+    uint32_t record = find_answer_step(walk->rec, last);
     if (rule != NULL || record == REC_NONE || !is_read(last)) {
         return rule;
     }
     if (misread == SIM_MISREAD_CAME_BACK) {
-        return DELETES_LAST;
+        return DELETES_PERSIST;
     }
     if (walk->rec->machines[last->result.node].traits.exempt.stale_reads) {
         return "A read that may be stale still returns only what was written. "
@@ -319,19 +320,19 @@ const char *why__rule_of_service(const struct why_walk *walk,
         bool is_harmed = has_harmed_files(
             walk->rec, operation_of(walk, found->window[0]), last);
         if (is_harmed) {
-            return WRITES_LAST;
+            return WRITES_PERSIST;
         }
-        return is_steady ? WRITES_LAST UNLESS_STALE "set `stale_reads`."
-                         : WRITES_LAST UNLESS_STALE
-                   "set `stale_reads`." UNLESS_BY_LEASE;
+        return is_steady ? WRITES_PERSIST STALE_HINT_START "set `stale_reads`."
+                         : WRITES_PERSIST STALE_HINT_START
+                   "set `stale_reads`." LEASE_HINT;
     }
     if (sim_rec_get(walk->rec, record)->view.role != SIM_LEADER) {
         return "A follower answers a read only after it has asked the leader "
                "how far it has to apply the log for that (dissertation, "
-               "6.4)." UNLESS_ONLY_WRITES;
+               "6.4)." STALE_HINT;
     }
     if (find_successor(walk->rec, record) != REC_NONE) {
-        return is_steady ? LEASE_ENDS_FIRST : LEADER_CONFIRMS UNLESS_BY_LEASE;
+        return is_steady ? LEASE_ENDS_FIRST : LEADER_CONFIRMS LEASE_HINT;
     }
     return "A leader answers a read only after it has committed an entry of "
            "its "
