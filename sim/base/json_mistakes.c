@@ -14,8 +14,8 @@
 #define UTF_16_ADVICE "this is UTF-16; save the file as UTF-8"
 
 static const struct mistake {
-    const char *text;
-    const char *advice;
+    const char *text;   /* The bytes at the position of a syntax error. */
+    const char *advice; /* The error message for them. */
 } mistakes[] = {
     {"//", COMMENT_ADVICE},
     {"/*", COMMENT_ADVICE},

@@ -1,6 +1,6 @@
-/* The messages by which the first release (7f2cc16) recognised failures, with
- * "_" for each value. It had no identifiers of checks, so failures that it
- * saved hold these. Do not edit this table; a newer check needs no row. */
+/* Maps each check to its kind: the message, with "_" for each value, by which
+ * the first release (7f2cc16) identified it in saved failures. Do not edit this
+ * table. A newer check needs no row: its kind is its name. */
 #include "sim/check/checks.h"
 
 #include <assert.h>

@@ -30,8 +30,7 @@ void sim_checker_lose(struct sim_checker *checker, uint32_t node,
                 keeps_state ? (struct sim_hard_state){0} : loser->hard_state,
         };
     }
-    /* The node has stored what is lost: it counts for what it made committed.
-     */
+    /* Lost entries still count for the commits that relied on them. */
     if (!sim_log_tree_contains(tree, loser->lost, loser->durable)) {
         loser->lost = loser->durable;
     }

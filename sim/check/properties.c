@@ -1,5 +1,6 @@
-/* The table of the properties that raftsim checks: their names and texts, and
- * why one cannot be checked for a type of node. */
+/* The table of the properties that raftsim checks: their names and texts, why
+ * one cannot be checked for a type of node (a Raft implementation), and the
+ * checks to run after a step, which is a node's handling of one input. */
 #include <assert.h>
 
 #include "sim/check/internal.h"
@@ -29,8 +30,7 @@ static const char *hides_commit_index(const struct sim_node_type *type)
     return sees ? NULL : "it does not show its commit index";
 }
 
-/* Needs messages, because a disk does not show which nodes were told of a
- * vote. */
+/* Needs messages, because a disk does not show where a vote was sent. */
 static const char *hides_messages(const struct sim_node_type *type)
 {
     return type->classify != NULL ? NULL : "its messages cannot be read";
@@ -103,20 +103,18 @@ static void check_applied(struct sim_checker *checker, enum sim_property self,
 static const struct {
     const char *name; /* Saved failures hold the name, so it never changes. */
     const char *heading, *title; /* The title also names the source. */
-    const char *text;
-    /* This is NULL if the property can be checked for every node. */
+    const char *text; /* What the property states, in full sentences. */
+    /* Returns why a type cannot be checked, or NULL. Unset if all can be. */
     const char *(*hidden)(const struct sim_node_type *);
-    /* Called after each step that nothing else failed, unless the property is
-     * hidden. It calls checker__count() and checker__fail() with `self`. NULL:
-     * the property is checked only where the checker follows what it is about
-     * (see internal.h).
-     */
+    /* Called after each step without a violation, unless the property is
+     * hidden. It calls checker__count() and checker__fail() with `self`. NULL
+     * if the checker's other files check the property. */
     void (*step)(struct sim_checker *, enum sim_property self,
                  const struct sim_observation *);
     /* `step` gets only steps with one of these outputs (sim_output_bit()), or
      * all steps if this is 0. */
     uint32_t outputs;
-    bool is_promise;
+    bool is_promise; /* Checked only in scenarios with "keeps_promises". */
 } properties[] = {
     [SIM_ELECTION_SAFETY] =
         {"election_safety",

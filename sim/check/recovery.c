@@ -37,7 +37,8 @@ void checker__release_log(struct sim_checker *checker, uint32_t id, sim_tip tip)
         sim_log_tree_ancestor(tree, tip, sim_log_tree_common(tree, tip, *log));
 }
 
-/* Returns whether `found` keeps `wanted`. A later term replaces any vote. */
+/* Returns whether `found` has the term and vote of `wanted`, or a later
+ * term. */
 static bool covers(const struct sim_checker *checker,
                    struct sim_hard_state found, struct sim_hard_state wanted)
 {

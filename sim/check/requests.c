@@ -1,8 +1,9 @@
-/* Checks that each command, session and change of members in a log was
- * requested, and is logged as it was requested.
+/* Checks that each command, client session and change of members in a log is
+ * logged as it was requested. A check returns false after a violation.
  *
- * A leader may write an entry later than it accepted the request, and send it
- * before that. The checker remembers the request until then. */
+ * A leader may accept a request, and send its entry, before it writes the
+ * entry. The checker keeps an acceptance (position and hash) until the
+ * write. */
 #include "sim/check/internal.h"
 
 #include <inttypes.h>
@@ -64,7 +65,7 @@ static uint64_t digest_of(const struct sim_entry *entry)
     return sim_hash_value(&hash);
 }
 
-/* Returns where the promise of an entry at `position` is, or belongs. */
+/* Returns the index in `acceptances` at which `position` is, or belongs. */
 static size_t acceptance_slot(const struct sim_checker *checker,
                               struct sim_position position)
 {
@@ -128,7 +129,7 @@ static bool was_accepted_without_index(const struct sim_checker *checker,
     return i > 0;
 }
 
-/* Notes the commands that a program takes in a step, or rejects after all. */
+/* Notes commands that a node accepts without a log index, or later rejects. */
 SIM_RARE static void note_unindexed(struct sim_checker *checker,
                                     const struct sim_observation *seen)
 {

@@ -35,7 +35,7 @@ void settings__take_candidate(struct sim_settings *settings,
     }
 }
 
-/* A shorter log may make each request fair that is not answered yet. */
+/* Node `id` now has a shorter log, so it may grant any unanswered pre-vote. */
 void settings__forget_candidates(struct sim_settings *settings, uint32_t id)
 {
     for (uint32_t other = 1; other <= settings->checker->n_nodes; other++) {

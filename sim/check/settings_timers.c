@@ -118,7 +118,7 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     }
 }
 
-/* In longest election timeouts; see SIM_PROMISES_STEPPING_DOWN. */
+/* After this many maximum election timeouts without a write, a disk is hung. */
 #define HUNG_DISK_TIMEOUTS 3u
 
 static void check_stepping_down(struct sim_settings *settings,

@@ -13,7 +13,7 @@
 #include "sim/clients/internal.h"
 #include "sim/clients/service.h"
 
-/* A list gets so many appends. That keeps reads small and the check quick. */
+/* Appends per list. The limit keeps reads small and the check quick. */
 #define LIST_LENGTH 12u
 
 static const uint8_t *

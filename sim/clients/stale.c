@@ -1,11 +1,11 @@
 /* Checks the reads of a node's key-value service that declares them stale.
  *
- * Such a read may return any value that its key has had, so the history exempts
- * it. Two reads are not exempt, and fail the history: one of a value that no
- * client wrote, or whose write is refused, or that has an append twice; and a
- * last read that still misses an acknowledged write, although the reader has
- * been asking one node after the other for the whole time that the scenario
- * allows for progress. */
+ * Such a read may return any value that its key has had, so it is exempt from
+ * the linearizability check. These are not exempt: a read of a value that no
+ * client wrote, whose write is refused, or that has an append twice; and a
+ * final read that misses an acknowledged write even after retries at all nodes
+ * for the whole progress timeout. Keys and values are ids of byte strings (0:
+ * no value). A value's parts are the value last set, and each append since. */
 #include "sim/clients/internal.h"
 #include "sim/clients/service.h"
 

@@ -1,4 +1,6 @@
-/* Describes clients' keys, values and operations as text. */
+/* Describes clients' keys, values and operations as text. Keys and values are
+ * ids of byte strings (0: no value). A list is a value made of appended
+ * parts. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

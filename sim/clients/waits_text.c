@@ -1,11 +1,12 @@
-/* Describes how long a client waited, and why. */
+/* Describes how long a client waited for an answer, and why. */
 #include <assert.h>
 #include <inttypes.h>
 
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
 
-/* Reports have the name, and sentences have the text. */
+/* `name` is an identifier for JSON reports; `text` is a phrase for
+ * sentences. */
 struct wording {
     const char *name, *text;
 };
@@ -71,8 +72,7 @@ static void add_disks(struct sim_text *out, const struct sim_set *nodes)
                  names);
 }
 
-/* Adds how slow disks or links are by the scenario's settings, without a
- * fault. */
+/* Adds how slow the scenario's disks or links are even without a fault. */
 static void add_pace(struct sim_text *out, const struct sim_wait *wait)
 {
     char names[SIM_CONFIGURATION_TEXT_SIZE];

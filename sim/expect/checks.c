@@ -1,4 +1,6 @@
-/* Checks what a scenario expects of a time window, such as "leader_within". */
+/* Checks what a scenario (a test's description) expects of a time window, such
+ * as "leader_within", and notes each miss. A sample is the cluster's state and
+ * counters at one instant, here the window's end, the virtual time `end_us`. */
 #include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -54,12 +56,12 @@ struct sim_phrase expect__key_text(const char *name)
     return phrase;
 }
 
-/* A number that a window has to reach, or to stay below. */
+/* Inclusive bounds on how much one counter of the sample grows in a window. */
 struct count {
     const char *what; /* its name in keys: "write_error" */
     uint64_t at_least, at_most;
     size_t field; /* its offset in struct sim_expect_sample */
-    enum sim_symptom_kind too_few, too_many;
+    enum sim_symptom_kind too_few, too_many; /* what a miss is reported as */
 };
 
 static void check_count(struct sim_expect_tracker *tracker,
@@ -252,7 +254,7 @@ static void check_log_terms(struct sim_expect_tracker *tracker,
     }
 }
 
-/* So many of the counts below, the first ones, need the nodes' state. */
+/* The first this many counts in expect__check() need the nodes' inner state. */
 #define COUNTS_OF_STATE 4u
 
 #define OFFSET(field) offsetof(struct sim_expect_sample, field)

@@ -1,4 +1,5 @@
-/* Detects that a missed expectation has come true later, and reports when. */
+/* Detects that an expectation that a test missed has come true later, and
+ * reports when. A sample is the cluster's state and counters at one instant. */
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
 
@@ -59,8 +60,6 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
     }
     return false;
 }
-
-/* --- words ---------------------------------------------------------------- */
 
 struct sim_phrase expect__seconds(uint64_t time_us)
 {

@@ -1,4 +1,6 @@
-/* Checks the clients' answers: "answers_at_least" and "answered_within". */
+/* Checks a test's expectation "answered_within": that no client waits longer
+ * than that for an answer in a time window. A miss describes the longest
+ * wait. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,4 +1,5 @@
-/* Describes a fact of a recorded run, such as a vote or a commit, as text. */
+/* Appends to `text` a fact of a recorded run, such as a vote or a commit. A
+ * `record` is the index of a start, crash or step (handling of one input). */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"
@@ -13,7 +14,7 @@ static struct sim_phrase log_up_to(struct sim_position last)
 
 /* --- starts and crashes --------------------------------------------------- */
 
-/* Adds the origin of the event that was reported right before. */
+/* Adds which item of the test caused the fault just before `record`. */
 static void add_origin(struct sim_text *text, const struct sim_recorder *rec,
                        uint32_t record)
 {
@@ -174,8 +175,7 @@ static void describe_role(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-/* Adds when the node last heard from a leader, because leases depend on
- * that. */
+/* Adds when the node last heard from a leader, which matters for leases. */
 static void add_last_heard(struct sim_text *text,
                            const struct sim_recorder *rec, uint32_t record)
 {

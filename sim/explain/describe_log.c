@@ -1,10 +1,11 @@
-/* Describes what a step did to a log. */
+/* Appends to `text` what a step (a node's handling of one input) did to a log.
+ * A `record` is a step's index in the recorded run; a tip is a log entry. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"
 #include "sim/model/kv.h"
 
-/* Returns whether the members are described by their numbers alone. */
+/* Returns whether there are voters only: no learner, witness or old voter. */
 static bool is_plain(const struct sim_configuration *members)
 {
     struct sim_set others =

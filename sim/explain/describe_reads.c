@@ -1,4 +1,5 @@
-/* Describes as text the steps in which a node receives or answers a read. */
+/* Appends to `text` how a node receives or answers a client's read. A `record`
+ * is the index of a recorded step: a node's handling of one input. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

@@ -1,4 +1,5 @@
-/* Describes a message, the input of a step, and a node's final state. */
+/* Describes a message, a node's final state, and the input of a step (a node's
+ * handling of one input). A `record` is a step's index in the recorded run. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"
@@ -6,7 +7,7 @@
 /* So many warnings fit into one line, together with the state. */
 #define MAX_WARNINGS 3u
 
-/* Returns the name that the paper or the dissertation has for it. */
+/* Returns the name of the message in the Raft paper or dissertation. */
 static const char *name_of(enum sim_message_kind kind)
 {
     static const char *const names[SIM_MESSAGE_KIND_COUNT] = {
@@ -150,8 +151,7 @@ void why__describe_violation(const struct sim_recorder *rec, uint32_t record,
                  r->view.hard_state.term);
 }
 
-/* Returns since when the node's term, role, log and commit index are
- * unchanged. */
+/* Returns the instant of the last change of term, role, log or commit index. */
 static uint64_t since_us(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);

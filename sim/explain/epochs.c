@@ -1,15 +1,16 @@
-/* Describes as text the faults of links and nodes at one time of a run. */
+/* Describes as text the faults of links and nodes in an epoch: a time span in
+ * which they do not change. Only the nodes in `among` are considered. */
 
 #include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
 
-/* So many directions of links are named; "and others" stands for the rest. */
+/* The most "from ... to ..." phrases in one text; further ones are summed
+ * up. */
 #define NAMED_DIRECTIONS 3u
 
 /* --- links ---------------------------------------------------------------- */
 
-/* Returns those of `among` to which the node's links are cut, or else
- * degraded. */
+/* Returns the peers whose links from `node` are cut, or if !`cut`, degraded. */
 static struct sim_set faulty_peers(const struct sim_epoch *epoch, bool cut,
                                    uint32_t node, const struct sim_set *among)
 {
@@ -167,7 +168,7 @@ void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
 /* A node is named in the first row whose state it has. */
 static const struct {
     enum sim_state state;
-    const char *one, *many;
+    const char *one, *many; /* The phrase for one node, and for several. */
 } states[] = {
     {SIM_STATE_REFUSING, "refuses to start from its corrupted disk",
      "refuse to start from their corrupted disks"},

@@ -1,6 +1,7 @@
 /* Explains wrong answers of a node's own key-value service, and names the rule
- * of Raft that they break. It runs only after the history has proved an answer
- * wrong, because a service may be right in ways that raftsim cannot see. */
+ * of Raft that they break. It runs only after the linearizability check has
+ * failed. A step is a node's handling of one input, given by its record's
+ * index. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -201,7 +202,7 @@ void why__describe_result(const struct why_walk *walk,
     add_commit_status(walk, fact, text);
 }
 
-/* --- the rule ------------------------------------------------------------- */
+/* --- the texts of the rules, and hints that are appended to them ---------- */
 
 #define WRITES_PERSIST                                                         \
     "A write that is answered with OK has to last, and every later read has "  \
@@ -232,8 +233,8 @@ void why__describe_result(const struct why_walk *walk,
     "by lease, set `leases` in your file, or assume `steady_clocks`, and "     \
     "test anew."
 
-/* Returns whether the value was told to a client, and was still not committed
- * when the last operation began. A node may show a commit a little late. */
+/* Returns whether a client got the value, and it was still not committed when
+ * the operation `last` began. A node may show a commit a little late. */
 static bool is_premature(const struct why_walk *walk,
                          const struct sim_history_operation *operation,
                          const struct sim_history_operation *last)
@@ -249,7 +250,7 @@ static bool is_premature(const struct why_walk *walk,
             sim_rec_get(rec, committed)->time_us > last->invoked_us);
 }
 
-/* Returns whether something happened to a node's files between the two. That
+/* Returns whether a fault hit a node's files from `first` to `last`. That
  * explains a missing value better than a lease does. */
 static bool has_harmed_files(const struct sim_recorder *rec,
                              const struct sim_history_operation *first,

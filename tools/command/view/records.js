@@ -13,7 +13,8 @@
  * @property {Float64Array} step The number of the latest step by then.
  * @property {Float64Array} time_us
  * @property {Int32Array} input What a step handled: an index into names.input.
- * @property {Int32Array} client    The asking client plus one, or 0 for none.
+ * @property {Int32Array} client 1 + the number (as in Operations.client) of the client whose
+ *   request, such as a command or a read, the step handled; 0 if it handled none.
  * @property {Int32Array} role      An index into names.role.
  * @property {Float64Array} term
  * @property {Int32Array} vote The node that it voted for, or 0.
@@ -58,7 +59,7 @@
 /**
  * @typedef {Object} Operations The clients' requests.
  * @property {number} count
- * @property {Int32Array} client The client's number.
+ * @property {Int32Array} client The client's number, counted from 0.
  * @property {Float64Array} called_us When the client began the request.
  * @property {Float64Array} answered_us  The time of the response, or 0.
  * @property {Int32Array} node The node that responded, or 0.
@@ -73,7 +74,8 @@
  */
 
 /**
- * A count of votes or copies: `count` of these `voters` gave one, and a quorum is `needed`.
+ * A tally: `count` of these `voters` did something, such as vote or store an entry, and `needed`
+ * are a majority. A list has one Share, or two in a joint configuration: new voters, then old.
  * @typedef {{voters: number[], count: number, needed: number}} Share
  */
 
@@ -99,7 +101,7 @@
  * @property {boolean} hidesMessages  Whether their messages are opaque.
  * @property {number} from_us   The time of the first record.
  * @property {number} end_us    The time at which the records end.
- * @property {number} whole_us  The length of the whole run.
+ * @property {number} whole_us  When the run ended; later than `end_us` if its end is left out.
  * @property {Records} records
  * @property {string[]} events The text of each event among the records, in order.
  * @property {Messages} messages
@@ -114,7 +116,7 @@
  */
 
 /**
- * @typedef {Object} NarrativeLine A step in the explanation of a failure.
+ * @typedef {Object} NarrativeLine One line in the explanation of a failure.
  * @property {number} step The number of the latest step by then.
  * @property {number} time_us
  * @property {number | null} node Null for an event outside the nodes.
@@ -138,12 +140,14 @@
  * @property {string} [contract] How a node broke the rules of its interface to the simulator.
  * @property {string} [headline] A one-line summary of `contract`.
  * @property {string} [in_the_way] What kept the cluster from making progress.
- * @property {NarrativeLine[]} [steps] The steps that led to the failure.
+ * @property {NarrativeLine[]} [steps] The explanation's lines in order of time: only those steps
+ *   and events, such as faults, that led to the failure.
  * @property {string | null} [rule] The rule of Raft that a step broke.
  * @property {{always_us: number, tries: number,
- *   moments: {time_us: number, failed: number}[]}} [decided] When the failure became inevitable:
- *   of `tries` reruns with other random choices from `time_us` on, `failed` failed; from
- *   `always_us` on, all did.
+ *   moments: {time_us: number, failed: number}[]}} [decided] When the failure became inevitable.
+ *   For each item of `moments`, the run was repeated `tries` times, with the same faults but new
+ *   random choices after `time_us`; `failed` counts the repeats that failed in the same way.
+ *   `always_us` is the earliest `time_us` from which on all repeats failed.
  * @property {string | null} repeat The shell command that repeats the run.
  */
 
@@ -153,7 +157,7 @@
  * @property {string} [implementation] The name of the tested Raft implementation.
  * @property {string} [note] Text about the implementation, for the top of the page.
  * @property {Explanation} explanation
- * @property {Evidence} [evidence] The steps and values that show a failure.
+ * @property {Evidence} [evidence] The steps and values that show a failure (type in evidence.js).
  * @property {import("view/source").Diagnosis} [diagnosis] The source lines to blame for it.
  * @property {Run} run
  */
