@@ -4,7 +4,7 @@
 
 #include "sim/base/json.h"
 
-#define COMMENT_ADVICE                                                         \
+#define NO_COMMENTS                                                            \
     "JSON has no comments; remove this one, or write it as a key: "            \
     "\"comment\": \"...\""
 #define QUOTE_ADVICE                                                           \
@@ -17,9 +17,9 @@ static const struct mistake {
     const char *text;   /* The bytes at the position of a syntax error. */
     const char *advice; /* The error message for them. */
 } mistakes[] = {
-    {"//", COMMENT_ADVICE},
-    {"/*", COMMENT_ADVICE},
-    {"#", COMMENT_ADVICE},
+    {"//", NO_COMMENTS},
+    {"/*", NO_COMMENTS},
+    {"#", NO_COMMENTS},
     {"'", "JSON has no single quotation marks; write double ones: \""},
     {"True", "write true, in small letters"},
     {"False", "write false, in small letters"},

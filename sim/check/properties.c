@@ -96,7 +96,7 @@ static void check_applied(struct sim_checker *checker, enum sim_property self,
 
 /* --- the table ------------------------------------------------------------ */
 
-#define HEADING_AND_TITLE(heading, source) heading, heading " (" source ")"
+#define TITLES(heading, source) heading, heading " (" source ")"
 
 /* A new row goes at the end, and needs no constant. If the property has to
  * remember something, struct sim_checker gets fields for it. */
@@ -117,58 +117,54 @@ static const struct {
     bool is_promise; /* Checked only in scenarios with "keeps_promises". */
 } properties[] = {
     [SIM_ELECTION_SAFETY] =
-        {"election_safety",
-         HEADING_AND_TITLE("Election Safety", "paper, Figure 3"),
+        {"election_safety", TITLES("Election Safety", "paper, Figure 3"),
          "At most one leader is ever elected in a given term, with "
          "the votes of a majority by its log.",
          .hidden = hides_leaders},
     [SIM_LEADER_APPEND_ONLY] = {"leader_append_only",
-                                HEADING_AND_TITLE("Leader Append-Only",
-                                                  "paper, Figure 3"),
+                                TITLES("Leader Append-Only", "paper, Figure 3"),
                                 "A leader never overwrites or deletes entries "
                                 "in its log; it only appends new ones.",
                                 .hidden = hides_leaders_log},
     [SIM_LOG_MATCHING] = {"log_matching",
-                          HEADING_AND_TITLE("Log Matching", "paper, Figure 3"),
+                          TITLES("Log Matching", "paper, Figure 3"),
                           "If two logs have an entry with the same index and "
                           "term, they are identical up to it.",
                           .hidden = hides_log},
     [SIM_LEADER_COMPLETENESS] = {"leader_completeness",
-                                 HEADING_AND_TITLE("Leader Completeness",
-                                                   "paper, Figure 3"),
+                                 TITLES("Leader Completeness",
+                                        "paper, Figure 3"),
                                  "An entry that is committed in a term is in "
                                  "the logs of the leaders of all later terms.",
                                  .hidden = hides_leaders_log},
     [SIM_STATE_MACHINE_SAFETY] =
         {"state_machine_safety",
-         HEADING_AND_TITLE("State Machine Safety", "paper, Figure 3"),
+         TITLES("State Machine Safety", "paper, Figure 3"),
          "All servers apply the same entry at an index, in the same order.",
          .hidden = NULL, .step = check_applied,
          .outputs = 1u << SIM_OUTPUT_APPLY | 1u << SIM_OUTPUT_RESTORE},
     [SIM_ONE_VOTE_PER_TERM] =
-        {"one_vote_per_term",
-         HEADING_AND_TITLE("One Vote per Term", "paper, 5.2"),
+        {"one_vote_per_term", TITLES("One Vote per Term", "paper, 5.2"),
          "A server votes at most once in a term, even across crashes.",
          .hidden = hides_vote},
     [SIM_MONOTONIC_TERM] =
-        {"monotonic_term", HEADING_AND_TITLE("Monotonic Term", "paper, 5.1"),
+        {"monotonic_term", TITLES("Monotonic Term", "paper, 5.1"),
          "A server's term never goes back, even across crashes.",
          .hidden = hides_term},
     [SIM_MONOTONIC_COMMIT] = {"monotonic_commit",
-                              HEADING_AND_TITLE("Monotonic Commit Index",
-                                                "paper, Figure 2"),
+                              TITLES("Monotonic Commit Index",
+                                     "paper, Figure 2"),
                               "A server's commit index never goes back between "
                               "restarts, and never passes the end of its log.",
                               .hidden = hides_commit_index},
     [SIM_DURABLE_BEFORE_ACKNOWLEDGED] =
         {"durable_before_acknowledged",
-         HEADING_AND_TITLE("Durable before Acknowledged", "paper, Figure 2"),
+         TITLES("Durable before Acknowledged", "paper, Figure 2"),
          "A server sends a vote or an acknowledgement only when what it "
          "promises is durable.",
          .hidden = hides_storage},
     [SIM_COMMITTED_ON_QUORUM] =
-        {"committed_on_quorum",
-         HEADING_AND_TITLE("Committed on a Quorum", "paper, 5.3"),
+        {"committed_on_quorum", TITLES("Committed on a Quorum", "paper, 5.3"),
          "An entry that a server has committed is durable on a majority of the "
          "voters in its log or at that entry, on both majorities of a joint "
          "configuration, and "
@@ -178,7 +174,7 @@ static const struct {
          .hidden = hides_log},
     [SIM_ONE_CHANGE_AT_A_TIME] =
         {"one_change_at_a_time",
-         HEADING_AND_TITLE("One Change at a Time", "dissertation, 4.1"),
+         TITLES("One Change at a Time", "dissertation, 4.1"),
          "A leader changes the voters only when the previous change of voters "
          "and an entry of its own term are committed. It changes one voter at "
          "a time, or enters a joint configuration with the previous voters, or "
@@ -187,39 +183,38 @@ static const struct {
          .hidden = hides_changes},
     [SIM_CONFIGURATION_MATCHES_LOG] =
         {"configuration_matches_log",
-         HEADING_AND_TITLE("Configuration Matches Log", "dissertation, 4.1"),
+         TITLES("Configuration Matches Log", "dissertation, 4.1"),
          "A server's members are those of the latest configuration in its log, "
          "committed or not.",
          .hidden = hides_members},
     [SIM_SNAPSHOT_OF_COMMITTED] =
         {"snapshot_of_committed",
-         HEADING_AND_TITLE("Snapshot of Committed Entries",
-                           "dissertation, 5.1"),
+         TITLES("Snapshot of Committed Entries", "dissertation, 5.1"),
          "A snapshot covers only committed entries, and never replaces one "
          "that covers more.",
          .hidden = hides_snapshots},
     [SIM_SNAPSHOT_EQUALS_REPLAY] =
         {"snapshot_equals_replay",
-         HEADING_AND_TITLE("Snapshot Equals Replay", "dissertation, 5.1"),
+         TITLES("Snapshot Equals Replay", "dissertation, 5.1"),
          "A snapshot has the state and the members that replaying the log up "
          "to it gives, from the moment at which it is written.",
          .hidden = hides_images},
     [SIM_EXACTLY_ONCE] =
-        {"exactly_once", HEADING_AND_TITLE("Exactly Once", "dissertation, 6.3"),
+        {"exactly_once", TITLES("Exactly Once", "dissertation, 6.3"),
          "A client's command is in the log as it was sent, once for each time "
          "that a leader accepted it, and never if it was rejected. A command "
          "of a session is applied once, and never after the session was "
          "closed.",
          .hidden = NULL},
     [SIM_LINEARIZABILITY] = {"linearizability",
-                             HEADING_AND_TITLE("Linearizability",
-                                               "dissertation, 6.3 and 6.4"),
+                             TITLES("Linearizability",
+                                    "dissertation, 6.3 and 6.4"),
                              "The results that clients got fit one order of "
                              "all operations, in which each takes effect at "
                              "one moment between its call and its answer.",
                              .hidden = NULL},
     [SIM_PROGRESS] =
-        {"progress", HEADING_AND_TITLE("Progress", "paper, 5.6"),
+        {"progress", TITLES("Progress", "paper, 5.6"),
          "When no fault is active, a leader is elected, a new entry is "
          "committed and all members apply it, and no change of members stays "
          "unfinished, within the stated time. With \"despite_faults\", a "
@@ -227,8 +222,7 @@ static const struct {
          "\"keeps_promises\", every request is answered and every feature "
          "works, too.",
          .hidden = NULL},
-    {"settings_obeyed",
-     HEADING_AND_TITLE("Settings Obeyed", "with \"keeps_promises\""),
+    {"settings_obeyed", TITLES("Settings Obeyed", "with \"keeps_promises\""),
      "A server obeys each setting that its implementation promises to obey, "
      "such as pre-vote, catch-up and the limits on messages.",
      .is_promise = true},

@@ -118,8 +118,8 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
         id, sim_phrase_position(position).text, what);
 }
 
-static bool was_accepted_without_index(const struct sim_checker *checker,
-                                       const struct sim_entry *entry)
+static bool accepted_without_index(const struct sim_checker *checker,
+                                   const struct sim_entry *entry)
 {
     uint64_t digest = digest_of(entry);
     size_t i = checker->n_unindexed;
@@ -170,7 +170,7 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
     size_t slot = acceptance_slot(checker, position);
     if (slot == checker->n_acceptances ||
         !checker__is_same(checker->acceptances[slot].position, position)) {
-        return was_accepted_without_index(checker, &entry) ||
+        return accepted_without_index(checker, &entry) ||
                report_unasked(checker, id, tip);
     }
     struct checker_acceptance acceptance = checker->acceptances[slot];

@@ -174,10 +174,9 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
     }
 }
 
-static void check_final_leader(struct sim_expect_tracker *tracker,
-                               const struct window_state *state,
-                               uint64_t end_us,
-                               const struct sim_expect_sample *sample)
+static void check_end_leader(struct sim_expect_tracker *tracker,
+                             const struct window_state *state, uint64_t end_us,
+                             const struct sim_expect_sample *sample)
 {
     const struct sim_expect_window *window = state->window;
     struct late late = {.kind = LATE_LEADER,
@@ -194,10 +193,9 @@ static void check_final_leader(struct sim_expect_tracker *tracker,
     }
 }
 
-static void check_final_voters(struct sim_expect_tracker *tracker,
-                               const struct window_state *state,
-                               uint64_t end_us,
-                               const struct sim_expect_sample *sample)
+static void check_end_voters(struct sim_expect_tracker *tracker,
+                             const struct window_state *state, uint64_t end_us,
+                             const struct sim_expect_sample *sample)
 {
     struct sim_configuration wanted = {.voters = state->window->voters};
     struct late late = {
@@ -257,7 +255,7 @@ static void check_log_terms(struct sim_expect_tracker *tracker,
 /* The first this many counts in expect__check() need the nodes' inner state. */
 #define COUNTS_OF_STATE 4u
 
-#define OFFSET(field) offsetof(struct sim_expect_sample, field)
+#define FIELD(field) offsetof(struct sim_expect_sample, field)
 
 void expect__check(struct sim_expect_tracker *tracker,
                    const struct window_state *state, uint64_t end_us,
@@ -269,24 +267,24 @@ void expect__check(struct sim_expect_tracker *tracker,
     uint64_t answers = state->answers != NULL ? state->answers->at_least : 0;
     const struct count counts[] = {
         {"commit", window->commits_at_least, window->commits_at_most,
-         OFFSET(commits), SIM_SYMPTOM_FEW_COMMITS, SIM_SYMPTOM_MANY_COMMITS},
+         FIELD(commits), SIM_SYMPTOM_FEW_COMMITS, SIM_SYMPTOM_MANY_COMMITS},
         {"election", window->elections_at_least, window->elections_at_most,
-         OFFSET(elections), SIM_SYMPTOM_FEW_ELECTIONS,
+         FIELD(elections), SIM_SYMPTOM_FEW_ELECTIONS,
          SIM_SYMPTOM_MANY_ELECTIONS},
         {"snapshot", window->snapshots_at_least, SIM_UNLIMITED,
-         OFFSET(snapshots), SIM_SYMPTOM_FEW_SNAPSHOTS, SIM_SYMPTOM_NONE},
+         FIELD(snapshots), SIM_SYMPTOM_FEW_SNAPSHOTS, SIM_SYMPTOM_NONE},
         {"install", window->installs_at_least, window->installs_at_most,
-         OFFSET(installs), SIM_SYMPTOM_FEW_INSTALLS, SIM_SYMPTOM_MANY_INSTALLS},
-        {"read", window->reads_at_least, SIM_UNLIMITED, OFFSET(reads),
+         FIELD(installs), SIM_SYMPTOM_FEW_INSTALLS, SIM_SYMPTOM_MANY_INSTALLS},
+        {"read", window->reads_at_least, SIM_UNLIMITED, FIELD(reads),
          SIM_SYMPTOM_FEW_READS, SIM_SYMPTOM_NONE},
-        {"answer", answers, SIM_UNLIMITED, OFFSET(answers),
+        {"answer", answers, SIM_UNLIMITED, FIELD(answers),
          SIM_SYMPTOM_FEW_RESPONSES, SIM_SYMPTOM_NONE},
         {"write_error", window->write_errors_at_least, SIM_UNLIMITED,
-         OFFSET(write_errors), SIM_SYMPTOM_FEW_WRITE_ERRORS, SIM_SYMPTOM_NONE},
+         FIELD(write_errors), SIM_SYMPTOM_FEW_WRITE_ERRORS, SIM_SYMPTOM_NONE},
         {"torn_record", window->torn_records_at_least, SIM_UNLIMITED,
-         OFFSET(torn_records), SIM_SYMPTOM_FEW_TORN_RECORDS, SIM_SYMPTOM_NONE},
+         FIELD(torn_records), SIM_SYMPTOM_FEW_TORN_RECORDS, SIM_SYMPTOM_NONE},
         {"refused_start", window->refused_starts_at_least, SIM_UNLIMITED,
-         OFFSET(refused_starts), SIM_SYMPTOM_FEW_REFUSED_STARTS,
+         FIELD(refused_starts), SIM_SYMPTOM_FEW_REFUSED_STARTS,
          SIM_SYMPTOM_NONE},
     };
     for (size_t i = tracker->hides_state ? COUNTS_OF_STATE : 0;
@@ -300,8 +298,8 @@ void expect__check(struct sim_expect_tracker *tracker,
     check_term_rise(tracker, state, sample);
     check_leader_within(tracker, state, end_us);
     check_new_leader(tracker, state, end_us);
-    check_final_voters(tracker, state, end_us, sample);
-    check_final_leader(tracker, state, end_us, sample);
+    check_end_voters(tracker, state, end_us, sample);
+    check_end_leader(tracker, state, end_us, sample);
     for (uint32_t i = 0; i < window->n_logs; i++) {
         check_log_terms(tracker, state, end_us, i, sample);
     }
