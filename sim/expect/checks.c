@@ -252,7 +252,7 @@ static void check_log_terms(struct sim_expect_tracker *tracker,
     }
 }
 
-/* The first this many counts in expect__check() need the nodes' inner state. */
+/* How many leading `counts` in expect__check() need the nodes' inner state. */
 #define COUNTS_OF_STATE 4u
 
 #define FIELD(field) offsetof(struct sim_expect_sample, field)

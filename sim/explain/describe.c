@@ -12,8 +12,6 @@ static struct sim_phrase log_up_to(struct sim_position last)
                : sim_phrase("its log up to %s", sim_phrase_entry(last).text);
 }
 
-/* --- starts and crashes --------------------------------------------------- */
-
 /* Adds which item of the test caused the fault just before `record`. */
 static void add_origin(struct sim_text *text, const struct sim_recorder *rec,
                        uint32_t record)
@@ -111,8 +109,6 @@ static void describe_start(const struct sim_recorder *rec, uint32_t record,
         add_lost_state(text, rec, record);
     }
 }
-
-/* --- roles and votes ------------------------------------------------------ */
 
 static void add_campaign(struct sim_text *text, const struct sim_recorder *rec,
                          uint32_t record)
@@ -235,8 +231,6 @@ static void describe_vote(const struct why_walk *walk, uint32_t record,
         add_last_heard(text, rec, record);
     }
 }
-
-/* --- commits and snapshots ------------------------------------------------ */
 
 static void describe_commit(const struct sim_recorder *rec, uint32_t record,
                             struct sim_text *text)
