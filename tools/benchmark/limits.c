@@ -17,7 +17,7 @@
 #include "raft/raft.h"
 #include "tools/benchmark/meter.h"
 
-enum { SERVERS = 3, ABSENT = 3, COMMANDS = 10, CATCH_UP_COMMANDS = 10 };
+enum { SERVERS = 3, LATE_ID = 3, FIRST_COMMANDS = 10, CATCH_UP_COMMANDS = 10 };
 
 #define SMALL_BYTES 4096u
 #define DELAY_US 200u
@@ -61,7 +61,7 @@ struct world {
     uint64_t now_us;
     uint64_t mbit_per_s, fsync_us;
     uint64_t sent_bytes;
-    bool is_absent;
+    bool is_late_id_away;
 };
 
 static void *resize(struct raft_allocator *self, void *block, size_t old_size,
@@ -104,7 +104,7 @@ static void transmit(struct world *world, raft_id from, raft_id to,
                      const uint8_t *bytes, size_t size)
 {
     uint64_t at_us = world->now_us;
-    if (world->is_absent && (from == ABSENT || to == ABSENT)) {
+    if (world->is_late_id_away && (from == LATE_ID || to == LATE_ID)) {
         return;
     }
     world->sent_bytes += size;
@@ -141,7 +141,8 @@ static void hold_message(struct server *server,
     *at = held;
 }
 
-static void apply(struct server *server, const struct raft_output *output)
+static void count_applied(struct server *server,
+                          const struct raft_output *output)
 {
     for (uint32_t i = 0; i < output->apply.n_entries; i++) {
         if (output->apply.entries[i].kind == RAFT_ENTRY_COMMAND) {
@@ -180,7 +181,7 @@ static void handle_output(struct world *world, raft_id id,
         add_event(world, &event, NULL);
         break;
     case RAFT_OUTPUT_APPLY:
-        apply(server, output);
+        count_applied(server, output);
         break;
     case RAFT_OUTPUT_RESTORE:
         server->applied = output->restore.position.index;
@@ -192,7 +193,8 @@ static void handle_output(struct world *world, raft_id id,
     }
 }
 
-static void step(struct world *world, raft_id id, struct raft_input *input)
+static void step_server(struct world *world, raft_id id,
+                        struct raft_input *input)
 {
     struct server *server = &world->servers[id];
     struct raft_outputs outputs;
@@ -222,7 +224,7 @@ static void complete_write(struct world *world, raft_id id, uint64_t write_id)
     }
     struct raft_input input = {.kind = RAFT_INPUT_WRITTEN};
     input.written.write_id = write_id;
-    step(world, id, &input);
+    step_server(world, id, &input);
 }
 
 static void run_next_event(struct world *world)
@@ -238,14 +240,15 @@ static void run_next_event(struct world *world)
         input.message.from = event->from;
         input.message.bytes = event->bytes;
         input.message.size = event->size;
-        step(world, event->to, &input);
+        step_server(world, event->to, &input);
     } else if (event->deadline_us == world->servers[event->to].deadline_us) {
-        step(world, event->to, &(struct raft_input){.kind = RAFT_INPUT_TIMER});
+        step_server(world, event->to,
+                    &(struct raft_input){.kind = RAFT_INPUT_TIMER});
     }
     free(event);
 }
 
-static struct raft_view view(const struct world *world, raft_id id)
+static struct raft_view view_of(const struct world *world, raft_id id)
 {
     struct raft_view view;
     raft_inspect(world->servers[id].raft, &view);
@@ -253,10 +256,10 @@ static struct raft_view view(const struct world *world, raft_id id)
 }
 
 /* Returns the leader among the servers that are there, or RAFT_NONE. */
-static raft_id leader(const struct world *world)
+static raft_id find_leader(const struct world *world)
 {
-    for (raft_id id = 1; id < ABSENT; id++) {
-        if (view(world, id).role == RAFT_LEADER) {
+    for (raft_id id = 1; id < LATE_ID; id++) {
+        if (view_of(world, id).role == RAFT_LEADER) {
             return id;
         }
     }
@@ -265,30 +268,31 @@ static raft_id leader(const struct world *world)
 
 static raft_id await_leader(struct world *world)
 {
-    while (leader(world) == RAFT_NONE) {
+    while (find_leader(world) == RAFT_NONE) {
         run_next_event(world);
     }
-    return leader(world);
+    return find_leader(world);
 }
 
 /* Proposes a command, again at each new leader, until that has applied one. */
-static void commit(struct world *world, const uint8_t *command, size_t size)
+static void commit_command(struct world *world, const uint8_t *command,
+                           size_t size)
 {
     raft_id asked = RAFT_NONE;
     uint64_t asked_in = 0;
     uint64_t before = 0;
     while (world->now_us < GIVE_UP_US) {
-        raft_id id = leader(world);
+        raft_id id = find_leader(world);
         if (id != RAFT_NONE &&
             (id != asked ||
-             view(world, id).hard_state.current_term != asked_in)) {
+             view_of(world, id).hard_state.current_term != asked_in)) {
             struct raft_input input = {.kind = RAFT_INPUT_PROPOSAL};
             input.proposal.data = command;
             input.proposal.size = (uint32_t)size;
             asked = id;
-            asked_in = view(world, id).hard_state.current_term;
+            asked_in = view_of(world, id).hard_state.current_term;
             before = world->servers[id].commands;
-            step(world, id, &input);
+            step_server(world, id, &input);
         }
         if (asked != RAFT_NONE && world->servers[asked].commands > before) {
             return;
@@ -336,7 +340,7 @@ static void start_servers(struct world *world)
         enum raft_status status =
             raft_new(&config, &image, &server->allocator, &server->raft);
         assert(status == RAFT_OK);
-        step(world, id, &(struct raft_input){.kind = RAFT_INPUT_START});
+        step_server(world, id, &(struct raft_input){.kind = RAFT_INPUT_START});
     }
     free(meta);
 }
@@ -359,7 +363,7 @@ static void compact(struct world *world, raft_id id, size_t image_size)
     input.snapshot.keep_from = server->applied + 1;
     input.snapshot.image = room;
     input.snapshot.size = image_size;
-    step(world, id, &input);
+    step_server(world, id, &input);
     free(meta);
 }
 
@@ -398,27 +402,28 @@ int main(int count, char **arguments)
     }
     uint8_t *command = calloc(1, command_size);
     assert(command != NULL);
-    world.is_absent = true;
+    world.is_late_id_away = true;
     start_servers(&world);
-    uint64_t term = view(&world, await_leader(&world)).hard_state.current_term;
+    uint64_t term =
+        view_of(&world, await_leader(&world)).hard_state.current_term;
     world.fsync_us = given[3];
     uint64_t begin_us = world.now_us;
-    for (int i = 0; i < COMMANDS; i++) {
-        commit(&world, command, command_size);
+    for (int i = 0; i < FIRST_COMMANDS; i++) {
+        commit_command(&world, command, command_size);
     }
     uint64_t committed_us = world.now_us - begin_us;
     compact(&world, await_leader(&world), image_size);
-    world.is_absent = false;
+    world.is_late_id_away = false;
     world.sent_bytes = 0;
     begin_us = world.now_us;
     for (int i = 0; i < CATCH_UP_COMMANDS; i++) {
-        commit(&world, command, command_size);
+        commit_command(&world, command, command_size);
     }
     uint64_t further_us = world.now_us - begin_us;
     while (world.now_us < GIVE_UP_US &&
-           (leader(&world) == RAFT_NONE ||
-            world.servers[ABSENT].applied <
-                world.servers[leader(&world)].applied)) {
+           (find_leader(&world) == RAFT_NONE ||
+            world.servers[LATE_ID].applied <
+                world.servers[find_leader(&world)].applied)) {
         run_next_event(&world);
     }
     uint64_t longest_ns = 0;
@@ -435,9 +440,9 @@ int main(int count, char **arguments)
            ", \"command_us\": %" PRIu64 ", \"busy_command_us\": %" PRIu64
            ", \"caught_up_us\": %" PRIu64 ", \"sent_bytes\": %" PRIu64
            ", \"terms\": %" PRIu64 "}\n",
-           longest_ns, most_bytes, committed_us / COMMANDS,
+           longest_ns, most_bytes, committed_us / FIRST_COMMANDS,
            further_us / CATCH_UP_COMMANDS, world.now_us - begin_us,
-           world.sent_bytes, view(&world, 1).hard_state.current_term - term);
+           world.sent_bytes, view_of(&world, 1).hard_state.current_term - term);
     free_world(&world);
     free(command);
     return 0;

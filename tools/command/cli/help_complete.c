@@ -102,8 +102,9 @@ static void offer_pages(const struct completion *at, bool commands_only)
 
 /* Returns the option, such as "-s" or "--seed", that the first `size` bytes of
  * `word` name, if it takes an argument. */
-static const struct option_row *find_option(const struct option_table *table,
-                                            const char *word, size_t size)
+static const struct option_row *
+option_with_value(const struct option_table *table, const char *word,
+                  size_t size)
 {
     const struct option_row *option =
         options_find_spelled(table, sim_phrase("%.*s", (int)size, word).text);
@@ -143,9 +144,9 @@ static void offer_next(struct completion *at, const struct help_page *command,
     size_t size = strcspn(word, "=");
     options_list(&table, command->options, command->name);
     const struct option_row *option =
-        find_option(&table, previous_word, strlen(previous_word));
+        option_with_value(&table, previous_word, strlen(previous_word));
     if (option == NULL && word[size] == '=') {
-        option = find_option(&table, word, size);
+        option = option_with_value(&table, word, size);
         snprintf(at->option_prefix, sizeof at->option_prefix, "%.*s",
                  (int)size + 1, word);
         at->typed_prefix = word + size + 1;

@@ -36,7 +36,7 @@ static unsigned print_character(char character, FILE *out)
 }
 
 /* Prints a line as it is, with `blank` for each space. */
-static void print_line(const char *text, const char *blank, FILE *out)
+static void print_verbatim(const char *text, const char *blank, FILE *out)
 {
     fputs(text[0] == '.' ? "\\&" : "", out);
     for (const char *at = text; *at != '\0'; at++) {
@@ -49,7 +49,7 @@ static void print_line(const char *text, const char *blank, FILE *out)
 }
 
 /* Prints a paragraph, with each sentence on a new line. */
-static void print_text(const char *text, FILE *out)
+static void print_paragraph(const char *text, FILE *out)
 {
     unsigned column = 0;
     for (const char *at = text; *at != '\0'; at++) {
@@ -99,14 +99,14 @@ static void print_page_start(const struct help_page *page, FILE *out)
     fputs(" \"raftsim " RAFTSIM_VERSION "\"\n.nh\n.ad l\n", out);
     fprintf(out, ".SH NAME\nraftsim%s%s \\- ", is_part ? "\\-" : "",
             page->name);
-    print_text(page->purpose, out);
+    print_paragraph(page->purpose, out);
     if (page->usage != NULL) {
         fprintf(out, ".SH SYNOPSIS\n.B raftsim%s%s", is_part ? " " : "",
                 page->name);
         struct strvec parts = help_usage(page);
         for (size_t i = 0; i < parts.count; i++) {
             fputc('\n', out);
-            print_line(parts.items[i], "\\ ", out);
+            print_verbatim(parts.items[i], "\\ ", out);
         }
         strvec_free(&parts);
         fputc('\n', out);
@@ -116,9 +116,9 @@ static void print_page_start(const struct help_page *page, FILE *out)
 static void print_item(const char *term, const char *text, FILE *out)
 {
     fputs(".TP\n\\fB", out);
-    print_line(term, " ", out);
+    print_verbatim(term, " ", out);
     fputs("\\fR\n", out);
-    print_text(text, out);
+    print_paragraph(text, out);
 }
 
 static void print_code(const struct help_line *line, bool first, bool last,
@@ -127,14 +127,14 @@ static void print_code(const struct help_line *line, bool first, bool last,
     if (first) {
         fprintf(out, ".RS %u\n.nf\n", INDENT);
     }
-    print_line(line->term, " ", out);
+    print_verbatim(line->term, " ", out);
     fputc('\n', out);
     if (last) {
         fputs(".fi\n.RE\n", out);
     }
 }
 
-static bool is_code(const struct help_line *line)
+static bool is_code_sample(const struct help_line *line)
 {
     return line->term != NULL && line->text == NULL;
 }
@@ -144,8 +144,9 @@ static void print_lines(const struct help_line *lines, FILE *out)
     size_t depth = 0;
     for (const struct help_line *line = lines;
          line->term != NULL || line->text != NULL; line++) {
-        size_t spaces =
-            is_code(line) || line->term == NULL ? 0 : strspn(line->term, " ");
+        size_t spaces = is_code_sample(line) || line->term == NULL
+                            ? 0
+                            : strspn(line->term, " ");
         for (; depth < spaces; depth += 2) {
             fprintf(out, ".RS %u\n", INDENT);
         }
@@ -154,10 +155,10 @@ static void print_lines(const struct help_line *lines, FILE *out)
         }
         if (line->term == NULL) {
             fputs(line > lines ? ".PP\n" : "", out);
-            print_text(line->text, out);
-        } else if (is_code(line)) {
-            print_code(line, line == lines || !is_code(line - 1),
-                       !is_code(line + 1), out);
+            print_paragraph(line->text, out);
+        } else if (is_code_sample(line)) {
+            print_code(line, line == lines || !is_code_sample(line - 1),
+                       !is_code_sample(line + 1), out);
         } else {
             print_item(line->term + spaces, line->text, out);
         }

@@ -42,7 +42,7 @@ static struct entry *find_or_add_entry(struct entries *entries,
 }
 
 /* Adds a row. The meaning is the first sentence of the help. */
-static void add_entry(struct grid *grid, const struct entry *entry)
+static void add_grid_row(struct grid *grid, const struct entry *entry)
 {
     struct sim_text meaning = {0};
     const char *help = entry->option.help;
@@ -74,7 +74,7 @@ void help_print_option_table(const struct help_page *const *pages, FILE *out)
     }
     struct grid *grid = grid_new(heads, sizeof heads / sizeof *heads);
     for (size_t i = 0; i < entries.count; i++) {
-        add_entry(grid, &entries.items[i]);
+        add_grid_row(grid, &entries.items[i]);
         free(entries.items[i].commands.bytes);
     }
     grid_print_markdown(grid, out);

@@ -10,7 +10,7 @@
 #define INDENT 4u
 
 /* A term of more columns than this gets a line of its own. */
-#define MAX_TERM 24u
+#define TERM_COLUMNS 24u
 
 static void print_heading(const char *heading, FILE *out)
 {
@@ -38,7 +38,7 @@ static void print_page_start(const struct help_page *page, FILE *out)
     }
 }
 
-static bool is_item(const struct help_line *line)
+static bool is_term_with_text(const struct help_line *line)
 {
     return line->term != NULL && line->text != NULL;
 }
@@ -47,9 +47,9 @@ static bool is_item(const struct help_line *line)
 static unsigned text_column(const struct help_line *line)
 {
     unsigned widest = 0;
-    for (; is_item(line); line++) {
+    for (; is_term_with_text(line); line++) {
         unsigned size = (unsigned)strlen(line->term);
-        widest = size > widest && size <= MAX_TERM ? size : widest;
+        widest = size > widest && size <= TERM_COLUMNS ? size : widest;
     }
     return INDENT + (widest > 0 ? widest + 2 : INDENT);
 }
@@ -78,7 +78,8 @@ static bool needs_gap(const struct help_line *above,
         bool is_code = line->term != NULL && line->text == NULL;
         return !is_code || above->text[strlen(above->text) - 1] != ':';
     }
-    return line->term == NULL || is_item(above) != is_item(line);
+    return line->term == NULL ||
+           is_term_with_text(above) != is_term_with_text(line);
 }
 
 static void print_lines(const struct help_line *lines, FILE *out)
@@ -94,7 +95,7 @@ static void print_lines(const struct help_line *lines, FILE *out)
         } else if (line->text == NULL) {
             fprintf(out, "%*s%s\n", (int)(2 * INDENT), "", line->term);
         } else {
-            bool first = line == lines || !is_item(line - 1);
+            bool first = line == lines || !is_term_with_text(line - 1);
             column = first ? text_column(line) : column;
             print_item(line, column, out);
         }
@@ -126,7 +127,7 @@ static void print_common_options(const struct help_page *page,
     for (; lines->term != NULL; lines++) {
         const struct option_row *row = options_find(&table, lines->term);
         assert(row != NULL);
-        fprintf(out, "%*s%-*s%s\n", (int)INDENT, "", (int)MAX_TERM,
+        fprintf(out, "%*s%-*s%s\n", (int)INDENT, "", (int)TERM_COLUMNS,
                 help_option_term(row).text, lines->text);
     }
 }

@@ -101,8 +101,8 @@ static void put_thread(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-static void put_printed(struct sim_json_writer *json,
-                        const struct diagnosis_printed *printed)
+static void put_node_output(struct sim_json_writer *json,
+                            const struct diagnosis_printed *printed)
 {
     sim_json_open_object(json, NULL);
     sim_json_put_number(json, "node", printed->node);
@@ -142,7 +142,7 @@ void diagnosis_put(struct sim_json_writer *json,
     if (diagnosis->n_printed > 0) {
         sim_json_open_list(json, "printed");
         for (size_t i = 0; i < diagnosis->n_printed; i++) {
-            put_printed(json, &diagnosis->printed[i]);
+            put_node_output(json, &diagnosis->printed[i]);
         }
         sim_json_close_list(json);
     }
@@ -151,13 +151,13 @@ void diagnosis_put(struct sim_json_writer *json,
 
 /* --- reading -------------------------------------------------------------- */
 
-static uint64_t number_of(const cJSON *object, const char *name)
+static uint64_t number_or_zero(const cJSON *object, const char *name)
 {
     uint64_t number;
     return json_number(json_member(object, name), &number) ? number : 0;
 }
 
-static uint32_t node_of(const cJSON *item)
+static uint32_t node_id_or_none(const cJSON *item)
 {
     uint64_t node;
     return json_number(item, &node) && node <= SIM_MAX_NODES ? (uint32_t)node
@@ -184,9 +184,9 @@ bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
     struct diagnosis_frame frame = {
         diagnosis__copy(memory, json_text(object, "file")),
         diagnosis__copy(memory, json_text_or_empty(object, "function")),
-        number_of(object, "line"),
+        number_or_zero(object, "line"),
 
-        .source_from = number_of(object, "source_from")};
+        .source_from = number_or_zero(object, "source_from")};
     if (frame.file == NULL || frame.line == 0) {
         return false;
     }
@@ -224,7 +224,7 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
     return (struct diagnosis_statement){
         .location = read_location(memory, object),
         .kind = sim_state_change_named(json_text_or_empty(object, "what")),
-        .step = number_of(object, "step"),
+        .step = number_or_zero(object, "step"),
         .was_lost = cJSON_IsTrue(json_member(object, "lost")),
         .decision = read_location(memory, json_member(object, "decision")),
         .earlier = read_location(memory, json_member(object, "earlier")),
@@ -242,21 +242,21 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
     struct diagnosis_thread thread = {
         .location = read_location(memory, object),
         .holder = read_location(memory, json_member(object, "holder")),
-        .count = number_of(object, "count"),
+        .count = number_or_zero(object, "count"),
         .catches = strcmp(json_text_or_empty(object, "what"), "catch") == 0,
         .panics = strcmp(json_text_or_empty(object, "what"), "panic") == 0,
         .is_stuck = cJSON_IsTrue(json_member(object, "stuck")),
         .is_suspect = cJSON_IsTrue(json_member(object, "suspect"))};
     cJSON_ArrayForEach(node, json_member(object, "nodes"))
     {
-        if (node_of(node) != SIM_NONE) {
-            sim_set_add(&thread.nodes, node_of(node));
+        if (node_id_or_none(node) != SIM_NONE) {
+            sim_set_add(&thread.nodes, node_id_or_none(node));
         }
     }
     return thread;
 }
 
-static void read_printed(struct diagnosis *diagnosis, const cJSON *list)
+static void read_node_outputs(struct diagnosis *diagnosis, const cJSON *list)
 {
     struct diagnosis_memory *memory = &diagnosis->memory;
     const cJSON *object;
@@ -266,7 +266,7 @@ static void read_printed(struct diagnosis *diagnosis, const cJSON *list)
     {
         struct diagnosis_printed *printed =
             &diagnosis->printed[diagnosis->n_printed++];
-        printed->node = node_of(json_member(object, "node"));
+        printed->node = node_id_or_none(json_member(object, "node"));
         printed->lines =
             read_lines(memory, json_member(object, "lines"), &printed->n_lines);
     }
@@ -278,8 +278,8 @@ struct diagnosis diagnosis_read(const cJSON *object)
     const cJSON *threads = json_member(object, "threads");
     const cJSON *thread;
     struct diagnosis diagnosis = {
-        .node = node_of(json_member(object, "node")),
-        .step = number_of(object, "step"),
+        .node = node_id_or_none(json_member(object, "node")),
+        .step = number_or_zero(object, "step"),
         .led_there = cJSON_IsTrue(json_member(object, "led_there"))};
     struct diagnosis_memory *memory = &diagnosis.memory;
     diagnosis.rule = diagnosis__copy(memory, json_text(object, "rule"));
@@ -294,6 +294,6 @@ struct diagnosis diagnosis_read(const cJSON *object)
     {
         diagnosis.threads[diagnosis.n_threads++] = read_thread(memory, thread);
     }
-    read_printed(&diagnosis, json_member(object, "printed"));
+    read_node_outputs(&diagnosis, json_member(object, "printed"));
     return diagnosis;
 }

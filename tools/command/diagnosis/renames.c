@@ -11,8 +11,8 @@
 #define MAX_NAMES 16u
 
 /* Returns the restart's first read of the path, or NULL. */
-static const struct traced_event *find_read_of(const struct search *search,
-                                               const char *path)
+static const struct traced_event *find_restart_read(const struct search *search,
+                                                    const char *path)
 {
     const struct source_trace *trace = search->trace;
     for (const struct traced_event *at = trace->items; at != trace->end; at++) {
@@ -51,7 +51,7 @@ static const struct traced_event *follow_rename(const struct search *search,
             if (item->what == TRACED_RENAME) {
                 old[0] = '\0';
             }
-            return find_read_of(search, path);
+            return find_restart_read(search, path);
         }
     }
     return NULL;
@@ -62,7 +62,7 @@ diagnosis__find_read(const struct search *search,
                      const struct traced_event *access)
 {
     const char *path = access->location.text;
-    const struct traced_event *read = find_read_of(search, path);
+    const struct traced_event *read = find_restart_read(search, path);
     struct names names = {{sim_strdup(path)}, 1};
     for (const struct traced_event *at = access;
          at < search->trace->end && read == NULL; at++) {

@@ -9,8 +9,8 @@
 #include "tools/command/cli/folder.h"
 #include "tools/command/diagnosis/internal.h"
 
-#define MAX_FRAMES 5u
-#define MAX_COLUMNS 160u
+#define MAX_KEPT_STACK_FRAMES 5u
+#define MAX_SHOWN_LINE_BYTES 160u
 #define TAB_COLUMNS 4u
 
 /* Returns a line without tabs and without its end, to be freed. A long one is
@@ -20,7 +20,7 @@ static char *printable_line(const char *line)
     struct sim_text text = {0};
     sim_text_put(&text, "");
     for (; *line != '\0' && *line != '\n' && *line != '\r'; line++) {
-        if (text.size >= MAX_COLUMNS && (*line & 0xc0) != 0x80) {
+        if (text.size >= MAX_SHOWN_LINE_BYTES && (*line & 0xc0) != 0x80) {
             sim_text_put(&text, "...");
             break;
         }
@@ -127,9 +127,10 @@ struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
 {
     struct diagnosis_location location = {
         diagnosis__copy(memory, text),
-        diagnosis__new(memory, MAX_FRAMES, sizeof *location.frames), 0};
+        diagnosis__new(memory, MAX_KEPT_STACK_FRAMES, sizeof *location.frames),
+        0};
     while (location.n_frames < item->location.n_frames &&
-           location.n_frames < MAX_FRAMES) {
+           location.n_frames < MAX_KEPT_STACK_FRAMES) {
         const struct diagnosis_frame *frame =
             &item->location.frames[location.n_frames];
         char *file = folder_shorten(frame->file);

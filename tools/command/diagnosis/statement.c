@@ -15,7 +15,7 @@
 /* Lines to show above a predicate's return, where a guard may be missing. */
 #define LINES_OF_DECISION 14u
 
-static bool has_line(const struct traced_event *item)
+static bool has_source(const struct traced_event *item)
 {
     return item != NULL && item->location.n_frames > 0;
 }
@@ -71,9 +71,9 @@ find_change(const struct source_trace *trace, uint32_t node, uint64_t from_step,
     return found;
 }
 
-static void add_change(struct sim_text *text,
-                       const struct sim_state_change *change,
-                       const struct traced_event *item)
+static void describe_change(struct sim_text *text,
+                            const struct sim_state_change *change,
+                            const struct traced_event *item)
 {
     static const char *const phrase[SIM_STATE_CHANGE_KINDS] = {
         [SIM_STATE_CHANGE_TERM] = "sets its term to",
@@ -107,7 +107,7 @@ static struct diagnosis_location find_preemption(struct diagnosis *diagnosis,
     while (at->what != TRACED_STEP && at->what != TRACED_PREEMPTION) {
         at--;
     }
-    return has_line(at)
+    return has_source(at)
                ? diagnosis__locate(&diagnosis->memory, at,
                                    "Before that, raftsim held a thread "
                                    "up here, as a busy machine can",
@@ -124,7 +124,7 @@ static void set_statement(struct diagnosis *diagnosis,
     struct sim_text text = {0};
     sim_text_add(&text, "In step %" PRIu64 ", node %" PRIu32 " ", shown_in,
                  found->step.node);
-    add_change(&text, change, found);
+    describe_change(&text, change, found);
     sim_text_put(&text, was_lost ? ", which its restart then loses" : "");
     struct diagnosis_location location =
         diagnosis__locate(&diagnosis->memory, found, text.bytes,
@@ -142,7 +142,7 @@ static void set_statement(struct diagnosis *diagnosis,
 
 /* --- the way to the disk and back ----------------------------------------- */
 
-static const char *name_of(const struct traced_event *access)
+static const char *file_name(const struct traced_event *access)
 {
     const char *slash = strrchr(access->location.text, '/');
     return slash != NULL ? slash + 1 : access->location.text;
@@ -157,13 +157,13 @@ static const struct traced_event *add_access(const struct search *search,
     for (; at->what != TRACED_STEP; at++) {
         const struct traced_event *read =
             at->what == what ? diagnosis__find_read(search, at) : NULL;
-        if (read != NULL && has_line(at)) {
-            bool is_renamed = strcmp(name_of(at), name_of(read)) != 0;
+        if (read != NULL && has_source(at)) {
+            bool is_renamed = strcmp(file_name(at), file_name(read)) != 0;
             search->diagnosis->statement.write =
                 location_of(search->diagnosis, at,
-                            sim_format("%s %s%s%s", phrase, name_of(at),
+                            sim_format("%s %s%s%s", phrase, file_name(at),
                                        is_renamed ? ", which becomes " : "",
-                                       is_renamed ? name_of(read) : ""));
+                                       is_renamed ? file_name(read) : ""));
         }
         if (read != NULL) {
             return read;
@@ -181,11 +181,11 @@ static void add_storage(const struct search *search,
     if (read == NULL) {
         add_access(search, change, TRACED_SYNC,
                    "Without a system call that writes to it, it then syncs");
-    } else if (search->blame->kept_files && has_line(read)) {
+    } else if (search->blame->kept_files && has_source(read)) {
         search->diagnosis->statement.read = location_of(
             search->diagnosis, read,
             sim_format("The crash loses no write, and the restart reads %s",
-                       name_of(read)));
+                       file_name(read)));
     }
 }
 
@@ -262,12 +262,12 @@ static const struct traced_event *find_reply(const struct search *search)
     return send;
 }
 
-static void add_reply(const struct search *search)
+static void add_blamed_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
     struct diagnosis_statement *statement = &search->diagnosis->statement;
     const struct traced_event *send = find_reply(search);
-    if (has_line(send)) {
+    if (has_source(send)) {
         statement->reply = location_of(
             search->diagnosis, send,
             sim_format("The last message before that was sent in step %" PRIu64
@@ -313,7 +313,7 @@ static void add_earlier_apply(const struct search *search,
             found = at;
         }
     }
-    if (has_line(found) &&
+    if (has_source(found) &&
         !diagnosis_is_same_line(&found->location, &apply->location, 0)) {
         search->diagnosis->statement.earlier = location_of(
             search->diagnosis, found,
@@ -353,8 +353,8 @@ static void set_response(const struct search *search,
 {
     struct diagnosis *diagnosis = search->diagnosis;
     const struct traced_event *reply = find_own_reply(response);
-    const struct traced_event *found = has_line(reply) ? reply : response;
-    if (!has_line(found)) {
+    const struct traced_event *found = has_source(reply) ? reply : response;
+    if (!has_source(found)) {
         return;
     }
     char *text = sim_format(
@@ -370,7 +370,7 @@ static void set_response(const struct search *search,
         SIM_STATE_CHANGE_RESPONSE, .step = found->step.number,
         .preemption = find_preemption(diagnosis, found)};
     free(text);
-    if (found[-1].what == TRACED_RETURN && has_line(found - 1)) {
+    if (found[-1].what == TRACED_RETURN && has_source(found - 1)) {
         diagnosis->statement.earlier = diagnosis__locate(
             &diagnosis->memory, found - 1,
             "Before that, its thread returned here", LINES_OF_DECISION, 0);
@@ -431,13 +431,13 @@ bool diagnosis__find_crash(struct diagnosis *diagnosis,
                 find_change(trace, at->step.node, last, last, &raising, false);
         }
     }
-    if (has_line(found)) {
+    if (has_source(found)) {
         diagnosis->led_there = true;
         diagnosis->node = found->step.node;
         diagnosis->step = found->step.number;
         set_statement(diagnosis, found, &raising, found->step.number, false);
     }
-    return has_line(found);
+    return has_source(found);
 }
 
 void diagnosis__find_statement(struct diagnosis *diagnosis,
@@ -456,12 +456,12 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
             diagnosis__copy(&diagnosis->memory, blame->headline);
     }
     const struct traced_event *found = find_clearing(&search);
-    if (blame->voted.vote != SIM_NONE && has_line(found)) {
+    if (blame->voted.vote != SIM_NONE && has_source(found)) {
         set_statement(diagnosis, found, &clearing, found->step.number, false);
         diagnosis->statement.decision = find_decision(diagnosis, found);
         return;
     }
-    if (blame->was_lost && has_line(found = find_reply(&search))) {
+    if (blame->was_lost && has_source(found = find_reply(&search))) {
         set_early_reply(&search, found);
         return;
     }
@@ -473,7 +473,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
             set_response(&search, found);
             return;
         }
-        if (!has_line(found)) {
+        if (!has_source(found)) {
             continue;
         }
         set_statement(diagnosis, found, change, blame->change_step,
@@ -482,7 +482,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
             add_storage(&search, found);
         } else {
             diagnosis->statement.decision = find_decision(diagnosis, found);
-            add_reply(&search);
+            add_blamed_reply(&search);
             add_earlier_apply(&search, found);
         }
         return;

@@ -68,7 +68,7 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
     print_location("", &statement->read, true, out);
 }
 
-static bool shows_holder(const struct diagnosis_thread *thread)
+static bool is_stuck_on_holder(const struct diagnosis_thread *thread)
 {
     return thread->is_stuck && thread->holder.text != NULL;
 }
@@ -79,7 +79,8 @@ static bool is_holder(const struct diagnosis *diagnosis,
 {
     for (size_t i = 0; i < diagnosis->n_threads; i++) {
         const struct diagnosis_thread *other = &diagnosis->threads[i];
-        if (thread->is_stuck && !shows_holder(thread) && shows_holder(other) &&
+        if (thread->is_stuck && !is_stuck_on_holder(thread) &&
+            is_stuck_on_holder(other) &&
             diagnosis_is_same_line(&thread->location, &other->holder, 0) &&
             sim_set_equal(&thread->nodes, &other->nodes)) {
             return true;
@@ -104,8 +105,8 @@ static bool is_queued(const struct diagnosis *diagnosis,
                       const struct diagnosis_thread *thread)
 {
     for (const struct diagnosis_thread *at = diagnosis->threads;
-         at < thread && shows_holder(thread); at++) {
-        if (shows_holder(at) &&
+         at < thread && is_stuck_on_holder(thread); at++) {
+        if (is_stuck_on_holder(at) &&
             is_same_location(&at->holder, &thread->holder)) {
             return true;
         }
@@ -149,7 +150,7 @@ void diagnosis_print_threads(const struct diagnosis *diagnosis,
         if ((with_ordinary || (thread->is_suspect && !queues)) &&
             !is_holder(diagnosis, thread)) {
             print_thread(thread, out);
-            if (shows_holder(thread) && !queues) {
+            if (is_stuck_on_holder(thread) && !queues) {
                 print_holder(thread, out);
             }
         }

@@ -29,8 +29,8 @@ static bool is_alike(const struct traced_event *a, const struct traced_event *b)
            strncmp(text, b->location.text, strcspn(text, ":")) == 0;
 }
 
-static void add_item(struct groups *groups, const struct traced_event *item,
-                     bool is_stuck)
+static void add_to_group(struct groups *groups, const struct traced_event *item,
+                         bool is_stuck)
 {
     size_t i = 0;
     while (i < groups->count &&
@@ -108,9 +108,10 @@ static struct groups find_groups(const struct sim_blame *blame,
         }
         bool is_last = at > last_step[at->step.node];
         if (at->what == TRACED_CATCH || (at->what == TRACED_PANIC && is_last)) {
-            add_item(&groups, at, false);
+            add_to_group(&groups, at, false);
         } else if (at->what == TRACED_WAIT && is_last) {
-            add_item(&groups, at, is_stuck(trace, blame->stuck_since_us, at));
+            add_to_group(&groups, at,
+                         is_stuck(trace, blame->stuck_since_us, at));
         }
     }
     return groups;
@@ -129,7 +130,7 @@ static enum rank rank_of(const struct diagnosis_thread *thread)
     return thread->is_suspect ? SUSPECT : ORDINARY;
 }
 
-static void add_thread(struct diagnosis *diagnosis, const struct group *group)
+static void report_group(struct diagnosis *diagnosis, const struct group *group)
 {
     const struct traced_event *item = group->item;
     struct diagnosis_memory *memory = &diagnosis->memory;
@@ -157,7 +158,7 @@ void diagnosis__find_threads(struct diagnosis *diagnosis,
          rank++) {
         for (size_t i = 0; i < groups.count; i++) {
             if (rank_of(&groups.items[i].thread) == rank) {
-                add_thread(diagnosis, &groups.items[i]);
+                report_group(diagnosis, &groups.items[i]);
             }
         }
     }

@@ -11,13 +11,13 @@ static bool read_jobs(const struct option_row *row, const char *text,
     return good;
 }
 
-static void preset_jobs(void *field)
+static void set_default_jobs(void *field)
 {
     *(uint32_t *)field = pool_processors();
 }
 
 static const struct option_type jobs = {.read = read_jobs,
-                                        .preset = preset_jobs};
+                                        .preset = set_default_jobs};
 
 const struct option_row jobs_option[] = {
     {.name = "jobs",

@@ -13,7 +13,8 @@ static void note_wrong_index(struct program_log *log, uint64_t index,
     }
 }
 
-static void apply(struct program_node *node, const struct sim_entry *entry)
+static void apply_next_entry(struct program_node *node,
+                             const struct sim_entry *entry)
 {
     if (node->program->traits.hides_log &&
         node->log.applied == node->log.n_entries) {
@@ -46,11 +47,12 @@ static void skip_to(struct program_node *node, uint64_t index)
     while (log->applied + 1 < index) {
         if (log->applied < log->n_entries &&
             log->entries[log->applied].kind != SIM_ENTRY_COMMAND) {
-            apply(node, &log->entries[log->applied]);
+            apply_next_entry(node, &log->entries[log->applied]);
         } else if (log->applied >= log->n_entries &&
                    node->program->traits.hides_log &&
                    index - log->applied < PROGRAM_MAX_SKIPPED) {
-            apply(node, &(struct sim_entry){.kind = SIM_ENTRY_INTERNAL});
+            apply_next_entry(node,
+                             &(struct sim_entry){.kind = SIM_ENTRY_INTERNAL});
         } else {
             return;
         }
@@ -92,7 +94,7 @@ static void take_entry(const struct program_output *output,
                                         is_logged ? log->entries[index - 1].term
                                                   : node->hard_state.term);
     node->applies->listed++;
-    apply(node, &entry);
+    apply_next_entry(node, &entry);
 }
 
 void program__apply_up_to(struct program_node *node, uint64_t index)
@@ -108,7 +110,7 @@ void program__apply_up_to(struct program_node *node, uint64_t index)
            !log->is_out_of_order) {
         const struct sim_entry *entry = &log->entries[log->applied];
         node->applies->inferred += entry->kind == SIM_ENTRY_COMMAND;
-        apply(node, entry);
+        apply_next_entry(node, entry);
     }
 }
 

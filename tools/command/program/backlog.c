@@ -17,14 +17,14 @@
 /* A backlog has at least this many commands. */
 #define MIN_BACKLOG 32u
 
-static struct program_command *slot_of(struct program_repeats *repeats,
-                                       uint64_t hash)
+static struct program_command *hash_slot(struct program_repeats *repeats,
+                                         uint64_t hash)
 {
     return &repeats->commands[hash % PROGRAM_COMMAND_SLOTS];
 }
 
 /* Forgets an earlier term, and the commands that were applied. */
-static void catch_up(struct program_node *node)
+static void forget_old_commands(struct program_node *node)
 {
     struct program_repeats *repeats = &node->repeats;
     const struct program_log *log = &node->log;
@@ -39,8 +39,8 @@ static void catch_up(struct program_node *node)
         if (entry->kind == SIM_ENTRY_COMMAND && repeats->n_waiting > 0) {
             repeats->n_waiting--;
         }
-        if (slot_of(repeats, hash)->hash == hash) {
-            *slot_of(repeats, hash) = (struct program_command){0};
+        if (hash_slot(repeats, hash)->hash == hash) {
+            *hash_slot(repeats, hash) = (struct program_command){0};
         }
     }
 }
@@ -58,9 +58,9 @@ bool program__skips_repeat(struct program_node *node,
     if (input->kind != SIM_INPUT_PROPOSAL || node->role != SIM_LEADER) {
         return false;
     }
-    catch_up(node);
+    forget_old_commands(node);
     uint64_t hash = sim_hash_of(input->proposal.data, input->proposal.size);
-    struct program_command *command = slot_of(&node->repeats, hash);
+    struct program_command *command = hash_slot(&node->repeats, hash);
     if (command->hash != hash || !has_backlog(node)) {
         return false;
     }
@@ -77,7 +77,7 @@ void program__note_command(struct program_node *node,
         return;
     }
     uint64_t hash = sim_hash_of(input->proposal.data, input->proposal.size);
-    struct program_command *command = slot_of(&node->repeats, hash);
+    struct program_command *command = hash_slot(&node->repeats, hash);
     node->repeats.n_waiting++;
     if (command->hash != hash) {
         *command = (struct program_command){.hash = hash};

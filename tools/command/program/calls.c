@@ -111,8 +111,8 @@ static size_t put_ready(struct program_node *node, const char *name,
     return count;
 }
 
-static void put_streams(struct program_node *node, const int64_t *descriptors,
-                        size_t count)
+static void put_stream_predictions(struct program_node *node,
+                                   const int64_t *descriptors, size_t count)
 {
     struct sim_stream_foresight stream;
     sim_json_open_list(&node->line, "streams");
@@ -154,12 +154,12 @@ void program__put_events(struct program_node *node)
     }
     sim_json_close_list(&node->line);
     if (node->program->foresees && count > 0) {
-        put_streams(node, descriptors, count);
+        put_stream_predictions(node, descriptors, count);
     }
 }
 
-static void put_reply(struct program_node *node,
-                      const struct sim_call_result *reply)
+static void put_call_reply(struct program_node *node,
+                           const struct sim_call_result *reply)
 {
     struct sim_json_writer *line = &node->line;
     int64_t descriptors[MAX_STREAMS];
@@ -200,7 +200,7 @@ static bool was_foreseen(struct program_node *node,
 
 /* Makes the call at `*line`, and moves that to the rest of the line. If there
  * is none, it writes the reply to `node->line`. */
-static bool serve(struct program_node *node, char **line)
+static bool serve_call(struct program_node *node, char **line)
 {
     struct sim_call_value arguments[SIM_CALL_MAX_ARGUMENTS] = {{0}};
     const char *call = *line;
@@ -226,7 +226,7 @@ static bool serve(struct program_node *node, char **line)
         node->has_listened || strcmp(type->name, "listen") == 0;
     *line += rest - call;
     if (*rest == '\0') {
-        put_reply(node, &reply);
+        put_call_reply(node, &reply);
         return true;
     }
     return was_foreseen(node, type, arguments, &reply) ||
@@ -271,7 +271,7 @@ bool program__exchange(struct program_node *node, char **output)
                 "of them %.*s",
                 MAX_CALLS, (int)strcspn(*output + 2, "\""), *output + 2);
         }
-        if (!serve(node, output)) {
+        if (!serve_call(node, output)) {
             return false;
         }
         asks = **output == '\0';

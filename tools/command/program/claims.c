@@ -59,8 +59,8 @@ static void check_many_leaders(struct program_node *node)
 }
 
 /* Reads the output's "claim" into `node->claim`. */
-static void take_lead(const struct program_output *output,
-                      const struct sim_json_value *value)
+static void take_leader_claim(const struct program_output *output,
+                              const struct sim_json_value *value)
 {
     static const struct help_line keys[] = {
         {"leads", ""}, {"term", ""}, {"text", ""}, {NULL, NULL}};
@@ -153,7 +153,7 @@ void program__take_claims(const struct program_output *output)
     const struct sim_json_value *claim =
         fields_get(output->json, output->top, "claim");
     if (claim != NULL) {
-        take_lead(output, claim);
+        take_leader_claim(output, claim);
     }
     FIELDS_FOR_EACH (item, output->json, output->top, "orders") {
         take_admin_result(output, item);

@@ -16,7 +16,7 @@
 /* Neither a client's command nor a text in UTF-8 begins with this byte. */
 #define STAND_IN_MARK 0xffu
 
-#define NUMBER_BYTES (PROGRAM_MIN_COMMAND_BYTES - 1)
+#define COMMAND_NUMBER_BYTES (PROGRAM_MIN_COMMAND_BYTES - 1)
 
 void program__put_command(struct program_node *node, const char *name,
                           const uint8_t *bytes, uint32_t size)
@@ -32,7 +32,7 @@ void program__put_command(struct program_node *node, const char *name,
     uint8_t *stand_in = sim_calloc((size_t)limit, 1);
     memcpy(stand_in, bytes + (size - limit), (size_t)limit);
     stand_in[0] = STAND_IN_MARK;
-    sim_put_le(stand_in + 1, number, NUMBER_BYTES);
+    sim_put_le(stand_in + 1, number, COMMAND_NUMBER_BYTES);
     sim_json_put_bytes(&node->line, name, stand_in, (size_t)limit);
     free(stand_in);
 }
@@ -46,7 +46,7 @@ static const uint8_t *original_command(const struct program_node *node,
         node->long_commands == NULL) {
         return NULL;
     }
-    uint64_t number = sim_get_le(bytes + 1, NUMBER_BYTES);
+    uint64_t number = sim_get_le(bytes + 1, COMMAND_NUMBER_BYTES);
     if (number == 0 || number > sim_intern_count(node->long_commands)) {
         return NULL;
     }

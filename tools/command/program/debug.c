@@ -16,14 +16,14 @@
 /* The step's time limit while debugging, in seconds: two weeks. */
 #define DEBUG_TIMEOUT_S (14u * 24 * 3600)
 
-#define PROMPT_PREFIX "[\"debugger\""
-#define GDB_PREFIX "[\"gdb\""
+#define PROMPT_REQUEST_PREFIX "[\"debugger\""
+#define GDB_REQUEST_PREFIX "[\"gdb\""
 
 /* The process group of the stopped node, or 0, for the signal handler. */
 static volatile sig_atomic_t stopped_group;
 
 /* Ends the program too, because what the user has typed may never return. */
-static void quit(int number)
+static void kill_node_and_exit(int number)
 {
     (void)number;
     if (stopped_group > 0) {
@@ -35,9 +35,9 @@ static void quit(int number)
 static void quit_at_signals(const struct program_node *node)
 {
     stopped_group = node->child.process.pid;
-    signal(SIGINT, quit);
-    signal(SIGTERM, quit);
-    signal(SIGHUP, quit);
+    signal(SIGINT, kill_node_and_exit);
+    signal(SIGTERM, kill_node_and_exit);
+    signal(SIGHUP, kill_node_and_exit);
 }
 
 /* gdb shows its prompt again only once the process has ended. */
@@ -53,7 +53,7 @@ void program__end_debug(struct program_node *node)
         }
         child_finish(&breakpoint->gdb, CHILD_STOPPED);
         fclose(breakpoint->script);
-        signal(SIGINT, quit);
+        signal(SIGINT, kill_node_and_exit);
     }
 }
 
@@ -141,11 +141,12 @@ static char *prompt(const struct program_node *node, const char *text)
 
 bool program__serve_debugger(struct program_node *node, const char *line)
 {
-    if (strncmp(line, GDB_PREFIX, strlen(GDB_PREFIX)) == 0) {
+    if (strncmp(line, GDB_REQUEST_PREFIX, strlen(GDB_REQUEST_PREFIX)) == 0) {
         start_gdb(node, line);
         return true;
     }
-    if (strncmp(line, PROMPT_PREFIX, strlen(PROMPT_PREFIX)) != 0) {
+    if (strncmp(line, PROMPT_REQUEST_PREFIX, strlen(PROMPT_REQUEST_PREFIX)) !=
+        0) {
         return false;
     }
     quit_at_signals(node);
@@ -155,7 +156,7 @@ bool program__serve_debugger(struct program_node *node, const char *line)
     cJSON_Delete(list);
     if (typed == NULL) {
         fflush(NULL);
-        quit(0);
+        kill_node_and_exit(0);
     }
     sim_json_rewind(&node->line);
     sim_json_open_list(&node->line, NULL);

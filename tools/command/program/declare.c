@@ -11,7 +11,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-#define MAX_TIMEOUT_US INT64_C(3600000000)
+#define MAX_ELECTION_US INT64_C(3600000000)
 #define MAX_MIN_NODES 9u
 
 /* A word in a declared list, and the bit that it stands for. */
@@ -81,13 +81,13 @@ static bool is_true(const struct declaration *in, const char *name)
     return fields_is_true(in->json, in->object, name);
 }
 
-static uint64_t number(const struct declaration *in, const char *name)
+static uint64_t number_or_0(const struct declaration *in, const char *name)
 {
     return fields_number_or(in->json, in->object, name, 0);
 }
 
-static void refuse(const struct declaration *in, const char *name,
-                   const char *reason)
+static void refuse_key(const struct declaration *in, const char *name,
+                       const char *reason)
 {
     sim_json_refuse(in->json, member(in, name), "%s", reason);
 }
@@ -130,9 +130,9 @@ static void take_black_box(const struct declaration *in)
     program->type.promises = 0;
     program->not_offered = ~(SIM_FEATURE_READS | SIM_FEATURE_FILES | admin);
     if (!traits->serves_reads) {
-        refuse(in, "shows",
-               "a black box is known by its answers alone, so it needs "
-               "\"service\": [\"write\", \"read\"]");
+        refuse_key(in, "shows",
+                   "a black box is known by its answers alone, so it needs "
+                   "\"service\": [\"write\", \"read\"]");
     } else if ((program->type.features & ~admin) != SIM_FEATURE_READS) {
         sim_json_refuse(
             in->json, member(in, "shows"),
@@ -164,10 +164,10 @@ static void take_shown(const struct declaration *in)
         program->limits.min_nodes = 2;
     }
     if (!shows_role && has_members) {
-        refuse(in, "shows", "the feature \"members\" needs \"role\"");
+        refuse_key(in, "shows", "the feature \"members\" needs \"role\"");
     }
     if (!shows_role && traits->hides_messages) {
-        refuse(
+        refuse_key(
             in, "shows",
             "\"opaque_messages\" needs \"role\", or no leader could be seen");
     }
@@ -179,9 +179,9 @@ static void take_shown(const struct declaration *in)
     traits->takes_initial = false;
     if (traits->storage == SIM_STORAGE_LENT || shows & SHOWS_COMMIT ||
         !shows_role || has_members) {
-        refuse(in, "shows",
-               "without \"log\", a program needs \"role\" and its own "
-               "\"storage\", and cannot have \"commit\" or \"members\"");
+        refuse_key(in, "shows",
+                   "without \"log\", a program needs \"role\" and its own "
+                   "\"storage\", and cannot have \"commit\" or \"members\"");
     }
 }
 
@@ -200,19 +200,19 @@ static void take_visibility(const struct declaration *in)
         take_shown(in);
     }
     if (claims != 0 && !program->traits.hides_role) {
-        refuse(in, "claims",
-               "this is for a black box, which has \"shows\": []");
+        refuse_key(in, "claims",
+                   "this is for a black box, which has \"shows\": []");
     }
     program->shows_variables = is_true(in, "shows_variables");
     if (program->shows_variables &&
         (program->traits.storage == SIM_STORAGE_LENT ||
          (program->type.shows & SIM_SHOWS_COMMIT_INDEX) == 0)) {
-        refuse(in, "shows_variables",
-               "it needs a \"storage\", and \"commit\" in \"shows\"");
+        refuse_key(in, "shows_variables",
+                   "it needs a \"storage\", and \"commit\" in \"shows\"");
     }
 }
 
-static void take_service(const struct declaration *in)
+static void take_client_operations(const struct declaration *in)
 {
     enum { WRITE = 1, READ = 2, APPEND = 4, DELETE = 8 };
     static const struct flag calls[] = {{"write", WRITE},
@@ -228,27 +228,27 @@ static void take_service(const struct declaration *in)
     traits->serves_appends = (served & APPEND) != 0;
     traits->serves_deletes = (served & DELETE) != 0;
     if ((served & (APPEND | DELETE)) != 0 && !traits->serves_reads) {
-        refuse(in, "service", "\"append\" and \"delete\" need \"read\"");
+        refuse_key(in, "service", "\"append\" and \"delete\" need \"read\"");
     }
     traits->has_stale_reads = is_true(in, "stale_reads");
     if (traits->has_stale_reads && !traits->serves_reads) {
-        refuse(in, "stale_reads", "it needs \"read\" in \"service\"");
+        refuse_key(in, "stale_reads", "it needs \"read\" in \"service\"");
     }
     /* Its results leave at once, and would not wait for raftsim's storing. */
     if (served != 0 && traits->storage == SIM_STORAGE_LENT) {
-        refuse(in, "service", "a service needs its own \"storage\"");
+        refuse_key(in, "service", "a service needs its own \"storage\"");
     }
     if (traits->serves_reads &&
         (!traits->serves_writes ||
          (type->features & (SIM_FEATURE_READS | SIM_FEATURE_LEASES)) != 0)) {
-        refuse(in, "service",
-               "\"read\" needs \"write\", and takes the place of the "
-               "features \"reads\" and \"leases\"");
+        refuse_key(in, "service",
+                   "\"read\" needs \"write\", and takes the place of the "
+                   "features \"reads\" and \"leases\"");
     }
     type->features |= traits->serves_reads ? SIM_FEATURE_READS : 0u;
 }
 
-static void take_storage(const struct declaration *in)
+static void take_storage_keys(const struct declaration *in)
 {
     static const char *const names[] = {[SIM_STORAGE_LENT] = "raftsim",
                                         [SIM_STORAGE_IMMEDIATE] = "immediate",
@@ -266,12 +266,12 @@ static void take_storage(const struct declaration *in)
     in->program->foresees = traits->makes_calls && is_true(in, "foresees");
     traits->has_scratch_files = is_true(in, "scratch_files");
     if (traits->makes_calls && is_lent) {
-        refuse(in, "calls", "it needs a \"storage\", such as \"files\"");
+        refuse_key(in, "calls", "it needs a \"storage\", such as \"files\"");
     }
 }
 
 /* Takes the features that have a key of their own. */
-static void take_faults(const struct declaration *in)
+static void take_upgrades_and_corruption(const struct declaration *in)
 {
     struct program *program = in->program;
     /* A kit that declares `false` still offers upgrades to its users. */
@@ -285,13 +285,13 @@ static void take_faults(const struct declaration *in)
     }
     program->type.features |= SIM_FEATURE_CORRUPTION;
     if (!program->traits.makes_calls || program->traits.has_scratch_files) {
-        refuse(in, "detects_damage",
-               "only files can be corrupted, so it needs \"calls\", "
-               "and cannot have \"scratch_files\"");
+        refuse_key(in, "detects_damage",
+                   "only files can be corrupted, so it needs \"calls\", "
+                   "and cannot have \"scratch_files\"");
     }
 }
 
-static void take_timeouts(const struct declaration *in)
+static void take_election_timeouts(const struct declaration *in)
 {
     struct sim_json *json = in->json;
     const struct sim_json_value *list = member(in, "election_timeout_us");
@@ -304,7 +304,7 @@ static void take_timeouts(const struct declaration *in)
         !sim_json_integer(sim_json_first(json, list), &least) ||
         !sim_json_integer(sim_json_next(json, sim_json_first(json, list)),
                           &most) ||
-        least < 1000 || most < least || most > MAX_TIMEOUT_US) {
+        least < 1000 || most < least || most > MAX_ELECTION_US) {
         sim_json_unfit(json, list, "a range of timeouts",
                        "write [shortest, longest] in whole microseconds, from "
                        "a millisecond to an hour");
@@ -321,7 +321,7 @@ static void take_name(const struct declaration *in)
     if (sim_node_type_check(&named, problem)) {
         snprintf(in->program->name, sizeof in->program->name, "%s", named.name);
     } else {
-        refuse(in, "name", problem);
+        refuse_key(in, "name", problem);
     }
 }
 
@@ -345,31 +345,32 @@ static void take_build(const struct declaration *in)
     }
 }
 
-static void take_limits(const struct declaration *in)
+static void take_size_limits(const struct declaration *in)
 {
     const struct program_limits limits = {
-        .min_nodes = number(in, "min_nodes"),
-        .max_nodes = number(in, "max_nodes"),
-        .max_commands = number(in, "max_commands"),
-        .max_value_bytes = number(in, "max_value_bytes"),
-        .usual_commands = number(in, "usual_commands"),
-        .usual_value_bytes = number(in, "usual_value_bytes"),
-        .max_command_bytes = number(in, "max_command_bytes")};
+        .min_nodes = number_or_0(in, "min_nodes"),
+        .max_nodes = number_or_0(in, "max_nodes"),
+        .max_commands = number_or_0(in, "max_commands"),
+        .max_value_bytes = number_or_0(in, "max_value_bytes"),
+        .usual_commands = number_or_0(in, "usual_commands"),
+        .usual_value_bytes = number_or_0(in, "usual_value_bytes"),
+        .max_command_bytes = number_or_0(in, "max_command_bytes")};
     in->program->limits = limits;
     if (member(in, "max_command_bytes") != NULL &&
         limits.max_command_bytes < PROGRAM_MIN_COMMAND_BYTES) {
-        refuse(in, "max_command_bytes",
-               sim_phrase("at least %u", PROGRAM_MIN_COMMAND_BYTES).text);
+        refuse_key(in, "max_command_bytes",
+                   sim_phrase("at least %u", PROGRAM_MIN_COMMAND_BYTES).text);
     }
     if (limits.min_nodes > MAX_MIN_NODES) {
-        refuse(in, "min_nodes", sim_phrase("at most %u", MAX_MIN_NODES).text);
+        refuse_key(in, "min_nodes",
+                   sim_phrase("at most %u", MAX_MIN_NODES).text);
     }
     if (limits.max_nodes > 0 && limits.max_nodes < limits.min_nodes) {
-        refuse(in, "max_nodes", "it is below \"min_nodes\"");
+        refuse_key(in, "max_nodes", "it is below \"min_nodes\"");
     }
 }
 
-static void take_object(const struct declaration *in)
+static void take_all_keys(const struct declaration *in)
 {
     struct program *program = in->program;
     struct sim_node_type *type = &program->type;
@@ -380,7 +381,7 @@ static void take_object(const struct declaration *in)
     program->declared.watches_ends = is_true(in, "watches_ends");
     program->declared.prints_stack = is_true(in, "prints_stack");
     program->declared.debugs = is_true(in, "debugs");
-    take_limits(in);
+    take_size_limits(in);
     type->features = read_flags(in, "features", features);
     program->traits.lacks_learners =
         member(in, "learners") != NULL && !is_true(in, "learners");
@@ -393,11 +394,11 @@ static void take_object(const struct declaration *in)
         (type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
         type->bootstrap = program__write_members;
     }
-    take_storage(in);
-    take_service(in);
+    take_storage_keys(in);
+    take_client_operations(in);
     take_visibility(in);
-    take_faults(in);
-    take_timeouts(in);
+    take_upgrades_and_corruption(in);
+    take_election_timeouts(in);
     if (member(in, "name") != NULL) {
         take_name(in);
     }
@@ -420,7 +421,7 @@ bool program__take_declaration(struct program *program, const char *line)
         sim_json_unfit(&json, object, "a declaration",
                        "write an object in { }");
     } else if (object != NULL) {
-        take_object(&(struct declaration){program, &json, object});
+        take_all_keys(&(struct declaration){program, &json, object});
     }
     if (is_json && fields_get(&json, top, "commit") != NULL &&
         !program->traits.hides_commits) {

@@ -37,8 +37,9 @@ bool program__read_members(const uint8_t *bytes, size_t size,
     return size >= PROGRAM_MEMBERS_SIZE;
 }
 
-static void take_members(const struct program_output *output,
-                         const struct sim_json_value *object, uint8_t *bytes)
+static void encode_json_members(const struct program_output *output,
+                                const struct sim_json_value *object,
+                                uint8_t *bytes)
 {
     static const char *const names[] = {"voters", "old_voters", "learners"};
     uint32_t n_nodes = output->node->options.n_nodes;
@@ -58,8 +59,8 @@ static void take_members(const struct program_output *output,
     }
 }
 
-static struct sim_entry command_of(const struct program_output *output,
-                                   const struct sim_json_value *command)
+static struct sim_entry read_command_entry(const struct program_output *output,
+                                           const struct sim_json_value *command)
 {
     struct sim_entry entry = {.kind = SIM_ENTRY_COMMAND};
     entry.data = program__decode_hex(output->node, sim_json_string(command),
@@ -84,14 +85,14 @@ struct sim_entry program__read_entry(const struct program_output *output,
                        "write an object in { }");
     }
     if (command != NULL) {
-        return command_of(output, command);
+        return read_command_entry(output, command);
     }
     if (members == NULL || !node->program->has_declaration) {
         return (struct sim_entry){.kind = SIM_ENTRY_INTERNAL};
     }
     uint8_t *bytes =
         sim_answers_own(&node->answers, sim_calloc(PROGRAM_MEMBERS_SIZE, 1));
-    take_members(output, members, bytes);
+    encode_json_members(output, members, bytes);
     return (struct sim_entry){.kind = SIM_ENTRY_CONFIGURATION,
                               .data = bytes,
                               .size = PROGRAM_MEMBERS_SIZE};

@@ -18,7 +18,7 @@ static uint64_t put_time(struct program_node *node, const char *name,
 
 /* Writes what any input may have: whether it is watched or debugged, the time,
  * and the time of day if the program does not know that. */
-static void put_now(struct program_node *node, uint64_t us)
+static void put_common_keys(struct program_node *node, uint64_t us)
 {
     struct program_tracer *tracer = program_settings.tracer;
     node->is_traced = tracer != NULL && tracer->wants(tracer, node->options.id);
@@ -49,14 +49,14 @@ static void put_members(struct sim_json_writer *line,
     sim_json_close_object(line);
 }
 
-static void open_input(struct sim_json_writer *line, const char *name)
+static void begin_input_line(struct sim_json_writer *line, const char *name)
 {
     sim_json_rewind(line);
     sim_json_open_object(line, NULL);
     sim_json_put_text(line, "input", name);
 }
 
-static void close_input(struct sim_json_writer *line)
+static void end_input_line(struct sim_json_writer *line)
 {
     sim_json_close_object(line);
     sim_json_end_line(line);
@@ -64,7 +64,8 @@ static void close_input(struct sim_json_writer *line)
 
 /* --- start ---------------------------------------------------------------- */
 
-static void put_entry(struct program_node *node, const struct sim_entry *entry)
+static void put_log_entry(struct program_node *node,
+                          const struct sim_entry *entry)
 {
     struct sim_json_writer *line = &node->line;
     struct sim_configuration members;
@@ -96,7 +97,8 @@ static void put_snapshot(struct sim_json_writer *line,
 }
 
 /* Writes the durable state: term, vote, snapshot and log. */
-static void put_image(struct program_node *node, const struct sim_image *image)
+static void put_durable_state(struct program_node *node,
+                              const struct sim_image *image)
 {
     struct sim_json_writer *line = &node->line;
     uint64_t covered = image->snapshot.position.index;
@@ -109,15 +111,15 @@ static void put_image(struct program_node *node, const struct sim_image *image)
     for (uint64_t i = 0; i < image->n_entries; i++) {
         if (image->first_index + i > covered &&
             !sim_answers_log_is_void(image)) {
-            put_entry(node, &image->entries[i]);
+            put_log_entry(node, &image->entries[i]);
         }
     }
     sim_json_close_list(line);
 }
 
 /* Each value is stored with a comma before it. */
-static void put_data(struct sim_json_writer *line,
-                     const struct sim_program_start *start)
+static void put_stored_data(struct sim_json_writer *line,
+                            const struct sim_program_start *start)
 {
     sim_json_open_object(line, "data");
     for (size_t i = 0; i < start->n_data; i++) {
@@ -154,7 +156,7 @@ static void put_declared(struct program_node *node,
         sim_json_put_bool(line, "one_stream", true);
     }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {
-        put_data(line, start);
+        put_stored_data(line, start);
     }
 }
 
@@ -167,7 +169,7 @@ void program__put_start(struct program_node *node,
     bool has_image =
         start != NULL && (traits->storage == SIM_STORAGE_LENT ||
                           (traits->takes_initial && start->incarnation == 1));
-    open_input(line, "start");
+    begin_input_line(line, "start");
     sim_json_put_number(line, "node", options->id);
     sim_json_put_number(line, "nodes", options->n_nodes);
     /* Every reader of JSON keeps 53 bits of a number. */
@@ -179,19 +181,20 @@ void program__put_start(struct program_node *node,
                         options->max_entries_per_message);
     sim_json_put_bool(line, "pre_vote", options->pre_vote);
     sim_json_put_bool(line, "check_quorum", options->check_quorum);
-    put_image(node,
-              has_image ? start->image : &(struct sim_image){.n_entries = 0});
+    put_durable_state(node, has_image ? start->image
+                                      : &(struct sim_image){.n_entries = 0});
     if (start != NULL && node->program->has_declaration) {
         put_declared(node, start);
     }
-    put_now(node, start != NULL ? start->now_us : 0);
-    close_input(line);
+    put_common_keys(node, start != NULL ? start->now_us : 0);
+    end_input_line(line);
 }
 
 /* --- other inputs --------------------------------------------------------- */
 
 /* Gives the request an id: its tag is too large for most JSON readers. */
-static void put_id(struct program_node *node, const struct sim_input *input)
+static void put_request_id(struct program_node *node,
+                           const struct sim_input *input)
 {
     uint64_t tag;
     if (!node->program->has_declaration || !sim_input_asks(input, &tag)) {
@@ -256,25 +259,25 @@ void program__put_input(struct program_node *node,
         return; /* program__put_start() has written it. */
     }
     if (node->kernel != NULL && sim_kernel_has_events(node->kernel)) {
-        open_input(&node->line, "ready");
-        put_now(node, input->now_us);
+        begin_input_line(&node->line, "ready");
+        put_common_keys(node, input->now_us);
         program__put_events(node);
         program__put_file(node);
-        close_input(&node->line);
+        end_input_line(&node->line);
         return;
     }
     bool is_call = program__is_call(input);
-    open_input(&node->line,
-               input->kind == SIM_INPUT_PROPOSAL
-                   ? (is_call ? program__name_of_write(input) : "command")
-               : input->kind == SIM_INPUT_WRITTEN
-                   ? "synced"
-                   : sim_input_name(input->kind));
-    put_now(node, input->now_us);
+    begin_input_line(&node->line,
+                     input->kind == SIM_INPUT_PROPOSAL
+                         ? (is_call ? program__name_of_write(input) : "command")
+                     : input->kind == SIM_INPUT_WRITTEN
+                         ? "synced"
+                         : sim_input_name(input->kind));
+    put_common_keys(node, input->now_us);
     if (!is_call) {
         put_keys(node, input);
     }
-    put_id(node, input);
+    put_request_id(node, input);
     program__put_file(node);
-    close_input(&node->line);
+    end_input_line(&node->line);
 }

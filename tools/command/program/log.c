@@ -25,7 +25,7 @@ static void truncate_copy(struct program_log *log, uint64_t n_entries)
     }
 }
 
-static void add(struct program_log *log, const struct sim_entry *entry)
+static void add_to_copy(struct program_log *log, const struct sim_entry *entry)
 {
     log->entries = sim_grow(log->entries, &log->capacity, log->n_entries + 1,
                             sizeof *log->entries);
@@ -64,7 +64,7 @@ static bool adopt_log(struct program_node *node, struct sim_position last)
     }
     truncate_copy(&node->log, 0);
     for (uint64_t i = 0; i < last.index; i++) {
-        add(&node->log, &entries[i]);
+        add_to_copy(&node->log, &entries[i]);
     }
     free(entries);
     return true;
@@ -101,8 +101,9 @@ static const struct sim_entry *last_members(const struct sim_entry *entries,
     return count > 0 ? &entries[count - 1] : NULL;
 }
 
-static struct sim_configuration members_of(const struct program_node *node,
-                                           const struct sim_entry *entry)
+static struct sim_configuration
+members_or_initial(const struct program_node *node,
+                   const struct sim_entry *entry)
 {
     struct sim_configuration members = node->first_members;
     if (entry != NULL) {
@@ -117,8 +118,8 @@ static bool is_own_quorum(const struct program_node *node)
     if (node->options.n_nodes == 1 || node->role != SIM_LEADER) {
         return node->options.n_nodes == 1;
     }
-    struct sim_configuration members =
-        members_of(node, last_members(node->log.entries, node->log.n_entries));
+    struct sim_configuration members = members_or_initial(
+        node, last_members(node->log.entries, node->log.n_entries));
     struct sim_set self = {{0}};
     sim_set_add(&self, node->options.id);
     return sim_configuration_is_quorum(&members, &self);
@@ -149,7 +150,7 @@ const uint8_t *program__image_at(struct program_node *node, uint64_t index,
     return image;
 }
 
-static struct sim_snapshot make_snapshot(struct program_node *node)
+static struct sim_snapshot snapshot_from_copy(struct program_node *node)
 {
     const struct program_log *log = &node->log;
     struct sim_snapshot snapshot = {.position = log->snapshot};
@@ -183,14 +184,14 @@ void program__write_snapshot(struct program_node *node)
         (answers->waits && index > answers->told && index <= log->applied)) {
         return;
     }
-    struct sim_snapshot snapshot = make_snapshot(node);
+    struct sim_snapshot snapshot = snapshot_from_copy(node);
     sim_answers_snapshot(&node->answers, &snapshot, log->keep_from);
     log->is_unwritten = false;
 }
 
 /* Returns the value to blame for a key, which an earlier output may have. */
 static const struct sim_json_value *
-value_of(const struct program_output *output, const char *name)
+value_to_blame(const struct program_output *output, const char *name)
 {
     const struct sim_json_value *value =
         fields_get(output->json, output->top, name);
@@ -271,7 +272,7 @@ static void take_snapshot(const struct program_output *output)
     log->is_installed = !is_in_log || output->input->kind == SIM_INPUT_START;
     log->is_unwritten = is_in_log;
     if (!is_in_log) {
-        struct sim_snapshot snapshot = make_snapshot(node);
+        struct sim_snapshot snapshot = snapshot_from_copy(node);
         sim_answers_snapshot(&node->answers, &snapshot, 0);
     }
 }
@@ -330,7 +331,7 @@ static struct sim_configuration members_so_far(const struct program_node *node)
         last = last_members(log->entries,
                             sim_min(change->from - 1, log->n_entries));
     }
-    struct sim_configuration members = members_of(node, last);
+    struct sim_configuration members = members_or_initial(node, last);
     free(installed);
     return members;
 }
@@ -450,7 +451,7 @@ uint64_t program__term_before(const struct program_log *log)
 void program__append(struct program_node *node, const struct sim_entry *entry)
 {
     sim_answers_append(&node->answers, entry);
-    add(&node->log, entry);
+    add_to_copy(&node->log, entry);
     if (entry->kind == SIM_ENTRY_CONFIGURATION) {
         node->program->history.admin_done |= 1u << SIM_ADMIN_REMOVE;
     }
@@ -472,7 +473,7 @@ static void take_entries(const struct program_output *output)
         return;
     }
     if (index > log->n_entries + 1 && node->program->has_declaration) {
-        sim_json_refuse(output->json, value_of(output, "truncate"),
+        sim_json_refuse(output->json, value_to_blame(output, "truncate"),
                         "the log ends at %zu", log->n_entries);
         return;
     }
@@ -530,7 +531,7 @@ void program__load_log(struct program_node *node, const struct sim_image *image)
     for (uint64_t i = 0; i < image->n_entries && !node->answers.log_is_void;
          i++) {
         if (image->first_index + i > log->snapshot.index) {
-            add(log, &image->entries[i]);
+            add_to_copy(log, &image->entries[i]);
         }
     }
 }
@@ -543,7 +544,7 @@ struct sim_image program__recovered(struct program_node *node)
                               .entries = node->log.entries,
                               .n_entries = node->log.n_entries};
     if (node->log.snapshot.index > 0) {
-        found.snapshot = make_snapshot(node);
+        found.snapshot = snapshot_from_copy(node);
     }
     node->log.is_unwritten = false;
     answers->has_write = false;

@@ -6,8 +6,8 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-static enum sim_message_kind kind_of(struct sim_json *json,
-                                     const struct sim_json_value *message)
+static enum sim_message_kind
+read_message_kind(struct sim_json *json, const struct sim_json_value *message)
 {
     const struct sim_json_value *value = fields_require(json, message, "kind");
     const char *names[SIM_MESSAGE_KIND_COUNT];
@@ -28,7 +28,7 @@ static enum sim_message_kind kind_of(struct sim_json *json,
     return (enum sim_message_kind)kind;
 }
 
-static void take_append_request(struct sim_json *json,
+static void read_append_request(struct sim_json *json,
                                 const struct sim_json_value *value,
                                 struct sim_message *message)
 {
@@ -47,13 +47,13 @@ void program__read_message(struct sim_json *json,
                            const struct sim_json_value *value,
                            struct sim_message *message)
 {
-    *message = (struct sim_message){.kind = kind_of(json, value)};
+    *message = (struct sim_message){.kind = read_message_kind(json, value)};
     if (message->kind != SIM_MESSAGE_OTHER) {
         message->term = fields_number(json, value, "term");
     }
     switch (message->kind) {
     case SIM_MESSAGE_APPEND_REQUEST:
-        take_append_request(json, value, message);
+        read_append_request(json, value, message);
         break;
     case SIM_MESSAGE_PRE_VOTE_REQUEST:
     case SIM_MESSAGE_VOTE_REQUEST:
@@ -105,7 +105,8 @@ void program__classify(const uint8_t *bytes, size_t size,
     sim_json_close(&json, NULL);
 }
 
-static void describe_keys(struct sim_message message, size_t size, char *text)
+static void describe_raft_fields(struct sim_message message, size_t size,
+                                 char *text)
 {
     uint64_t term = message.term;
     struct sim_position at = message.place;
@@ -168,7 +169,7 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
         label = fields_top_text(&json, "label");
         own = fields_top_text(&json, "text");
     }
-    describe_keys(message, size, keys);
+    describe_raft_fields(message, size, keys);
     bool has_keys = own == NULL || message.kind != SIM_MESSAGE_OTHER;
     sim_text_add(&line, "%s%s%s%s%s", label != NULL ? label : "",
                  label != NULL ? ", " : "", has_keys ? keys : "",

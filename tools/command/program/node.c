@@ -22,7 +22,7 @@ static bool start_child(struct program_node *node)
 }
 
 /* Sends `node->line`, and takes the output. */
-static void ask(struct program_node *node, const struct sim_input *input)
+static void send_input(struct program_node *node, const struct sim_input *input)
 {
     char *output;
     node->child.quiet = !program_settings.shows_errors;
@@ -38,11 +38,11 @@ static void ask(struct program_node *node, const struct sim_input *input)
 
 /* --- creation ------------------------------------------------------------- */
 
-static struct sim_node *create(const struct sim_node_options *options,
-                               const struct sim_image *image)
+static struct sim_node *create_node(const struct sim_node_options *options,
+                                    const struct sim_image *image)
 {
     struct program_node *node = sim_calloc(1, sizeof *node);
-    (void)image; /* begin() gets it, too. */
+    (void)image; /* `begin` gets it, too. */
     node->base.type = &program__latest->type;
     node->program = program__latest;
     node->options = *options;
@@ -62,8 +62,8 @@ static struct sim_node *create(const struct sim_node_options *options,
 
 /* Returns the speed of all clocks of a run, at which the program's own election
  * timeout is on average that of the scenario. */
-static uint64_t speed_of(const struct program *program,
-                         const struct sim_node_options *usual)
+static uint64_t clock_speed(const struct program *program,
+                            const struct sim_node_options *usual)
 {
     uint64_t speed =
         program->traits.timeouts_us * PROGRAM_SPEED /
@@ -76,8 +76,9 @@ static uint64_t speed_of(const struct program *program,
 
 /* Starts a program that has data of its own, because the simulator has to know
  * what it recovers before the first step. */
-static bool begin(struct sim_node *base, const struct sim_program_start *start,
-                  struct sim_image *found)
+static bool begin_incarnation(struct sim_node *base,
+                              const struct sim_program_start *start,
+                              struct sim_image *found)
 {
     struct program_node *node = (struct program_node *)base;
     bool is_lent = node->program->traits.storage == SIM_STORAGE_LENT;
@@ -90,7 +91,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     node->exempt = start->exempt;
     node->longest_wait_us = start->longest_wait_us;
     node->threads = start->threads;
-    node->speed = speed_of(node->program, start->usual);
+    node->speed = clock_speed(node->program, start->usual);
     /* Variables have only what the Raft has recovered, and no earlier vote. */
     if (!node->program->shows_variables) {
         node->hard_state = start->image->hard_state;
@@ -105,7 +106,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
         return false;
     }
     sim_answers_begin(&node->answers);
-    ask(node, &(struct sim_input){.kind = SIM_INPUT_START});
+    send_input(node, &(struct sim_input){.kind = SIM_INPUT_START});
     node->has_pending_start = true;
     if (!node->has_failed) {
         *found = program__recovered(node);
@@ -113,7 +114,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     return !node->has_failed;
 }
 
-static void destroy(struct sim_node *base)
+static void destroy_node(struct sim_node *base)
 {
     struct program_node *node = (struct program_node *)base;
     program__end_debug(node);
@@ -172,7 +173,7 @@ void program__take_input(struct program_node *node,
     } else if (program__is_call(input)) {
         if (!program__shed_call(node, input)) {
             program__put_input(node, input);
-            ask(node, input);
+            send_input(node, input);
         }
     } else if (program__skips_repeat(node, input)) {
         sim_answers_accept(&node->answers, input->proposal.tag,
@@ -182,14 +183,14 @@ void program__take_input(struct program_node *node,
             program__suspect_change(node);
         }
         program__put_input(node, input);
-        ask(node, input);
+        send_input(node, input);
         program__note_command(node, input);
     }
 }
 
-static enum sim_node_status step(struct sim_node *base,
-                                 const struct sim_input *input,
-                                 struct sim_outputs *outputs)
+static enum sim_node_status step_node(struct sim_node *base,
+                                      const struct sim_input *input,
+                                      struct sim_outputs *outputs)
 {
     struct program_node *node = (struct program_node *)base;
     if (!node->has_pending_start && !node->has_failed) {
@@ -224,7 +225,8 @@ static enum sim_node_status step(struct sim_node *base,
     return SIM_NODE_OK;
 }
 
-static void inspect(const struct sim_node *base, struct sim_view *view)
+static void get_role_and_commit(const struct sim_node *base,
+                                struct sim_view *view)
 {
     const struct program_node *node = (const struct program_node *)base;
     view->role = waits_for_vote(node) ? SIM_CANDIDATE : node->role;
@@ -234,29 +236,30 @@ static void inspect(const struct sim_node *base, struct sim_view *view)
     view->commit_index = node->shown_commit;
 }
 
-static struct sim_data_changes changes(const struct sim_node *base)
+static struct sim_data_changes
+last_step_data_changes(const struct sim_node *base)
 {
     const struct program_node *node = (const struct program_node *)base;
     return (struct sim_data_changes){node->changes, node->n_changes,
                                      node->sync};
 }
 
-static struct sim_unshown_votes unshown_votes(const struct sim_node *base)
+static struct sim_unshown_votes half_made_votes(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->view.unshown;
 }
 
-static struct sim_claim claim(const struct sim_node *base)
+static struct sim_claim last_leader_claim(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->claim;
 }
 
-static const char *reason(const struct sim_node *base)
+static const char *failure_reason(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->child.problem;
 }
 
-static struct sim_program_end end(const struct sim_node *base)
+static struct sim_program_end how_process_ended(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->child.end;
 }
@@ -265,23 +268,23 @@ const struct sim_node_type program__functions = {
     .abi = SIM_NODE_ABI,
     .size = sizeof(struct sim_node_type),
     .shows = SIM_SHOWS_ROLE,
-    .create = create,
-    .step = step,
-    .inspect = inspect,
-    .destroy = destroy,
+    .create = create_node,
+    .step = step_node,
+    .inspect = get_role_and_commit,
+    .destroy = destroy_node,
     .classify = program__classify,
     .configuration = program__read_members,
     .snapshot_configuration = program__read_members,
     .describe = program__describe,
-    .reason = reason,
+    .reason = failure_reason,
 };
 
 const struct sim_program program__traits = {
     .takes_initial = true,
-    .begin = begin,
-    .changes = changes,
-    .unshown_votes = unshown_votes,
-    .claim = claim,
-    .end = end,
+    .begin = begin_incarnation,
+    .changes = last_step_data_changes,
+    .unshown_votes = half_made_votes,
+    .claim = last_leader_claim,
+    .end = how_process_ended,
     .review_replies = program__review_replies,
 };

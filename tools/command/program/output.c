@@ -19,8 +19,8 @@ static const struct sim_json_value *member(const struct program_output *output,
 /* --- its own data --------------------------------------------------------- */
 
 /* Reads an item of "store". With `is_joined`, it is atomic with the next. */
-static void take_change(const struct program_output *output,
-                        const struct sim_json_value *value, bool is_joined)
+static void take_store_item(const struct program_output *output,
+                            const struct sim_json_value *value, bool is_joined)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
@@ -55,18 +55,18 @@ static void take_change(const struct program_output *output,
     SIM_PUSH(node->changes, node->n_changes, node->changes_capacity, change);
 }
 
-static void take_data(const struct program_output *output)
+static void take_store_and_sync(const struct program_output *output)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
     FIELDS_FOR_EACH (item, json, output->top, "store") {
         if (item->kind != SIM_JSON_LIST) {
-            take_change(output, item, false);
+            take_store_item(output, item, false);
             continue;
         }
         for (const struct sim_json_value *part = sim_json_first(json, item);
              part != NULL; part = sim_json_next(json, part)) {
-            take_change(output, part, sim_json_next(json, part) != NULL);
+            take_store_item(output, part, sim_json_next(json, part) != NULL);
         }
     }
     node->sync = fields_number_or(json, output->top, "sync", 0);
@@ -83,7 +83,7 @@ static void take_data(const struct program_output *output)
 
 /* --- messages and the timer ----------------------------------------------- */
 
-static void take_messages(const struct program_output *output)
+static void take_sent_messages(const struct program_output *output)
 {
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
@@ -125,7 +125,7 @@ static void take_deadline(const struct program_output *output)
 
 /* --- requests ------------------------------------------------------------- */
 
-static void accept(const struct program_output *output, uint64_t tag)
+static void take_accepted(const struct program_output *output, uint64_t tag)
 {
     struct program_node *node = output->node;
     struct sim_answers *answers = &node->answers;
@@ -155,7 +155,7 @@ static void accept(const struct program_output *output, uint64_t tag)
     }
 }
 
-static void reject(const struct program_output *output, uint64_t tag)
+static void take_rejected(const struct program_output *output, uint64_t tag)
 {
     static const char *const names[] = {"later", "never"};
     struct program_node *node = output->node;
@@ -192,12 +192,13 @@ static void take_acceptance(const struct program_output *output)
     } else if (is_read ? rejects
                        : !accepts && sim_json_member(output->json, output->top,
                                                      "rejected") != NULL) {
-        reject(output, tag); /* A null stands for a leader that is not known. */
+        take_rejected(output,
+                      tag); /* A null stands for a leader that is not known. */
     } else if (!is_read && accepts == rejects) {
         sim_json_refuse(output->json, output->top,
                         "a request needs either \"accepted\" or \"rejected\"");
     } else if (!is_read) {
-        accept(output, tag);
+        take_accepted(output, tag);
     }
 }
 
@@ -276,17 +277,17 @@ static void take_notes(const struct program_output *output)
 
 /* --- all of it ------------------------------------------------------------ */
 
-static void take_object(const struct program_output *output)
+static void take_all_keys(const struct program_output *output)
 {
     fields_check_keys(output->json, output->top, program_output_keys);
-    take_data(output);
+    take_store_and_sync(output);
     const struct program *program = output->node->program;
     if (!program->traits.hides_role) {
         program__take_view(output);
     } else {
         program__take_claims(output);
     }
-    take_messages(output);
+    take_sent_messages(output);
     if (!program->traits.hides_commits && !program->shows_variables) {
         program__take_applied(output);
     }
@@ -335,7 +336,7 @@ static void report_invalid(struct program_child *child, const char *line,
         json->size > from + QUOTED_SIZE ? "..." : "");
 }
 
-static bool has_known_key(const struct sim_json *json)
+static bool has_any_output_key(const struct sim_json *json)
 {
     const struct help_line *key = program_output_keys;
     while (key->term != NULL &&
@@ -372,13 +373,13 @@ bool program__take_output(struct program_node *node,
                            invalid);
         node->child.end.is_invalid = true;
     } else if (is_json && top->kind == SIM_JSON_OBJECT) {
-        take_object(&(struct program_output){node, input, &json, top});
+        take_all_keys(&(struct program_output){node, input, &json, top});
     } else if (is_json) {
         sim_json_refuse(&json, top, "not an object");
     }
     if (json.n_problems > 0 && !node->child.end.is_invalid) {
         report_invalid(&node->child, line, &json,
-                       is_json ? has_known_key(&json)
+                       is_json ? has_any_output_key(&json)
                                : strncmp(line, "{\"", 2) == 0);
     }
     sim_json_close(&json, NULL);

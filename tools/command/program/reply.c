@@ -23,7 +23,7 @@
 /* A leader that has applied this many entries has committed some writes. */
 #define WORKING_ENTRIES 3u
 
-#define ONE_LINE_SIZE 161u
+#define QUOTED_REPLY_BYTES 161u
 
 /* Copies a string as one line. A long one loses its middle, because a reply may
  * begin with a status or a greeting, and its end has the result. */
@@ -48,8 +48,8 @@ static void quote(char *line, size_t size, const struct sim_json_value *value)
 const char *program__one_line(const struct program_output *output,
                               const struct sim_json_value *value)
 {
-    char *line = sim_calloc(ONE_LINE_SIZE, 1);
-    quote(line, ONE_LINE_SIZE, value);
+    char *line = sim_calloc(QUOTED_REPLY_BYTES, 1);
+    quote(line, QUOTED_REPLY_BYTES, value);
     return sim_answers_own(&output->node->answers, line);
 }
 
@@ -194,9 +194,9 @@ static void suspect_ambiguous(struct program_node *node, const char *reason)
 
 /* Joins the values of the commands that the bytes are made of. Returns false
  * unless each is a write of the key, and all but the first are appends. */
-static bool take_list(struct program_node *node, uint64_t key,
-                      const uint8_t *bytes, uint32_t size, bool *is_ambiguous,
-                      struct sim_output *response)
+static bool take_appended_list(struct program_node *node, uint64_t key,
+                               const uint8_t *bytes, uint32_t size,
+                               bool *is_ambiguous, struct sim_output *response)
 {
     struct sim_command command;
     uint8_t *list = NULL;
@@ -315,7 +315,8 @@ void program__take_read_value(const struct program_output *output,
                        "leave \"value\" out if the key has none");
     } else if (!node->program->traits.serves_appends ||
                sim_command_decode(bytes, size, &command) ||
-               !take_list(node, key, bytes, size, &is_ambiguous, response)) {
+               !take_appended_list(node, key, bytes, size, &is_ambiguous,
+                                   response)) {
         take_value(node, key, bytes, size,
                    fields_is_true(json, result, "pipelined"), response);
     }

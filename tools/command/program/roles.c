@@ -12,7 +12,7 @@
 #include "tools/command/program/internal.h"
 
 /* Returns whether `word` ends right before `found`, a position in `name`. */
-static bool is_after(const char *name, const char *found, const char *word)
+static bool follows(const char *name, const char *found, const char *word)
 {
     size_t size = strlen(word);
     return (size_t)(found - name) >= size &&
@@ -23,9 +23,9 @@ static bool is_after(const char *name, const char *found, const char *word)
  * means the leader, unlike "leaderless" or "notleader". */
 static bool means_leader(const char *name, const char *found)
 {
-    return strstr(found, "less") == NULL && !is_after(name, found, "no") &&
-           !is_after(name, found, "non") && !is_after(name, found, "not") &&
-           !is_after(name, found, "for") && !is_after(name, found, "former");
+    return strstr(found, "less") == NULL && !follows(name, found, "no") &&
+           !follows(name, found, "non") && !follows(name, found, "not") &&
+           !follows(name, found, "for") && !follows(name, found, "former");
 }
 
 bool program__role_named(const char *text, enum sim_role *role)

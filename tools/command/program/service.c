@@ -25,11 +25,11 @@ bool program__is_call(const struct sim_input *input)
            (input->kind == SIM_INPUT_READ && input->read.to_service);
 }
 
-static const char *const way_names[] = {[SIM_WRITE_SET] = "write",
-                                        [SIM_WRITE_APPEND] = "append",
-                                        [SIM_WRITE_DELETE] = "delete"};
+static const char *const write_kind_names[] = {[SIM_WRITE_SET] = "write",
+                                               [SIM_WRITE_APPEND] = "append",
+                                               [SIM_WRITE_DELETE] = "delete"};
 
-static enum sim_write_way way_of(const struct sim_command *command)
+static enum sim_write_way write_kind_of(const struct sim_command *command)
 {
     return command->op == SIM_COMMAND_APPEND   ? SIM_WRITE_APPEND
            : command->op == SIM_COMMAND_DELETE ? SIM_WRITE_DELETE
@@ -40,7 +40,7 @@ const char *program__name_of_write(const struct sim_input *input)
 {
     struct sim_command command = {.op = SIM_COMMAND_SET};
     sim_command_decode(input->proposal.data, input->proposal.size, &command);
-    return way_names[way_of(&command)];
+    return write_kind_names[write_kind_of(&command)];
 }
 
 struct sim_output *program__add_response(struct program_node *node,
@@ -81,13 +81,13 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
         .term = node->hard_state.term,
         .was_leader = node->role == SIM_LEADER,
         .key_hash = sim_hash_of(command.key, command.key_size),
-        .way = way_of(&command),
+        .way = write_kind_of(&command),
         .was_serving = node->n_written > 0};
 }
 
 /* --- mistakes in the code that calls the service -------------------------- */
 
-static bool has_applied_write(const struct program_log *log, uint64_t key)
+static bool has_applied_to_key(const struct program_log *log, uint64_t key)
 {
     struct sim_command command;
     for (size_t i = 0; i < log->applied && i < log->n_entries; i++) {
@@ -101,8 +101,8 @@ static bool has_applied_write(const struct program_log *log, uint64_t key)
 }
 
 /* An append or a delete that never works would leave a pass that claims it. */
-static void check_write_kind(struct program_node *node,
-                             const struct program_request *request)
+static void suspect_failing_kind(struct program_node *node,
+                                 const struct program_request *request)
 {
     struct program_streak *streak = &node->failed_writes[request->way];
     if (request->way == SIM_WRITE_SET || !request->was_serving ||
@@ -117,7 +117,7 @@ static void check_write_kind(struct program_node *node,
             node, (enum program_part)(PROGRAM_WRITES + request->way), false,
             sim_phrase("writes work, but no %s has been answered with OK. Let "
                        "it answer as a write does.",
-                       way_names[request->way])
+                       write_kind_names[request->way])
                 .text);
     }
 }
@@ -141,8 +141,8 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
  * with OK. A single node is not suspected if there can be more: a mistake shows
  * in every cluster, but a server that fails only when it is alone has a defect.
  */
-static void check_empty_read(const struct program_output *output,
-                             const struct program_request *request)
+static void suspect_empty_reads(const struct program_output *output,
+                                const struct program_request *request)
 {
     struct program_node *node = output->node;
     struct program_streak *streak = &node->empty_reads;
@@ -150,7 +150,7 @@ static void check_empty_read(const struct program_output *output,
     uint64_t now_us = output->input->now_us;
     if ((node->options.n_nodes == 1 && node->program->limits.max_nodes != 1) ||
         !(hides ? has_acknowledged(node, request->key_hash, request->asked_us)
-                : has_applied_write(&node->log, request->key_hash))) {
+                : has_applied_to_key(&node->log, request->key_hash))) {
         return;
     }
     if (streak->count == 0 || streak->term != node->hard_state.term) {
@@ -173,8 +173,8 @@ static void check_empty_read(const struct program_output *output,
 
 /* --- results -------------------------------------------------------------- */
 
-static void take_result(const struct program_output *output,
-                        const struct sim_json_value *item)
+static void take_call_result(const struct program_output *output,
+                             const struct sim_json_value *item)
 {
     static const struct help_line keys[] = {
         {"id", ""},      {"outcome", ""},  {"value", ""},     {"leader", ""},
@@ -211,14 +211,14 @@ static void take_result(const struct program_output *output,
     if (request->outcome != SIM_OUTCOME_OK) {
         node->served->uninterpreted_reads += is_read && has_mismatch;
         program__take_failure(output, item, is_read);
-        check_write_kind(node, request);
+        suspect_failing_kind(node, request);
     } else if (!is_read) {
         node->n_written++;
         node->n_ok_writes[request->way]++;
     } else {
         program__take_read_value(output, item, request->key_hash, response);
         if (response->result.value == NULL && node->served->values == 0) {
-            check_empty_read(output, request);
+            suspect_empty_reads(output, request);
         }
     }
 }
@@ -232,6 +232,6 @@ void program__take_results(const struct program_output *output)
                            (struct sim_position){node->hard_state.term, 0});
     }
     FIELDS_FOR_EACH (item, output->json, output->top, "results") {
-        take_result(output, item);
+        take_call_result(output, item);
     }
 }

@@ -63,8 +63,8 @@ bool program__ask_declaration(struct program *program)
 /* Holds the --node of a program that has started. Workers inherit it. */
 #define STARTED_VARIABLE "RAFTSIM_HAS_STARTED"
 
-static struct sim_entry *read_no_log(const struct sim_logs *logs,
-                                     struct sim_position last)
+static struct sim_entry *read_log_stub(const struct sim_logs *logs,
+                                       struct sim_position last)
 {
     (void)logs;
     (void)last;
@@ -110,7 +110,7 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
         .usual = &options,
         .image = &empty,
         .applies = &applies,
-        .logs = {.read = read_no_log}};
+        .logs = {.read = read_log_stub}};
     struct sim_node *base = program->type.create(&options, &empty);
     struct program_node *node = (struct program_node *)base;
     struct sim_image found;

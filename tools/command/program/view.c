@@ -33,8 +33,8 @@ struct report {
 
 /* --- reading an output ---------------------------------------------------- */
 
-static void read_messages(const struct program_output *output,
-                          struct report *report)
+static void note_sent_messages(const struct program_output *output,
+                               struct report *report)
 {
     struct sim_json *json = output->json;
     const struct sim_node_options *options = &output->node->options;
@@ -122,7 +122,7 @@ static struct report read_report(const struct program_output *output)
         node->program->traits.hides_vote) {
         report.sent_vote = node->hard_state.vote;
     }
-    read_messages(output, &report);
+    note_sent_messages(output, &report);
     if (node->program->traits.hides_vote) {
         report.state.vote = report.sent_vote;
     } else if (sim_json_member(json, output->top, "vote") == NULL) {
@@ -272,7 +272,8 @@ static bool note_if_sent(struct program_node *node, const struct report *report,
     return true;
 }
 
-static void take_state(struct program_node *node, const struct report *report)
+static void take_role_term_vote(struct program_node *node,
+                                const struct report *report)
 {
     struct program_view *view = &node->view;
     const struct sim_hard_state before = node->hard_state;
@@ -330,7 +331,7 @@ static bool is_known_log(const struct program_node *node,
     return is_same;
 }
 
-static bool may_lead(const struct program_node *node)
+static bool may_be_leader(const struct program_node *node)
 {
     return node->role == SIM_LEADER ||
            (node->base.type->shows & SIM_SHOWS_ROLE) == 0;
@@ -379,7 +380,7 @@ static bool is_whole_change(const struct program_node *node,
     if (change->entries[change->n_entries - 1].term > node->hard_state.term) {
         return false;
     }
-    if (!may_lead(node) || removes) {
+    if (!may_be_leader(node) || removes) {
         /* A node that goes on adding to a wrong log has acted on it. */
         return (change->has_grown && change->from > node->commit) ||
                is_known_log(node, change);
@@ -402,8 +403,8 @@ static bool applies_new_entries(const struct program_output *output)
     return false;
 }
 
-static void take_log(const struct program_output *output,
-                     const struct report *report)
+static void take_or_defer_log(const struct program_output *output,
+                              const struct report *report)
 {
     struct program_node *node = output->node;
     struct program_change *change = &node->log.change;
@@ -433,7 +434,7 @@ uint64_t program__commit_that_counts(const struct program_node *node,
     bool counts = !node->view.was_unfinished ||
                   (commit > node->commit && commit <= log->n_entries &&
                    !log->change.is_deferred &&
-                   (may_lead(node) ||
+                   (may_be_leader(node) ||
                     node->logs.is_committed(
                         &node->logs, program__position_of(log, commit))));
     return counts ? commit : node->commit;
@@ -464,8 +465,8 @@ void program__take_view(const struct program_output *output)
         report.state.role == SIM_LEADER) {
         program__check_leader_name(node, report.state);
     }
-    take_state(node, &report);
-    take_log(output, &report);
+    take_role_term_vote(node, &report);
+    take_or_defer_log(output, &report);
     if (node->program->shows_variables) {
         take_commit(node, &report);
     }
