@@ -3,9 +3,9 @@
  *
  *     limits IMAGE_KIB COMMAND_KIB MBIT_PER_S FSYNC_US
  *
- * Server 3 is absent while the others elect a leader, commit ten commands and
- * take a snapshot. Then it returns and has to catch up during ten more
- * commands. Disks take FSYNC_US from the election on. Messages above 4 KiB
+ * Server 3 (LATE_ID) is away while the others elect a leader, commit ten
+ * commands and take a snapshot. Then it returns and has to catch up during ten
+ * more commands. Disks take FSYNC_US from the election on. Messages above 4 KiB
  * share one connection for each pair of servers; smaller ones take 0.2 ms. The
  * settings are those of raft/raft.h for a datacentre. Prints JSON. */
 #include <assert.h>
@@ -19,17 +19,18 @@
 
 enum { SERVERS = 3, LATE_ID = 3, FIRST_COMMANDS = 10, CATCH_UP_COMMANDS = 10 };
 
-#define SMALL_BYTES 4096u
-#define DELAY_US 200u
-#define GIVE_UP_US UINT64_C(600000000)
+#define SMALL_BYTES 4096u              /* Larger messages are queued. */
+#define DELAY_US 200u                  /* The latency of every message. */
+#define GIVE_UP_US UINT64_C(600000000) /* The virtual time to stop at. */
 
 /* An input to come. */
 struct event {
-    struct event *next; /* the one after it in time */
-    uint64_t at_us;
+    struct event *next;        /* the one after it in time */
+    uint64_t at_us;            /* when it is due, in virtual time */
     enum raft_input_kind kind; /* MESSAGE, WRITTEN or TIMER */
     raft_id to, from;
-    uint64_t write_id, deadline_us;
+    uint64_t write_id;    /* WRITTEN: the write that is durable */
+    uint64_t deadline_us; /* TIMER: void if the server has another */
     size_t size;
     uint8_t bytes[];
 };
@@ -47,20 +48,22 @@ struct server {
     struct raft_allocator allocator; /* first: resize() gets a pointer to it */
     size_t bytes, most_bytes;        /* allocated now, and the peak */
     struct raft *raft;
-    uint64_t deadline_us, durable_write;
-    uint64_t applied, commands;
-    uint64_t longest_step_ns;
-    uint64_t
-        busy_until_us[SERVERS + 1]; /* its connections for large messages */
-    struct held *held;
+    uint64_t deadline_us;     /* when its timer is due */
+    uint64_t durable_write;   /* id of its last durable write */
+    uint64_t applied;         /* last applied index */
+    uint64_t commands;        /* how many it has applied */
+    uint64_t longest_step_ns; /* the slowest raft_step(), in real time */
+    uint64_t busy_until_us[SERVERS + 1]; /* by receiver: its connection */
+    struct held *held; /* its messages that wait for a write, oldest first */
 };
 
 struct world {
     struct server servers[SERVERS + 1]; /* indexed by id */
-    struct event *events;
+    struct event *events;               /* earliest first */
     uint64_t now_us;
-    uint64_t mbit_per_s, fsync_us;
-    uint64_t sent_bytes;
+    uint64_t mbit_per_s; /* speed of each connection */
+    uint64_t fsync_us;   /* duration of each write */
+    uint64_t sent_bytes; /* by all servers; reset when LATE_ID returns */
     bool is_late_id_away;
 };
 
@@ -100,6 +103,7 @@ static void add_event(struct world *world, const struct event *event,
     *at = copy;
 }
 
+/* Queues a message's arrival, unless its sender or receiver is away. */
 static void transmit(struct world *world, raft_id from, raft_id to,
                      const uint8_t *bytes, size_t size)
 {
@@ -300,8 +304,6 @@ static void commit_command(struct world *world, const uint8_t *command,
         run_next_event(world);
     }
 }
-
-/* --- the beginning and the end -------------------------------------------- */
 
 static void start_servers(struct world *world)
 {

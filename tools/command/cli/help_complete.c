@@ -1,4 +1,5 @@
-/* This file finds what may follow on a command line, for shell completions. */
+/* Prints what may follow on a command line, for shell completion: "to offer" is
+ * to print WORD<tab>MEANING. <file>, <json> and <directory> ask for paths. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +12,7 @@
 
 struct completion {
     FILE *out;
-    const struct help_page *const *pages;
+    const struct help_page *const *pages; /* All commands and topics. */
     const char *typed_prefix; /* Each offered word has to begin with this. */
     /* Printed before each offered word, such as "--trace-format=". */
     char option_prefix[96];

@@ -1,4 +1,4 @@
-/* This file prints the help pages as man pages, with the macros of man(7). */
+/* Prints help as man pages, in man(7). An item is a term with its text. */
 #define _POSIX_C_SOURCE 200809L
 
 #include "tools/command/cli/help.h"
@@ -121,6 +121,7 @@ static void print_item(const char *term, const char *text, FILE *out)
     print_paragraph(text, out);
 }
 
+/* Prints a line of code; the `first` opens its block, the `last` ends it. */
 static void print_code(const struct help_line *line, bool first, bool last,
                        FILE *out)
 {

@@ -10,7 +10,7 @@
 /* A row of the table: an option, and the commands in which it has this help. */
 struct entry {
     struct option_row option;
-    struct sim_text commands;
+    struct sim_text commands; /* Their names, separated by commas. */
 };
 
 /* The rows, sorted by name and then in the order of their first commands. */

@@ -1,4 +1,4 @@
-/* This file prints the help pages as text, for a terminal of 80 columns. */
+/* Prints help pages, and the short help of -h, as text for a terminal. */
 #include "tools/command/cli/help.h"
 
 #include <assert.h>
@@ -6,8 +6,8 @@
 
 #include "tools/command/cli/terminal.h"
 
-#define WIDTH 80u
-#define INDENT 4u
+#define WIDTH 80u /* Columns of a line. */
+#define INDENT 4u /* Columns of one level of indentation. */
 
 /* A term of more columns than this gets a line of its own. */
 #define TERM_COLUMNS 24u
@@ -54,6 +54,7 @@ static unsigned text_column(const struct help_line *line)
     return INDENT + (widest > 0 ? widest + 2 : INDENT);
 }
 
+/* Prints a term, and its text from `column` on. */
 static void print_item(const struct help_line *line, unsigned column, FILE *out)
 {
     unsigned size = INDENT + (unsigned)strlen(line->term);
@@ -115,9 +116,7 @@ const struct help_format help_as_text = {
     .item = print_option,
 };
 
-/* --- the short help of -h ------------------------------------------------- */
-
-#define BRIEF_EXAMPLES 2u
+#define BRIEF_EXAMPLES 2u /* The number of examples that -h prints. */
 
 static void print_common_options(const struct help_page *page,
                                  const struct help_line *lines, FILE *out)

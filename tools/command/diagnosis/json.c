@@ -1,11 +1,11 @@
-/* This file writes a diagnosis as JSON, and reads it back. */
+/* Writes a diagnosis as JSON, and reads it back. A diagnosis traces a failed
+ * run to the user's source: the statement to blame, the threads that wait or
+ * fail, and the nodes' last output. A location is a text with stack frames. */
 #include <string.h>
 
 #include "sim/base/json_write.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
-
-/* --- writing -------------------------------------------------------------- */
 
 static void put_frame(struct sim_json_writer *json,
                       const struct diagnosis_frame *frame)
@@ -36,7 +36,7 @@ static void put_frames(struct sim_json_writer *json,
     }
 }
 
-/* Writes where a predicate returned, without its callers. */
+/* Writes where a boolean function returned, without its callers. */
 static void put_decision(struct sim_json_writer *json,
                          const struct diagnosis_location *decision)
 {
@@ -48,6 +48,7 @@ static void put_decision(struct sim_json_writer *json,
     }
 }
 
+/* Writes a location, if it was found, with its `decision` unless NULL. */
 static void put_location(struct sim_json_writer *json, const char *name,
                          const struct diagnosis_location *location,
                          const struct diagnosis_location *decision)
@@ -148,8 +149,6 @@ void diagnosis_put(struct sim_json_writer *json,
     }
     sim_json_close_object(json);
 }
-
-/* --- reading -------------------------------------------------------------- */
 
 static uint64_t number_or_zero(const cJSON *object, const char *name)
 {

@@ -1,4 +1,5 @@
-/* This file finds the last lines that the nodes have printed. */
+/* Finds the last lines that the nodes of a failed run have printed; after a
+ * crash, only the crashed node's. A step is a node's handling of one input. */
 #include "tools/command/diagnosis/internal.h"
 
 /* Returns the first line in the node's last step that has any, or NULL. */

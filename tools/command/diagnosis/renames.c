@@ -1,5 +1,5 @@
-/* This code follows a file that a node has saved through its renames and links,
- * to the location where the node's restart reads it. */
+/* Follows a file that a node has saved through its renames and links, to the
+ * traced event (an item) in which the node reads it after its restart. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* Reads the lines around a location in the source of a user's Raft. */
+/* Turns a traced event into stack frames with lines of the user's source. */
 #define _XOPEN_SOURCE 700
 
 #include <stdlib.h>
@@ -74,9 +74,8 @@ static bool begins_function(const char *line)
            strncmp(line, "func ", 5) == 0;
 }
 
-/* Keeps the lines before the frame's own as far as they belong to its function,
- * and those after it up to a blank one, without the indentation that they
- * share. */
+/* Gives the frame those `lines` around `lines[own]`, its own, that are in its
+ * function and not beyond the next blank one. Strips shared indentation. */
 static void keep_lines(struct diagnosis_memory *memory,
                        struct diagnosis_frame *frame, const char *const *lines,
                        size_t count, size_t own)

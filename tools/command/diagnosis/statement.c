@@ -1,5 +1,6 @@
-/* This file finds the guilty statement, which is the traced event that made the
- * blamed change, and the other locations that explain it. */
+/* Finds the guilty statement of a failed run: the line of the user's Raft that
+ * made the change of state that the checker blames, and related lines. An item
+ * is an event in the run's trace; a step is a node's handling of one input. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +9,7 @@
 #include "tools/command/diagnosis/internal.h"
 
 /* Lines of source to show around a statement, to include its condition. */
-#define LINES_BEFORE 4u
+#define LINES_BEFORE 4u /* Above any statement but the guilty one. */
 #define LINES_BEFORE_GUILTY 16u
 #define LINES_AFTER 2u
 
@@ -30,8 +31,6 @@ static struct diagnosis_location location_of(struct diagnosis *diagnosis,
     free(text);
     return location;
 }
-
-/* --- the change ----------------------------------------------------------- */
 
 /* Returns whether the event is this change. An event of an earlier step must
  * have the exact value, and cannot be a send. */
@@ -115,7 +114,7 @@ static struct diagnosis_location find_preemption(struct diagnosis *diagnosis,
                : (struct diagnosis_location){.text = NULL};
 }
 
-/* Sets the statement of a change that has shown in step `shown_in`. */
+/* Blames `found` for a change that the checker saw in step `shown_in`. */
 static void set_statement(struct diagnosis *diagnosis,
                           const struct traced_event *found,
                           const struct sim_state_change *change,
@@ -148,8 +147,8 @@ static const char *file_name(const struct traced_event *access)
     return slash != NULL ? slash + 1 : access->location.text;
 }
 
-/* Adds the step's first write or sync after the change whose file the restart
- * reads. Any other file may be only a log for people. Returns that read. */
+/* Records, after `phrase`, the step's first write or sync (`what`) from `at` on
+ * whose file the restart reads. Returns that read, or NULL. */
 static const struct traced_event *add_access(const struct search *search,
                                              const struct traced_event *at,
                                              unsigned what, const char *phrase)
@@ -262,6 +261,7 @@ static const struct traced_event *find_reply(const struct search *search)
     return send;
 }
 
+/* Records where the reply was sent on which the guilty statement relied. */
 static void add_blamed_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
@@ -377,10 +377,8 @@ static void set_response(const struct search *search,
     }
 }
 
-/* --- finding the statement ------------------------------------------------ */
-
-/* Returns the item in which the node has cleared `blame->voted` within its
- * term. It explains the loss in a restart only if a save has followed. */
+/* Returns the item in which the node has cleared its vote `blame->voted` within
+ * the term, or NULL. If a restart lost the vote, a save must have followed. */
 static const struct traced_event *find_clearing(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;

@@ -1,4 +1,5 @@
-/* This file prints a diagnosis for people. */
+/* Prints a failed run's diagnosis for people: the statement of the user's Raft
+ * that is to blame, waiting threads, and the nodes' last output. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,7 +8,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 
-#define INDENT 4u
+#define INDENT 4u /* Columns before each sentence. */
 
 /* Prints FILE:LINE, which editors can open, and the frame's source lines. */
 static void print_frame(const struct diagnosis_frame *frame, bool is_caller,

@@ -1,5 +1,5 @@
-/* This file finds where threads wait at the end of a run, which of them are
- * stuck, and which keep catching an exception. */
+/* Finds where threads wait at the end of a run, and which are stuck at a lock,
+ * have panicked or keep catching an exception. An item is a traced event. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +11,7 @@
 
 /* A group sums up items that are alike, and keeps the last of them. */
 struct group {
-    struct diagnosis_thread thread;
+    struct diagnosis_thread thread; /* Their count, nodes and kind. */
     const struct traced_event *item;
 };
 
@@ -89,6 +89,7 @@ static bool is_stuck(const struct source_trace *trace, uint64_t until_us,
     return false;
 }
 
+/* Groups each node's recent catches, and its last step's panics and waits. */
 static struct groups find_groups(const struct sim_blame *blame,
                                  const struct source_trace *trace)
 {
@@ -117,7 +118,7 @@ static struct groups find_groups(const struct sim_blame *blame,
     return groups;
 }
 
-enum rank { STUCK, SUSPECT, ORDINARY, NOT_SHOWN };
+enum rank { STUCK, SUSPECT, ORDINARY, NOT_SHOWN }; /* Order in the report. */
 
 static enum rank rank_of(const struct diagnosis_thread *thread)
 {

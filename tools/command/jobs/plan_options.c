@@ -1,5 +1,5 @@
-/* Defines the options that set a struct plan: --shard, --max-wall-time and
- * --max-memory. */
+/* Defines --shard, --max-wall-time and --max-memory. They set a struct plan,
+ * which says which runs this machine makes, and limits its worker processes. */
 #include <stdio.h>
 #include <string.h>
 

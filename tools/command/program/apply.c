@@ -1,5 +1,6 @@
 /* Tracks how far a program (a node in a child process) has committed and
- * applied its log, and decides when the simulator sees that. */
+ * applied its log, and when the simulator sees that. To "take" a key is to read
+ * it from the program's JSON output for one input (a step) and act on it. */
 #include "tools/command/program/internal.h"
 
 /* Records the first apply or restore that is out of order, for the checker. */
@@ -172,9 +173,7 @@ void program__take_applied(const struct program_output *output)
     node->commit = least > node->commit ? least : node->commit;
 }
 
-/* --- the end of a step ---------------------------------------------------- */
-
-/* Shows a commit index once the writes before it are durable. */
+/* Shows the simulator a commit index once earlier writes are durable. */
 static void show_commit(struct program_node *node)
 {
     const struct sim_answers *answers = &node->answers;

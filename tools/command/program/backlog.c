@@ -1,13 +1,13 @@
 /* Keeps the retries of clients from burying a slow leader. If it commits more
  * slowly than they come, it never catches up, and seems to stall.
  *
- * The retry of a command has the same bytes, and a program has no sessions, so
- * it logs each one. A leader with a backlog gets only retries 1, 2, 4, 8 and so
- * on, which are needed because it may have dropped the command. The client of
- * any other is answered when the node applies the command.
+ * The retry of a command has the same bytes, and a node's process has no
+ * sessions, so it logs each one. A leader with a backlog gets only retries 1,
+ * 2, 4, 8 and so on, which are needed because it may have dropped the command.
+ * The client of any other is answered when the node applies the command.
  *
- * The retry of a service's call is a new write with a new value, which no entry
- * can answer. It is refused while the client's previous call is pending.
+ * A call is a request to the node's own key-value service. Its retry has a new
+ * value, so it is shed (refused) while the client's previous call is pending.
  *
  * Saved failures depend on both policies: a change makes their runs diverge. */
 #include "sim/base/hash.h"
@@ -45,7 +45,7 @@ static void forget_old_commands(struct program_node *node)
     }
 }
 
-/* Commands wait in the leader's log, or before that in threads at a lock. */
+/* Returns whether MIN_BACKLOG commands wait, in the log or at a lock. */
 static bool has_backlog(const struct program_node *node)
 {
     return node->repeats.n_waiting >= MIN_BACKLOG ||
@@ -84,10 +84,7 @@ void program__note_command(struct program_node *node,
     }
 }
 
-/* --- calls of a service --------------------------------------------------- */
-
-/* An overloaded node gets one call of a client in this many election timeouts.
- */
+/* An overloaded node gets a client's call once in so many election timeouts. */
 #define SHED_TIMEOUTS 16u
 
 /* Returns whether the node may still have work to do for a call. */

@@ -1,6 +1,6 @@
-/* Serves the system calls of a node's process from the simulated kernel
- * (sim/kernel/kernel.h). A step may have many calls, and their form is fixed,
- * so they are read without the JSON parser. */
+/* Serves the system calls that a node's process prints, from raftsim's
+ * simulated kernel, and writes that kernel's events and predicted results into
+ * inputs. Calls are many and of fixed form, so the JSON parser is not used. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,8 +10,8 @@
 #include "sim/kernel/foresight.h"
 #include "tools/command/program/internal.h"
 
-/* Time stands still within a step, so a program that makes more calls than this
- * in one step is in a loop. */
+/* A process that makes more calls than this for one input (a step) is in a
+ * loop, because time stands still meanwhile. */
 #define MAX_CALLS 200000u
 
 /* An input predicts the results of calls on at most this many streams. */
@@ -28,7 +28,7 @@ static const char *skip_spaces(const char *at)
     return at;
 }
 
-/* Each of these returns the position after what it has read, or NULL. */
+/* Each read_*() returns the position after what it has read, or NULL. */
 
 static const char *read_number(const char *at, int64_t *number)
 {
@@ -55,7 +55,7 @@ static const char *read_bytes(const char *at, uint8_t *bytes, size_t *size)
     return *at == '"' ? at + 1 : NULL;
 }
 
-/* `bytes` has room for half the call. */
+/* Parses a call's arguments. Strings go to `bytes`: half the call's length. */
 static const char *read_arguments(const char *at,
                                   const struct sim_call_type *type,
                                   uint8_t *bytes,
@@ -111,6 +111,7 @@ static size_t put_ready(struct program_node *node, const char *name,
     return count;
 }
 
+/* Writes each stream's room for writes, and the bytes that a read will get. */
 static void put_stream_predictions(struct program_node *node,
                                    const int64_t *descriptors, size_t count)
 {
@@ -179,8 +180,8 @@ static void put_call_reply(struct program_node *node,
     sim_json_end_line(line);
 }
 
-/* Takes the events of a call that gets no reply. Returns false if the program
- * has missed an error, a short write, or an event of another descriptor. */
+/* Returns whether a call that gets no reply went as predicted: without an
+ * error, a short write or an event of another descriptor. Drains the events. */
 static bool was_foreseen(struct program_node *node,
                          const struct sim_call_type *type,
                          const struct sim_call_value *arguments,
@@ -198,8 +199,8 @@ static bool was_foreseen(struct program_node *node,
                : reply->result >= 0 || reply->n_values > 0;
 }
 
-/* Makes the call at `*line`, and moves that to the rest of the line. If there
- * is none, it writes the reply to `node->line`. */
+/* Makes the call at `*line`, and advances `*line`. At the line's end, it writes
+ * the reply to `node->line`. Returns false if the call breaks the protocol. */
 static bool serve_call(struct program_node *node, char **line)
 {
     struct sim_call_value arguments[SIM_CALL_MAX_ARGUMENTS] = {{0}};

@@ -1,5 +1,7 @@
 /* For a node that hides its state, reads its claims to lead and the results of
- * its admin requests, and suspects the user's file if they cannot be right. */
+ * admin requests (snapshot, transfer, change of members). If they seem wrong,
+ * it suspects the user's file, which says how to drive the server. A smoke run,
+ * which has no faults, then checks that suspicion. */
 #include <stdio.h>
 
 #include "tools/command/program/internal.h"
@@ -9,8 +11,6 @@
 
 /* An admin request has this many election timeouts to work in a smoke run. */
 #define FAILING_TIMEOUTS 20u
-
-/* --- the leader ----------------------------------------------------------- */
 
 /* Suspects the leader's pattern if writes work while no node claims to lead. */
 static void check_no_leader(struct program_node *node, uint64_t now_us)
@@ -36,9 +36,8 @@ static void check_no_leader(struct program_node *node, uint64_t now_us)
     }
 }
 
-/* Two leaders are a reason for a smoke run. A defect rarely elects a majority
- * of the nodes there, but a pattern that fits what followers say always does.
- */
+/* Suspects the pattern that recognises a leader if several nodes claim to lead.
+ * A smoke run needs a majority of them, which a defect rarely elects. */
 static void check_many_leaders(struct program_node *node)
 {
     struct sim_set leaders = node->served->leaders;
@@ -81,9 +80,7 @@ static void take_leader_claim(const struct program_output *output,
              program__one_line(output, fields_get(json, value, "text")));
 }
 
-/* --- admin requests ------------------------------------------------------ */
-
-/* An admin request may fail for good reasons, also without faults. */
+/* Suspects a failed request; in a smoke run, only after FAILING_TIMEOUTS. */
 static void suspect_admin_request(const struct program_output *output,
                                   enum program_part part, const char *reason)
 {
@@ -105,6 +102,7 @@ static void suspect_admin_request(const struct program_output *output,
                      reason);
 }
 
+/* Reads one item of "orders": the outcome of an admin request. */
 static void take_admin_result(const struct program_output *output,
                               const struct sim_json_value *item)
 {

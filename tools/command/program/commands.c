@@ -1,7 +1,7 @@
-/* A program that declares "max_command_bytes" gets a stand-in of that size for
- * each longer command: a mark, the command's number in the run, and as much of
- * the command's end as fits. raftsim takes the stand-in for the command
- * wherever the program shows it. A damaged stand-in stands for nothing. */
+/* Encodes and decodes commands for a program (a node in a child process). Above
+ * its "max_command_bytes", a command is replaced by a stand-in of that size: a
+ * mark, the command's number in the run, and as much of its end as fits.
+ * raftsim maps an undamaged stand-in back wherever the program shows it. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -22,7 +22,7 @@
 /* The process group of the stopped node, or 0, for the signal handler. */
 static volatile sig_atomic_t stopped_group;
 
-/* Ends the program too, because what the user has typed may never return. */
+/* Ends the node too, because what the user has typed may never return. */
 static void kill_node_and_exit(int number)
 {
     (void)number;

@@ -1,5 +1,6 @@
 /* Reads the declaration of a program (a node in a child process): the features,
- * limits and storage that its first output lists. keys.c explains the keys. */
+ * limits and storage that its first JSON output lists. take_X() checks keys and
+ * stores them in struct program. A black box shows no Raft state. */
 #include <stdio.h>
 #include <string.h>
 
@@ -11,8 +12,8 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-#define MAX_ELECTION_US INT64_C(3600000000)
-#define MAX_MIN_NODES 9u
+#define MAX_ELECTION_US INT64_C(3600000000) /* Longest election timeout. */
+#define MAX_MIN_NODES 9u                    /* The largest valid "min_nodes". */
 
 /* A word in a declared list, and the bit that it stands for. */
 struct flag {
@@ -20,8 +21,9 @@ struct flag {
     uint32_t bit;
 };
 
-#define MAX_FLAGS 12u
+#define MAX_FLAGS 12u /* The most words in a table of flags. */
 
+/* Each table has the words that the key of a like name may list. */
 static const struct flag features[] = {
     {"pre_vote", SIM_FEATURE_PRE_VOTE},
     {"check_quorum", SIM_FEATURE_CHECK_QUORUM},
@@ -92,6 +94,7 @@ static void refuse_key(const struct declaration *in, const char *name,
     sim_json_refuse(in->json, member(in, name), "%s", reason);
 }
 
+/* Returns the bits of the words in the declaration's list `name`. */
 static uint32_t read_flags(const struct declaration *in, const char *name,
                            const struct flag *flags)
 {
@@ -270,7 +273,6 @@ static void take_storage_keys(const struct declaration *in)
     }
 }
 
-/* Takes the features that have a key of their own. */
 static void take_upgrades_and_corruption(const struct declaration *in)
 {
     struct program *program = in->program;

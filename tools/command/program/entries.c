@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/program/internal.h"
 
-/* A configuration has one byte for each node, which is a sum of these. */
+/* An encoded membership has one byte for each node, a sum of these bits. */
 enum { VOTER = 1, OLD_VOTER = 2, LEARNER = 4 };
 
 size_t program__write_members(const struct sim_configuration *members,

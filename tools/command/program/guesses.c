@@ -1,12 +1,13 @@
-/* Collects guesses: assumptions about the user's Raft that verdicts print. */
+/* Collects guesses: what raftsim has assumed about the user's Raft, such as the
+ * meaning of a role's name. The verdict (a run's printed result) lists them. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-#define MAX_GUESSES 100u
-#define MAX_GUESS_BYTES 400
+#define MAX_GUESSES 100u    /* Further guesses are dropped. */
+#define MAX_GUESS_BYTES 400 /* A longer text is cut. */
 
 bool program_is_same_guess(const char *a, const char *b)
 {

@@ -1,4 +1,5 @@
-/* Writes the simulator's inputs as lines of JSON for a node's process. */
+/* Writes the simulator's inputs as lines of JSON for a program: a node in a
+ * child process, which may list its abilities in a first "declaration". */
 #include "sim/base/memory.h"
 #include "sim/node/set_json.h"
 #include "tools/command/program/internal.h"
@@ -62,8 +63,6 @@ static void end_input_line(struct sim_json_writer *line)
     sim_json_end_line(line);
 }
 
-/* --- start ---------------------------------------------------------------- */
-
 static void put_log_entry(struct program_node *node,
                           const struct sim_entry *entry)
 {
@@ -117,7 +116,7 @@ static void put_durable_state(struct program_node *node,
     sim_json_close_list(line);
 }
 
-/* Each value is stored with a comma before it. */
+/* Writes the program's stored data, without each value's leading comma. */
 static void put_stored_data(struct sim_json_writer *line,
                             const struct sim_program_start *start)
 {
@@ -190,9 +189,8 @@ void program__put_start(struct program_node *node,
     end_input_line(line);
 }
 
-/* --- other inputs --------------------------------------------------------- */
-
-/* Gives the request an id: its tag is too large for most JSON readers. */
+/* Records a request, and writes a small id for it: the simulator's 64-bit tag
+ * is too large for most JSON readers. */
 static void put_request_id(struct program_node *node,
                            const struct sim_input *input)
 {

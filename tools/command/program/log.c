@@ -1,9 +1,9 @@
-/* Keeps a copy of a program's log and snapshot, which its outputs change.
+/* Keeps a copy of the log and snapshot of a program (a node in a child
+ * process). Its JSON outputs are read into a pending "change", which is then
+ * "taken": applied to the copy and passed to the simulator.
  *
- * The adapter keeps the whole log, also what a snapshot covers. So a program
- * need not repeat the term of what it applies, and its snapshots need no
- * content that raftsim understands: image and members are computed from that
- * log. */
+ * The copy also has the entries that a snapshot covers. So raftsim computes the
+ * terms of applied entries, and each snapshot's image and members, from it. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -12,8 +12,6 @@
 #include "sim/base/text.h"
 #include "sim/model/phrases.h"
 #include "tools/command/program/internal.h"
-
-/* --- the copy ------------------------------------------------------------- */
 
 static void truncate_copy(struct program_log *log, uint64_t n_entries)
 {
@@ -55,7 +53,7 @@ bool program__are_same_entries(const struct sim_entry *a,
            (a->size == 0 || memcmp(a->data, b->data, a->size) == 0);
 }
 
-/* Takes over the log that ends at `last`. Returns false if none does. */
+/* Replaces the copy by a node's log that ends at `last`. False if none does. */
 static bool adopt_log(struct program_node *node, struct sim_position last)
 {
     struct sim_entry *entries = node->logs.read(&node->logs, last);
@@ -189,7 +187,7 @@ void program__write_snapshot(struct program_node *node)
     log->is_unwritten = false;
 }
 
-/* Returns the value to blame for a key, which an earlier output may have. */
+/* Returns the key's value, or the whole output if that lacks the key. */
 static const struct sim_json_value *
 value_to_blame(const struct program_output *output, const char *name)
 {
@@ -198,6 +196,7 @@ value_to_blame(const struct program_output *output, const char *name)
     return value != NULL ? value : output->top;
 }
 
+/* Reads "snapshot", whose last entry has `term`, into the pending change. */
 static void read_snapshot(const struct program_output *output,
                           const struct sim_json_value *value, uint64_t term)
 {
@@ -215,7 +214,7 @@ static void read_snapshot(const struct program_output *output,
                                     json->text + data->begin);
 }
 
-/* Fails the step. The checker decides whether the term is the mistake. */
+/* Fails the node for a snapshot that ends at `last`, which fits no log. */
 static void refuse_snapshot(struct program_node *node, struct sim_position last)
 {
     if (node->program->shows_variables &&
@@ -243,6 +242,7 @@ static void refuse_snapshot(struct program_node *node, struct sim_position last)
     }
 }
 
+/* Applies the change's snapshot to the copy, or fails the node. */
 static void take_snapshot(const struct program_output *output)
 {
     struct program_node *node = output->node;

@@ -1,5 +1,6 @@
-/* One incarnation of a node that runs as a child process: its start, steps and
- * end, as the functions of struct sim_node_type and struct sim_program. */
+/* Runs one incarnation (from start to crash) of a program, which is a node in a
+ * child process, through the callbacks of sim_node_type and sim_program. A step
+ * sends one input as a line of JSON, and reads the output. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -7,8 +8,9 @@
 #include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
 
-#define MAX_SPEED (UINT64_C(1) << 30)
+#define MAX_SPEED (UINT64_C(1) << 30) /* Limit of clock_speed(). */
 
+/* Starts the process, or reuses an idle one. Returns false on failure. */
 static bool start_child(struct program_node *node)
 {
     const struct program *program = node->program;
@@ -36,8 +38,6 @@ static void send_input(struct program_node *node, const struct sim_input *input)
     node->has_failed = !answers || !program__take_output(node, input, output);
 }
 
-/* --- creation ------------------------------------------------------------- */
-
 static struct sim_node *create_node(const struct sim_node_options *options,
                                     const struct sim_image *image)
 {
@@ -60,8 +60,8 @@ static struct sim_node *create_node(const struct sim_node_options *options,
     return &node->base;
 }
 
-/* Returns the speed of all clocks of a run, at which the program's own election
- * timeout is on average that of the scenario. */
+/* Returns the rate of the program's clocks (PROGRAM_SPEED: unscaled) at which
+ * its own election timeout is on average that of the `usual` options. */
 static uint64_t clock_speed(const struct program *program,
                             const struct sim_node_options *usual)
 {
@@ -74,8 +74,8 @@ static uint64_t clock_speed(const struct program *program,
     return speed < MAX_SPEED ? speed : MAX_SPEED;
 }
 
-/* Starts a program that has data of its own, because the simulator has to know
- * what it recovers before the first step. */
+/* Prepares the input "start". A program with its own storage gets it at once;
+ * true is then returned if `*found` has the state that it has recovered. */
 static bool begin_incarnation(struct sim_node *base,
                               const struct sim_program_start *start,
                               struct sim_image *found)
@@ -132,9 +132,7 @@ static void destroy_node(struct sim_node *base)
     free(node);
 }
 
-/* --- a step --------------------------------------------------------------- */
-
-/* The only member of a cluster leads by its own vote: once that is durable. */
+/* Returns whether the node says that it leads, but its vote is not durable. */
 static bool waits_for_vote(const struct program_node *node)
 {
     return node->role == SIM_LEADER && node->answers.waits &&
@@ -244,6 +242,7 @@ last_step_data_changes(const struct sim_node *base)
                                      node->sync};
 }
 
+/* Returns votes that may have been sent, but that the checker did not see. */
 static struct sim_unshown_votes half_made_votes(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->view.unshown;

@@ -1,4 +1,5 @@
-/* Parses the JSON line that a node's process prints in answer to an input. */
+/* Parses the JSON line (an output) that a node's process prints for an input.
+ * take_X() checks keys of the output, and passes them on to the simulator. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -174,6 +175,7 @@ static void take_rejected(const struct program_output *output, uint64_t tag)
     }
 }
 
+/* Reads whether the node has accepted or rejected the input's request. */
 static void take_acceptance(const struct program_output *output)
 {
     const struct sim_json_value *accepted = member(output, "accepted");
@@ -192,8 +194,7 @@ static void take_acceptance(const struct program_output *output)
     } else if (is_read ? rejects
                        : !accepts && sim_json_member(output->json, output->top,
                                                      "rejected") != NULL) {
-        take_rejected(output,
-                      tag); /* A null stands for a leader that is not known. */
+        take_rejected(output, tag); /* A null means an unknown leader. */
     } else if (!is_read && accepts == rejects) {
         sim_json_refuse(output->json, output->top,
                         "a request needs either \"accepted\" or \"rejected\"");
@@ -245,7 +246,7 @@ static void take_late_results(const struct program_output *output)
     }
 }
 
-/* Takes the keys that only describe the step. */
+/* Takes the keys without Raft state, such as warnings and the thread count. */
 static void take_notes(const struct program_output *output)
 {
     struct program_node *node = output->node;
@@ -274,8 +275,6 @@ static void take_notes(const struct program_output *output)
         *node->threads = (uint32_t)fields_number(json, output->top, "threads");
     }
 }
-
-/* --- all of it ------------------------------------------------------------ */
 
 static void take_all_keys(const struct program_output *output)
 {
@@ -310,7 +309,7 @@ bool program__print_error(const struct program *program,
     return true;
 }
 
-/* Reports the first problem in the line, with the text around it. */
+/* Reports the line's first problem, or unless `is_output`, that it is stray. */
 static void report_invalid(struct program_child *child, const char *line,
                            const struct sim_json *json, bool is_output)
 {

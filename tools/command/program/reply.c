@@ -1,9 +1,10 @@
-/* Decides what the reply to a client's call means, for every kit.
+/* Decides what a server's reply to a client's call (a read or write) means.
  *
- * A kit passes on each word of a read's reply that looks like a value, and says
- * when a reply fits none of the user's patterns. Neither an odd reply nor the
- * stall that it causes counts against the server if the same happens in a run
- * without faults, because the user's file is then the likely cause. */
+ * A kit (the library that connects the server to raftsim) passes on each word
+ * of a read's reply that looks like a value, and says when a reply fits no
+ * pattern in the user's file. If the same happens in a smoke run, which has no
+ * faults, a part of that file (writes, reads, ...) is blamed, not the
+ * server. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,12 +14,10 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-/* Without a stall, a kind of call gets a smoke run if it has never worked, and
- * has failed this often by this many election timeouts. The smoke run lasts 80
- * of those, and a server may need most of them to form its cluster. */
-#define REVIEW_CALLS 3u
-#define REVIEW_TIMEOUTS 30u
-#define SMOKE_TIMEOUTS 70u
+/* A kind of call that has never worked gets a smoke run at these limits. */
+#define REVIEW_CALLS 3u     /* Failures at one node. */
+#define REVIEW_TIMEOUTS 30u /* The run's age, in election timeouts. */
+#define SMOKE_TIMEOUTS 70u  /* The age at which a smoke run blames it. */
 
 /* A leader that has applied this many entries has committed some writes. */
 #define WORKING_ENTRIES 3u
@@ -175,8 +174,8 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
 
 /* --- the value of a read -------------------------------------------------- */
 
-/* A server that has several values in most replies may be meant to, as with the
- * previous value beside the current one. If it is rarer, it is a defect. */
+/* Suspects the user's file if reads often return several values, as a server
+ * may be meant to do. If that is rare, it is a defect of the server. */
 static void suspect_ambiguous(struct program_node *node, const char *reason)
 {
     program__ask_smoke_run(node, PROGRAM_READS);
@@ -224,8 +223,8 @@ static bool take_appended_list(struct program_node *node, uint64_t key,
     return at == size;
 }
 
-/* Bytes that are not a write of the key count as a value that no client wrote.
- * In a pipeline, the server may have mixed up its replies. */
+/* Sets the response's value from the write that `bytes` encode; other bytes
+ * count as a value that no client wrote. Pipelined replies may be mixed up. */
 static void take_value(struct program_node *node, uint64_t key,
                        const uint8_t *bytes, uint32_t size, bool is_pipelined,
                        struct sim_output *response)

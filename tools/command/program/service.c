@@ -1,8 +1,9 @@
-/* Clients' writes and reads ("calls") that a node's own service answers.
+/* Sends clients' writes and reads ("calls") to a node's own key-value service,
+ * and reads the results. If a kind of call never works, it suspects the user's
+ * file, which says how to call the service.
  *
- * The value of a write is its whole command. So each value is unique, a program
- * that shows its log can name the value as the entry's command, and a value
- * that is read tells to which key it was written. */
+ * The value of a write is its whole command. So each value is unique, is also
+ * the log entry's command, and names the key to which it was written. */
 #include <stdlib.h>
 
 #include "sim/base/hash.h"
@@ -11,13 +12,9 @@
 #include "sim/model/kv.h"
 #include "tools/command/program/internal.h"
 
-/* The user's file is suspected if a kind of call has never worked in the run,
- * and has failed this often at one node. Empty reads must also last this many
- * election timeouts, which fits the shortest scenario. */
-#define SUSPECT_CALLS 3u
-#define EMPTY_TIMEOUTS 2u
-
-/* --- calls ---------------------------------------------------------------- */
+/* The limits for suspecting a kind of call that has never worked in the run. */
+#define SUSPECT_CALLS 3u  /* Failures at one node. */
+#define EMPTY_TIMEOUTS 2u /* Election timeouts of empty reads. */
 
 bool program__is_call(const struct sim_input *input)
 {
@@ -100,7 +97,7 @@ static bool has_applied_to_key(const struct program_log *log, uint64_t key)
     return false;
 }
 
-/* An append or a delete that never works would leave a pass that claims it. */
+/* Counts a failed append or delete; suspects its kind if only writes work. */
 static void suspect_failing_kind(struct program_node *node,
                                  const struct program_request *request)
 {
@@ -137,10 +134,9 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
     return false;
 }
 
-/* A node that hides its commits is known to work only while it answers writes
- * with OK. A single node is not suspected if there can be more: a mistake shows
- * in every cluster, but a server that fails only when it is alone has a defect.
- */
+/* Counts a read that found no value although the key was written, and suspects
+ * the user's file if that goes on. A single node is not suspected if there can
+ * be more, because a server that fails only when it is alone has a defect. */
 static void suspect_empty_reads(const struct program_output *output,
                                 const struct program_request *request)
 {
@@ -170,8 +166,6 @@ static void suspect_empty_reads(const struct program_output *output,
                          "the server does not apply its writes.");
     }
 }
-
-/* --- results -------------------------------------------------------------- */
 
 static void take_call_result(const struct program_output *output,
                              const struct sim_json_value *item)

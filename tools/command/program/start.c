@@ -19,7 +19,7 @@ static struct sim_node_options default_options(uint32_t id, uint32_t n_nodes)
                                      .max_entries_per_message = 64};
 }
 
-/* Creates `*kernels`, and returns the node's started kernel among them. */
+/* Creates simulated `*kernels`, and starts and returns the node's. */
 static struct sim_kernel *lone_kernel(const struct sim_node_options *options,
                                       struct sim_kernels **kernels)
 {
@@ -58,11 +58,10 @@ bool program__ask_declaration(struct program *program)
     return good;
 }
 
-/* --- whether it starts ---------------------------------------------------- */
-
-/* Holds the --node of a program that has started. Workers inherit it. */
+/* This environment variable has the --node of a program known to start. */
 #define STARTED_VARIABLE "RAFTSIM_HAS_STARTED"
 
+/* Finds no log, because there are no other nodes outside a run. */
 static struct sim_entry *read_log_stub(const struct sim_logs *logs,
                                        struct sim_position last)
 {
@@ -81,7 +80,7 @@ static uint32_t supported_size(const struct program *program, uint32_t n_nodes)
     return limits->min_nodes > n_nodes ? (uint32_t)limits->min_nodes : n_nodes;
 }
 
-/* A server that fails only with fewer than three nodes has a defect. */
+/* Returns the cluster size for a run without faults that checks the setup. */
 uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted)
 {
     uint32_t least = supported_size(program__of(type), 3);

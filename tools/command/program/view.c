@@ -1,16 +1,17 @@
 /* Decides which of the Raft state that a node reports counts for the checks.
  *
  * A Raft changes its term, vote, role, log and snapshot one after the other,
- * and a step can end between any two of them, because the thread waits for the
- * disk or is held up. The state in between may be one that no Raft could rest
- * in, such as that of a leader in a term that it has not won.
+ * and a step (one input and its output) can end between any two of them,
+ * because the thread waits for the disk or is held up. The state in between may
+ * be one that no Raft could rest in, such as that of a leader in a term that it
+ * has not won.
  *
  * The principle is that a half-made change counts when the node has let the
  * world depend on it, or when a restart recovers it. So the state at a start,
- * and that of a node at rest, count as they are. While a thread is unfinished,
- * a part of the state counts at once if it could be the result of a whole
- * change. Any other part waits, and raftsim keeps what it had, until the node
- * is at rest or has acted on that part. */
+ * and that of a node at rest, count as they are. While a thread is unfinished
+ * (in mid-change), a part of the state counts at once if it could be the result
+ * of a whole change. Any other part waits, and raftsim keeps what it had, until
+ * the node is at rest or has acted on that part. */
 #include <assert.h>
 #include <stdlib.h>
 
@@ -19,13 +20,13 @@
 /* What an output says about its step, apart from the log. */
 struct report {
     struct node_state state; /* Values of the Raft's variables. */
-    uint64_t commit;         /* UINT64_MAX unless they show it. */
+    uint64_t commit;         /* Commit index; UINT64_MAX if not shown. */
     bool is_unfinished;      /* Whether a thread is said to be in a change. */
     bool is_syncing;         /* Whether the node waits for its disk. */
-    bool may_wait_in_change; /* The same, if it cannot say "unfinished". */
-    struct sim_set sent_to;  /* Receivers of unreadable messages. */
+    bool may_wait_in_change; /* `is_syncing`, if it lacks "unfinished". */
+    struct sim_set sent_to;  /* Receivers of unparsable messages. */
 
-    /* The rest is from messages that can be read. */
+    /* The rest is from the messages that it sent, if raftsim can parse them. */
     uint32_t sent_vote;  /* Vote that they give in its term, or SIM_NONE. */
     uint64_t sent_index; /* Last index that they depend on. */
     bool sent_as_leader; /* Whether one is from the leader of its term. */
@@ -253,8 +254,8 @@ static uint32_t vote_that_counts(const struct program_node *node,
     return unfinished_vote(view, report, given);
 }
 
-/* Notes a waiting vote, and returns true, if the node has written to its
- * candidate. The message is unreadable, so an election may rest on the vote. */
+/* If the node has written to the candidate of a vote in `state` that the
+ * checker has not been `shown`, records that vote and returns true. */
 static bool note_if_sent(struct program_node *node, const struct report *report,
                          struct node_state state, struct sim_hard_state shown)
 {
@@ -403,6 +404,7 @@ static bool applies_new_entries(const struct program_output *output)
     return false;
 }
 
+/* Applies the output's change of the log, unless it may be half-made. */
 static void take_or_defer_log(const struct program_output *output,
                               const struct report *report)
 {
