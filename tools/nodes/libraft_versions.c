@@ -17,7 +17,7 @@ void libraft_version_init(struct libraft *self)
     raft_set_capacity_threshold(&self->raft, 0);
 }
 
-static void finish(struct raft_apply *req)
+static void run_callback(struct raft_apply *req)
 {
     switch (req->type) {
     case RAFT_COMMAND:
@@ -43,8 +43,8 @@ void libraft_version_run_callbacks(struct libraft *self)
         void **second = first[0];
         ring[0] = second;
         second[1] = ring;
-        finish((struct raft_apply *)((char *)first -
-                                     offsetof(struct raft_apply, queue)));
+        run_callback((struct raft_apply *)((char *)first -
+                                           offsetof(struct raft_apply, queue)));
     }
 }
 

@@ -27,7 +27,7 @@ static const char guide[] =
     "\n"
     "Ctrl-C ends them. Their data stay in %s/.\n\n";
 
-static bool is_unused(const char *folder, int i)
+static bool has_no_data(const char *folder, int i)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%d", folder, i + 1);
@@ -39,7 +39,9 @@ static pid_t start_server(const char *folder, int i, const sigset_t *signals)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%d", folder, i + 1);
-    const char *how = i > 0 ? "--join" : is_unused(folder, i) ? "--new" : NULL;
+    const char *how = i > 0                    ? "--join"
+                      : has_no_data(folder, i) ? "--new"
+                                               : NULL;
     const char *whom = i > 0 ? addresses[0] : NULL;
     pid_t child = fork();
     if (child == 0) {
@@ -77,7 +79,7 @@ static bool start_all(const char *folder, pid_t *children,
 {
     bool all_run = true;
     for (int i = 0; i < N_SERVERS; i++) {
-        bool joins = is_unused(folder, i);
+        bool joins = has_no_data(folder, i);
         children[i] = start_server(folder, i, signals);
         all_run = all_run && (!joins || await_reply(children[i], i, signals));
     }

@@ -17,7 +17,7 @@
 
 #define N_ADDED_ENTRIES 3u
 
-static const char no_data[] = "it has no data of a cluster";
+static const char no_data_error[] = "it has no data of a cluster";
 
 struct options {
     const char *folder;
@@ -73,13 +73,13 @@ static struct raft_position last_position(const struct raft_image *image)
 }
 
 /* Loads the folder's content, as far as it is intact. */
-static bool load(struct folder *folder, const char *path,
-                 struct table_content *content)
+static bool load_intact(struct folder *folder, const char *path,
+                        struct table_content *content)
 {
     struct raft_image *image = &content->image;
     snprintf(folder->path, sizeof folder->path, "%s", path);
     if (!folder_is_used(path)) { /* creates nothing in a foreign folder */
-        snprintf(folder->problem, sizeof folder->problem, "%s", no_data);
+        snprintf(folder->problem, sizeof folder->problem, "%s", no_data_error);
         return false;
     }
     if (!folder_open(folder, path) ||
@@ -144,7 +144,7 @@ static bool save_alone(struct folder *folder, struct table_content *content)
     return saved;
 }
 
-static int fail(const struct folder *folder, const char *problem)
+static int print_failure(const struct folder *folder, const char *problem)
 {
     fprintf(stderr, "raftkv: %s: %s\n", folder->path, problem);
     return 1;
@@ -168,12 +168,12 @@ static void print_last_entry(const struct folder *folder,
 static int recover(const struct options *options, struct table_content *content)
 {
     struct folder folder;
-    if (!load(&folder, options->folder, content)) {
-        return fail(&folder, folder.problem);
+    if (!load_intact(&folder, options->folder, content)) {
+        return print_failure(&folder, folder.problem);
     }
     if (content->metadata.id == RAFT_NONE ||
         last_position(&content->image).index == 0) {
-        return fail(&folder, no_data);
+        return print_failure(&folder, no_data_error);
     }
     print_last_entry(&folder, content);
     if (!options->alone) {
@@ -184,7 +184,7 @@ static int recover(const struct options *options, struct table_content *content)
         return code;
     }
     if (!save_alone(&folder, content)) {
-        return fail(&folder, folder.problem);
+        return print_failure(&folder, folder.problem);
     }
     puts("It is a cluster of its own now. Start it with 'raftkv serve' and its "
          "folder, and\nlet others join with new folders.");

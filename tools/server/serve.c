@@ -82,7 +82,8 @@ static bool print_problem(const struct folder *folder)
     return false;
 }
 
-static bool save(struct folder *folder, struct table_content *content)
+static bool save_or_print_problem(struct folder *folder,
+                                  struct table_content *content)
 {
     return folder_save(folder, content) || print_problem(folder);
 }
@@ -96,7 +97,7 @@ static bool found_cluster(struct folder *folder, struct table_content *content)
                    buffer_grow(&content->meta, raft_bootstrap_size(1)));
     content->image.snapshot.meta = content->meta.bytes;
     content->image.snapshot.meta_size = content->meta.size;
-    return save(folder, content);
+    return save_or_print_problem(folder, content);
 }
 
 /* Asks the cluster for the server's number until it answers. Returns false if
@@ -135,8 +136,9 @@ static bool ask_for_id(struct table_metadata *metadata, const char *address)
 static bool join(struct folder *folder, struct table_content *content,
                  const char *address)
 {
-    return save(folder, content) && ask_for_id(&content->metadata, address) &&
-           save(folder, content);
+    return save_or_print_problem(folder, content) &&
+           ask_for_id(&content->metadata, address) &&
+           save_or_print_problem(folder, content);
 }
 
 static const char no_server_error[] =

@@ -24,7 +24,8 @@ static void value_of(const char *info, const char *name, char *value,
     snprintf(value, size, "%.*s", (int)length, begin == NULL ? "" : begin);
 }
 
-static void print_row(const char *id, const char *address, const char *kind)
+static void query_and_print_server(const char *id, const char *address,
+                                   const char *kind)
 {
     char values[6][32];
     static const char *const names[] = {
@@ -69,7 +70,7 @@ int command_status(int argc, char **argv)
         char member[64];
         char kind[16];
         if (sscanf(line, "\nmember%15[0-9]:%63s %15s", id, member, kind) == 3) {
-            print_row(id, member, kind);
+            query_and_print_server(id, member, kind);
         }
     }
     buffer_free(&info);

@@ -121,8 +121,9 @@ representative_of(const struct test_verdict *verdict,
     return found;
 }
 
-static const struct test_finding *cause_of(const struct test_verdict *verdict,
-                                           const struct test_finding *finding)
+static const struct test_finding *
+first_with_cause(const struct test_verdict *verdict,
+                 const struct test_finding *finding)
 {
     finding = representative_of(verdict, finding);
     const struct test_finding *first = verdict->findings;
@@ -142,6 +143,6 @@ void test_find_causes(struct test_verdict *verdict)
     for (size_t i = 0; i < verdict->n_findings; i++) {
         struct test_finding *finding = &verdict->findings[i];
         finding->cause =
-            (size_t)(cause_of(verdict, finding) - verdict->findings);
+            (size_t)(first_with_cause(verdict, finding) - verdict->findings);
     }
 }

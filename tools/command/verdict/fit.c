@@ -32,7 +32,7 @@ static uint32_t sample_features(const char *text,
     return features;
 }
 
-static bool settings_fit_text(const struct strvec *set, const char *text,
+static bool settings_fit_json(const struct strvec *set, const char *text,
                               const struct test_scenario *scenario)
 {
     char *changed = settings_try(set, text, strlen(text));
@@ -76,7 +76,7 @@ static bool settings_fit_composed(const struct test_plan *plan,
     for (uint64_t seed = 1;
          fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
         struct composition composition = composition_new(support, seed);
-        fits = settings_fit_text(plan->set, composition.scenario, scenario);
+        fits = settings_fit_json(plan->set, composition.scenario, scenario);
         free(composition.scenario);
     }
     return fits;
@@ -95,7 +95,7 @@ bool test_settings_fit(const struct test_plan *plan,
     size_t size = 0;
     char *text = input_read(path, &size);
     bool fits =
-        text != NULL && settings_fit_text(plan->set, text, &entry->scenario);
+        text != NULL && settings_fit_json(plan->set, text, &entry->scenario);
     free(text);
     free(path);
     return fits;

@@ -286,9 +286,9 @@ static void add_new_cluster_attacks(struct attack_series *series)
 
 /* Takes the outcome of an attack, and returns whether to go on. Nearly every
  * attack breaks the rule again, which is not a new finding. */
-static bool take_attack(struct test_stage *self,
-                        const struct test_source *source,
-                        const struct outcome *outcome)
+static bool take_attack_outcome(struct test_stage *self,
+                                const struct test_source *source,
+                                const struct outcome *outcome)
 {
     struct attack_series *series = (struct attack_series *)self;
     const struct failed_run *failure = outcome->failure;
@@ -322,7 +322,7 @@ static bool attack(struct test *test, struct attack_series *series,
         return true;
     }
     series->stage = test_stage_new(test, true);
-    series->stage.take = take_attack;
+    series->stage.take = take_attack_outcome;
     /* An origin may be a long run of a swarm. */
     series->stage.plan.silence_us = test->workers.silence_us;
     if (origins == NULL) {

@@ -37,9 +37,9 @@ void test_note_unsynced(struct test *test, const struct test_source *source,
     snprintf(run->folder, sizeof run->folder, "%s", outcome->unsynced_folder);
 }
 
-static bool take_posix_run(struct test_stage *self,
-                           const struct test_source *source,
-                           const struct outcome *outcome)
+static bool record_posix_run(struct test_stage *self,
+                             const struct test_source *source,
+                             const struct outcome *outcome)
 {
     struct posix_stage *posix = (struct posix_stage *)self;
     struct test *test = self->test;
@@ -115,7 +115,7 @@ void test_try_posix(struct test *test)
         source.topic = test_topic_of(TOPIC_FOLLOW_UP);
         source.entry = 0;
         struct posix_stage posix = {test_stage_new(test, true), run, false};
-        posix.stage.take = take_posix_run;
+        posix.stage.take = record_posix_run;
         test_stage_add(&posix.stage, source, run->seed, 1);
         test_stage_run(&posix.stage);
         if (posix.has_failed) { /* One example is enough. */

@@ -8,7 +8,7 @@
 #include "tools/command/runner/smoke.h"
 #include "tools/command/verdict/stage.h"
 
-static struct test_source source_of(const struct test *test, size_t index)
+static struct test_source scenario_at(const struct test *test, size_t index)
 {
     const struct test_entry *entry = &test->plan.entries[index];
     return (struct test_source){entry->topic, index,
@@ -23,7 +23,7 @@ static void add_slices(struct test_stage *stage,
         const struct test_slice *slice = &schedule->slices[i];
         if (slice->n_seeds > 0) {
             struct plan_item *item =
-                test_stage_add(stage, source_of(stage->test, slice->entry),
+                test_stage_add(stage, scenario_at(stage->test, slice->entry),
                                slice->first_seed, slice->n_seeds);
             item->batch_size = slice->batch_size;
             item->turns = slice->turns;
@@ -56,7 +56,7 @@ static void run_required(struct test *test)
     free(schedule.slices);
 }
 
-static void run_rounds(struct test *test)
+static void run_further_seeds(struct test *test)
 {
     struct test_schedule schedule =
         test_schedule_rounds(&test->plan, test->budget);
@@ -78,7 +78,7 @@ static void run_rounds(struct test *test)
  * effect at all. Returns whether neither is so. */
 static bool check_request(const struct test *test, size_t entry)
 {
-    const struct test_source source = source_of(test, entry);
+    const struct test_source source = scenario_at(test, entry);
     struct plan_item item = test_item(test, &source);
     bool good = run_request_check(&item.request, item.path);
     free((char *)item.path);
@@ -122,7 +122,7 @@ static bool rules_out_large_values(uint64_t limit_bytes)
     return limit_bytes > 0 && limit_bytes < TEST_LARGE_VALUE_BYTES;
 }
 
-static void make_plan(struct test *test)
+static void plan_scenarios(struct test *test)
 {
     const struct sim_node_type *type = test->type;
     struct test_verdict *verdict = &test->verdict;
@@ -151,7 +151,7 @@ bool test_search(struct test *test)
     struct test_verdict *verdict = &test->verdict;
     struct test_budget *budget = &test->budget;
     verdict->election_timeout_us = test_find_timeout_us(test);
-    make_plan(test);
+    plan_scenarios(test);
     if (test->request.set.count > 0 && !check_settings(test)) {
         return false;
     }
@@ -161,7 +161,7 @@ bool test_search(struct test *test)
     test->progress.n_runs =
         test_shard_runs(budget->runs, budget->shard, budget->shards);
     run_required(test);
-    run_rounds(test);
+    run_further_seeds(test);
     test_follow_up(test);
     test->progress.n_done = test_verdict_runs(verdict);
     verdict->has_error = test->end == DRIVER_GIVEN_UP;

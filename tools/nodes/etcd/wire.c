@@ -18,7 +18,7 @@ struct field {
     struct reader bytes;
 };
 
-static bool read_number(struct reader *reader, uint64_t *number)
+static bool read_varint(struct reader *reader, uint64_t *number)
 {
     *number = 0;
     for (unsigned shift = 0; shift < 64 && reader->at < reader->end;
@@ -37,7 +37,7 @@ static bool read_field(struct reader *reader, struct field *field)
 {
     uint64_t key;
     *field = (struct field){0};
-    if (!read_number(reader, &key) || !read_number(reader, &field->number)) {
+    if (!read_varint(reader, &key) || !read_varint(reader, &field->number)) {
         return false;
     }
     field->id = key >> 3;
@@ -59,7 +59,7 @@ static struct reader reader_of(const uint8_t *bytes, size_t size)
 }
 
 /* Writes a varint at `*size` unless `bytes` is NULL, and advances `*size`. */
-static void write_number(uint8_t *bytes, size_t *size, uint64_t number)
+static void write_varint(uint8_t *bytes, size_t *size, uint64_t number)
 {
     do {
         uint8_t more = number >= 0x80 ? 0x80 : 0;
@@ -132,8 +132,8 @@ static size_t write_members(const struct sim_configuration *members,
         bool is_voter = sim_set_has(&members->voters, id);
         uint64_t field = is_voter ? VOTERS : LEARNERS;
         if (is_voter || sim_set_has(&members->learners, id)) {
-            write_number(bytes, &size, field << 3);
-            write_number(bytes, &size, id);
+            write_varint(bytes, &size, field << 3);
+            write_varint(bytes, &size, id);
         }
     }
     return size;
@@ -142,8 +142,8 @@ static size_t write_members(const struct sim_configuration *members,
 size_t etcd_bootstrap(const struct sim_configuration *members, uint8_t *bytes)
 {
     size_t size = 0;
-    write_number(bytes, &size, CONTEXT_OF_CHANGE << 3 | 2);
-    write_number(bytes, &size, write_members(members, NULL));
+    write_varint(bytes, &size, CONTEXT_OF_CHANGE << 3 | 2);
+    write_varint(bytes, &size, write_members(members, NULL));
     return size + write_members(members, bytes == NULL ? NULL : bytes + size);
 }
 
@@ -177,11 +177,11 @@ enum {
     REJECT,
     REJECT_HINT,
     CONTEXT,
-    FIELDS
+    N_FIELDS
 };
 
 struct message {
-    uint64_t numbers[FIELDS];
+    uint64_t numbers[N_FIELDS];
     struct reader snapshot;
     uint32_t n_entries;
     bool has_context;
@@ -199,7 +199,7 @@ static struct message read_message(const uint8_t *bytes, size_t size)
             message.snapshot = field.bytes;
         } else if (field.id == CONTEXT) {
             message.has_context = true;
-        } else if (field.id < FIELDS) {
+        } else if (field.id < N_FIELDS) {
             message.numbers[field.id] = field.number;
         }
     }
@@ -285,8 +285,8 @@ void etcd_classify(const uint8_t *bytes, size_t size,
 
 /* --- in words ------------------------------------------------------------- */
 
-static void describe_request(const struct sim_message *message,
-                             const struct message *read, char *text)
+static void describe_append(const struct sim_message *message,
+                            const struct message *read, char *text)
 {
     char entries[64] = "no entries";
     if (read->numbers[TYPE] == MSG_HEARTBEAT) {
@@ -308,8 +308,8 @@ static void describe_request(const struct sim_message *message,
              message->commit_index);
 }
 
-static void describe_response(const struct sim_message *message,
-                              const struct message *read, char *text)
+static void describe_append_reply(const struct sim_message *message,
+                                  const struct message *read, char *text)
 {
     if (read->numbers[TYPE] == MSG_HEARTBEAT_RESP) {
         snprintf(text, SIM_DESCRIPTION_SIZE, "term %" PRIu64 ", heartbeat%s",
@@ -346,10 +346,10 @@ void etcd_describe(const uint8_t *bytes, size_t size, char *text)
                  message.granted ? "granted" : "refused");
         return;
     case SIM_MESSAGE_APPEND_REQUEST:
-        describe_request(&message, &read, text);
+        describe_append(&message, &read, text);
         return;
     case SIM_MESSAGE_APPEND_RESPONSE:
-        describe_response(&message, &read, text);
+        describe_append_reply(&message, &read, text);
         return;
     case SIM_MESSAGE_INSTALL_REQUEST:
         snprintf(text, room,

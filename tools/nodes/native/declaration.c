@@ -22,8 +22,8 @@
 #include "tools/nodes/native/top.h"
 
 /* The default workload is small: many short runs find more than a few long. */
-#define USUAL_COMMANDS 200
-#define USUAL_VALUE_BYTES 64
+#define DEFAULT_COMMANDS 200
+#define DEFAULT_VALUE_BYTES 64
 
 #define NAME_SIZE 32
 
@@ -74,7 +74,7 @@ const char *declaration_fingerprint(void)
     return text;
 }
 
-static void put_name(struct sim_json_writer *line)
+static void put_settings_file_name(struct sim_json_writer *line)
 {
     const char *file = strrchr(source.path, '/') + 1;
     char name[NAME_SIZE + 1] = "";
@@ -114,7 +114,7 @@ void declaration_put(struct sim_json_writer *line)
     bool has_admin = leader != NULL; /* Only a known leader can be asked. */
     const struct sim_server_request *calls = settings.client.calls;
     sim_json_open_object(line, "declare");
-    put_name(line);
+    put_settings_file_name(line);
     pipe_put_text(line, "binary", declaration_fingerprint());
     sim_json_put_bool(line, "stays_alive", true);
     sim_json_put_bool(line, "calls", true);
@@ -158,8 +158,8 @@ void declaration_put(struct sim_json_writer *line)
     sim_json_put_number(line, NULL, settings.election_timeout_ms[0] * 1000);
     sim_json_put_number(line, NULL, settings.election_timeout_ms[1] * 1000);
     sim_json_close_list(line);
-    sim_json_put_number(line, "usual_commands", USUAL_COMMANDS);
-    sim_json_put_number(line, "usual_value_bytes", USUAL_VALUE_BYTES);
+    sim_json_put_number(line, "usual_commands", DEFAULT_COMMANDS);
+    sim_json_put_number(line, "usual_value_bytes", DEFAULT_VALUE_BYTES);
     if (settings.max_command_length > 0) {
         sim_json_put_number(line, "max_command_bytes",
                             (settings.max_command_length -

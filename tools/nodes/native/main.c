@@ -36,7 +36,7 @@ static void set_resource_limits(char **argv)
     setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
 }
 
-static void find_preload_library(void)
+static void find_preload_and_check_cpu(void)
 {
     char *self = realpath("/proc/self/exe", NULL);
     char *path = sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
@@ -54,7 +54,7 @@ static void find_preload_library(void)
 
 /* --- incarnations --------------------------------------------------------- */
 
-static char *prepare_saved_disks(void)
+static char *formed_cluster_disks(void)
 {
     if (!settings.form.is_given || source.formed_into != NULL) {
         return NULL;
@@ -85,7 +85,7 @@ static void run_incarnation(const cJSON *start, bool *was_stopped)
     int status = 0;
     machine.node = (uint32_t)input_number(start, "node");
     machine.nodes = (uint32_t)input_number(start, "nodes");
-    char *disks = prepare_saved_disks();
+    char *disks = formed_cluster_disks();
     if (settings.setup.others != NULL && disks == NULL &&
         input_number(start, "life") == 1 && fork_and_wait(&status)) {
         step_run_setup(start);
@@ -117,7 +117,7 @@ int main(int argc, char **argv)
     }
     set_resource_limits(argv);
     cJSON *input = cJSON_Parse(pipe_receive());
-    find_preload_library();
+    find_preload_and_check_cpu();
     settings_read(argv[1]);
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);

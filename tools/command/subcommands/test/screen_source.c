@@ -22,7 +22,7 @@ static const struct cut {
     {1, 0, 0, 1, 0},
 };
 
-static void narrow(struct diagnosis_frame *frame, size_t context)
+static void trim_source(struct diagnosis_frame *frame, size_t context)
 {
     while (frame->n_source > 0 && frame->source_from < frame->line &&
            frame->line - frame->source_from > context) {
@@ -49,8 +49,8 @@ static void cut_location(struct diagnosis_location *location,
         sim_calloc(location->n_frames + 1, sizeof *location->frames);
     for (size_t i = 0; i < location->n_frames; i++) {
         location->frames[i] = whole[i];
-        narrow(&location->frames[i],
-               i == 0 ? cut->context : cut->around_callers);
+        trim_source(&location->frames[i],
+                    i == 0 ? cut->context : cut->around_callers);
     }
 }
 
@@ -95,8 +95,8 @@ static void print_threads(struct diagnosis diagnosis, const struct cut *cut,
     free(diagnosis.threads);
 }
 
-static void print_cut(const struct diagnosis *diagnosis, const struct cut *cut,
-                      FILE *out)
+static void print_excerpt(const struct diagnosis *diagnosis,
+                          const struct cut *cut, FILE *out)
 {
     if (diagnosis->led_there) {
         print_statement(*diagnosis, cut, out);
@@ -113,10 +113,10 @@ void test_print_source(const struct diagnosis *diagnosis, size_t rows,
     for (; cut < last; cut++) {
         struct output_capture capture;
         output_capture_begin(&capture);
-        print_cut(diagnosis, cut, capture.file);
+        print_excerpt(diagnosis, cut, capture.file);
         if (test_count_rows(&capture) <= rows) {
             break;
         }
     }
-    print_cut(diagnosis, cut, out);
+    print_excerpt(diagnosis, cut, out);
 }

@@ -10,7 +10,7 @@
 #define LINES_BEFORE 4u
 
 /* The share is rounded down, so that only all lines make 100%. */
-static void add_share(struct sim_text *text, struct lines_count count)
+static void add_lines_ran(struct sim_text *text, struct lines_count count)
 {
     sim_text_add(text, "%s of ", report_with_commas(count.ran).text);
     test_add_count(text, count.code, "line");
@@ -22,7 +22,7 @@ static void add_total(struct sim_text *text, const struct lines *lines)
 {
     if (lines->count > 0) {
         sim_text_put(text, "The runs reached ");
-        add_share(text, lines_count(lines->files, lines->count));
+        add_lines_ran(text, lines_count(lines->files, lines->count));
         sim_text_put(text, " of the Raft's own code.");
     }
 }
@@ -51,8 +51,8 @@ void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
     }
 }
 
-static void add_block(struct sim_text *html, const struct strvec *source,
-                      struct lines_block block)
+static void add_html_block(struct sim_text *html, const struct strvec *source,
+                           struct lines_block block)
 {
     bool is_near =
         block.before > 0 && block.first - block.before <= LINES_BEFORE;
@@ -80,10 +80,10 @@ void test_add_unreached(struct sim_text *html, const struct lines *lines)
         struct strvec source = diagnosis_source_of(file->name, 1, file->end);
         struct lines_block block = {0};
         html_add_text(html, "<details open><summary>", file->name, ": ");
-        add_share(html, lines_count(file, 1));
+        add_lines_ran(html, lines_count(file, 1));
         sim_text_put(html, "</summary>\n");
         while (lines_next_block(file, &block)) {
-            add_block(html, &source, block);
+            add_html_block(html, &source, block);
         }
         sim_text_put(html, "</details>\n");
         strvec_free(&source);

@@ -51,7 +51,7 @@ const char *EXPORT(play_output)(void)
     return play.output.text;
 }
 
-static void close_run(void)
+static void free_run(void)
 {
     sim_simulation_free(play.simulation);
     sim_scenario_free(play.scenario);
@@ -59,7 +59,7 @@ static void close_run(void)
     play.scenario = NULL;
 }
 
-static void put_problems(const struct sim_scenario_problems *problems)
+static void put_scenario_errors(const struct sim_scenario_problems *problems)
 {
     sim_json_rewind(&play.output);
     sim_json_open_list(&play.output, NULL);
@@ -84,11 +84,11 @@ size_t EXPORT(play_open)(size_t size)
     struct sim_scenario *scenario =
         sim_scenario_parse(play.text, size, NULL, &problems);
     if (scenario == NULL) {
-        put_problems(&problems);
+        put_scenario_errors(&problems);
         sim_scenario_problems_free(&problems);
         return play.output.size;
     }
-    close_run();
+    free_run();
     struct sim_options options = {.seed = scenario->seed,
                                   .node_type = &sim_raft_node_type,
                                   .checks = true,
@@ -109,7 +109,7 @@ void EXPORT(play_run)(double until_us)
     }
 }
 
-static void put_explanation(const struct sim_result *result)
+static void put_failure_explanation(const struct sim_result *result)
 {
     struct runner_outcome *outcome = calloc(1, sizeof *outcome);
     struct sim_why_story narrative;
@@ -148,7 +148,7 @@ size_t EXPORT(play_data)(void)
         play.scenario->description != NULL ? play.scenario->description : "");
     snprintf(hash, sizeof hash, "%016" PRIx64, result->hash);
     sim_json_put_text(json, "hash", hash);
-    put_explanation(result);
+    put_failure_explanation(result);
     sim_simulation_put_records(play.simulation, json, "run");
     sim_simulation_put_timers(play.simulation, json, "timers");
     sim_json_close_object(json);

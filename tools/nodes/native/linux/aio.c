@@ -99,7 +99,7 @@ static int syscall_of(const struct iocb *request)
     }
 }
 
-static bool writes(const struct iocb *request)
+static bool is_write(const struct iocb *request)
 {
     return syscall_of(request) == SYS_pwrite64 ||
            syscall_of(request) == SYS_pwritev;
@@ -115,7 +115,7 @@ static void run_job(void *argument)
                                         {.size = request->aio_nbytes},
                                         {.number = request->aio_offset}};
     long result = syscalls_call(syscall_of(request), arguments);
-    long error = writes(request) && result >= 0 &&
+    long error = is_write(request) && result >= 0 &&
                          (request->aio_rw_flags & SYNC_FLAGS) != 0
                      ? syscalls_call(SYS_fsync, arguments)
                      : 0;
@@ -173,8 +173,8 @@ static long submit(struct context *context, const struct iocb *request)
     }
     context->n_jobs++;
     if (call == SYS_fsync ||
-        (writes(request) && ((request->aio_rw_flags & SYNC_FLAGS) != 0 ||
-                             (file->flags & O_DSYNC) != 0))) {
+        (is_write(request) && ((request->aio_rw_flags & SYNC_FLAGS) != 0 ||
+                               (file->flags & O_DSYNC) != 0))) {
         threads_start(run_job, job);
     } else {
         run_job(job);

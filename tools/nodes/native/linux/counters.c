@@ -74,10 +74,10 @@ static void close_timer(struct description *base)
     *link = (*link)->next;
 }
 
-static const struct description_type event_type = {
+static const struct description_type eventfd_type = {
     .read = read_counter, .write = write_counter, .events = events_of_counter};
 
-static const struct description_type timer_type = {
+static const struct description_type timerfd_type = {
     .read = read_counter, .events = events_of_counter, .close = close_timer};
 
 static struct counter *new_counter(const struct description_type *type,
@@ -110,7 +110,7 @@ uint64_t counters_run(void)
 
 SYSCALL(eventfd2, unsigned count, int flags)
 {
-    struct counter *counter = new_counter(&event_type, flags);
+    struct counter *counter = new_counter(&eventfd_type, flags);
     counter->count = count;
     counter->is_semaphore = (flags & EFD_SEMAPHORE) != 0;
     return descriptors_add(&counter->base, flags);
@@ -123,7 +123,7 @@ SYSCALL(eventfd, unsigned count)
 
 SYSCALL(timerfd_create, int clock, int flags)
 {
-    struct counter *timer = new_counter(&timer_type, flags);
+    struct counter *timer = new_counter(&timerfd_type, flags);
     timer->is_of_day = clock_is_of_day(clock);
     timer->due_ns = NEVER;
     timer->next = timers;
@@ -145,7 +145,7 @@ SYSCALL(signalfd4, int descriptor, const void *mask, size_t mask_size,
 SYSCALL(timerfd_gettime, int descriptor, struct itimerspec *setting)
 {
     const struct description *base = descriptors_get(descriptor);
-    if (base == NULL || base->type != &timer_type) {
+    if (base == NULL || base->type != &timerfd_type) {
         return base == NULL ? -EBADF : -EINVAL;
     }
     const struct counter *timer = (const struct counter *)base;

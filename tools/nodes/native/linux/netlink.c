@@ -15,7 +15,7 @@ long netlink_open(int flags)
         flags);
 }
 
-static void put_address(void *address, int *size)
+static void put_own_address(void *address, int *size)
 {
     const struct sockaddr_nl own = {.nl_family = AF_NETLINK};
     if (address != NULL && size != NULL && *size >= (int)sizeof own) {
@@ -49,9 +49,9 @@ bool netlink_take_call(int number, const union argument *a, long *result)
     }
     *result = number == SYS_sendto ? a[2].number : 0;
     if (number == SYS_getsockname) {
-        put_address(a[1].pointer, a[2].pointer);
+        put_own_address(a[1].pointer, a[2].pointer);
     } else if (number == SYS_recvfrom) {
-        put_address(a[4].pointer, a[5].pointer);
+        put_own_address(a[4].pointer, a[5].pointer);
         *result = put_end_of_list(a[1].pointer, a[2].size);
     }
     return true;

@@ -22,9 +22,9 @@
 
 /* A path in two forms: as the kernel takes it, and absolute. */
 struct resolved {
-    int folder;               /* The kernel's descriptor of a folder, or -1. */
-    const char *name;         /* Path from that folder. */
-    char whole[2 * PATH_MAX]; /* Absolute path. */
+    int folder;       /* The kernel's descriptor of a folder, or -1. */
+    const char *name; /* Path from that folder. */
+    char absolute[2 * PATH_MAX]; /* Absolute path. */
 };
 
 static struct {
@@ -41,7 +41,7 @@ static long resolve(int descriptor, const char *path, struct resolved *resolved)
 {
     const char *from = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
     resolved->folder = -1;
-    resolved->name = paths.folder != NULL ? resolved->whole : path;
+    resolved->name = paths.folder != NULL ? resolved->absolute : path;
     if (path == NULL) {
         return -EFAULT; /* Rust probes for statx() in this way. */
     }
@@ -57,17 +57,17 @@ static long resolve(int descriptor, const char *path, struct resolved *resolved)
         resolved->name = path;
         from = ((const struct file *)folder)->path;
     }
-    snprintf(resolved->whole, sizeof resolved->whole, "%s%s%s",
+    snprintf(resolved->absolute, sizeof resolved->absolute, "%s%s%s",
              path[0] != '/' ? from : "", path[0] != '/' ? "/" : "", path);
     return 0;
 }
 
-static bool was_seen_real(const char *whole)
+static bool was_seen_real(const char *absolute)
 {
-    assert(whole[0] == '/');
+    assert(absolute[0] == '/');
     for (size_t at = 0; at < paths.seen.size;
          at += strlen(paths.seen.bytes + at) + 1) {
-        if (strcmp(paths.seen.bytes + at, whole) == 0) {
+        if (strcmp(paths.seen.bytes + at, absolute) == 0) {
             return true;
         }
     }
@@ -77,7 +77,7 @@ static bool was_seen_real(const char *whole)
 /* Returns whether there is a real file or folder, and its status. */
 static bool stat_real(const struct resolved *resolved, struct stat *status)
 {
-    char *real = paths_real(resolved->whole);
+    char *real = paths_real(resolved->absolute);
     bool is_there = real != NULL && stat(real, status) == 0 &&
                     (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode));
     free(real);
@@ -91,8 +91,9 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
                                 .st_blksize = PAGE_BYTES};
     }
     if (is_there && S_ISREG(status->st_mode) &&
-        !was_seen_real(resolved->whole)) {
-        bytes_add(&paths.seen, resolved->whole, strlen(resolved->whole) + 1);
+        !was_seen_real(resolved->absolute)) {
+        bytes_add(&paths.seen, resolved->absolute,
+                  strlen(resolved->absolute) + 1);
     }
     return is_there;
 }
@@ -101,8 +102,8 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
  * be left from a real run, and would be on the disk of every node. */
 static void fail_if_real_file(const struct resolved *resolved)
 {
-    if (was_seen_real(resolved->whole)) {
-        char *real = paths_real(resolved->whole);
+    if (was_seen_real(resolved->absolute)) {
+        char *real = paths_real(resolved->absolute);
         kit_fail("the program has found the real file %s, and now changes it. "
                  "If it is left from a real run, remove it. Otherwise put its "
                  "text into \"files\".",
@@ -116,7 +117,7 @@ static bool mirror_folder(const struct resolved *resolved)
 {
     struct stat status;
     return stat_real(resolved, &status) && S_ISDIR(status.st_mode) &&
-           kernel_call("provide", "s", resolved->whole) == 0;
+           kernel_call("provide", "s", resolved->absolute) == 0;
 }
 
 /* Returns whether the path is in a system folder, so raftsim is not asked. */
@@ -125,7 +126,7 @@ static bool is_system_path(const struct resolved *resolved)
     static const char *const folders[] = {"/lib",       "/lib64", "/usr/lib",
                                           "/usr/lib64", "/proc",  "/sys"};
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-        if (path_is_below(resolved->whole, folders[i])) {
+        if (path_is_below(resolved->absolute, folders[i])) {
             return true;
         }
     }
@@ -134,33 +135,35 @@ static bool is_system_path(const struct resolved *resolved)
 
 /* --- opening -------------------------------------------------------------- */
 
-static struct description *new_file(const struct description_type *type,
-                                    const struct resolved *resolved, int flags)
+static struct description *new_description(const struct description_type *type,
+                                           const struct resolved *resolved,
+                                           int flags)
 {
     struct file *file =
         (struct file *)description_new(type, sizeof(struct file), flags);
-    file->path = sim_strdup(resolved->whole);
+    file->path = sim_strdup(resolved->absolute);
     file->was_opened_to_append = (flags & O_APPEND) != 0;
     return &file->base;
 }
 
-static int open_synthetic(const struct resolved *resolved)
+static int synthetic_memfd(const struct resolved *resolved)
 {
     struct sim_text text = {0};
-    int real = synthetic_file_text(resolved->whole, &text)
+    int real = synthetic_file_text(resolved->absolute, &text)
                    ? memfd_create("text", MFD_CLOEXEC)
                    : -1;
     if (real >= 0 && pwrite(real, text.bytes, text.size, 0) < 0) {
-        kit_fail("%s cannot be made up: %s", resolved->whole, strerror(errno));
+        kit_fail("%s cannot be made up: %s", resolved->absolute,
+                 strerror(errno));
     }
     bytes_free(&text);
     return real;
 }
 
-static long open_real(const struct resolved *resolved, int flags)
+static long open_host_or_synthetic(const struct resolved *resolved, int flags)
 {
     struct stat status;
-    int real = open_synthetic(resolved);
+    int real = synthetic_memfd(resolved);
     if (real < 0 && !stat_real(resolved, &status)) {
         return -ENOENT;
     }
@@ -172,19 +175,19 @@ static long open_real(const struct resolved *resolved, int flags)
         return (flags & O_DIRECTORY) != 0 ? -ENOTDIR : -EACCES;
     }
     if (real < 0) {
-        char *path = paths_real(resolved->whole);
+        char *path = paths_real(resolved->absolute);
         real = (int)result_of(open(path, O_RDONLY | O_CLOEXEC));
         free(path);
     }
     if (real < 0) {
         return real;
     }
-    struct description *file = new_file(&real_type, resolved, flags);
+    struct description *file = new_description(&real_type, resolved, flags);
     file->number = real;
     return descriptors_add(file, flags);
 }
 
-static long open_on_disk(const struct resolved *resolved, int flags)
+static long open_simulated(const struct resolved *resolved, int flags)
 {
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
         memory_write_back();
@@ -196,9 +199,9 @@ static long open_on_disk(const struct resolved *resolved, int flags)
 static long open_standard_stream(const struct resolved *resolved)
 {
     int stream =
-        strcmp(resolved->whole, "/dev/stdout") == 0 ? STDOUT_FILENO : -1;
+        strcmp(resolved->absolute, "/dev/stdout") == 0 ? STDOUT_FILENO : -1;
     stream =
-        strcmp(resolved->whole, "/dev/stderr") == 0 ? STDERR_FILENO : stream;
+        strcmp(resolved->absolute, "/dev/stderr") == 0 ? STDERR_FILENO : stream;
     struct description *description = descriptors_get(stream);
     if (description == NULL) {
         return -ENOENT;
@@ -229,14 +232,15 @@ SYSCALL(openat, int folder, const char *path, int flags)
         fail_if_real_file(&resolved);
     }
     result =
-        is_system_path(&resolved) ? -ENOENT : open_on_disk(&resolved, flags);
+        is_system_path(&resolved) ? -ENOENT : open_simulated(&resolved, flags);
     if (result == -ENOENT && mirror_folder(&resolved)) {
-        result = open_on_disk(&resolved, flags);
+        result = open_simulated(&resolved, flags);
     }
     if (result < 0) {
-        return result == -ENOENT ? open_real(&resolved, flags) : result;
+        return result == -ENOENT ? open_host_or_synthetic(&resolved, flags)
+                                 : result;
     }
-    struct description *file = new_file(&file_type, &resolved, flags);
+    struct description *file = new_description(&file_type, &resolved, flags);
     description_bind(file, result);
     if ((flags & O_TRUNC) != 0) {
         memory_note_change(file, 0, NULL, 0);
@@ -251,7 +255,7 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
     long error = is_system_path(resolved)
                      ? -ENOENT
                      : files_stat(resolved->folder, resolved->name, status);
-    int real = error == -ENOENT ? open_synthetic(resolved) : -1;
+    int real = error == -ENOENT ? synthetic_memfd(resolved) : -1;
     if (real >= 0) {
         *status = (struct stat){.st_mode = S_IFREG | 0444,
                                 .st_nlink = 1,
@@ -291,7 +295,7 @@ SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
     struct resolved resolved;
     struct stat status;
     long error = room <= 0 ? -EINVAL : resolve(folder, path, &resolved);
-    if (error == 0 && strcmp(resolved.whole, "/proc/self/exe") == 0) {
+    if (error == 0 && strcmp(resolved.absolute, "/proc/self/exe") == 0) {
         size_t size = sim_min(strlen(machine.program_path), (size_t)room);
         memcpy(target, machine.program_path, size);
         return (long)size;
@@ -341,7 +345,7 @@ SYSCALL(chdir, const char *path)
     }
     mirror_folder(&resolved);
     free(paths.folder);
-    paths.folder = without_dots(resolved.whole);
+    paths.folder = without_dots(resolved.absolute);
     return 0;
 }
 
@@ -387,8 +391,9 @@ SYSCALL(unlinkat, int folder, const char *path, int flags)
 }
 
 /* Makes the kernel's call "rename" or "link". */
-static long give_name(const char *call, int old_folder, const char *old_path,
-                      int new_folder, const char *new_path, bool replaces)
+static long rename_or_link(const char *call, int old_folder,
+                           const char *old_path, int new_folder,
+                           const char *new_path, bool replaces)
 {
     struct resolved from;
     struct resolved to;
@@ -408,8 +413,8 @@ static long give_name(const char *call, int old_folder, const char *old_path,
 SYSCALL(renameat, int old_folder, const char *old_path, int new_folder,
         const char *new_path)
 {
-    return give_name("rename", old_folder, old_path, new_folder, new_path,
-                     true);
+    return rename_or_link("rename", old_folder, old_path, new_folder, new_path,
+                          true);
 }
 
 SYSCALL(renameat2, int old_folder, const char *old_path, int new_folder,
@@ -418,14 +423,15 @@ SYSCALL(renameat2, int old_folder, const char *old_path, int new_folder,
     if (flags > RENAME_NOREPLACE) {
         kit_refuse("the flags %u of renameat2()", flags);
     }
-    return give_name("rename", old_folder, old_path, new_folder, new_path,
-                     flags == 0);
+    return rename_or_link("rename", old_folder, old_path, new_folder, new_path,
+                          flags == 0);
 }
 
 SYSCALL(linkat, int old_folder, const char *old_path, int new_folder,
         const char *new_path)
 {
-    return give_name("link", old_folder, old_path, new_folder, new_path, true);
+    return rename_or_link("link", old_folder, old_path, new_folder, new_path,
+                          true);
 }
 
 /* A file system without symbolic links gives this error. */

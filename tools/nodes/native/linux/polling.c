@@ -35,8 +35,8 @@ struct epoll {
 
 static struct epoll *epolls;
 
-static unsigned events_for(const struct description *description,
-                           unsigned wanted)
+static unsigned wanted_events_of(const struct description *description,
+                                 unsigned wanted)
 {
     unsigned events = description_events(description);
     events |= ((events & POLLIN) != 0 ? POLLRDNORM : 0u) |
@@ -74,7 +74,8 @@ static long scan_pollfds(const void *argument)
         const struct description *description = descriptors_get(list[i].fd);
         list[i].revents =
             (short)(description != NULL
-                        ? events_for(description, (uint16_t)list[i].events)
+                        ? wanted_events_of(description,
+                                           (uint16_t)list[i].events)
                     : list[i].fd >= 0 ? POLLNVAL
                                       : 0);
         count += list[i].revents != 0 ? 1 : 0;
@@ -192,7 +193,8 @@ static unsigned ready_events(const struct interest *interest)
                    ((interest->event.events & EPOLLET) != 0 &&
                     interest->edges_reported == interest->description->edges)
                ? 0
-               : events_for(interest->description, interest->event.events);
+               : wanted_events_of(interest->description,
+                                  interest->event.events);
 }
 
 static unsigned events_of_epoll(const struct description *base)

@@ -38,8 +38,8 @@ static void *read_part(int file, uint64_t offset, size_t size)
 
 /* Returns the lowest index in `sanitizers` whose symbol is in the table, or
  * N_SANITIZERS. Weak symbols only probe for a sanitizer, and are ignored. */
-static size_t find_in(int file, const Elf64_Shdr *table,
-                      const Elf64_Shdr *texts)
+static size_t find_sanitizer(int file, const Elf64_Shdr *table,
+                             const Elf64_Shdr *texts)
 {
     size_t found = N_SANITIZERS;
     Elf64_Sym *symbols = read_part(file, table->sh_offset, table->sh_size);
@@ -70,7 +70,8 @@ void sanitizers_refuse(const char *path)
         if ((at->sh_type == SHT_DYNSYM || at->sh_type == SHT_SYMTAB) &&
             at->sh_link < header->e_shnum && at->sh_size < MAX_TABLE_BYTES &&
             sections[at->sh_link].sh_size < MAX_TABLE_BYTES) {
-            found = sim_min(found, find_in(file, at, &sections[at->sh_link]));
+            found = sim_min(found,
+                            find_sanitizer(file, at, &sections[at->sh_link]));
         }
     }
     if (found < N_SANITIZERS) {

@@ -13,7 +13,7 @@
 #include "tools/nodes/native/linux/threads.h"
 
 #define MAX_DATAGRAM_BYTES (1L << 20)
-#define KNOWN_MESSAGE_FLAGS                                                    \
+#define SUPPORTED_MSG_FLAGS                                                    \
     (MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_NOSIGNAL | MSG_MORE |         \
      MSG_CMSG_CLOEXEC | MSG_CONFIRM | MSG_EOR | MSG_TRUNC)
 
@@ -103,7 +103,7 @@ static long try_send(struct description *base, void *argument)
     return (size_t)result < size ? -EAGAIN : 0;
 }
 
-static long result_of_transfer(const struct transfer *transfer, long error)
+static long bytes_or_error(const struct transfer *transfer, long error)
 {
     return transfer->done > 0 ? (long)transfer->done : error;
 }
@@ -112,7 +112,7 @@ static long read_socket(struct description *base, void *data, size_t size)
 {
     struct transfer transfer = {.data = data, .size = size};
     long error = try_receive(base, &transfer);
-    return result_of_transfer(&transfer, error);
+    return bytes_or_error(&transfer, error);
 }
 
 static long write_socket(struct description *base, const void *data,
@@ -121,7 +121,7 @@ static long write_socket(struct description *base, const void *data,
     struct transfer transfer = {.data = (union argument){.text = data}.pointer,
                                 .size = size};
     long error = try_send(base, &transfer);
-    return result_of_transfer(&transfer, error);
+    return bytes_or_error(&transfer, error);
 }
 
 static unsigned events_of_socket(const struct description *base)
@@ -129,7 +129,7 @@ static unsigned events_of_socket(const struct description *base)
     return base->events;
 }
 
-static long unread_of_socket(const struct description *base)
+static long count_unread_bytes(const struct description *base)
 {
     return kernel_call("unread", "i", base->number);
 }
@@ -137,7 +137,7 @@ static long unread_of_socket(const struct description *base)
 const struct description_type socket_type = {.read = read_socket,
                                              .write = write_socket,
                                              .events = events_of_socket,
-                                             .unread = unread_of_socket,
+                                             .unread = count_unread_bytes,
                                              .is_socket = true};
 
 bool sockets_may_reach_peer(int descriptor)
@@ -159,7 +159,7 @@ static long run_transfer(struct socket *socket, unsigned event,
     if (event == POLLIN && (transfer->flags & MSG_ERRQUEUE) != 0) {
         return -EAGAIN; /* That queue is always empty. */
     }
-    if ((transfer->flags & ~KNOWN_MESSAGE_FLAGS) != 0) {
+    if ((transfer->flags & ~SUPPORTED_MSG_FLAGS) != 0) {
         kit_refuse("the flags %#x of a message", (unsigned)transfer->flags);
     }
     /* With MSG_TRUNC, a stream's data is dropped, so it needs no buffer. */
@@ -186,7 +186,7 @@ static long run_transfer(struct socket *socket, unsigned event,
     } else {
         error = description_retry(base, event, attempt, transfer);
     }
-    return result_of_transfer(transfer, error);
+    return bytes_or_error(transfer, error);
 }
 
 /* Reads into the transfer, which then tells whether a datagram was cut. */
@@ -238,7 +238,7 @@ SYSCALL(sendto, int descriptor, void *data, size_t size, int flags,
     return error != 0 ? error : run_transfer(socket, POLLOUT, &transfer);
 }
 
-static long check_message(const struct msghdr *message)
+static long validate_msghdr(const struct msghdr *message)
 {
     if (message == NULL) {
         return -EFAULT;
@@ -250,7 +250,7 @@ static long check_message(const struct msghdr *message)
 
 SYSCALL(recvmsg, int descriptor, struct msghdr *message, int flags)
 {
-    long error = check_message(message);
+    long error = validate_msghdr(message);
     if (error != 0) {
         return error;
     }
@@ -270,7 +270,7 @@ SYSCALL(recvmsg, int descriptor, struct msghdr *message, int flags)
 SYSCALL(sendmsg, int descriptor, const struct msghdr *message, int flags)
 {
     struct sim_text all = {0};
-    long error = check_message(message);
+    long error = validate_msghdr(message);
     if (error != 0) {
         return error;
     }

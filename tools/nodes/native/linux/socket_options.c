@@ -139,8 +139,8 @@ static int get_int_option(const struct socket *socket, int level, int name)
 }
 
 /* Reads an option into `value`, and returns its size. */
-static size_t get(struct socket *socket, int level, int name,
-                  union value *value)
+static size_t get_option(struct socket *socket, int level, int name,
+                         union value *value)
 {
     switch (OPTION(level, name)) {
     case OPTION(SOL_SOCKET, SO_RCVTIMEO):
@@ -178,7 +178,8 @@ SYSCALL(getsockopt, int descriptor, int level, int name, void *bytes, int *size)
         return error;
     }
     memset(&value, 0, sizeof value);
-    *size = (int)sim_min((size_t)*size, get(socket, level, name, &value));
+    *size =
+        (int)sim_min((size_t)*size, get_option(socket, level, name, &value));
     memcpy(bytes, &value, (size_t)*size);
     return 0;
 }

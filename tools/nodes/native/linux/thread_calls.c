@@ -66,7 +66,7 @@ SYSCALL(futex, const int *futex, int flags, int value,
     return n_woken;
 }
 
-static void enter_clone(void *argument)
+static void start_cloned_thread(void *argument)
 {
     mcontext_t registers = *(mcontext_t *)argument;
     free(argument);
@@ -95,7 +95,7 @@ SYSCALL(clone, size_t flags, long stack, int *id_for_parent, int *id_for_child,
     *registers = current->context->uc_mcontext;
     registers->gregs[REG_RSP] = stack;
     registers->gregs[REG_RAX] = 0;
-    struct thread *thread = threads_start(enter_clone, registers);
+    struct thread *thread = threads_start(start_cloned_thread, registers);
     int id = thread->id;
     thread->tls = (flags & CLONE_SETTLS) != 0 ? tls : current->tls;
     thread->creator = (uintptr_t)current->context->uc_mcontext.gregs[REG_RSP];
