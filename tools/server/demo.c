@@ -16,7 +16,7 @@
 static const char *const addresses[N_SERVERS] = {
     "127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"};
 
-static const char guide[] =
+static const char guide[] = /* printed once all run; each %s is the folder */
     "\n"
     "Three servers run. In another terminal:\n"
     "\n"

@@ -6,7 +6,7 @@
 
 #include "tools/server/machine.h"
 
-#define IMAGE_FORMAT 1u
+#define IMAGE_FORMAT 1u /* version of this layout */
 
 #define SERVER_RECORD_SIZE ((size_t)8 + 1 + BATCH_MAX_ADDRESS)
 

@@ -15,15 +15,15 @@
 #include "tools/server/options.h"
 #include "tools/server/server.h"
 
-#define N_ADDED_ENTRIES 3u
+#define N_ADDED_ENTRIES 3u /* configuration, session and command */
 
 static const char no_data_error[] = "it has no data of a cluster";
 
 struct options {
-    const char *folder;
-    const char *listen;
-    const char *advertise;
-    bool alone;
+    const char *folder;    /* the server's data */
+    const char *listen;    /* new address to listen at, or NULL */
+    const char *advertise; /* new address for other servers, or NULL */
+    bool alone; /* rewrite the data; without it, only show where they end */
 };
 
 static int read_options(int argc, char **argv, struct options *options)

@@ -5,7 +5,7 @@
 
 #include "tools/server/resp.h"
 
-/* A count above the limits of Redis is a protocol error. */
+/* Redis's limits on an array's length and a string's size; more is an error. */
 #define MAX_STRINGS ((int64_t)INT32_MAX)
 #define MAX_STRING_BYTES ((int64_t)512 << 20)
 

@@ -14,12 +14,12 @@
 #include "tools/server/server.h"
 
 struct options {
-    const char *folder;
-    const char *join;
-    const char *listen;
-    const char *advertise;
-    bool is_new;
-    bool trusts_network;
+    const char *folder;    /* the server's data */
+    const char *join;      /* address of a member to join through, or NULL */
+    const char *listen;    /* address to listen at, or NULL */
+    const char *advertise; /* address for other servers, or NULL */
+    bool is_new;           /* --new: found a cluster */
+    bool trusts_network;   /* may listen beyond the loopback interface */
 };
 
 static int read_options(int argc, char **argv, struct options *options)

@@ -1,4 +1,5 @@
-/* Loads a server's Raft state from its SQLite file, and verifies checksums. */
+/* Loads a server's Raft state from its SQLite file (a struct table), and
+ * verifies checksums. A false result leaves the reason in `table->problem`. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -22,9 +23,8 @@ static void column_text(sqlite3_stmt *row, int column, char *text, size_t size)
     snprintf(text, size, "%s", found == NULL ? "" : (const char *)found);
 }
 
-/* Notes that the disk has changed durable data, and returns false. A server
- * cannot go on then, because that may have been a vote or an entry's last
- * copy. */
+/* Notes that the disk has changed `what`, and returns false. A server cannot go
+ * on then, because that may have been a vote or an entry's last copy. */
 static bool fail_as_damaged(struct table *table, const char *what)
 {
     snprintf(table->problem, sizeof table->problem,
@@ -103,7 +103,7 @@ static bool load_snapshot(struct table *table, sqlite3_stmt *row, void *to)
            fail_as_damaged(table, "the snapshot");
 }
 
-/* Loads a table that has one row. */
+/* Runs a query for one row, and calls `load` with that row and `to`. */
 static bool load_row(struct table *table, const char *query,
                      bool (*load)(struct table *, sqlite3_stmt *, void *),
                      void *to)

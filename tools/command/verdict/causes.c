@@ -46,8 +46,8 @@ location_of(const struct test_verdict *verdict,
     return location;
 }
 
-/* One statement, such as that of a setter, may serve two defects. They then
- * break different rules, and come to it from different places. */
+/* One statement, such as that of a setter, may serve two defects. Those differ
+ * both in the broken rule and in the statement's caller. */
 static bool is_same_cause(const struct test_verdict *verdict,
                           const struct test_finding *first,
                           const struct test_finding *later)
@@ -96,9 +96,8 @@ static bool stalls_anyway(const struct test_finding *plain,
            test_sum(plain->runs) >= test_sum(hard->runs);
 }
 
-/* Returns the finding itself, unless its cause is not known. The first one with
- * the same harm then stands in for it, one with a known cause if there is any.
- */
+/* Returns the finding if its cause is known. Otherwise prefers one with the
+ * same harm (failed check and kind of stall), ideally of known cause. */
 static const struct test_finding *
 representative_of(const struct test_verdict *verdict,
                   const struct test_finding *finding)

@@ -1,4 +1,5 @@
-/* Adds, joins, sorts and frees the findings (failures) of `raftsim test`. */
+/* Adds, joins, sorts and frees the findings (distinct failures) of `raftsim
+ * test`, also across shards (machines). An example is the failed run shown. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -44,7 +45,7 @@ static bool is_same_finding(const struct test_finding *a,
     return test_is_same_harm(a, b) && strcmp(a->first_rule, b->first_rule) == 0;
 }
 
-/* Joins what two shards did about the same deviation. Takes over `other`. */
+/* Adds up two shards' attacks on one broken rule. Takes over `other`. */
 static void join_follow_ups(struct test_follow_up *follow_up,
                             struct test_follow_up other)
 {

@@ -1,4 +1,5 @@
-/* Checks whether the values of --set fit a scenario of `raftsim test`. */
+/* Checks whether the overrides of --set fit a scenario of `raftsim test`: it
+ * must stay valid, and keep the features and cluster size that it needs. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,11 +11,10 @@
 /* The number of seeds that are sampled to see what a scenario draws. */
 #define SAMPLE_SEEDS 8u
 
-/* Returns the features that the seeds of a valid text use on a cluster of a
- * size that suits the scenario. SIZE_FITS is among them if there is such a
- * seed. */
+/* A bit beside the SIM_FEATURE_ bits: some seed's cluster size suits. */
 #define SIZE_FITS (UINT32_C(1) << 31)
 
+/* Returns the bits for what the sampled seeds of the scenario `text` use. */
 static uint32_t sample_features(const char *text,
                                 const struct test_scenario *scenario)
 {
@@ -43,8 +43,8 @@ static bool settings_fit_json(const struct strvec *set, const char *text,
     return fits;
 }
 
-/* Returns whether a setting changes when things happen. Each composed seed has
- * other times and steps, so no sample shows that such a setting fits all. */
+/* Returns whether a setting (KEY=VALUE) changes when things happen. No sample
+ * shows that such a one fits all composed (generated) scenarios. */
 static bool sets_times(const char *setting)
 {
     struct sim_text problem = {0};

@@ -1,5 +1,6 @@
-/* Attacks the runs of `raftsim test` that broke a safety rule without harm
- * (attacks.h), until a property is violated. Also keeps the temporary files. */
+/* Attacks the runs of `raftsim test` that broke a safety rule without harm:
+ * adds faults, or provokes the same on a new cluster, until a property is
+ * violated (harm). Also keeps the temporary files, and frees the test. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -12,7 +13,7 @@
 #include "tools/command/verdict/attacks.h"
 #include "tools/command/verdict/stage.h"
 
-/* The most nodes that are tried as node 2 of an appended attack. */
+/* The most nodes that an attack tries as the rule breaker's opponent. */
 #define MAX_RIVALS 4u
 
 #define NEW_CLUSTER_SEEDS 3u /* Seeds of each attack on a new cluster. */
@@ -24,27 +25,27 @@
 
 /* A run that broke the rule, from which attacks begin. */
 struct attack_origin {
-    struct test_source source;
+    struct test_source source; /* The run's scenario. */
     uint64_t seed;
     struct rule_violation violation;
 };
 
 /* A rule that runs have broken. Only the first that a run breaks makes a
- * finding, but it must not hide a later one that does harm. */
+ * finding (a reported failure), but a later one may do harm. */
 struct test_broken_rule {
     /* The rule whose finding records these attacks. */
     char finding[FAILURE_WHAT_SIZE];
     struct attack_origin origins[MAX_ORIGINS];
-    uint32_t n_origins, n_attacked;
+    uint32_t n_origins, n_attacked; /* Origins stored, and those attacked. */
     bool has_harmed;
 };
 
-struct attack_series {
-    struct test_stage stage;
+struct attack_series {       /* All attacks on one broken rule. */
+    struct test_stage stage; /* The batch of runs in progress. */
     const char *rule;
     uint64_t n_runs;
     bool has_harmed;
-    struct failure harm;
+    struct failure harm; /* The violated property, if `has_harmed`. */
     /* For each attack on a new cluster, the first run that broke the rule. */
     struct attack_origin new_origins[MAX_ORIGINS];
     uint32_t n_new_origins;
@@ -80,9 +81,8 @@ static struct test_finding *finding_of(const struct test *test,
     return NULL;
 }
 
-/* Returns the record of a rule, which it adds if there is none. A rule
- * that was only seen behind another gets a second one when it makes a finding
- * itself. */
+/* Finds or adds the record of `rule`, for a run that broke `first_rule` first.
+ * A rule seen only after another gets a second record once it comes first. */
 static struct test_broken_rule *
 broken_rule_of(struct test *test, const char *rule, const char *first_rule)
 {
@@ -109,7 +109,7 @@ static bool awaits_attacks(const struct test_broken_rule *broken)
     return !broken->has_harmed && broken->n_attacked < broken->n_origins;
 }
 
-/* Marks the findings whose follow-up has runs left to attack. */
+/* Sets each finding's `follow_up.is_over`: whether no attack is left. */
 static void mark_findings(struct test *test)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
@@ -245,8 +245,8 @@ static bool add_appended_attack(struct attack_series *series,
     return good;
 }
 
-/* Adds the attacks that begin at the violation. If a file cannot be read or
- * written, it gives up the test. */
+/* Adds the attacks that continue the origin's run from its violation. If a file
+ * cannot be read or written, it gives up the test. */
 static void add_appended_attacks(struct attack_series *series,
                                  const struct attack_origin *origin)
 {

@@ -1,4 +1,5 @@
-/* Writes the verdict of `raftsim test` as JSON, and reads it back. */
+/* Writes the verdict (result) of `raftsim test` as JSON, and reads it back. A
+ * topic is a group of scenarios, and a finding is a distinct failure. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,10 +8,10 @@
 #include "tools/command/report/release.h"
 #include "tools/command/verdict/reasons.h"
 
-#define FORMAT "raftsim test"
+#define FORMAT "raftsim test" /* the report's "format" member */
 #define FORMAT_VERSION 1u
 
-/* --- the plain fields ----------------------------------------------------- */
+/* --- tables that map JSON keys to struct fields --------------------------- */
 
 #define AT(field) FIELD_AT(struct test_verdict, field)
 #define FINDING_AT(field) FIELD_AT(struct test_finding, field)
@@ -240,8 +241,7 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     return good;
 }
 
-/* Returns the omission of this name. An earlier release wrote only its clause.
- */
+/* Returns why a scenario was not run: by `name`, or if NULL by its `clause`. */
 static enum test_omission read_omission(const char *name, const char *clause)
 {
     enum test_omission omission = TEST_OMISSIONS - 1;

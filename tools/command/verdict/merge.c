@@ -1,4 +1,4 @@
-/* Joins the verdicts of the shards of `raftsim test`, for `raftsim merge`. */
+/* Joins the results of the shards (machines' shares) of `raftsim test`. */
 #include <string.h>
 
 #include "tools/command/verdict/verdict.h"
@@ -8,8 +8,7 @@ static const char *why_not_mergeable(const struct test_verdict *verdict,
 {
     const char *problem =
         field_rows_mismatch(test_verdict_fields, verdict, other);
-    /* A different floor is reported first, unless a different node explains it.
-     */
+    /* A different floor (required runs) wins, unless the Raft differs too. */
     if (problem != test_other_node && memcmp(verdict->required, other->required,
                                              sizeof verdict->required) != 0) {
         return "its test had another floor than those of the other reports; "

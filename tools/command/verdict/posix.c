@@ -10,10 +10,10 @@
 
 #define TRIES_PER_FOLDER 3u /* Most runs that are repeated for one folder. */
 
-struct posix_stage {
+struct posix_stage { /* The repetition of one run. */
     struct test_stage stage;
-    const struct test_unsynced_run *run;
-    bool has_failed;
+    const struct test_unsynced_run *run; /* The run that is repeated. */
+    bool has_failed;                     /* Whether the repetition failed. */
 };
 
 void test_note_unsynced(struct test *test, const struct test_source *source,

@@ -1,27 +1,26 @@
-/* Measures the election timeout of a Raft that ignores the configured one. */
+/* Measures the election timeout of a Raft that ignores the configured one, by a
+ * few runs (the probe) of the scenario test/probe.json. */
 #include "sim/node/traits.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/verdict/stage.h"
 
-/* In test/probe.json, this many leaders are elected, and at no other time is
- * there none. An election takes about 6/5 of the shortest timeout there. */
+/* The probe elects this many leaders, each in about 6/5 of the timeout. */
 #define PROBE_ELECTIONS 3u
-#define PROBE_NODES 5u
-#define PROBE_SEEDS 2u
+#define PROBE_NODES 5u /* the scenario's cluster size */
+#define PROBE_SEEDS 2u /* runs for each configured timeout */
 
 /* The probe runs with the usual timeout, and with this multiple of it. */
 #define PROBE_FACTOR 4u
 
-/* A Raft that cannot elect these leaders would go on for minutes. The limit is
- * in steps, so that the result does not depend on the machine. */
+/* Most simulation steps per run for a Raft in a child process, which could go
+ * on for minutes. Unlike a time limit, it is the same on every machine. */
 #define PROBE_STEPS_OF_PROGRAM 20000u
 
 struct probe {
-    struct test_stage stage;
-    /* The least timeout that was measured, for the usual and for the longer
-     * setting, or 0. Split votes only add time, so the least is the best
-     * estimate. */
+    struct test_stage stage; /* The batch of the probe's runs. */
+    /* The least timeout measured (split votes only add time), or 0 for none:
+     * [0] with the usual setting, [1] with PROBE_FACTOR times that. */
     uint64_t timeout_us[2];
 };
 

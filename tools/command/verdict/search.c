@@ -1,4 +1,5 @@
-/* The search of `raftsim test`: plans the runs for the Raft, and makes them. */
+/* Plans and makes the runs of `raftsim test`: those required for a pass, then
+ * further seeds, and attacks (added faults) on runs that broke a Raft rule. */
 #include <stdlib.h>
 
 #include "sim/faults/asks.h"
@@ -15,7 +16,7 @@ static struct test_source scenario_at(const struct test *test, size_t index)
                                 .name = entry->scenario.name};
 }
 
-/* Adds the slices of a schedule from `first` on. */
+/* Adds the slices (a scenario with some seeds) from `first` on to a batch. */
 static void add_slices(struct test_stage *stage,
                        const struct test_schedule *schedule, size_t first)
 {
@@ -31,7 +32,7 @@ static void add_slices(struct test_stage *stage,
     }
 }
 
-/* Takes a run, and ends the stage if that has left something to attack. */
+/* Counts a required run. Returns false (ends the batch) if attacks are due. */
 static bool take_required(struct test_stage *self,
                           const struct test_source *source,
                           const struct outcome *outcome)
@@ -74,8 +75,8 @@ static void run_further_seeds(struct test *test)
     free(schedule.slices);
 }
 
-/* Prints why the settings make a scenario invalid, or why they cannot take
- * effect at all. Returns whether neither is so. */
+/* Returns false, after printing why, if the settings make the plan's scenario
+ * number `entry` invalid, or cannot take effect at all. */
 static bool check_request(const struct test *test, size_t entry)
 {
     const struct test_source source = scenario_at(test, entry);

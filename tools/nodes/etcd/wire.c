@@ -1,5 +1,5 @@
-/* Decodes the messages and membership changes of etcd's Raft for raftsim's
- * checks and traces. They are protocol buffers: see raft/raftpb/raft.proto. */
+/* Decodes etcd's Raft messages and membership changes (protocol buffers, see
+ * raft/raftpb/raft.proto) for raftsim, and encodes the first members. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -8,13 +8,13 @@
 /* --- protocol buffers ----------------------------------------------------- */
 
 struct reader {
-    const uint8_t *at, *end;
+    const uint8_t *at, *end; /* The next byte, and one past the last. */
 };
 
 /* A field: a number, or bytes. */
 struct field {
-    uint64_t id;
-    uint64_t number;
+    uint64_t id;     /* The field's number in raft.proto. */
+    uint64_t number; /* The varint's value, or the length of `bytes`. */
     struct reader bytes;
 };
 
@@ -73,9 +73,10 @@ static void write_varint(uint8_t *bytes, size_t *size, uint64_t number)
 
 /* --- members -------------------------------------------------------------- */
 
-enum { VOTERS = 1, LEARNERS, VOTERS_OUTGOING, LEARNERS_NEXT }; /* ConfState */
+/* The field numbers of raftpb.ConfState. */
+enum { VOTERS = 1, LEARNERS, VOTERS_OUTGOING, LEARNERS_NEXT };
 
-#define CONTEXT_OF_CHANGE 3u /* ConfChangeV2 */
+#define CONTEXT_OF_CHANGE 3u /* field number of ConfChangeV2's context */
 
 static bool read_members(const uint8_t *bytes, size_t size,
                          struct sim_configuration *members)
@@ -165,7 +166,7 @@ enum {
     MSG_COUNT
 };
 
-/* struct Message, by the numbers of its fields. */
+/* The field numbers of raftpb.Message. */
 enum {
     TYPE = 1,
     TERM = 4,
@@ -181,10 +182,10 @@ enum {
 };
 
 struct message {
-    uint64_t numbers[N_FIELDS];
-    struct reader snapshot;
+    uint64_t numbers[N_FIELDS]; /* Each varint, by field number; 0 if absent. */
+    struct reader snapshot;     /* The encoded SNAPSHOT field. */
     uint32_t n_entries;
-    bool has_context;
+    bool has_context; /* It marks a read, or a vote for a leader transfer. */
 };
 
 static struct message read_message(const uint8_t *bytes, size_t size)

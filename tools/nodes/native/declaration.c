@@ -1,6 +1,5 @@
-/* Builds the native kit's first reply to raftsim, which declares the state that
- * the server under test exposes, and its features
- * (tools/manual/protocol.md). */
+/* Builds the first reply of the native kit (the adapter for Linux servers) to
+ * raftsim: the server's exposed state, its features, and its files' hash. */
 #include <ctype.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -25,7 +24,7 @@
 #define DEFAULT_COMMANDS 200
 #define DEFAULT_VALUE_BYTES 64
 
-#define NAME_SIZE 32
+#define NAME_SIZE 32 /* most characters of the declared name */
 
 static void hash_file(struct sim_hash *hash, const char *path)
 {
@@ -42,8 +41,7 @@ static void hash_file(struct sim_hash *hash, const char *path)
     close(file);
 }
 
-/* Hashes a command line's executable and files, and returns the former's
- * name. */
+/* Hashes a command's executable and files; returns the executable's name. */
 static const char *hash_command(struct sim_hash *hash, const char *command)
 {
     char **arguments = template_arguments(command);
@@ -84,7 +82,7 @@ static void put_settings_file_name(struct sim_json_writer *line)
     sim_json_put_text(line, "name", name[0] != '\0' ? name : "native");
 }
 
-struct item {
+struct item {         /* A word that a declared list has if it `applies`. */
     const char *name; /* NULL ends a list. */
     bool applies;
 };

@@ -54,6 +54,7 @@ static void find_preload_and_check_cpu(void)
 
 /* --- incarnations --------------------------------------------------------- */
 
+/* Returns the folder of disks saved after all nodes joined, or NULL if none. */
 static char *formed_cluster_disks(void)
 {
     if (!settings.form.is_given || source.formed_into != NULL) {
@@ -78,8 +79,8 @@ static bool fork_and_wait(int *status)
     return child == 0;
 }
 
-/* Runs the node in a child process until raftsim stops it. If the program ends
- * first, this process ends in the same way. `was_stopped` is shared memory. */
+/* Runs the node in a child process, from raftsim's input `start` to its stop,
+ * which sets the shared `*was_stopped`. An earlier exit ends this process. */
 static void run_incarnation(const cJSON *start, bool *was_stopped)
 {
     int status = 0;

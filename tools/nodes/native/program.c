@@ -1,5 +1,5 @@
-/* Starts the server under test (the program) on the simulated Linux: sets up
- * its addresses, files and environment, and the callbacks from linux/. */
+/* Starts the server under test (the program), or its one-time setup command, on
+ * the simulated Linux: sets its addresses, files, environment and hooks. */
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -122,9 +122,9 @@ static void run_program(void *disks)
                                                : settings.command);
 }
 
-/* --- the hooks ------------------------------------------------------------ */
+/* --- hooks, which the simulated Linux calls ------------------------------- */
 
-/* Returns whether this exit leads to a restart, and is not a failure. An exit
+/* Returns whether this exit code leads to a restart, not a failure. An exit
  * during startup fails in a node's first start, or if its state is observed. */
 static bool is_allowed_exit(int code)
 {

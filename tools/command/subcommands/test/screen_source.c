@@ -1,11 +1,12 @@
-/* Prints the source code that led to a failure, cut to fit a number of rows. */
+/* Prints a failure's source locations, stuck threads and the nodes' last
+ * output, cut to fit a number of terminal rows. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/subcommands/test/screen.h"
 
-#define ALL SIZE_MAX
-#define N_LOCATIONS 8u
+#define ALL SIZE_MAX   /* no limit, in a struct cut */
+#define N_LOCATIONS 8u /* source locations in a diagnosis_statement */
 
 /* Limits on the excerpt, from loose to tight. The first that fits is used. */
 static const struct cut {
@@ -37,7 +38,7 @@ static void trim_source(struct diagnosis_frame *frame, size_t context)
     }
 }
 
-/* Gives the location frames of its own, which the caller frees. */
+/* Replaces the frames by a copy within the limits, which the caller frees. */
 static void cut_location(struct diagnosis_location *location,
                          const struct cut *cut)
 {

@@ -5,10 +5,10 @@
 
 #include "tools/command/subcommands/test/screen.h"
 
-#define NAME_WIDTH 18
-#define RESULT_WIDTH 12
+#define NAME_WIDTH 18   /* columns for a topic's name */
+#define RESULT_WIDTH 12 /* columns for its result, such as "passed" */
 
-/* Appends "50 runs: 12 with [1], 1 with [3]". */
+/* Appends "50 runs: 12 with [1], 1 with [3]"; [N] is a cause of failures. */
 static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {

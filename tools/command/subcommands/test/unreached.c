@@ -1,4 +1,4 @@
-/* Prints the line coverage of the Raft under test, and the unreached lines. */
+/* Reports the tested Raft's line coverage and unreached lines: text or HTML. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -9,7 +9,7 @@
 /* The most lines of context above an unreached block, to show its condition. */
 #define LINES_BEFORE 4u
 
-/* The share is rounded down, so that only all lines make 100%. */
+/* Appends "9 of 10 lines (90%)", rounded down so that 100% means all. */
 static void add_lines_ran(struct sim_text *text, struct lines_count count)
 {
     sim_text_add(text, "%s of ", report_with_commas(count.ran).text);

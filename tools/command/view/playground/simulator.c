@@ -33,7 +33,7 @@ static struct {
     char *text; /* the input buffer, which the page fills */
     struct sim_scenario *scenario;
     struct sim_simulation *simulation;
-    struct sim_json_writer output;
+    struct sim_json_writer output; /* the text for play_output() */
 } play;
 
 /* Returns a new input buffer of `size` bytes, and frees the previous one. */
@@ -44,8 +44,7 @@ char *EXPORT(play_input)(size_t size)
     return play.text;
 }
 
-/* Returns the last function's output, which has as many bytes as it
- * returned. */
+/* Returns the output of the last call, whose result was its size in bytes. */
 const char *EXPORT(play_output)(void)
 {
     return play.output.text;
@@ -134,7 +133,7 @@ static void put_failure_explanation(const struct sim_result *result)
     free(outcome);
 }
 
-/* Outputs what 'raftsim view' puts into its page, and the hash so far. */
+/* Outputs the run so far as JSON (events, timers, hash); returns the size. */
 size_t EXPORT(play_data)(void)
 {
     const struct sim_result *result = sim_simulation_result(play.simulation);
@@ -155,8 +154,7 @@ size_t EXPORT(play_data)(void)
     return json->size;
 }
 
-/* Outputs the JSON in the input, which has no spaces, laid out for
- * people. */
+/* Outputs the input's `size` bytes of JSON, indented; returns the new size. */
 size_t EXPORT(play_pretty)(size_t size)
 {
     char *pretty = sim_json_pretty(play.text, size);

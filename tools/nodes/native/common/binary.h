@@ -1,15 +1,20 @@
 /* Support for servers with a binary client protocol ("raw" in the settings):
- * numbers and bytes in request templates, and replies framed by a length. */
+ * replies framed by a length, and placeholders {NAME:TEXT} in request
+ * templates. The template "{be16:258}{bytes:ff}k" gives 01 02 ff 6b. NAME is:
+ *   u8                an unsigned number in one byte
+ *   be16, be32, be64  the same in that many bits, big-endian
+ *   le16, le32, le64  the same, little-endian
+ *   bytes             raw bytes, each written as two hexadecimal digits */
 #ifndef NATIVE_BINARY_H
 #define NATIVE_BINARY_H
 
 #include "tools/nodes/native/common/settings.h"
 
-/* Returns whether `name`, of `size` bytes, is a placeholder such as be32. */
+/* Returns whether `name`, of `size` bytes, is one of the NAMEs above. */
 bool binary_has_placeholder(const char *name, size_t size);
 
 /* Appends `text` (a decimal number, or hex for "bytes") to `result`, encoded as
- * the placeholder `name` says. Ends the run if it cannot. */
+ * the NAME in the `size` bytes of `name` says. Ends the run if it cannot. */
 void binary_add(const char *name, size_t size, const char *text,
                 struct sim_text *result);
 

@@ -17,10 +17,10 @@
 
 #define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
 
-struct context {
+struct context {            /* What io_setup() creates. */
     uintptr_t id;           /* 0 once the context is destroyed. */
     struct sim_text events; /* Completions, each a struct io_event. */
-    size_t n_jobs;
+    size_t n_jobs;          /* Requests submitted and not yet complete. */
     struct context *next;
 };
 
@@ -30,11 +30,11 @@ struct job {
     struct iocb request;
     uintptr_t address;           /* The program's copy of the request. */
     int descriptor;              /* Duplicate of the file's. */
-    struct description *counter; /* An eventfd, or NULL. */
+    struct description *counter; /* The eventfd to signal, or NULL. */
     struct sim_text parts;       /* Copy of the request's iovecs. */
 };
 
-static struct context *contexts;
+static struct context *contexts; /* List of all, even destroyed ones. */
 
 static struct context *context_of(uintptr_t id)
 {

@@ -8,20 +8,20 @@
 #include "tools/nodes/native/linux/clock.h"
 #include "tools/nodes/native/linux/descriptors.h"
 
-#define MAX_COUNT (UINT64_MAX - 1)
+#define MAX_COUNT (UINT64_MAX - 1) /* the most that an eventfd holds */
 
-struct counter {
-    struct description base;
-    uint64_t count;
-    bool is_semaphore;
+struct counter {             /* An eventfd or a timerfd. */
+    struct description base; /* The open file, shared by duplicates. */
+    uint64_t count;    /* An eventfd's value, or a timer's unread expiries. */
+    bool is_semaphore; /* EFD_SEMAPHORE: a read takes only 1. */
 
     /* Only a timer has these. `is_of_day` means that it uses the wall clock. */
     bool is_of_day;
-    uint64_t due_ns, period_ns;
+    uint64_t due_ns, period_ns; /* Monotonic instant or NEVER; 0 if once. */
     struct counter *next;
 };
 
-static struct counter *timers;
+static struct counter *timers; /* List of the open timerfds. */
 
 static long read_counter(struct description *base, void *data, size_t size)
 {

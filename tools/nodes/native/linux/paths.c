@@ -1,6 +1,7 @@
 /* Simulates the system calls that take a path. A path leads to the node's
- * simulated disk or, if nothing is there, to the host's real file,
- * read-only. */
+ * simulated disk, which the "kernel" keeps (raftsim's, not Linux). If nothing
+ * is there, it leads, read-only, to a synthetic file (made-up text, as for
+ * /proc/cpuinfo) or else to a real one (on the host's own disk). */
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <limits.h>
@@ -17,20 +18,21 @@
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/process.h"
 
+/* The flags of open() that are passed on to raftsim's kernel. */
 #define KERNEL_OPEN_FLAGS                                                      \
     (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
 
-/* A path in two forms: as the kernel takes it, and absolute. */
+/* A path in two forms: as raftsim's kernel takes it, and absolute. */
 struct resolved {
     int folder;       /* The kernel's descriptor of a folder, or -1. */
-    const char *name; /* Path from that folder. */
-    char absolute[2 * PATH_MAX]; /* Absolute path. */
+    const char *name; /* Path from there; with -1, from /cwd. */
+    char absolute[2 * PATH_MAX];
 };
 
 static struct {
     char *folder; /* Working folder, or NULL for FIRST_FOLDER. */
 
-    /* Paths of the real files that were found, each with its NUL. */
+    /* Paths of the real files that the program found, each with its NUL. */
     struct sim_text seen;
 } paths;
 
@@ -98,8 +100,8 @@ static bool stat_real(const struct resolved *resolved, struct stat *status)
     return is_there;
 }
 
-/* Fails on a change to a real file that the program has seen. Such a file may
- * be left from a real run, and would be on the disk of every node. */
+/* Ends the run if the program changes a real file that it has seen. The file
+ * may be left from a run outside raftsim, and every node would have it. */
 static void fail_if_real_file(const struct resolved *resolved)
 {
     if (was_seen_real(resolved->absolute)) {
@@ -111,8 +113,7 @@ static void fail_if_real_file(const struct resolved *resolved)
     }
 }
 
-/* Gives the node's disk a folder that exists on the real one. Returns whether
- * there is such a folder. */
+/* Copies a real folder, empty, to the simulated disk. Returns false if none. */
 static bool mirror_folder(const struct resolved *resolved)
 {
     struct stat status;
@@ -120,7 +121,7 @@ static bool mirror_folder(const struct resolved *resolved)
            kernel_call("provide", "s", resolved->absolute) == 0;
 }
 
-/* Returns whether the path is in a system folder, so raftsim is not asked. */
+/* Returns whether the path is in a system folder, which is never simulated. */
 static bool is_system_path(const struct resolved *resolved)
 {
     static const char *const folders[] = {"/lib",       "/lib64", "/usr/lib",
@@ -146,6 +147,7 @@ static struct description *new_description(const struct description_type *type,
     return &file->base;
 }
 
+/* Returns a host descriptor with the synthetic file's text, or -1 if none. */
 static int synthetic_memfd(const struct resolved *resolved)
 {
     struct sim_text text = {0};
@@ -187,6 +189,7 @@ static long open_host_or_synthetic(const struct resolved *resolved, int flags)
     return descriptors_add(file, flags);
 }
 
+/* Opens on the simulated disk; returns the kernel's descriptor or -errno. */
 static long open_simulated(const struct resolved *resolved, int flags)
 {
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
@@ -390,7 +393,7 @@ SYSCALL(unlinkat, int folder, const char *path, int flags)
                        resolved.folder, resolved.name);
 }
 
-/* Makes the kernel's call "rename" or "link". */
+/* Makes the kernel's `call`; an existing new path fails unless `replaces`. */
 static long rename_or_link(const char *call, int old_folder,
                            const char *old_path, int new_folder,
                            const char *new_path, bool replaces)

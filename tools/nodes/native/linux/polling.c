@@ -13,27 +13,27 @@
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define ALWAYS_REPORTED (POLLERR | POLLHUP)
+#define ALWAYS_REPORTED (POLLERR | POLLHUP) /* even if not asked for */
 #define US_PER_S 1000000
 
 struct interest { /* a descriptor that an epoll instance watches */
-    struct description *description;
+    struct description *description; /* the open file behind it */
     int descriptor;
     struct epoll_event event;
-    uint64_t edges_reported; /* the description's `edges`, for EPOLLET */
+    uint64_t edges_reported; /* its event count at the last report (EPOLLET) */
     bool is_spent;           /* EPOLLONESHOT has fired */
 };
 
-struct epoll {
+struct epoll { /* an epoll instance, which is itself an open file */
     struct description base;
     struct interest *interests;
-    size_t count, capacity;
-    size_t first;   /* The next look begins here, so no interest is starved. */
+    size_t count, capacity; /* of `interests` */
+    size_t first;   /* The next scan starts at this interest, for fairness. */
     bool is_nested; /* another epoll has watched it */
     struct epoll *next;
 };
 
-static struct epoll *epolls;
+static struct epoll *epolls; /* list of the open instances */
 
 static unsigned wanted_events_of(const struct description *description,
                                  unsigned wanted)
@@ -60,7 +60,7 @@ static long poll_until(long (*look)(const void *query), const void *query,
 
 /* --- poll and select ------------------------------------------------------ */
 
-struct poll_query {
+struct poll_query { /* the arguments of poll() */
     struct pollfd *list;
     size_t count;
 };
@@ -108,8 +108,8 @@ SYSCALL(ppoll, struct pollfd *list, unsigned count,
                                   clock_after_ns(timeout));
 }
 
-struct select_query {
-    size_t n_bits;
+struct select_query { /* the arguments of select() */
+    size_t n_bits;    /* the highest descriptor plus 1 */
     /* These are for reading, writing and exceptions. Each may be NULL. */
     uint64_t *sets[3];
 };
@@ -328,10 +328,10 @@ SYSCALL(epoll_ctl, int descriptor, int operation, int watched,
     return 0;
 }
 
-struct epoll_query {
+struct epoll_query { /* the arguments of epoll_wait() */
     struct epoll *epoll;
     struct epoll_event *events;
-    int most;
+    int most; /* room in `events` */
 };
 
 static long scan_epoll(const void *argument)

@@ -1,5 +1,5 @@
-/* Decides which of the host's real files the program under test sees, and makes
- * up those that describe the machine, as in /proc and /sys. */
+/* Decides which real files (the host's own) the program under test sees, and
+ * makes up synthetic ones that describe the machine, as in /proc and /sys. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -10,7 +10,7 @@
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/process.h"
 
-#define PROCESSOR_LIST "0-1\n"
+#define PROCESSOR_LIST "0-1\n" /* the simulated CPUs, as /sys lists them */
 _Static_assert(PROCESSORS == 2, "the texts name two processors");
 
 static const char *const fixed_texts[][2] = {

@@ -25,8 +25,7 @@ static const struct {
 
 #define N_SANITIZERS (sizeof sanitizers / sizeof *sanitizers)
 
-/* Returns the bytes, and a zero after them, to be freed. What the file lacks is
- * zero too. */
+/* Returns `size` bytes of the file, zero-padded, and a NUL; to be freed. */
 static void *read_part(int file, uint64_t offset, size_t size)
 {
     char *data = sim_calloc(size + 1, 1);

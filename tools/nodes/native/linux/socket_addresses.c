@@ -1,10 +1,10 @@
-/* Converts between a simulated socket's struct sockaddr and cluster nodes. */
+/* Finds simulated sockets, and maps their struct sockaddr to and from nodes. */
 #include <arpa/inet.h>
 #include <string.h>
 
 #include "tools/nodes/native/linux/sockets_internal.h"
 
-struct traffic traffic;
+struct traffic traffic; /* what this node has done on the network */
 
 struct socket *socket_at(int descriptor, long *error)
 {

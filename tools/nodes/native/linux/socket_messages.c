@@ -1,4 +1,5 @@
-/* Simulates the system calls that read from and write to sockets and pipes. */
+/* Simulates the system calls that read from and write to sockets and pipes. The
+ * data is in the "kernel", which is raftsim's simulated one, not Linux. */
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
@@ -12,7 +13,7 @@
 #include "tools/nodes/native/linux/sockets_internal.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define MAX_DATAGRAM_BYTES (1L << 20)
+#define MAX_DATAGRAM_BYTES (1L << 20) /* room to receive any datagram */
 #define SUPPORTED_MSG_FLAGS                                                    \
     (MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_NOSIGNAL | MSG_MORE |         \
      MSG_CMSG_CLOEXEC | MSG_CONFIRM | MSG_EOR | MSG_TRUNC)
@@ -20,12 +21,12 @@
 /* A transfer is one read or write, which may take several attempts. */
 struct transfer {
     char *data;
-    size_t size, done;
-    int flags;
-    bool drops;    /* What is read is not stored. */
-    size_t n_lost; /* Bytes of a datagram that did not fit. */
-    uint32_t node; /* Sender or receiver of a datagram. */
-    uint16_t port;
+    size_t size, done; /* Bytes of `data`, and those moved so far. */
+    int flags;         /* MSG_ flags of the call. */
+    bool drops;        /* What is read is not stored. */
+    size_t n_lost;     /* Bytes of a datagram that did not fit. */
+    uint32_t node;     /* Sender or receiver of a datagram. */
+    uint16_t port;     /* That node's port; 0 sends to the connected peer. */
 };
 
 /* --- data ----------------------------------------------------------------- */
@@ -150,6 +151,7 @@ bool sockets_may_reach_peer(int descriptor)
 
 /* --- messages ------------------------------------------------------------- */
 
+/* Receives if `event` is POLLIN, or else sends; returns bytes or -errno. */
 static long run_transfer(struct socket *socket, unsigned event,
                          struct transfer *transfer)
 {
@@ -189,7 +191,7 @@ static long run_transfer(struct socket *socket, unsigned event,
     return bytes_or_error(transfer, error);
 }
 
-/* Reads into the transfer, which then tells whether a datagram was cut. */
+/* Does recvfrom(). `transfer->n_lost` then shows if a datagram was cut. */
 static long receive(int descriptor, struct transfer *transfer, void *address,
                     int *address_size)
 {

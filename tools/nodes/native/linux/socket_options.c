@@ -1,4 +1,5 @@
-/* Simulates setsockopt() and getsockopt(). raftsim stores integer options. */
+/* Simulates setsockopt() and getsockopt(). Integer options are stored in the
+ * "kernel", which is raftsim's simulated one, not Linux. */
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -14,7 +15,7 @@
 /* Combines an option's level and name into one number, for a switch. */
 #define OPTION(level, name) ((long)(level) * (1L << 32) + (unsigned)(name))
 
-union value {
+union value { /* The value of any option. */
     int number;
     struct linger linger;
     struct timeval time;

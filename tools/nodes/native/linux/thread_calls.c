@@ -1,4 +1,4 @@
-/* Simulates the system calls that start, end and synchronize threads. */
+/* Simulates the system calls for threads, and refuses fork() and execve(). */
 #include <asm/prctl.h>
 #include <limits.h>
 #include <linux/futex.h>
@@ -138,8 +138,8 @@ SYSCALL_0(sched_yield)
     return 0;
 }
 
-/* Handles the made-up call that precedes a lock (inside.h). It pauses only a
- * thread that holds no lock, because a holder may be in mid-change. */
+/* Handles the call that our preloaded library makes before each lock. It pauses
+ * only a thread whose count of held locks, `*n_held`, is 0. */
 SYSCALL(inside_lock, const int *n_held)
 {
     preempt_note_locks(n_held);

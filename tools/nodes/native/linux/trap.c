@@ -15,7 +15,7 @@
 
 static struct {
     bool owes_stack; /* raftsim waits for a stack dump */
-    int number;      /* the latest system call */
+    int number;      /* number of the latest system call */
     bool traces;     /* RAFTSIM_CALLS is set, so each call is printed */
 } trap;
 
@@ -69,8 +69,8 @@ static bool emulate_rdtsc(greg_t *registers)
     return true;
 }
 
-/* Dumps a hung thread's stack. In the kit's code, the dump is put off until the
- * thread's next system call, or until raftsim asks again. */
+/* Dumps a hung thread's stack. In the kit's code (always, unless the thread
+ * `has_own_tls`), it waits for the next system call or request. */
 static void handle_stack_request(bool has_own_tls, ucontext_t *context)
 {
     bool is_in_program =
@@ -131,7 +131,7 @@ on_signal(int signal, siginfo_t *info, void *context)
     exchange_tls(signal == SIGSYS ? current->tls : tls);
 }
 
-/* --- the beginning -------------------------------------------------------- */
+/* --- installing the handlers ---------------------------------------------- */
 
 static void install_seccomp_filter(void)
 {

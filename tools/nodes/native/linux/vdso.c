@@ -9,7 +9,7 @@
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define STRING_TABLE "\0__vdso_clock_gettime"
+#define STRING_TABLE "\0__vdso_clock_gettime" /* ELF names of the symbols */
 
 /* One in this many readings makes the system call, to notice a busy loop. */
 #define READINGS_PER_CALL 256u
@@ -20,10 +20,10 @@ typedef int (*clock_function)(int clock, struct timespec *time);
 struct vdso {
     Elf64_Ehdr header;
     Elf64_Phdr segments[2];
-    Elf64_Dyn tags[5];
+    Elf64_Dyn tags[5]; /* The dynamic section. */
     Elf64_Verdef version;
     Elf64_Sym symbols[2];
-    uint32_t hash[5];
+    uint32_t hash[5]; /* The ELF hash table of the symbols. */
     char names[sizeof STRING_TABLE];
     unsigned char code[8]; /* Code that makes the system call. */
 };
