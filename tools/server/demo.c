@@ -27,7 +27,7 @@ static const char guide[] = /* printed once all run; each %s is the folder */
     "\n"
     "Ctrl-C ends them. Their data stay in %s/.\n\n";
 
-static bool has_no_data(const char *folder, int i)
+static bool is_empty(const char *folder, int i)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%d", folder, i + 1);
@@ -39,9 +39,7 @@ static pid_t start_server(const char *folder, int i, const sigset_t *signals)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%d", folder, i + 1);
-    const char *how = i > 0                    ? "--join"
-                      : has_no_data(folder, i) ? "--new"
-                                               : NULL;
+    const char *how = i > 0 ? "--join" : is_empty(folder, i) ? "--new" : NULL;
     const char *whom = i > 0 ? addresses[0] : NULL;
     pid_t child = fork();
     if (child == 0) {
@@ -79,7 +77,7 @@ static bool start_all(const char *folder, pid_t *children,
 {
     bool all_run = true;
     for (int i = 0; i < N_SERVERS; i++) {
-        bool joins = has_no_data(folder, i);
+        bool joins = is_empty(folder, i);
         children[i] = start_server(folder, i, signals);
         all_run = all_run && (!joins || await_reply(children[i], i, signals));
     }

@@ -82,8 +82,7 @@ static bool print_problem(const struct folder *folder)
     return false;
 }
 
-static bool save_or_print_problem(struct folder *folder,
-                                  struct table_content *content)
+static bool save_folder(struct folder *folder, struct table_content *content)
 {
     return folder_save(folder, content) || print_problem(folder);
 }
@@ -97,7 +96,7 @@ static bool found_cluster(struct folder *folder, struct table_content *content)
                    buffer_grow(&content->meta, raft_bootstrap_size(1)));
     content->image.snapshot.meta = content->meta.bytes;
     content->image.snapshot.meta_size = content->meta.size;
-    return save_or_print_problem(folder, content);
+    return save_folder(folder, content);
 }
 
 /* Asks the cluster for the server's number until it answers. Returns false if
@@ -136,9 +135,9 @@ static bool ask_for_id(struct table_metadata *metadata, const char *address)
 static bool join(struct folder *folder, struct table_content *content,
                  const char *address)
 {
-    return save_or_print_problem(folder, content) &&
+    return save_folder(folder, content) &&
            ask_for_id(&content->metadata, address) &&
-           save_or_print_problem(folder, content);
+           save_folder(folder, content);
 }
 
 static const char no_server_error[] =

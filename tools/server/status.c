@@ -24,8 +24,7 @@ static void value_of(const char *info, const char *name, char *value,
     snprintf(value, size, "%.*s", (int)length, begin == NULL ? "" : begin);
 }
 
-static void query_and_print_server(const char *id, const char *address,
-                                   const char *kind)
+static void print_server(const char *id, const char *address, const char *kind)
 {
     char values[6][32];
     static const char *const names[] = {
@@ -70,7 +69,7 @@ int command_status(int argc, char **argv)
         char member[64];
         char kind[16];
         if (sscanf(line, "\nmember%15[0-9]:%63s %15s", id, member, kind) == 3) {
-            query_and_print_server(id, member, kind);
+            print_server(id, member, kind);
         }
     }
     buffer_free(&info);

@@ -72,7 +72,7 @@ static bool load_metadata(struct table *table, sqlite3_stmt *row, void *to)
            fail_as_damaged(table, "the facts about this server");
 }
 
-static bool load_state_row(struct table *table, sqlite3_stmt *row, void *to)
+static bool load_state(struct table *table, sqlite3_stmt *row, void *to)
 {
     struct table_state *state = to;
     state->hard_state.current_term = column_number(row, 1);
@@ -180,8 +180,7 @@ bool table_load(struct table *table, struct table_content *content)
     sqlite3_stmt *rows;
     *content = (struct table_content){0};
     if (!load_row(table, "SELECT * FROM facts", load_metadata, content) ||
-        !load_row(table, "SELECT * FROM state", load_state_row,
-                  &table->state) ||
+        !load_row(table, "SELECT * FROM state", load_state, &table->state) ||
         !load_row(table, "SELECT * FROM snapshot", load_snapshot, content)) {
         return false;
     }
@@ -197,8 +196,7 @@ bool table_load(struct table *table, struct table_content *content)
 
 bool table_resume(struct table *table)
 {
-    return load_row(table, "SELECT * FROM state", load_state_row,
-                    &table->state);
+    return load_row(table, "SELECT * FROM state", load_state, &table->state);
 }
 
 void table_content_free(struct table_content *content)

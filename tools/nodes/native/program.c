@@ -96,7 +96,7 @@ static _Noreturn void run_command(const char *command)
     loader_run(path, arguments, environment());
 }
 
-static void run_setup_command(void *argument)
+static void run_setup(void *argument)
 {
     const char *command = settings.setup.others;
     (void)argument;
@@ -136,7 +136,7 @@ static bool is_allowed_exit(int code)
            !(machine.is_starting && (incarnation.is_first || settings.state));
 }
 
-static void handle_program_exit(int status)
+static void handle_exit(int status)
 {
     if (is_allowed_exit(status)) {
         incarnation.has_exited = true;
@@ -191,9 +191,8 @@ static void add_address(uint32_t node, char *text)
 
 void program_start(char *saved_disks)
 {
-    hooks = (struct hooks){handle_program_exit, crash_by_signal,
-                           glue_connect,        note_io,
-                           stacks_describe,     crash_dump_stack};
+    hooks = (struct hooks){handle_exit, crash_by_signal, glue_connect,
+                           note_io,     stacks_describe, crash_dump_stack};
     for (uint32_t node = 1; node <= machine.nodes; node++) {
         for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
             char *text = template_expand(settings.addresses.items[i], node);
@@ -205,6 +204,5 @@ void program_start(char *saved_disks)
     console_begin(leader_take_output);
     threads_begin();
     trap_begin();
-    threads_start(incarnation.is_setup ? run_setup_command : run_program,
-                  saved_disks);
+    threads_start(incarnation.is_setup ? run_setup : run_program, saved_disks);
 }

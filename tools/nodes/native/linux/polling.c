@@ -35,8 +35,8 @@ struct epoll { /* an epoll instance, which is itself an open file */
 
 static struct epoll *epolls; /* list of the open instances */
 
-static unsigned wanted_events_of(const struct description *description,
-                                 unsigned wanted)
+static unsigned events_for(const struct description *description,
+                           unsigned wanted)
 {
     unsigned events = description_events(description);
     events |= ((events & POLLIN) != 0 ? POLLRDNORM : 0u) |
@@ -74,8 +74,7 @@ static long scan_pollfds(const void *argument)
         const struct description *description = descriptors_get(list[i].fd);
         list[i].revents =
             (short)(description != NULL
-                        ? wanted_events_of(description,
-                                           (uint16_t)list[i].events)
+                        ? events_for(description, (uint16_t)list[i].events)
                     : list[i].fd >= 0 ? POLLNVAL
                                       : 0);
         count += list[i].revents != 0 ? 1 : 0;
@@ -193,8 +192,7 @@ static unsigned ready_events(const struct interest *interest)
                    ((interest->event.events & EPOLLET) != 0 &&
                     interest->edges_reported == interest->description->edges)
                ? 0
-               : wanted_events_of(interest->description,
-                                  interest->event.events);
+               : events_for(interest->description, interest->event.events);
 }
 
 static unsigned events_of_epoll(const struct description *base)

@@ -13,7 +13,7 @@
 #define PROCESSOR_LIST "0-1\n" /* the simulated CPUs, as /sys lists them */
 _Static_assert(PROCESSORS == 2, "the texts name two processors");
 
-static const char *const fixed_texts[][2] = {
+static const char *const paths_and_texts[][2] = {
     {"/etc/nsswitch.conf", "hosts: files\npasswd: files\ngroup: files\n"},
     {"/etc/passwd", "raft:x:1000:1000::/cwd:/bin/sh\n"},
     {"/etc/group", "raft:x:1000:\n"},
@@ -40,9 +40,10 @@ static void put_uuid(struct sim_text *text)
 
 bool synthetic_file_text(const char *path, struct sim_text *text)
 {
-    for (size_t i = 0; i < sizeof fixed_texts / sizeof *fixed_texts; i++) {
-        if (strcmp(path, fixed_texts[i][0]) == 0) {
-            sim_text_put(text, fixed_texts[i][1]);
+    for (size_t i = 0; i < sizeof paths_and_texts / sizeof *paths_and_texts;
+         i++) {
+        if (strcmp(path, paths_and_texts[i][0]) == 0) {
+            sim_text_put(text, paths_and_texts[i][1]);
         }
     }
     if (strcmp(path, "/etc/hosts") == 0) {
