@@ -23,7 +23,10 @@ export class Axis {
     this.folded = times.length > 2;
   }
 
-  /** Returns a linear axis between two instants. @param {number} end_us */
+  /**
+   * Returns a linear axis between two instants.
+   * @param {number} end_us
+   */
   static even(end_us, from_us = 0) {
     const end = Math.max(end_us, from_us + 1);
     return new Axis([from_us, end], [0, end - from_us]);
@@ -85,12 +88,18 @@ export class Window {
     this.to = axis.end;
   }
 
-  /** Returns an instant's distance from the left edge, in pixels. @param {number} time_us */
+  /**
+   * Returns an instant's distance from the left edge, in pixels.
+   * @param {number} time_us
+   */
   x(time_us) {
     return ((this.axis.positionOf(time_us) - this.from) / (this.to - this.from)) * this.width;
   }
 
-  /** Returns the instant, in us, at `x` pixels from the left edge. @param {number} x */
+  /**
+   * Returns the instant, in us, at `x` pixels from the left edge.
+   * @param {number} x
+   */
   time(x) {
     return this.axis.timeOf(this.from + (x / this.width) * (this.to - this.from));
   }
@@ -135,7 +144,10 @@ export class Window {
     this.show(fixed - share * size, fixed + (1 - share) * size);
   }
 
-  /** Scrolls towards later times, or earlier ones if negative. @param {number} pixels */
+  /**
+   * Scrolls towards later times, or earlier ones if negative.
+   * @param {number} pixels
+   */
   move(pixels) {
     const by = (pixels / this.width) * (this.to - this.from);
     this.show(this.from + by, this.to + by);

@@ -58,7 +58,10 @@ export function contentOf(message) {
   return end > 0 ? `${nameOf(message)} up to ${end}` : nameOf(message);
 }
 
-/** Returns a stored value as text. @param {string | null | undefined} value */
+/**
+ * Returns a stored value as text.
+ * @param {string | null | undefined} value
+ */
 const describeValue = (value) => value ?? "no value";
 
 /**
@@ -163,7 +166,10 @@ function describeInput({ received, input = "" }) {
     : [`gets ${contentOf(received)} of `, termChip(received.term)];
 }
 
-/** Describes the snapshot that a step writes or restores. @param {Step} step */
+/**
+ * Describes the snapshot that a step writes or restores.
+ * @param {Step} step
+ */
 function describeSnapshot({ writes_snapshot: writes, restores, received }) {
   const verb = received === undefined ? "takes" : "writes";
   return writes ? `${verb} a snapshot up to ${writes}` : `restores the state after ${restores}`;

@@ -16,7 +16,10 @@ const PALETTE = [
 /** @type {Map<number, number>} The index into PALETTE that chooseColours() gave each term. */
 const paletteIndexes = new Map();
 
-/** Returns a term's index into PALETTE. @param {number} term */
+/**
+ * Returns a term's index into PALETTE.
+ * @param {number} term
+ */
 const paletteIndexOf = (term) => paletteIndexes.get(term) ?? (term - 1) % PALETTE.length;
 
 /**
