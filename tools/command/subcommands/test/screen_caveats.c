@@ -1,5 +1,5 @@
 /* Describes what `raftsim test` could not check with a Raft, as caveats
- * (paragraphs) or gaps (phrases). A black box shows only its answers. */
+ * (paragraphs) or gaps (phrases). Some nodes show only their answers. */
 #include <inttypes.h>
 #include <stdlib.h>
 
