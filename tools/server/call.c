@@ -45,7 +45,7 @@ static int connect_to(const char *text)
 }
 
 /* Returns whether the reply is complete. If so, only its content is kept. */
-static bool is_whole(struct buffer *reply)
+static bool unwrap_if_complete(struct buffer *reply)
 {
     const char *begin = (const char *)reply->bytes;
     const char *end = memchr(begin, '\n', reply->size);
@@ -54,11 +54,12 @@ static bool is_whole(struct buffer *reply)
     }
     size_t head = (size_t)(end - begin) + 1;
     if (begin[0] != '$') {
-        reply->size = head - 2;
+        reply->size =
+            head > 2 ? head - 2 : 1; /* at least the byte of its type */
         buffer_drop(reply, 1);
         return true;
     }
-    if (begin[1] == '-') { /* no string at all */
+    if (begin[1] == '-') { /* RESP's null */
         reply->size = 0;
         return true;
     }
@@ -85,7 +86,7 @@ static bool receive(int file, struct buffer *reply)
         }
         buffer_add(reply, room, (size_t)size);
         is_error = reply->bytes[0] == '-';
-    } while (!is_whole(reply));
+    } while (!unwrap_if_complete(reply));
     buffer_add_8(reply, 0);
     return !is_error;
 }
@@ -98,6 +99,9 @@ bool call_server(const char *address, struct buffer *reply, const char *format,
     va_start(arguments, format);
     int size = vsnprintf(request, sizeof request, format, arguments);
     va_end(arguments);
+    if ((size_t)size >= sizeof request) {
+        return fail(reply, "the request is too long");
+    }
     int file = connect_to(address);
     if (file < 0) {
         return fail(reply, strerror(errno));
