@@ -21,7 +21,7 @@ struct sim_columns {
 /* Adds a row: a number for each name. */
 void sim_columns_add(struct sim_columns *columns, const int64_t *row);
 
-/* Writes all rows as the object `name`, and frees what the columns own. */
+/* Writes all rows as the object `name`, and leaves the table empty. */
 void sim_columns_put(struct sim_columns *columns, struct sim_json_writer *json,
                      const char *name);
 

@@ -5,7 +5,8 @@
  * tested.
  *
  * Each remark has a location in the scenario, as a JSON pointer, and a kind
- * whose name never changes. A step is one of the scenario's faults.
+ * whose name never changes. A scripted fault is an item of "faults"; a nemesis
+ * injects faults at random; a message rule says what befalls some messages.
  */
 #ifndef SIM_REMARKS_H
 #define SIM_REMARKS_H
@@ -18,25 +19,24 @@ extern "C" {
 #endif
 
 enum sim_remark_kind {
-    /* One run is enough to show these: */
-    SIM_REMARK_NO_EFFECT,   /* "no_effect": a step that changed nothing */
-    SIM_REMARK_EACH_ALONE,  /* "each_alone": a partition into single nodes */
-    SIM_REMARK_TRUE_BEFORE, /* "true_before": an expectation that was met too
-                               early */
-    SIM_REMARK_NOT_HEARD,   /* "not_heard": clients that reached no server */
-    /* Other seeds may do better with these: */
-    SIM_REMARK_NOT_NEEDED,   /* "not_needed": healing, or a request, that had
-                                nothing to do */
-    SIM_REMARK_NEVER_STRUCK, /* "never_struck": a random fault, a message rule
-                                or leases had no effect */
-    SIM_REMARK_LEFT_OUT,     /* "left_out": a random fault was disabled */
-    /* The scenario allows these: */
-    SIM_REMARK_OPTIONAL, /* "optional": a step that never happened, or changed
-                            nothing */
-    SIM_REMARK_ALLOWED,  /* "allowed": a check that failed and was waived, with
-                            its name in place of a pointer */
-    SIM_REMARK_PILED_UP, /* "piled_up": descriptors or threads that were not
-                            shown to leak */
+    /* These have the weight SIM_REMARK_FAILS: */
+    SIM_REMARK_NO_EFFECT,   /* a scripted fault that changed nothing */
+    SIM_REMARK_EACH_ALONE,  /* a partition into single nodes */
+    SIM_REMARK_TRUE_BEFORE, /* an expected leader that came before the fault */
+    SIM_REMARK_NOT_HEARD,   /* clients that no server answered or served */
+    /* These have SIM_REMARK_MAY_FAIL, because other seeds may do better: */
+    SIM_REMARK_NOT_NEEDED,   /* a scripted repair of faults ("heal"), or request
+                                to a node, that had nothing to do */
+    SIM_REMARK_NEVER_STRUCK, /* a random fault, a message rule or a setting for
+                                leader leases that never took effect */
+    SIM_REMARK_LEFT_OUT,     /* a nemesis that this seed did not enable */
+    /* These have SIM_REMARK_NEVER_FAILS: */
+    SIM_REMARK_OPTIONAL, /* a scripted fault, marked "optional", that never
+                            happened or changed nothing */
+    SIM_REMARK_ALLOWED,  /* a failed check that the user waived as a known bug;
+                            `pointer` holds the check's name */
+    SIM_REMARK_PILED_UP, /* a server's file descriptors or threads that grew in
+                            number, without proof of a leak */
     SIM_REMARK_KIND_COUNT
 };
 
@@ -67,7 +67,7 @@ const struct sim_remark *sim_remarks_find(const struct sim_remarks *remarks,
 /* Frees the remarks, and leaves the list empty. */
 void sim_remarks_clear(struct sim_remarks *remarks);
 
-/* Returns a name such as "no_effect". */
+/* Returns "no_effect" for SIM_REMARK_NO_EFFECT, and so on. */
 const char *sim_remark_name(enum sim_remark_kind kind);
 
 /* Whether a remark fails a run under `--strict`. */

@@ -41,7 +41,7 @@ struct sim_phrase {
 struct sim_phrase sim_phrase(const char *format, ...)
     __attribute__((format(printf, 1, 2)));
 
-/* Returns "1 step" or "2 steps". */
+/* Returns "1 node" or "2 nodes" for the `noun` "node". */
 struct sim_phrase sim_count(uint64_t count, const char *noun);
 
 /* Returns what comes before the item at `index` in "a, b or c". */

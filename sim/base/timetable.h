@@ -1,7 +1,7 @@
 /* A schedule of many numbered items that each begin at some time, of which few
  * are active at once. A cursor moves through time and lists those that have
- * begun, and its owner removes those that are over. So no step looks at all
- * items. */
+ * begun, and its owner removes those that are over. So the items that are not
+ * active cost no time. */
 #ifndef SIM_TIMETABLE_H
 #define SIM_TIMETABLE_H
 

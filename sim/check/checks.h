@@ -22,7 +22,7 @@ enum sim_check {
     SIM_CHECK_COUNT
 };
 
-/* Returns the title without its source, such as "Election Safety". */
+/* Returns the name for people, such as "Election Safety". */
 const char *sim_property_heading(enum sim_property property);
 
 /* Returns the identifier, such as "election_safety.second_leader_in_term". */
@@ -35,20 +35,20 @@ enum sim_check sim_check_named(const char *name);
 /* Returns the property that the check belongs to, or SIM_CONTRACT. */
 enum sim_property sim_check_property(enum sim_check check);
 
-/* Returns the message pattern that identifies the check in failures saved by
- * the first release, or the identifier of a newer check. Checks can share
- * one. */
+/* Returns a second key by which saved failures match the check: a fixed pattern
+ * of its message, which checks can share, or else sim_check_name(). */
 const char *sim_check_kind(enum sim_check check);
 
-/* Returns the headline, with placeholders such as {a} for a node, or NULL. */
+/* Returns the headline, such as "Leader {a} overwrote its own entry {entry}",
+ * or NULL if the check has none. checks.def explains the placeholders. */
 const char *sim_check_headline(enum sim_check check);
 
-/* Returns the headline and the evidence of the violation. A module that checks
- * on behalf of the checker may add to them. */
+/* Returns the checker's evidence, headline included, before or after a
+ * violation. A module that checks on its behalf may add to it. */
 struct sim_evidence *sim_checker_evidence(struct sim_checker *checker);
 
-/* Returns the evidence for a violation that is about to be reported, or NULL if
- * one was reported already. */
+/* Returns the same, to fill before a violation is reported, but NULL if one was
+ * reported already, so that the first one's evidence stays. */
 struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
 
 /* Reports a violation of Progress because clients got no answers, or bad ones.
@@ -66,9 +66,9 @@ void sim_checker_stall_is(struct sim_checker *checker, enum sim_stall_kind kind,
  * violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
 
-/* Checks a snapshot whose `last` entry is in no known log, and returns false
- * after a violation. `term` is the node's term when it got it, or 0 at a
- * start. */
+/* Checks the term of a snapshot whose `last` entry is in no known log against
+ * the committed log, and returns false after a violation. `term` is the node's
+ * term when it got the snapshot, or 0 if it booted with it. */
 bool sim_checker_unknown_snapshot(struct sim_checker *checker, uint32_t node,
                                   struct sim_position last, uint64_t term);
 

@@ -1,11 +1,11 @@
-/* Evidence is the list of labelled values that a failed check or a broken rule
- * is about, from which reports draw pictures. The first item is the wrong
- * value, and the others contradict it.
+/* Evidence is the list of labelled values that a failed check is about, from
+ * which reports draw pictures. The first item is the wrong value, and the
+ * others contradict it.
  *
- * Each sim_show_...() but sim_show_headline() adds one item. All return true,
- * so that they can follow a condition after &&. They add nothing to NULL, or to
- * full evidence. A label is a short literal, in which "it" is the blamed
- * node. */
+ * sim_show_headline() sets the headline; each other sim_show_...() adds an
+ * item. All return true, so that they can follow a condition after &&. They add
+ * nothing to NULL, or to full evidence. A label is a short literal, in which
+ * "it" is the blamed node. */
 #ifndef SIM_CHECK_EVIDENCE_H
 #define SIM_CHECK_EVIDENCE_H
 
@@ -26,7 +26,7 @@ enum sim_evidence_kind {
     SIM_EVIDENCE_HARD_STATE, /* `hard_state` */
     SIM_EVIDENCE_NODES,      /* `nodes` */
     SIM_EVIDENCE_MEMBERS,    /* `members` */
-    SIM_EVIDENCE_TALLY,      /* which `nodes` of `members` count to a quorum */
+    SIM_EVIDENCE_TALLY,      /* the `nodes` counted for a quorum of `members` */
     SIM_EVIDENCE_OPERATION,  /* `operation` of a client */
 };
 
@@ -53,7 +53,7 @@ struct sim_evidence_item {
 
 struct sim_evidence {
     char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
-    enum sim_stall_kind stall;        /* what made no progress, if anything */
+    enum sim_stall_kind stall;        /* how liveness failed, if it did */
     uint32_t count;                   /* the number of `items` */
     struct sim_evidence_item items[SIM_MAX_EVIDENCE];
 };
@@ -64,6 +64,7 @@ SIM_RARE bool sim_show_headline(struct sim_evidence *evidence,
 
 SIM_RARE bool sim_show_entry(struct sim_evidence *evidence, const char *label,
                              struct sim_position position);
+/* Adds an entry of which only the index is known. */
 SIM_RARE bool sim_show_index(struct sim_evidence *evidence, const char *label,
                              uint64_t index);
 
@@ -85,6 +86,7 @@ SIM_RARE bool sim_show_duration(struct sim_evidence *evidence,
                                 const char *label, uint64_t duration_us);
 SIM_RARE bool sim_show_text(struct sim_evidence *evidence, const char *label,
                             const char *text);
+/* Both add a term and the node voted for in it, or SIM_NONE. */
 SIM_RARE bool sim_show_vote(struct sim_evidence *evidence, const char *label,
                             uint64_t term, uint32_t vote);
 SIM_RARE bool sim_show_hard_state(struct sim_evidence *evidence,
@@ -97,7 +99,7 @@ SIM_RARE bool sim_show_node(struct sim_evidence *evidence, const char *label,
 SIM_RARE bool sim_show_nodes(struct sim_evidence *evidence, const char *label,
                              const struct sim_set *nodes);
 
-/* Add nothing if `members` is NULL. */
+/* Add an item of kind MEMBERS or TALLY, or nothing if `members` is NULL. */
 SIM_RARE bool sim_show_members(struct sim_evidence *evidence, const char *label,
                                const struct sim_configuration *members);
 SIM_RARE bool sim_show_tally(struct sim_evidence *evidence, const char *label,
