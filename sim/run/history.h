@@ -8,7 +8,7 @@
 #include "sim/world/cluster.h"
 
 /* Reports a violation in the history so far to `checker`. Returns the number of
- * operations checked, or 0 if the search gave up or `checker` is NULL. */
+ * operations checked, or 0 if the check gave up or `checker` is NULL. */
 uint64_t sim_run_check_history(const struct sim_cluster *cluster,
                                const struct sim_clients *clients,
                                struct sim_checker *checker);

@@ -18,16 +18,17 @@ struct sim_lost_write {
     /* The lost write (NULL if there is none), and the read that missed it. */
     const struct sim_history_operation *write, *read;
     struct sim_set crashed; /* The nodes that crashed between the two. */
-    /* The first of those crashes that harmed a file, or else the first. */
+    /* The first such crash that lost file data, else the first, or NULL. */
     const struct sim_crash *crash;
     /* The loss is certain: a majority crashed and a file lost data, or the
      * write stayed missing. If false, a node may just have answered before it
      * had caught up. */
     bool is_clear;
-    uint64_t waited_us; /* How long stale reads were repeated, or 0. */
+    uint64_t waited_us; /* The time spent rereading a stale value, or 0. */
 };
 
-/* Finds whether `read` missed the newer `value` because its write was lost. */
+/* Finds whether `read`, which should have returned `value`, missed it because
+ * its write was lost. If not, the result's `write` is NULL. */
 struct sim_lost_write
 sim_lost_write_find(const struct sim_cluster *cluster,
                     const struct sim_history *history,

@@ -20,7 +20,8 @@ void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name);
 
-/* Writes for each record when its node's timer is due, or 0 without a timer. */
+/* Writes an object whose "deadline_us" has, for each record, the virtual time
+ * at which its node's timer is due, or 0 without a timer. */
 void sim_simulation_put_timers(const struct sim_simulation *simulation,
                                struct sim_json_writer *json, const char *name);
 
@@ -35,8 +36,8 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                           const struct sim_why_story *story,
                           struct sim_blame *blame);
 
-/* Returns the first step of a run with `explain` that breaks the rule of that
- * name, or 0 if all steps keep it. */
+/* Returns the number of the first step of a recorded run that breaks the Raft
+ * rule named `rule`, such as "one_vote", or 0 if all steps keep it. */
 uint64_t
 sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
                                     const char *rule);

@@ -44,9 +44,9 @@ enum sim_sampled {
 /* The samples of one run. All zero is the empty set. */
 struct sim_samples {
     struct sim_sample_list waits[SIM_SAMPLED_COUNT]; /* By enum sim_sampled. */
-    bool shows_commits; /* The nodes show their commit indexes. */
+    bool shows_commits; /* The nodes report their commit indexes. */
     uint64_t commits;   /* The entries committed; valid if `shows_commits`. */
-    bool shows_leaders; /* The nodes show leaders; else none are sampled. */
+    bool shows_leaders; /* The nodes report who leads, so that is sampled. */
     uint64_t needless_elections;
 };
 

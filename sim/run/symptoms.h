@@ -6,14 +6,15 @@
 #include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
-/* Diagnoses the result's unmet expectation `number`, or missing progress for
- * SIM_OBSTACLE_TO_PROGRESS. A run without the option `explain` has no causes.
- * Causes point into `symptom`, which points into the run. */
+/* Fills in `symptom` and `diagnosis` for the result's `unmet[number]`, or for
+ * missing progress if `number` is SIM_OBSTACLE_TO_PROGRESS. Only a recorded run
+ * has causes. Causes point into `symptom`, which points into the run. */
 void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              uint32_t number, struct sim_symptom *symptom,
                              struct sim_diagnosis *diagnosis);
 
-/* Returns the number of the node step that broke a rule of Raft, or 0. */
+/* Returns the number of the step (a node's handling of one input) that failed
+ * the expectation "keeps_rules", such as by a second vote in a term, or 0. */
 uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation);
 
 #endif

@@ -46,22 +46,21 @@ enum sim_eligible {
 };
 
 struct sim_action_type {
-    /* Its JSON key, read into struct sim_action. The keys that may stand beside
-     * it are never required; actions share the row of a name that they
-     * share. */
+    /* Its JSON key, such as "crash", read into struct sim_action. The keys
+     * beside it (`key.with`) are optional, and have one row for all actions. */
     struct sim_key key;
     enum sim_operands operands;
     enum sim_effect effect;
     enum sim_eligible eligible;
-    bool breaks;            /* whether it counts as a fault */
+    bool breaks;            /* it disrupts, unlike a heal or a request */
     bool lasts;             /* it stays until its "for" is over, or a heal */
     const char *lasts_with; /* a key without which it does not last, or NULL */
     uint32_t needs;         /* SIM_FEATURE_...: the features that it requires */
     uint32_t uses;          /* SIM_FEATURE_...: those that it uses if present */
-    const char *idle;       /* the reason to print if it changed nothing */
+    const char *idle;       /* the message for when it had no effect */
     struct {
         const char *before, *after; /* the words before and after its nodes */
-    } phrase; /* for describing the action in a sentence */
+    } phrase; /* {"", " crashes"} gives a text like "node 2 crashes" */
 };
 
 /* The rows, indexed by enum sim_action_kind. */

@@ -21,8 +21,8 @@ struct sim_draws {
     uint64_t seeds[SIM_DRAWS];
 };
 
-/* Returns the scenario of `text`, or NULL if it is invalid; `draws` make the
- * choices. `seed`, unless NULL, replaces the run's seed in the text. */
+/* Returns the scenario of the parsed JSON `text`, or NULL if it is invalid.
+ * `draws` make the choices. `seed`, unless NULL, replaces the text's "seed". */
 struct sim_scenario *
 sim_scenario_text_read_drawn(struct sim_scenario_text *text,
                              const uint64_t *seed,

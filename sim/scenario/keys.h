@@ -1,7 +1,8 @@
 /* The format of scenarios (the JSON files that set up a run) as data: each key
  * is one row, and the rows form a tree, from which parser, JSON Schema and help
  * work. {"one_of": [...]} is a value that the seed draws from alternatives. A
- * variant is one of several keys that exclude each other. */
+ * variant is one of several keys that exclude each other, such as "crash" and
+ * "pause" in a fault. A keyword is a fixed string, such as "never". */
 #ifndef SIM_SCENARIO_KEYS_H
 #define SIM_SCENARIO_KEYS_H
 
@@ -67,16 +68,15 @@ struct sim_key {
     uint64_t min, max;
     uint64_t default_value; /* Stored if the key is absent. */
     uint64_t default_high;  /* The end of a default range or distribution. */
-    /* The default in words, for help. "": there is none; NULL:
-     * `default_value`. */
+    /* The default in words, for help; "" for none, NULL for `default_value`. */
     const char *default_text;
     bool required;
-    bool is_upper_bound; /* The key is an expected maximum of a run. */
-    bool changes;        /* Its object needs at least one key with this flag. */
+    bool is_upper_bound; /* The key is an "expect" like "terms_at_most". */
+    bool changes;        /* A setting; its object needs at least one such. */
     bool drawn;          /* "one_of" (a random choice) is allowed within. */
     /* "one_of" is forbidden. With neither flag, the parent key decides. */
     bool fixed;
-    const struct sim_key *with; /* The keys that stand beside a variant. */
+    const struct sim_key *with; /* Keys beside a variant, or to include. */
     const char *example;        /* A variant's value, as JSON. */
     /* Its description: Markdown, with links as from tools/manual/format.md. */
     const char *text;
@@ -92,7 +92,7 @@ struct scenario_reader;
 struct sim_json_value;
 
 /* A parse callback sets `*number`, or returns false. A read callback stores the
- * value at `out`. A check callback validates and completes `out`. */
+ * value in the field `out`. A check callback validates and completes that. */
 typedef bool scenario_parse(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_key *key, uint64_t *number);
@@ -106,14 +106,14 @@ struct sim_key_type {
     enum sim_form form;
     const char *name; /* Its name in the manual; NULL: the form's. */
 
-    /* Returns the keyword for 0, 1, ..., and NULL after the last. */
+    /* Returns the keyword that is stored as `value`, or NULL after the last. */
     const char *(*name_of)(size_t value);
-    const struct sim_keyword *keywords; /* Keywords, up to an empty one. */
+    const struct sim_keyword *keywords; /* More; an empty one ends them. */
     struct sim_keyword extra;           /* One more keyword, such as "never". */
     bool is_single; /* Only keywords that select one node are allowed. */
 
     const struct sim_key *keys; /* The table of an object's keys. */
-    bool is_whole; /* If the object is present, absent keys are 0. */
+    bool is_whole; /* A given object has 0, not defaults, for absent keys. */
     bool inherits; /* Absent keys have the enclosing object's values. */
     /* Returns the row of the variant `index`, or NULL after the last. */
     const struct sim_key *(*variant)(size_t index);
@@ -121,7 +121,7 @@ struct sim_key_type {
     struct sim_array array;          /* Where a list is stored. */
     bool draws_items; /* "one_of" may stand for an item of the list. */
     bool is_set;      /* No item stands twice in the list. */
-    /* If not 0, a single x means the range from x to x times this. */
+    /* A range's factor: with 2, "1s" means "1s..2s". 0 requires both ends. */
     uint32_t spread;
 
     const char *hint; /* For errors: how to write the value. */
@@ -137,7 +137,7 @@ struct sim_key_type {
 /* This row stands for the whole file (top.c). */
 extern const struct sim_key sim_key_top;
 
-/* The row of all actions, which scripted and random faults include. */
+/* The nameless row whose variants are the actions of faults, like "crash". */
 extern const struct sim_key sim_key_actions;
 
 /* Every object takes this key, beside those of its table (values.c). */
@@ -160,7 +160,7 @@ struct sim_keys {
 /* Lists the keys of a table, which may be NULL, with those that it includes. */
 void sim_keys_list(const struct sim_key *table, struct sim_keys *keys);
 
-/* Lists the keys of a table that have the flag `changes`. */
+/* Lists the keys of a table whose rows have `changes` set. */
 void sim_keys_changes(const struct sim_key *table, struct sim_keys *keys);
 
 /* Lists the keys in the value of `key`, or in its items. */

@@ -7,9 +7,9 @@
 
 #include <stddef.h>
 
-/* Returns the JSON with each "a..b" spelled out; the caller frees it. `*size`
- * is the bytes of `text`, then of the result. Returns NULL if it is not
- * JSON. */
+/* Returns the JSON with each "a..b" in one of those two forms, to be freed, or
+ * NULL if it is not JSON. `*size` is the bytes of `text`, then of the
+ * result. */
 char *sim_scenario_spell_ranges(const char *text, size_t *size);
 
 #endif
