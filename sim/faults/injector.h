@@ -14,8 +14,8 @@
 
 struct sim_injector;
 
-/* Returns an injector. `clients` get the script's proposals. Both arguments
- * must outlive it. */
+/* Returns an injector. `clients` send the commands that a scenario's actions
+ * propose. Both arguments must outlive it. */
 struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);
@@ -25,24 +25,24 @@ struct sim_fault_context *sim_injector_context(struct sim_injector *injector);
 
 enum sim_fault_outcome {
     SIM_FAULT_NO_TARGET = 0, /* a target does not exist now: nothing was done */
-    /* nothing changed: a crash of a node that is down, a partition of one
-     * node */
-    SIM_FAULT_NO_EFFECT,
+    SIM_FAULT_NO_EFFECT, /* nothing changed, as in crashing a crashed node */
     /* nothing changed, but a node stays down or paused for longer */
     SIM_FAULT_PROLONGED,
-    SIM_FAULT_DONE,
+    SIM_FAULT_DONE, /* the action changed something */
 };
 
 /* Applies the action if its targets exist now, and returns the outcome. `prng`
- * makes its choices, and the target "it" means `trigger_node`. `action` must
- * outlive the fault, which is undone after `*duration_us` (NULL: never). */
+ * makes its choices. The target "it" means `trigger_node`, the node whose event
+ * set the action off, or SIM_NONE. `action` must outlive the fault, which is
+ * undone after `*duration_us` (NULL: never). */
 enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
                                           const struct sim_action *action,
                                           struct sim_prng *prng,
                                           uint32_t trigger_node,
                                           const uint64_t *duration_us);
 
-/* Stops the nodes that have transferred their leadership in the last event. */
+/* Call it after each event. A leader that is to stop first transfers its
+ * leadership; this stops those that no longer lead or whose time is up. */
 void sim_injector_look(struct sim_injector *injector);
 
 /* Undoes a fault whose time is up. The queued event gives its `slot` in the
@@ -64,11 +64,12 @@ bool sim_injector_is_stopping(const struct sim_injector *injector,
 /* Returns whether any fault cuts a link, or holds or disturbs its messages. */
 bool sim_injector_has_links(const struct sim_injector *injector);
 
-/* Decides whether each fault that still lasts has made a difference. Call it
- * after the run, because an effect that begins later is not noticed. */
+/* Records for sim_injector_why_idle() whether each remaining fault affected a
+ * node. Call it after the run, because a later effect is not noticed. */
 void sim_injector_judge_effects(const struct sim_injector *injector);
 
-/* Returns why the action was applied but affected no node (static), or NULL. */
+/* Returns a static text on why none of the action's faults affected a node, as
+ * with a cut link to a node that stayed down. Otherwise returns NULL. */
 const char *sim_injector_why_idle(const struct sim_injector *injector,
                                   const struct sim_action *action);
 

@@ -9,7 +9,7 @@
 #include "sim/faults/injector.h"
 #include "sim/faults/reach.h"
 
-/* The total numbers of starts and writes of a set of nodes. */
+/* A set of nodes' total boots, and disk writes since each one's last boot. */
 struct fault_use {
     uint64_t starts, writes;
 };
@@ -22,16 +22,16 @@ struct fault_note {
 
 struct active_fault {
     const struct sim_action *action; /* NULL: the slot is free */
-    /* Its nodes and links. The slot owns it until it is taken again. */
+    /* The fault's nodes and links, owned by the slot until that is reused. */
     struct sim_world_event *event;
     uint64_t serial;        /* unique, unlike the slot; counted from 1 */
     uint64_t until_us;      /* its end; SIM_UNLIMITED: when it is healed */
     const char *idle;       /* why it has affected no node so far, or NULL */
     struct sim_set awaited; /* nodes that it affects if they start or write */
-    struct fault_use used;  /* the use of `awaited` when it began */
+    struct fault_use used;  /* `awaited`'s totals when the fault began */
 };
 
-/* What a lasting fault can do to a node. The latest fault decides each. */
+/* What a lasting fault can set at a node. If several do, the latest wins. */
 enum node_setting {
     SETS_DOWN,
     SETS_PAUSED,
@@ -71,10 +71,10 @@ struct sim_injector {
     struct sim_set nodes[NODE_SETTINGS]; /* Those whose stack is not empty. */
     uint64_t last_serial;                /* that of the newest fault */
     struct sim_reach reach; /* the targets of the fault being applied */
-    /* by node, the deadline of its pending stop, or 0 */
+    /* by node: when it stops even if it has not handed over leadership, or 0 */
     uint64_t leaving[SIM_MAX_NODES + 1];
     uint32_t n_leaving; /* nodes with a pending stop */
-    /* one per script step, then one per random fault */
+    /* one per action in the scenario's `faults`, then in its `nemeses` */
     struct fault_note *notes;
 };
 
@@ -100,7 +100,7 @@ const struct sim_action *injector__latest(const struct sim_injector *injector,
                                           enum node_setting setting,
                                           uint32_t node);
 
-/* Removes the node from all faults with SETS_DOWN, or all with SETS_PAUSED. */
+/* Removes the node from all faults with `setting`: SETS_DOWN or SETS_PAUSED. */
 void injector__release(struct sim_injector *injector, enum node_setting setting,
                        uint32_t node);
 
@@ -119,10 +119,12 @@ bool injector__stop(struct sim_injector *injector,
 /* Calls off a stop that waits for a transfer. */
 void injector__cancel_stop(struct sim_injector *injector, uint32_t node);
 
-/* Records whether a new fault affects a node. Call it before it is applied. */
+/* Records in `notes` whether a fault affects a node at once. Call it before
+ * the fault is applied. */
 void injector__note(struct sim_injector *injector, struct active_fault *fault);
 
-/* Decides whether the fault made a difference, before it is undone. */
+/* Records in `notes` if an `awaited` node started or wrote. Call it before the
+ * fault is undone. */
 void injector__judge_effect(const struct sim_injector *injector,
                             struct active_fault *fault);
 

@@ -19,15 +19,15 @@ enum data_kind {
     DATA_WORD,    /* a number, true, a character, any symbol */
     DATA_KEYWORD, /* without its colon */
     DATA_LIST,    /* in round or square brackets */
-    DATA_SET,
+    DATA_SET,     /* #{1 2} */
     DATA_MAP,
 };
 
 /* A value, as pointers into the text. All zero means that it is absent. */
 struct data_value {
     const char *begin, *end; /* its text, without quotes or brackets */
-    const char *tag;         /* "#uuid" before it, `tag_size` bytes; or NULL */
-    unsigned tag_size;
+    const char *tag;         /* its EDN tag, such as #uuid, or NULL */
+    unsigned tag_size;       /* the length of `tag` in bytes */
     enum data_kind kind;
 };
 

@@ -35,8 +35,8 @@ bool events_is_fault(const struct event *event);
 /* Begins or ends an operation. Returns false if the history is invalid. */
 bool events_add(struct operations *operations, const struct event *event);
 
-/* Sets the values of all operations after the last event, splitting off the key
- * of each [key value] tuple. Returns false if the history is refused. */
+/* Sets each operation's key and values from its events' :value, which may be a
+ * [key value] tuple. Call it after the last event. False if that is invalid. */
 bool tuples_read(struct operations *operations);
 
 #endif

@@ -5,26 +5,25 @@
 
 #include "sim/history_formats/operations.h"
 
-/* FIELD_X is the field called "x". Jepsen's :f is the function, "expected" and
- * "succeeded" belong to a compare-and-set, and "record", "operation" and
- * "time_us" to raftsim's traces. */
+/* FIELD_X is the field called "x". TYPE to ERROR are Jepsen's, CLIENT to
+ * SUCCEEDED are in JSON Lines (most also in traces), the rest in traces. */
 enum field {
     FIELD_KEY,
     FIELD_VALUE,
-    FIELD_TYPE,
-    FIELD_PROCESS,
-    FIELD_F,
-    FIELD_TIME,
+    FIELD_TYPE,    /* invoke, ok, fail or info */
+    FIELD_PROCESS, /* the client */
+    FIELD_F,       /* the function, such as :read */
+    FIELD_TIME,    /* accepted but not read, like the next two */
     FIELD_INDEX,
     FIELD_ERROR,
     FIELD_CLIENT,
-    FIELD_KIND,
-    FIELD_START,
+    FIELD_KIND,  /* the kind of operation, such as "read" */
+    FIELD_START, /* the time at which the operation began */
     FIELD_END,
-    FIELD_EXPECTED,
-    FIELD_SUCCEEDED,
-    FIELD_RECORD,
-    FIELD_OPERATION,
+    FIELD_EXPECTED,  /* the value that a compare-and-set expects */
+    FIELD_SUCCEEDED, /* whether it found that value */
+    FIELD_RECORD,    /* the kind of record, such as "call" */
+    FIELD_OPERATION, /* the number that pairs a call with its answer */
     FIELD_TIME_US,
     FIELD_COUNT
 };
@@ -37,8 +36,8 @@ struct fields {
     bool is_json; /* Whether its first name is a string. */
 };
 
-/* Returns whether this first character of a field's name is a usual mistake in
- * JSON: a comment, a wrong quotation mark or an unusual space. */
+/* Returns whether a field's name that begins with this byte suggests mistyped
+ * JSON: ', the / of a comment, or non-ASCII such as a curly quotation mark. */
 bool fields_is_json_typo(char first);
 
 /* Fills `fields` from the map. The returned reader has any syntax problem. */
@@ -58,7 +57,7 @@ void fields_remark_misspelt(struct notes *notes);
 bool fields_need(struct operations *operations, const struct fields *fields,
                  enum field field, const char *what);
 
-/* Reads the field "succeeded"; if invalid, refuses the file and gives false. */
+/* Sets `*succeeded`. Refuses the file and returns false if it is no boolean. */
 bool fields_succeeded(struct operations *operations,
                       const struct fields *fields, bool *succeeded);
 

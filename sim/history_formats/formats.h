@@ -1,11 +1,12 @@
-/* Detects the format of a recorded history, and reads its operations. */
+/* Detects the format of a recorded history, and reads its operations. Input is
+ * "refused" if it is invalid; `operations->problem` then says why. */
 #ifndef SIM_HISTORY_FORMATS_FORMATS_H
 #define SIM_HISTORY_FORMATS_FORMATS_H
 
 #include "sim/history_formats/fields.h"
 
 /* Parses `operations->text` in any format. Each key starts with the value
- * `initial`. Returns false, and sets `problem`, if the file is invalid. */
+ * `initial` (all zero: nil). Returns false if the file is refused. */
 bool formats_read(struct operations *operations,
                   const struct data_value *initial);
 
@@ -26,14 +27,13 @@ bool event_take(struct operations *operations, const struct fields *fields);
 
 /* Reads a record of raftsim's trace: {"record": "call", "operation": 7}. */
 bool record_take(struct operations *operations, const struct fields *fields);
-/* Skips a trace's map, and returns true, if it is not about operations. */
+/* Returns whether `map` is a trace record to skip, and counts it if so. */
 bool record_skip(struct operations *operations, const struct data_value *map);
 
 /* Reads a span, which is a whole operation with its times: {"client": 1,
  * "kind": "read", "start": 5.25, "end": 5.5, ...}. */
 bool span_take(struct operations *operations, const struct fields *fields);
-/* Orders the starts and ends of all spans by time. Call it when all are
- * read. */
+/* Orders the starts and ends of all spans by time, once all are read. */
 void spans_finish(struct operations *operations);
 
 /* --- values that are equal in only some formats (normalize.c) ------------- */

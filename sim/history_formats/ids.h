@@ -4,7 +4,7 @@
  * count, nor the spelling of numbers and strings, nor whether a list has round
  * or square brackets; 7, "7", :a, "a", nil, "" and [] all differ.
  *
- * An id stands for bytes, made so that appending joins them:
+ * An id stands for bytes; joining two strings' or lists' bytes appends them:
  *
  *   nil, null      none; its id is 0
  *   a string       its text
@@ -23,7 +23,8 @@
 #define IDS_ITEM 0xfeu
 #define IDS_OTHER 0xffu
 
-/* The table of ids, and the state of the value that is being added. */
+/* The table of ids, and the state of the value that is being added. The caller
+ * sets the two flags, to suit the file's format, before ids_add(). */
 struct ids {
     struct sim_intern *table;
     bool is_json;           /* Whether the next value is JSON, not EDN. */

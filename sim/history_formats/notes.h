@@ -12,7 +12,7 @@ enum skip {
     SKIP_FAULT,    /* an event of Jepsen's fault injector */
     SKIP_INFO,     /* an :info event of a client with no open operation */
     SKIP_LOG_LINE, /* a line of a log that has no event */
-    SKIP_ANALYSIS, /* an event that a log repeats after the run */
+    SKIP_ANALYSIS, /* an event that Jepsen's final analysis quotes again */
     SKIP_RECORD,   /* a trace's record that is neither a call nor an answer */
     SKIP_COUNT
 };
@@ -25,7 +25,7 @@ extern const struct skip_text {
 /* The most names of ignored fields that are kept. */
 #define NOTES_MAX_IGNORED 16u
 
-/* A remark is a sentence that is printed with the verdict, each kind once. */
+/* The most remarks: sentences printed with the verdict, each kind once. */
 #define NOTES_MAX_REMARKS 8u
 
 /* A zeroed struct is empty. Pointers point into the text of the file. */
@@ -36,9 +36,9 @@ struct notes {
     } skipped[SKIP_COUNT];
     struct ignored {
         struct data_value name; /* Name of a field that is not used. */
-        bool is_guessed;        /* Whether `similar_field` was looked up. */
-        int similar_field;      /* Field with a similar name, or FIELD_COUNT. */
-        bool is_misspelt; /* Whether a map has this name but not that field. */
+        bool is_guessed;        /* Whether `similar_field` is set yet. */
+        int similar_field;      /* Likely meant `enum field`, or FIELD_COUNT. */
+        bool is_misspelt; /* Whether a map has `name` but lacks that field. */
     } ignored[NOTES_MAX_IGNORED];
     size_t n_ignored;
     bool ignores_more; /* Whether `ignored` has overflowed. */
