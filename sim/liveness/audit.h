@@ -1,5 +1,5 @@
-/* The audit is a series of liveness checks after the run. If nothing is broken,
- * the workload stops, and the cluster has to show that it works.
+/* The audit is a series of liveness checks after the run. The workload stops,
+ * and the cluster has to show that it works, unless faults excuse it.
  *
  * Every run has the "last requests": a client asks for a session, a write and
  * reads. With the scenario's "keeps_promises" there are more checks:
@@ -29,14 +29,14 @@ struct sim_audit {
     struct sim_operator *op; /* Changes members, and transfers leadership. */
     struct sim_progress *progress; /* The waits for a new commit. */
     struct sim_set reliable;       /* The nodes that the checks may count on. */
-    bool is_whole; /* All nodes are reliable, and nothing is broken. */
+    bool is_whole; /* No fault stays, and all nodes are in `reliable`. */
     bool goes_on;  /* The audit has begun and is not over. */
 
     size_t row;      /* The current check's row in audit__checks. */
     uint32_t node;   /* The node that the check is about. */
-    uint64_t due_us; /* When the check began; at most `began_us`. */
+    uint64_t due_us; /* When the check began, before any renewed time limit. */
     uint64_t began_us, deadline_us;   /* Bounds of its current time limit. */
-    struct sim_backlog queued_behind; /* Older entries, at `began_us`. */
+    struct sim_backlog queued_behind; /* The logs' backlog at `began_us`. */
     /* Attempts of this check; at most its max_attempts, unless that is 0. */
     uint32_t attempts;
     uint64_t elections;      /* Number of elections when the audit began. */
@@ -45,24 +45,25 @@ struct sim_audit {
     bool is_open;               /* An attempt is under way. */
     uint64_t attempt_us;        /* Start of this attempt, or of the next. */
     uint64_t attempt_elections; /* Number of elections at that start. */
-    /* What the attempt remembers: the count of lease reads, a transfer's
-     * target, or a request's number. */
+    /* A value by which the attempt's result is judged. For a read by lease, it
+     * is the count of such reads before; for a transfer, the target (SIM_NONE:
+     * any node); for a change of members, the number that `op` gave it. */
     uint64_t mark;
     uint64_t read_us; /* When the read after a write was sent, or SIM_NEVER. */
-    bool was_taken;   /* The node did not reject the read at once. */
+    bool was_taken;   /* `node` has had a read pending in this attempt. */
     struct sim_action request; /* The last request to the operator. */
-    uint64_t refusals;         /* Refusals counted before `request`. */
+    uint64_t refusals;         /* Requests of `op` refused before `request`. */
 
     /* The last reads and requests use the time limit of the current check. */
     bool has_read_back; /* sim_audit_reads_back() has finished. */
     uint64_t key;       /* Number of the key that is being read back, or 0. */
     uint32_t reader;    /* The client that reads it. */
-    enum sim_probe_request asked; /* The pending last request. */
+    enum sim_probe_request asked; /* Which of the "last requests" is pending. */
 
     uint32_t subject;  /* The voter that is removed and added again. */
     uint32_t paced_by; /* The leader when `healed_us` was measured. */
-    /* Duration of the quickest burst of commands before the restart of all
-     * nodes, or 0 if it was quick enough. */
+    /* The least time that the healed cluster took for a burst of commands, to
+     * compare with that after a restart of all nodes; 0 if quick enough. */
     uint64_t healed_us;
 };
 

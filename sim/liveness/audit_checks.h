@@ -16,11 +16,12 @@ struct liveness_check {
     /* Returns whether the check is for this node; it is made for each such
      * node. NULL: it is for the leader. */
     bool (*is_for)(const struct sim_audit *audit, uint32_t node);
-    bool (*applies)(struct sim_audit *audit); /* NULL: it always applies. */
+    /* Returns whether this run needs the check at all. NULL: every run does. */
+    bool (*applies)(struct sim_audit *audit);
     void (*attempt)(struct sim_audit *audit); /* Begins an attempt; or NULL. */
     /* Returns the state of the current attempt. */
     enum liveness_state (*state)(struct sim_audit *audit);
-    /* Runs after the last attempt has failed. If NULL, the check fails. */
+    /* Runs instead of a failure after `max_attempts` in vain. May be NULL. */
     void (*give_up)(struct sim_audit *audit);
     /* Returns the member that alone keeps the check from passing, because it
      * lacks committed entries, or SIM_NONE. May be NULL. */
@@ -42,7 +43,7 @@ extern const struct liveness_check audit__checks[];
 /* Schedules a call of sim_audit_look() at that time. */
 void audit__wake(struct sim_audit *audit, uint64_t time_us);
 
-/* Returns whether a correct Raft would still work under the current faults. */
+/* Returns whether a correct Raft has to work now, so that a check is fair. */
 bool audit__is_fair(struct sim_audit *audit);
 
 /* Returns a failure's first words: "after the run, with " and the faults. */

@@ -1,7 +1,7 @@
 /* Recognises a livelock before a wait for progress has run out: the nodes
  * exchange messages round after round, and none commits or applies anything.
  *
- * Each step of a program (a node that runs as a child process) is expensive,
+ * Each input to a program (a node that runs as a child process) is expensive,
  * and the scenario's time limit progress_within has to be long enough for the
  * slowest correct Raft. But such a Raft has only three reasons to stand still
  * while nothing is broken and no message is lost:
@@ -9,8 +9,8 @@
  *   - it sleeps, or awaits the timeout of a call;
  *   - it backs off, for no longer than the faults have lasted.
  * So a livelock has to outlast all of these together. It also has to last a
- * fixed fraction of "progress_within", because a Raft may poll a deadline
- * unseen.
+ * fixed fraction of "progress_within", because a Raft may wait by polling
+ * its clock, which shows no sleep.
  *
  * The others may go on committing, as a new leader does with its no-op. So the
  * node that is furthest behind is also watched alone, for a flood of messages
@@ -23,13 +23,13 @@
 
 #include "sim/world/cluster.h"
 
-/* The state when a node last committed or applied something.
+/* The cluster's state when any node last committed or applied something.
  * Invariant: waits_from_us <= since_us. */
 struct sim_livelock {
     uint64_t since_us;      /* when this state was sampled */
     uint64_t position;      /* the sum of all commit indexes and applied ones */
     uint64_t messages;      /* the number delivered so far */
-    uint64_t rounds;        /* most round trips a correct Raft may need */
+    uint64_t rounds;        /* most round trips needed for the next commit */
     uint64_t flood;         /* messages per follower that make a flood */
     uint64_t waits_from_us; /* when the wait for progress began */
 };
@@ -62,8 +62,8 @@ bool sim_livelock_look(struct sim_livelock *livelock,
 /* Returns the sum of the machine's last, commit and applied indexes. */
 uint64_t sim_laggard_position(const struct sim_machine *machine);
 
-/* Returns what floods `node` without advancing it, if anything. `node` is
- * furthest behind, or SIM_NONE. Call it after sim_livelock_look(). */
+/* Returns whether messages or bytes flood `node` (the one furthest behind, or
+ * SIM_NONE) in vain. Updates `laggard`. Call it after sim_livelock_look(). */
 enum sim_livelock_kind sim_laggard_look(struct sim_laggard *laggard,
                                         uint32_t node,
                                         const struct sim_livelock *livelock,

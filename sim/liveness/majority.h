@@ -47,8 +47,8 @@ struct sim_tolerance {
     const struct sim_cluster *cluster;
     const struct sim_injector *injector; /* knows the active faults */
     bool is_demanded;         /* the duration is over, and the faults stay */
-    struct sim_set serving;   /* the nodes that then have to serve */
-    struct sim_set following; /* all that have to apply entries */
+    struct sim_set serving;   /* nodes that have to answer clients */
+    struct sim_set following; /* nodes that have to apply entries */
 };
 
 /* Returns whether a majority has to work even if the current faults stay for

@@ -44,11 +44,12 @@ struct sim_progress {
     bool committed;                 /* The probe's command is committed. */
     uint64_t needs_index;    /* The index that every member has to apply. */
     uint64_t seen_elections; /* Number of elections at that commit. */
-    uint32_t repeats;        /* The probe's retries in this wait, at most 10. */
-    uint64_t since_us;  /* Start of the wait. Invariant: since_us <= now. */
-    uint64_t waited_us; /* Total time of the earlier waits. */
-    /* When to look for a livelock or the last quarter. */
-    uint64_t next_look_us;
+    /* Retries of the wait, at most 10: its command was committed, but at the
+     * deadline a member lagged, and a new leader may need a command. */
+    uint32_t repeats;
+    uint64_t since_us;     /* Start of the wait. Invariant: since_us <= now. */
+    uint64_t waited_us;    /* Total time of the earlier waits. */
+    uint64_t next_look_us; /* When to test for a livelock or `is_late`. */
     struct sim_livelock livelock; /* The state at the last commit or apply. */
     struct sim_laggard laggard;   /* The follower that is furthest behind. */
     enum sim_livelock_kind livelocked; /* The livelock found, if any. */
@@ -56,14 +57,14 @@ struct sim_progress {
     /* By node: its traffic when it last advanced; kept between the waits. */
     struct sim_laggard nodes[SIM_MAX_NODES + 1];
     bool is_late;           /* The last quarter of the wait has begun. */
-    uint64_t seen_answered; /* Responses to other clients at `is_late`. */
+    uint64_t seen_answered; /* Responses to other clients until then. */
     struct sim_backlog queued_behind; /* The entries before the probe's. */
-    uint32_t seen_straggler;   /* The first member behind at `is_late`. */
-    uint64_t seen_applied;     /* That member's last applied index. */
-    uint64_t seen_faults;      /* Number of faults at the last look. */
-    uint64_t seen_changes;     /* Number of member changes at the last look. */
-    bool was_calm;             /* Progress was due at the last look. */
-    bool is_last_due;          /* The last wait has not begun. */
+    uint32_t seen_straggler;          /* The first member that lagged then. */
+    uint64_t seen_applied;     /* That member's last applied index then. */
+    uint64_t seen_faults;      /* Faults until the last sim_progress_look(). */
+    uint64_t seen_changes;     /* Changes of members until that call. */
+    bool was_calm;             /* sim_progress_is_due() at that call. */
+    bool is_last_due;          /* The next call has to begin the last wait. */
     uint64_t overloaded;       /* Count of waits that the load cut short. */
     uint64_t backlog;          /* Uncommitted entries at the last of them. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */

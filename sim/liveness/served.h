@@ -18,16 +18,16 @@ struct sim_served {
     struct sim_progress *progress; /* Gives the cluster and its faults. */
     const struct sim_operator *op; /* Counts administrative requests. */
     bool on;                       /* The check applies to this run. */
-    uint64_t grace_us;             /* Duration after which leaders must stay. */
-    uint64_t within_us;            /* Duration in which clients need answers. */
-    uint64_t seen_changes; /* Sum of the counts of faults and changes. */
-    uint32_t seen_running; /* Number of running nodes. */
+    uint64_t grace_us;             /* progress_within, but at least 10 s. */
+    uint64_t within_us;            /* `grace_us` plus time to ask all twice. */
+    uint64_t seen_changes;         /* Count of events that restart the time. */
+    uint32_t seen_running;         /* Number of running nodes. */
     /* When the counted time began (see above). Invariant: since_us <= now. */
     uint64_t since_us;
     uint64_t committed_before; /* Highest commit index at `since_us`. */
     uint64_t elections_before; /* Number of elections at `since_us`. */
     uint64_t next_look_us;     /* When to check again. */
-    bool counts_elections;     /* The time `grace_us` is over. */
+    bool counts_elections;     /* `grace_us` has passed since `since_us`. */
     uint64_t elections;        /* Number of elections when `grace_us` ended. */
 };
 

@@ -13,8 +13,8 @@ struct sim_phrase sim_phrase_entry(struct sim_position position);
 struct sim_phrase sim_phrase_position(struct sim_position position);
 
 /* Describes `index` in the log whose last entry is `tip`: "entry 8 of term 3",
- * "no entry 8 (its log ends at 7)", or, if it was freed, "entry 8 of an unknown
- * term". */
+ * "no entry 8 (its log ends at 7)", or, if `tree` has freed that entry, "entry
+ * 8 of an unknown term". */
 struct sim_phrase sim_phrase_entry_at(const struct sim_log_tree *tree,
                                       sim_tip tip, uint64_t index);
 

@@ -1,6 +1,7 @@
-/* An exemption relaxes a check or a rule for some nodes, because a correct Raft
- * of their kind, or in their situation, would fail it. Each row of
- * exemptions.def becomes a field of one of the two structs here.
+/* An exemption relaxes a check of a property, or of a rule of Raft's algorithm,
+ * because a correct Raft of some kind, or in some situation, would fail it. For
+ * example, `hidden_vote` lets a node lead without visible votes. Each row of
+ * exemptions.def, OF_TYPE or AFTER_EVENT, becomes a flag in a struct here.
  *
  * A property or a rule that cannot be checked at all is not an exemption: it is
  * reported as not checked (sim/check/properties.c, sim/rules/off.h). */

@@ -1,5 +1,6 @@
 /* Extends sim/node.h for programs: nodes that run as child processes. Their
- * adapter is in tools/command/program/, so this header is not installed.
+ * adapter is in tools/command/program/, so this header is not installed. A step
+ * is a node's handling of one input; what it reports in a step, it "shows".
  *
  * Such a node may
  *   - answer a PROPOSAL or a CHANGE with ACCEPTED at index 0: it has taken the
@@ -25,7 +26,7 @@
 
 /* How a program's state is stored, and what a crash leaves of it. */
 enum sim_storage {
-    /* The adapter stores the state that the node shows, and waits for that. */
+    /* raftsim stores what the node shows, and its adapter waits for that. */
     SIM_STORAGE_LENT,
     /* With the three below, the node stores its own data. */
     SIM_STORAGE_IMMEDIATE, /* A crash leaves everything. */
@@ -36,12 +37,12 @@ enum sim_storage {
 };
 
 enum sim_data_kind {
-    SIM_DATA_SET,
+    SIM_DATA_SET, /* The bytes replace those that the key has. */
     SIM_DATA_ADD, /* The bytes are appended to those that the key has. */
     SIM_DATA_DELETE,
 };
 
-/* The bytes of a key, or a change of them. */
+/* An item of a node's own stored data (bytes under a key), or its change. */
 struct sim_data {
     const char *key;
     const uint8_t *bytes;
@@ -55,7 +56,7 @@ struct sim_data {
 struct sim_data_changes {
     const struct sim_data *items;
     size_t count;
-    uint64_t sync; /* Number to report when all changes are durable, or 0. */
+    uint64_t sync; /* The id for WRITTEN when all is durable; 0: no sync. */
 };
 
 /* Votes that a step may have given without showing them: it sent a message to
@@ -82,7 +83,7 @@ struct sim_logs {
 /* How the entries of a run came to be applied. */
 struct sim_apply_counts {
     uint64_t listed; /* Entries that a program named one by one. */
-    /* Commands taken from the log of a program that only said how far to go. */
+    /* Commands from the log of a program that only gave its applied index. */
     uint64_t inferred;
 };
 
@@ -123,10 +124,10 @@ struct sim_service_counts {
     uint64_t values;              /* Reads that returned a value. */
     uint64_t empty_reads;         /* Reads of a key without a value. */
     uint64_t uninterpreted_reads; /* Reads whose reply fits no pattern. */
-    /* The nodes that claimed the latest lead: that of `term`, or without terms,
-     * in close succession. */
+    /* The nodes that said that they lead `term`. Without terms, the latest that
+     * said so, each within an election timeout of the one before. */
     struct sim_set leaders;
-    uint64_t term;
+    uint64_t term;          /* The term of the latest claim to lead, or 0. */
     uint32_t done;          /* Union of `done` of all claims. */
     struct sim_set removed; /* Nodes whose removal was requested. */
     uint32_t changing;      /* The node being added or removed, or SIM_NONE. */
@@ -136,7 +137,7 @@ struct sim_service_counts {
 struct sim_program_start {
     uint64_t now_us;      /* By the node's clock. */
     uint32_t incarnation; /* The first incarnation is 1. */
-    uint32_t generation;  /* How often the node was added again. */
+    uint32_t generation;  /* How often it was removed and added again. */
     bool is_upgraded;     /* The node has to run its new version. */
     const struct sim_configuration *first_members; /* At the run's start. */
     /* The scenario's /raft options, without overrides for single nodes. */
@@ -145,7 +146,9 @@ struct sim_program_start {
     uint64_t snapshot_keep;  /* Entries to keep before a snapshot. */
     /* When preemption of threads ends, by the node's clock, or 0. */
     uint64_t preempts_until_us;
-    uint32_t machine_version;      /* The scenario's, or 0 if it has none. */
+    /* The version of the simulated machine on which the scenario was shrunk, or
+     * 0 if that is not known. */
+    uint32_t machine_version;
     const struct sim_image *image; /* The stored Raft state to start from. */
     struct sim_kernel *kernel;     /* NULL if the node makes no system calls. */
     const struct sim_data *data;   /* The node's own data, sorted by key. */
@@ -154,8 +157,7 @@ struct sim_program_start {
     /* The full text of commands that nodes were given in a shortened form. */
     struct sim_intern *long_commands;
     struct sim_apply_counts *applies; /* The run's totals, to add to. */
-    /* The run's totals for the service. The node adds to
-     * `uninterpreted_reads`. */
+    /* The run's totals. The node adds only to `uninterpreted_reads`. */
     struct sim_service_counts *served;
     /* The run's longest sleep or timeout, in virtual time, which the node may
      * raise. It stays 0 if the nodes do not report theirs. */
@@ -171,7 +173,7 @@ struct sim_program_start {
 struct sim_program_end {
     /* The cause of a crash, such as "KeyError at raft.py:120", or empty. */
     char crash[SIM_CAUSE_SIZE];
-    bool has_ended;  /* The program has crashed, or its process has ended. */
+    bool has_ended;  /* It has crashed, or its process ended unexpectedly. */
     bool is_silent;  /* The program did not answer in time. */
     bool is_invalid; /* The protocol cannot express its Raft's state. */
     struct sim_position snapshot; /* A snapshot that fits no log, or zero. */
@@ -185,13 +187,14 @@ struct sim_program_end {
 /* The properties and extra operations of a type whose nodes are programs. */
 struct sim_program {
     enum sim_storage storage;
-    /* Which parts of its Raft the simulator cannot see. */
+    /* The parts of its Raft that the simulator cannot see (see traits.h). */
     bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
     bool claims_lead, claims_term; /* It says when and which term it leads. */
     bool lacks_learners;           /* A new voter joins at once. */
     bool makes_calls;       /* It makes system calls of the simulated kernel. */
     bool has_scratch_files; /* Each incarnation begins without files. */
-    /* Which requests its own service answers. */
+    /* The requests that its own key-value service answers. `has_stale_reads`
+     * means that it declares that a read may return an old value. */
     bool serves_writes, serves_reads, has_stale_reads;
     bool serves_appends, serves_deletes;
     /* Its own shortest plus longest election timeout; 0: the scenario's. */
@@ -202,14 +205,14 @@ struct sim_program {
      * has recovered its own data; `*found` then has it, from index 1 on. */
     bool (*begin)(struct sim_node *node, const struct sim_program_start *start,
                   struct sim_image *found);
-    /* Return the effects of the last step, which are valid until the next. */
+    /* These four describe the last step; a result is valid until the next. */
     struct sim_data_changes (*changes)(const struct sim_node *node);
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_claim (*claim)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
-    /* Lets the node warn, before a stall is reported, that the user's patterns
-     * for replies may be wrong. Returns those that the last failed read
-     * (`of_reads`) or write did not match, or "". */
+    /* Before a lack of progress is reported, lets the node warn that the user's
+     * patterns for its service's replies may be wrong. Returns the patterns
+     * that the last failed read (`of_reads`) or write did not match, or "". */
     const char *(*review_replies)(struct sim_node *node, bool of_reads);
 };
 

@@ -22,7 +22,7 @@ struct sim_traits {
     bool hides_vote;     /* Votes are then concluded from readable messages. */
     bool hides_log;      /* The applied entries then stand in for the log. */
     bool hides_messages; /* The simulator cannot read any message. */
-    bool hides_images;   /* The simulator cannot read its snapshots. */
+    bool hides_images;   /* The simulator cannot see into its snapshots. */
     /* It shows no commits or applied entries, and so no vote, log or messages.
      * A write that its service answers with OK stands in for a commit. */
     bool hides_commits;
@@ -40,23 +40,23 @@ struct sim_traits {
     /* That data is in files; a scenario's /disk/loses_unsynced applies. */
     bool has_files;
     bool has_scratch_files;    /* Each incarnation begins without files. */
-    bool refuses_initial_logs; /* It cannot start from the logs of /initial. */
+    bool refuses_initial_logs; /* It takes no scenario's /initial logs. */
     bool needs_old_logs; /* It may name any log of the run, so none is freed. */
 
     /* How it runs: */
-    bool has_threads;      /* A step may do the work of several threads. */
+    bool has_threads;      /* One input may run several threads. */
     bool makes_calls;      /* It makes system calls (sim/kernel/kernel.h). */
-    bool has_text_outputs; /* Its outputs are read from lines of text. */
+    bool has_text_outputs; /* It answers each input with a line of JSON. */
     /* A new voter joins at once, and a learner begins as a non-member. */
     bool lacks_learners;
     /* Its Raft, and not an adapter, decides in which order entries are applied.
-     * A wrong order then violates a property, and not the contract. */
+     * A wrong order then violates a property, not sim/node.h's contract. */
     bool chooses_apply_order;
-    /* Clients ignore the leader that it names once it has been removed. */
+    /* Once removed, it may name an old leader, so clients ignore its hints. */
     bool has_stale_hints;
 
-    /* What its own service does for clients. That has no sessions, so a write
-     * that is sent twice may take effect twice. */
+    /* The requests that its own key-value service answers. That has no
+     * sessions, so a write that is sent twice may take effect twice. */
     bool serves_writes, serves_reads, serves_appends, serves_deletes;
 
     /* Sum of its own shortest and longest election timeouts, or 0 if it obeys
