@@ -58,7 +58,7 @@ struct operations {
     bool has_keys;     /* Whether operations have a field for the key. */
     bool has_gets;     /* Whether any read is called "get". */
 
-    struct operation_time *times; /* FORMAT_LINES: start and end of each. */
+    struct operation_time *times; /* FORMAT_LINES: start, end, start, ... */
     size_t times_capacity;
     struct operation_values *values; /* One each, in Jepsen's formats. */
     size_t values_capacity;
@@ -84,8 +84,9 @@ bool operations_refuse(struct operations *operations, const char *at,
 uint64_t operations_id(struct operations *operations,
                        const struct data_value *value);
 
-/* Returns an id's writable slot. For a client, or an operation's number in a
- * trace, it holds the index of the open operation, or SIM_INTERN_NO_NOTE. */
+/* Returns an id's scratch number, unrelated to `notes`. For a client, or an
+ * operation's number in a trace, readers keep in it the index in `items` of the
+ * unfinished operation, or SIM_INTERN_NO_NOTE. normalize.c reuses it later. */
 uint32_t *operations_note(struct operations *operations, uint64_t id);
 
 /* Sets the request's kind from "read", "cas" and so on; false if unknown. */
@@ -97,8 +98,9 @@ bool operations_need_kind(struct operations *operations,
                           const struct data_value *word,
                           struct sim_history_request *request);
 
-/* Sets the request's key for the operation at `at`. Refuses the file, and
- * returns false, if the key is invalid or only some operations have one. */
+/* Sets the request's key for the operation at `at`. A zeroed `key` is none.
+ * Refuses the file, and returns false, if the key is invalid or only some
+ * operations have one. */
 bool operations_key(struct operations *operations, const char *at,
                     const struct data_value *key,
                     struct sim_history_request *request);
@@ -114,8 +116,8 @@ size_t operations_count(const struct operations *operations,
 /* Returns the line number, from 1, of the byte offset `at` in the text. */
 size_t operations_line(const struct operations *operations, size_t at);
 
-/* Returns a new history for the checker; free it before the operations.
- * `*numbers`, which the caller frees, maps its operations to `items`. */
+/* Returns the operations as a history for the checker; free the history first.
+ * `*numbers`, which the caller frees, gets their indexes in `items`. */
 struct sim_history *operations_history(const struct operations *operations,
                                        uint32_t **numbers);
 

@@ -11,11 +11,11 @@
 void value_add(struct sim_text *text, const struct operations *operations,
                uint64_t value);
 
-/* Like value_add(), but prints a list of one item without its brackets. */
+/* Like value_add(), but prints a list of one item as that item: [5] as 5. */
 void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value);
 
-/* Like value_add(), but takes the bytes that an id stands for, or a part. */
+/* Like value_add(), but takes the value's bytes in place of its id. */
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
                      struct value_bytes value);
 

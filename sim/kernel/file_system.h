@@ -65,11 +65,12 @@ struct sim_inode {
     uint32_t n_links;           /* Number of its live names. */
     struct sim_inode *parent;   /* Folder that has named it last. */
     uint64_t modified_us;       /* Time of day, which the caller sets. */
-    char *label;                /* Its name in reports. */
+    char *label;                /* Its path in reports, or NULL. */
     struct sim_fs_content live; /* What the process sees. */
-    /* The caller saw it closed and then renamed, so no crash has torn it. */
+    /* The caller sets these at a rename. A complete file was renamed, alone or
+     * with its folder, while not open for writing, so no crash has torn it. */
     bool is_complete;
-    bool replaces_log; /* An earlier file of its name was written in batches. */
+    bool replaces_log; /* Replaces a file with batches: not complete. */
     /* The byte that corruption has left at the offset `damaged_at`, or 0. */
     uint8_t damaged_byte;
     size_t damaged_at;
@@ -84,8 +85,8 @@ struct sim_inode {
     bool is_marked;     /* Scratch flag of a sync or a power failure. */
     uint32_t n_waiting; /* In a power failure: count of its waiting changes. */
     uint32_t n_seen;    /* How many of those the failure has handled. */
-    /* Number of the first sync of another inode that made a name in this folder
-     * durable (`keeps_names`) since the folder's own sync, or 0. */
+    /* The first sync, counted from 1, that made a name in this folder durable
+     * only through `keeps_names`; 0 again once the folder itself is synced. */
     uint64_t implied_by_sync;
 };
 
@@ -146,7 +147,8 @@ uint64_t sim_fs_sequence(const struct sim_fs *fs);
 /* Makes the inode's changes before that sequence number durable. */
 void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence);
 
-/* Queues an instant sync of the inode, which sim_fs_confirm() performs. */
+/* Adds a sync that takes no time to the waiting changes. sim_fs_undo() can
+ * still take it back; it takes effect in sim_fs_confirm(). */
 void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 
 /* Fails a sync. As in Linux, its writes never become durable, but can be read
@@ -156,7 +158,7 @@ void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
 
 /* --- crashes; `text` gets a description for a report, if there is one ----- */
 
-/* Marks all changes so far as made, so that sim_fs_undo() leaves them. */
+/* Puts all changes so far beyond sim_fs_undo(). They need not be durable. */
 void sim_fs_confirm(struct sim_fs *fs);
 
 /* Undoes the unconfirmed changes from a random one on, or all if `prng` is
@@ -165,8 +167,8 @@ void sim_fs_confirm(struct sim_fs *fs);
 bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
                  struct sim_text *text);
 
-/* Returns a folder that the process did not sync: one of its names is durable
- * only through `keeps_names`, even after a later sync. Otherwise NULL. */
+/* Returns a folder in which only `keeps_names` has made a name durable, though
+ * the process has gone on to sync something else since. Otherwise NULL. */
 const struct sim_inode *sim_fs_unsynced_folder(const struct sim_fs *fs);
 
 /* Applies a power failure (see above). sim_fs_restart() has to follow. */

@@ -21,17 +21,17 @@ enum fs_change_kind {
 /* A change that is not durable yet. It retains its inodes. */
 struct fs_change {
     enum fs_change_kind kind;
-    bool begins_rename;      /* First half of a rename. */
-    bool is_own_name;        /* Creates or renames its target. */
-    bool follows_atomically; /* No kill falls just before it. */
+    bool begins_rename;      /* First of the two FS_NAMEs of a rename. */
+    bool is_own_name;        /* Names `target` by creation or rename. */
+    bool follows_atomically; /* No kill parts it from the previous change. */
     bool is_chosen;          /* Selected to be made durable or dropped. */
     uint64_t sequence;       /* Its number among all changes. */
-    struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
+    struct sim_inode *inode; /* What it changes or syncs; NULL syncs all. */
     /* What FS_NAME names, or NULL if it removes the name. */
     struct sim_inode *target;
-    size_t offset;  /* For FS_RESIZE, the new size. */
+    size_t offset;  /* FS_WRITE's start, or FS_RESIZE's new file size. */
     size_t size;    /* Size of `bytes`. */
-    uint8_t *bytes; /* The data, or the name with its NUL. */
+    uint8_t *bytes; /* FS_WRITE's data, or FS_NAME's name with its NUL. */
 };
 
 struct sim_fs {

@@ -6,8 +6,8 @@
 
 #include "sim/kernel/kernel.h"
 
-/* Predicted reads and writes of a socket, valid until its next event or call of
- * another kind. */
+/* Predicted reads and writes of a socket, valid until its next poll() event or
+ * a call that is not such a read or write. */
 struct sim_stream_foresight {
     /* Bytes that can be written without an error or an event. */
     size_t room;
@@ -17,13 +17,13 @@ struct sim_stream_foresight {
     size_t size;
 };
 
-/* Predicted writes and syncs of a file, valid until a call of another kind or
- * the end of the step, which is the process's reaction to one input. */
+/* Predicted writes and syncs of a file, valid until any other call or the end
+ * of the step, which is the process's reaction to one input. */
 struct sim_file_foresight {
     int64_t descriptor;
     size_t room;    /* Bytes that can be written without an error. */
     size_t offset;  /* The file's offset, which writes advance. */
-    int64_t ticket; /* Number that the next fsync gets; then +1 each. */
+    int64_t ticket; /* The next fsync's id; each later one adds 1. */
 };
 
 /* Fills `foreseen` for a socket, or returns false if it cannot predict. */

@@ -10,7 +10,8 @@
  *   transfer.c     their data and events
  *   packets.c      what happens between the two ends of a stream; datagrams
  *
- * A step is a process's reaction to one input. */
+ * A step is a process's reaction to one input. An incarnation lasts from one
+ * start of the process to its end. Calls in quotes are those of calls.def. */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 
@@ -116,10 +117,10 @@ struct stream_end {
     size_t capacity;
     bool is_shut;         /* Writes no more. */
     bool has_ended;       /* The peer has received its end of file. */
-    bool is_full;         /* Waits to hear that the peer has read. */
-    bool lingers;         /* Was closed first, and so keeps its port. */
+    bool is_full;         /* Filled its buffer; waits for the peer to read. */
+    bool lingers;         /* Was closed before its peer (TIME_WAIT). */
     uint64_t posted;      /* Highest value that `sent` has had. */
-    uint32_t last_posted; /* The world's number for its last new packet. */
+    uint32_t last_posted; /* post()'s result for its last new data. */
 
     bool is_abandoned;   /* Ended by a crash; undelivered data is lost. */
     bool has_packet_due; /* It sends in the next packets__flush(). */
@@ -164,7 +165,7 @@ struct open_file {
 
     struct sim_inode *inode;
     size_t offset;
-    int64_t lock;       /* Its lock of flock(), or 0. */
+    int64_t lock;       /* LOCK_SH or LOCK_EX from flock(), or 0. */
     int64_t sync_error; /* Earlier failure that its next sync reports. */
 
     uint32_t port; /* 0 until the socket has one. */
@@ -191,13 +192,13 @@ struct open_file {
 /* An fsync() or sync() whose result the process has not taken yet. */
 struct kernel_sync {
     int64_t ticket; /* The number by which the process knows it. */
-    int64_t result; /* What its call returns, or else its error. */
+    int64_t result; /* The call's return value, or a negated error. */
     struct sim_inode *inode;
     struct open_file *file; /* NULL after close(), and for sync(). */
     uint64_t sequence;      /* It covers the changes below this number. */
 };
 
-struct kernel_numbers {
+struct kernel_numbers { /* A growing array. */
     int64_t *items;
     size_t count, capacity;
 };
@@ -206,22 +207,21 @@ struct sim_kernel {
     struct sim_kernels *all;
     uint32_t node;
     uint32_t incarnation; /* Count of the process's starts. */
-    bool has_power, is_starting, is_in_step;
-    bool has_failed;   /* The disk has failed a call in this incarnation. */
-    bool defers_sends; /* Nothing leaves for other machines. */
-    struct sim_prng prng;
-    uint64_t salt; /* Seed for the order of a folder's names. */
-    /* Offset of the time of day from the program's clock. */
-    uint64_t day_us;
-    uint64_t skipped_us; /* What the call "skip" has added since the start. */
+    bool has_power, is_starting, is_in_step; /* Starting: in its first step. */
+    bool has_failed;      /* The disk has failed a call in this incarnation. */
+    bool defers_sends;    /* The call "hold" keeps packets from leaving. */
+    struct sim_prng prng; /* For /dev/urandom and short reads of streams. */
+    uint64_t salt;        /* Seed for the order of a folder's names. */
+    uint64_t day_us; /* Time of day minus program's clock, without faults. */
+    uint64_t skipped_us; /* Time that the start took, as told by "skip". */
     uint64_t call_us;    /* Time of day of the current call. */
     int64_t moved_us;    /* Shift of the time of day by faults. */
 
     struct open_file **files; /* Open files, by descriptor. */
     size_t n_files, files_capacity;
     size_t first_free;     /* No descriptor below it is free. */
-    uint32_t segment_size; /* From the call "segment", or 0. */
-    uint32_t n_ports;      /* Count of free ports that were given out. */
+    uint32_t segment_size; /* TCP's MSS from "segment"; 0 means 1448. */
+    uint32_t n_ports;      /* Count of ephemeral ports tried so far. */
 
     struct sim_fs *fs;
     char *damage_read;         /* First corrupted byte read, or NULL. */
@@ -254,7 +254,7 @@ struct sim_kernels {
     struct sim_text unsynced_folder; /* First one found at a power failure. */
 };
 
-/* Every call has this signature. sim_kernel_call() has checked a descriptor
+/* Every call has this C type. sim_kernel_call() has checked a descriptor
  * that is its first argument. */
 typedef int64_t kernel_call(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments);
@@ -266,7 +266,7 @@ typedef int64_t kernel_call(struct sim_kernel *kernel,
 /* --- kernel.c, calls.c and descriptors.c ---------------------------------- */
 
 void kernel__add_number(struct kernel_numbers *numbers, int64_t number);
-uint64_t kernel__now_us(const struct sim_kernels *all);
+uint64_t kernel__now_us(const struct sim_kernels *all); /* Virtual time. */
 
 /* Returns the shared buffer for a call's data, with room for `size` bytes. */
 uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
@@ -320,8 +320,8 @@ void files__format(struct sim_kernel *kernel);
 /* Returns whether a fault has filled the node's disk. */
 bool files__is_full(const struct sim_kernel *kernel);
 
-/* Returns -ENOSPC or -EIO. Reports the first such failure since the start, with
- * `what`, such as "the fsync of", before the inode's name. */
+/* Returns -ENOSPC if the disk is full, or else -EIO. Reports an incarnation's
+ * first failure, with `what`, such as "the fsync of", before the path. */
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode);
 
@@ -336,7 +336,7 @@ int64_t files__write(struct open_file *file, const struct sim_call_value *data);
 /* --- sockets.c and transfer.c --------------------------------------------- */
 
 int64_t sockets__read(struct open_file *file, int64_t size, bool peeks);
-/* For a datagram, a `port` of 0 means the connected peer. */
+/* `node` and `port` are a datagram's target; pass 0 for the connected peer. */
 int64_t sockets__write(struct open_file *file,
                        const struct sim_call_value *data, uint32_t node,
                        uint32_t port);
@@ -362,7 +362,8 @@ uint32_t sockets__node_of(const struct sim_kernel *kernel, int64_t number);
 /* Returns whether at least half of the end's buffer is free. */
 bool sockets__has_room(const struct stream_end *end);
 
-/* Returns the socket at `port` that accepts from this sender, or NULL. */
+/* Returns the listener at `port`, for which the sender is ignored, or the
+ * datagram socket there that accepts this sender; NULL if there is none. */
 struct open_file *sockets__at_port(const struct sim_kernel *kernel,
                                    enum open_kind kind, uint32_t port,
                                    uint32_t from_node, uint32_t from_port);

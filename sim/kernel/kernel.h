@@ -12,7 +12,8 @@
  *
  * A step is a program's reaction to one input. A crash at the very time of a
  * step may fall between two of its calls, unless others have seen an effect of
- * it. Later changes of files are then undone, and its packets never arrive.
+ * it. Later changes of files are then undone, and its packets never arrive. An
+ * incarnation lasts from one start of the program to its end.
  *
  * The kernels know nothing of the cluster but struct sim_kernel_world. */
 #ifndef SIM_KERNEL_H
@@ -39,10 +40,10 @@ struct sim_call_value {
 struct sim_call_type {
     const char *name;
     /* Each argument has a code: s for a string, n for any number, and for a
-     * descriptor d (any), f (a file or folder) or k (a socket). */
+     * descriptor d (any), f (file or folder) or k (socket), as in "ds". */
     const char *arguments;
     int64_t (*make)(struct sim_kernel *kernel,
-                    const struct sim_call_value *arguments);
+                    const struct sim_call_value *arguments); /* Performs it. */
 };
 
 /* The values of a result are valid until the kernel is used again. */
@@ -103,7 +104,7 @@ struct sim_kernel_packet {
     size_t size;
     bool is_new;     /* Has data that the current step has written. */
     bool is_resent;  /* Repeats data of an earlier packet. */
-    uint32_t number; /* What post() returned for the earlier one. */
+    uint32_t number; /* post()'s result for the stream's last new data. */
 };
 
 /* The cluster's network, disks and timers, for the kernels. Times are
@@ -111,7 +112,7 @@ struct sim_kernel_packet {
 struct sim_kernel_world {
     void *context;
     uint64_t retry_us;      /* First timeout for a retransmission. */
-    uint64_t second_us;     /* Virtual duration of a program's second. */
+    uint64_t second_us;     /* Virtual length of a second in TCP's timers. */
     bool has_scratch_files; /* Each incarnation begins without files. */
     bool fsync_keeps_names; /* A file's fsync also saves its name. */
 
@@ -131,7 +132,7 @@ struct sim_kernel_world {
     void (*report)(void *context, uint32_t node, const char *text);
 };
 
-/* Returns `n` machines without power. With a `world` of NULL, each is alone:
+/* Returns machines 1 to `n`, without power. If `world` is NULL, each is alone:
  * its packets vanish, and its disk takes no time. */
 struct sim_kernels *sim_kernels_new(uint32_t n,
                                     const struct sim_kernel_world *world);
@@ -140,7 +141,7 @@ void sim_kernels_free(struct sim_kernels *kernels); /* It accepts NULL. */
 struct sim_kernel *sim_kernel_of(struct sim_kernels *kernels, uint32_t node);
 
 /* Starts a process and its first step, in which syncs take no time. The seed
- * decides where its reads end, and the order of its folders. */
+ * decides short reads, /dev/urandom, and the order of names in folders. */
 void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed);
 
 /* Begins a later step. */
@@ -172,10 +173,11 @@ bool sim_kernel_has_power(const struct sim_kernel *kernel);
 bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
                         struct sim_prng *prng);
 
-/* The counts of a process's descriptors, for the check of leaks. */
+/* The counts of a process's open descriptors, for the check of leaks. The
+ * "last" stream or file is the one with the highest descriptor. */
 struct sim_census {
     uint32_t all;
-    uint32_t ended; /* Streams that have failed or were closed. */
+    uint32_t ended; /* Streams that have failed, or that the peer closed. */
     uint32_t live;  /* Other streams that have a peer. */
     uint32_t peer_node, peer_port; /* The last stream's peer, or 0. */
     const char *file;              /* The last file's name, or NULL. */
