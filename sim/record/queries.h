@@ -8,7 +8,7 @@
 #include "sim/record/recorder.h"
 
 /* The kinds of fact about a record that a line of an explanation can state.
- * `entry` and `number` are fields of such a fact. */
+ * `entry` and `number` are fields of the fact (sim/explain/internal.h). */
 enum rec_fact_kind {
     REC_FACT_START,
     REC_FACT_CRASH,
@@ -20,7 +20,7 @@ enum rec_fact_kind {
     REC_FACT_SNAPSHOT,   /* A snapshot is made, received or restored. */
     REC_FACT_READ,       /* A read is asked for. */
     REC_FACT_READ_READY, /* Reads may be answered. */
-    REC_FACT_VIOLATION,  /* The step only matters because it broke a rule. */
+    REC_FACT_VIOLATION,  /* The step matters only as a violation of Raft. */
     REC_FACT_MESSAGE,    /* Message `number` leaves. */
     REC_FACT_OPERATION,  /* Operation `number` is answered. */
     REC_FACT_EVENT,  /* Something happens outside the nodes, such as a fault. */
@@ -108,14 +108,14 @@ bool sim_rec_leads(const struct sim_recorder *rec, uint32_t record);
 bool sim_rec_commits_first(const struct sim_recorder *rec, uint32_t record);
 
 /* These return the members that the record's node uses after it (_of) or
- * _before it: the latest in its log, or those that it shows if it changes them
- * at the commit. NULL means that they are unreadable. */
+ * _before it: the latest in its log, or those that it reports if changes count
+ * only once committed. NULL means that raftsim cannot decode them. */
 const struct sim_configuration *
 sim_rec_members_of(const struct sim_recorder *rec, uint32_t record);
 const struct sim_configuration *
 sim_rec_members_before(const struct sim_recorder *rec, uint32_t record);
 
-/* Returns the log whose configuration decides the record's commit quorum. */
+/* Returns the log that has the members by which the step counts a majority. */
 sim_tip sim_rec_quorum_tip(const struct sim_recorder *rec, uint32_t record);
 
 /* These return the record, not after `record`, in which the node won (election)
@@ -194,12 +194,12 @@ const struct rec_message *sim_rec_first_sent(const struct sim_recorder *rec,
                                              enum sim_message_kind kind);
 
 /* Returns the term of the vote that `sent` grants; 0 if it grants none, or is
- * NULL. An unreadable message may carry the vote that its sender had given. */
+ * NULL. An undecoded message grants one if its sender voted for `to`. */
 uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
                               const struct rec_message *sent);
 
 /* Returns the nodes whose votes the node of `record` has received in its term,
- * itself included. `stale` may be NULL, or gets the voters of older terms. */
+ * itself included. `stale`, unless NULL, gets those with only older votes. */
 struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
                              struct sim_set *stale);
 
@@ -219,7 +219,8 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
 uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
                                struct sim_set *heard);
 
-/* Return the last committed entry of the log in memory after the record. */
+/* These return the last committed entry in the node's memory after the record:
+ * as a tip (commit_tip), or as its index and term (last_committed). */
 sim_tip sim_rec_commit_tip(const struct sim_recorder *rec, uint32_t record);
 struct sim_position sim_rec_last_committed(const struct sim_recorder *rec,
                                            uint32_t record);

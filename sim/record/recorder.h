@@ -29,7 +29,7 @@ enum rec_kind {
     REC_CRASH,   /* `view` and `tip` are the last that were in memory. */
     REC_STEP,    /* `view` and `tip` are those after the step. */
     REC_DURABLE, /* `disk` and `tip` are the disk's; `view` means nothing. */
-    REC_EVENT,   /* Something happened in the world. */
+    REC_EVENT,   /* An event outside the nodes, such as a fault. */
 };
 
 /* The fields that few records need, kept apart because a long run has millions
@@ -40,11 +40,12 @@ struct rec_rare {
     /* The rest is for a STEP. Each field is zero if the step did not do it. */
     struct sim_position snapshot; /* The snapshot that it wrote. */
     struct sim_position restored; /* The snapshot that it restored. */
-    /* Index of the first applied command that was not new to its session. */
+    /* The index of the first applied command that its client's session filters
+     * out, and the reason: it is a repetition, or the session has expired. */
     uint64_t change_index;
-    enum sim_verdict_of_session verdict; /* Why that command was not new. */
+    enum sim_verdict_of_session verdict;
     uint32_t transfer_to; /* A TRANSFER's target; SIM_NONE: any. */
-    uint64_t closed;      /* The session that an entry closed. */
+    uint64_t closed;      /* The session that an applied entry closed. */
     char *warning;        /* The node's warning, owned. */
     char *preempted_at;   /* Where a thread was preempted, owned. */
 };
@@ -57,16 +58,16 @@ struct rec_record {
     bool by_write : 1;             /* A failed write caused the CRASH. */
     /* The fields from here to `exempt` are for a STEP. */
     bool lease : 1;      /* The READ may be answered by lease. */
-    bool accepted : 1;   /* The request was accepted. */
-    bool put_off : 1;    /* It was rejected with SIM_LATER. */
-    bool answered : 1;   /* The READ was answered or rejected. */
+    bool accepted : 1;   /* The node accepted the input's request. */
+    bool put_off : 1;    /* It rejected a request with SIM_LATER. */
+    bool answered : 1;   /* The READ needs no more answer by now. */
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
     /* The node has not heard yet that its term and vote are durable. */
     bool is_unreported : 1;
     struct sim_node_exemptions exempt; /* The checks relaxed for the node. */
 
-    uint32_t before;  /* The node's last START, CRASH or STEP, or REC_NONE. */
-    uint32_t stored;  /* The node's last START or DURABLE, or REC_NONE. */
+    uint32_t before;  /* The node's previous START, CRASH or STEP. */
+    uint32_t stored;  /* Its previous START or DURABLE. Both may be REC_NONE. */
     sim_tip tip;      /* The node's log; see enum rec_kind. */
     uint64_t step;    /* The run's count of steps at this record. */
     uint64_t time_us; /* When it happened, in virtual time. */
@@ -76,9 +77,9 @@ struct rec_record {
     /* The fields from here to `deadline_us` are for a STEP. */
     uint32_t received;  /* The input message's number, or REC_NONE. */
     uint32_t n_applied; /* The number of entries applied. */
-    /* The reads that may be answered, as a slice of the recorder's `tags`. */
+    /* The reads that it may now answer: `n_ready` of `tags`, from `ready`. */
     uint32_t ready, n_ready;
-    uint64_t tag;         /* The request's identifier, or 0. */
+    uint64_t tag;         /* The identifier of the input's request, or 0. */
     uint64_t local_us;    /* The time on the node's clock. */
     uint64_t deadline_us; /* Its timer after the step, or SIM_NEVER. */
     union {
@@ -86,13 +87,13 @@ struct rec_record {
         struct sim_hard_state disk;
         struct {
             uint64_t applied_from; /* STEP: the first applied index. */
-            /* The index at which it accepted the request. */
+            /* STEP: the log index at which it accepted the request. */
             uint64_t accepted_index;
         };
     };
 };
 
-/* A node's own service reported a write as done, or answered a read. */
+/* A node's own state machine told a client that its write or read is done. */
 struct rec_result {
     uint32_t record; /* The number of the step's record. */
     uint32_t client;
@@ -117,7 +118,7 @@ enum rec_outcome {
     REC_LOST_BY_CHANCE, /* The link dropped it. */
     REC_LOST_BY_CUT,    /* The link was blocked. */
     REC_RECEIVER_DOWN,  /* Its receiver was down. */
-    REC_DISCARDED,      /* Its receiver's kernel had no use for it. */
+    REC_DISCARDED,      /* The simulated kernel handled it, not the node. */
 };
 
 struct rec_message {
@@ -125,7 +126,7 @@ struct rec_message {
     uint32_t made;      /* The record of the step that sent it. */
     uint32_t arrived;   /* The record that first got it, or REC_NONE. */
     uint64_t left_us;   /* When it left the machine, or SIM_NEVER. */
-    uint64_t left_step; /* The last step before it left. */
+    uint64_t left_step; /* The run's count of steps when it left. */
     uint32_t left;      /* The number of records when it left. */
     enum rec_outcome outcome;
     uint64_t lost_us; /* When it was lost, or SIM_NEVER. */
@@ -137,7 +138,7 @@ struct rec_operation {
     uint32_t client;
     uint32_t node; /* The node that responded, or SIM_NONE. */
     uint64_t called_us, answered_us;
-    size_t text; /* Its result's offset in `texts`, or SIZE_MAX. */
+    size_t text; /* Its description's offset in `texts`; SIZE_MAX if open. */
 };
 
 struct sim_recorder {
@@ -145,10 +146,10 @@ struct sim_recorder {
     struct sim_memberships *memberships; /* Decodes the members in logs. */
     uint32_t n;                          /* The number of nodes. */
     bool leases;                         /* Nodes may answer reads by lease. */
-    /* Whether the records will be printed. Only then do operations get a text,
-     * which is expensive. */
+    /* Whether the records will be printed; the owner sets it before the run.
+     * Only then do operations get a text, which is expensive. */
     bool is_shown;
-    uint64_t step, time_us;       /* The current ones, for new records. */
+    uint64_t step, time_us;       /* The step count and time for new records. */
     uint32_t *latest;             /* By node: its last START, CRASH or STEP. */
     uint32_t *stored;             /* By node: its last START or DURABLE. */
     struct rec_machine *machines; /* The index is the node. */
@@ -170,8 +171,8 @@ struct sim_recorder {
     enum sim_check check;         /* The failed check, or SIM_CHECK_COUNT. */
     uint32_t failed;              /* The record that failed it, or REC_NONE. */
     struct sim_timeline timeline; /* Faults and leaders over time. */
-    /* The simulator refused the last step's outputs, so the node's log may
-     * differ from what it wrote. */
+    /* The last step broke the node interface, so its outputs were refused and
+     * the node's log may differ from what it wrote. */
     bool refused;
 };
 
@@ -197,7 +198,7 @@ void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
                        const struct sim_view *view, uint64_t first_index);
 
-/* Records a step. `received` is its input message's number, or REC_NONE. */
+/* Records the step `seen`. `received` is its message's number, or REC_NONE. */
 void sim_recorder_step(struct sim_recorder *rec,
                        const struct sim_observation *seen, uint32_t received);
 

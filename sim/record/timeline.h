@@ -34,22 +34,22 @@ static inline bool sim_is_within(struct sim_interval time, uint64_t time_us)
 /* What can be true of a node, as bits. */
 enum sim_state {
     SIM_STATE_DOWN = 1 << 0,
-    SIM_STATE_REFUSING = 1 << 1, /* down, because its disk is corrupted */
+    SIM_STATE_REFUSING = 1 << 1, /* won't start from its corrupted disk */
     SIM_STATE_PAUSED = 1 << 2,
     SIM_STATE_DISK_FAULTY = 1 << 3, /* its disk hangs, is slow or fails */
     SIM_STATE_DISK_HUNG = 1 << 4,   /* its disk finishes no write */
     SIM_STATE_CLOCK_FAULTY = 1 << 5,
-    SIM_STATE_NO_CLIENTS = 1 << 6,   /* requests or responses are cut */
+    SIM_STATE_NO_CLIENTS = 1 << 6,   /* its link with clients is cut */
     SIM_STATE_CUT_OFF = 1 << 7,      /* from a majority, or from the leader */
     SIM_STATE_LINKS_FAULTY = 1 << 8, /* slow or lossy links to a majority */
-    SIM_STATE_LEADING = 1 << 9,      /* in its own view */
-    /* the epoch's leader; for SIM_NONE: no leader */
+    SIM_STATE_LEADING = 1 << 9,      /* a leader in its own view */
+    /* the epoch's `leader`; the cluster (SIM_NONE) has it if none leads */
     SIM_STATE_LEADER = 1 << 10,
     SIM_STATE_NO_MEMBERS = 1 << 11, /* up, but its log has no members */
 
     /* These are for SIM_NONE, which stands for the cluster: */
     SIM_STATE_NO_MAJORITY = 1 << 12,    /* no node can lead */
-    SIM_STATE_ONLY_WITNESSES = 1 << 13, /* and only witnesses have a majority */
+    SIM_STATE_ONLY_WITNESSES = 1 << 13, /* and yet a witness has a majority */
     /* a node can lead, but clients reach no node that is connected to a
      * majority */
     SIM_STATE_OUT_OF_REACH = 1 << 14,
@@ -64,8 +64,8 @@ enum sim_state {
 
 struct sim_epoch_node {
     uint32_t states;         /* bits of enum sim_state */
-    int32_t rate_ppm;        /* its clock's drift, in parts per million */
-    struct sim_set blocked;  /* nodes to which its link is cut or held */
+    int32_t rate_ppm;        /* its clock's gain, in parts per million */
+    struct sim_set blocked;  /* nodes to which its link lets nothing pass */
     struct sim_set degraded; /* nodes to which its link has other faults */
 };
 
@@ -73,16 +73,16 @@ struct sim_epoch_node {
 struct sim_epoch {
     uint64_t from_us;
     uint32_t n;                       /* nodes */
-    uint32_t leader;                  /* the live leader of highest term */
+    uint32_t leader;                  /* live, of highest term; or SIM_NONE */
     struct sim_configuration members; /* in a working node's newest log */
     struct sim_epoch_node of[];       /* by node; [0] is the cluster */
 };
 
 struct sim_timeline {
     uint32_t n_nodes;
-    bool is_bounded;       /* it may drop old epochs */
-    unsigned char *epochs; /* packed struct sim_epoch, oldest first */
-    size_t count, capacity;
+    bool is_bounded;        /* it may drop old epochs */
+    unsigned char *epochs;  /* packed struct sim_epoch, oldest first */
+    size_t count, capacity; /* used and allocated epochs */
 };
 
 /* Returns a timeline with one epoch, which has no faults and no leader. */
@@ -111,7 +111,7 @@ struct sim_extent {
     uint64_t last_us;            /* when it last ended */
 };
 
-/* Returns when the node had all of these states. */
+/* Returns when, within `time`, the node had all these SIM_STATE_... bits. */
 struct sim_extent sim_timeline_extent(const struct sim_timeline *timeline,
                                       struct sim_interval time, uint32_t node,
                                       uint32_t states);

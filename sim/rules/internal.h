@@ -7,11 +7,12 @@
 #include "sim/record/phrases.h"
 #include "sim/rules/rules.h"
 
-/* An append_request of its own term that a follower received. */
+/* An append_request that a follower received in the request's term. */
 struct rule_request {
     struct sim_position prev; /* The entry before the request's entries. */
-    uint64_t end;             /* The last index that it covers. */
-    /* The sender's log up to `end`, or SIM_NO_TIP without such a request. */
+    uint64_t end;             /* The index of its last entry, or `prev`'s. */
+    /* The sender's log up to `end`, or SIM_NO_TIP if there is no such request
+     * or the step's effects cannot be ascribed to it. */
     sim_tip expected;
 };
 
@@ -58,7 +59,8 @@ static inline bool rules__receives(const struct rule_step *s,
 /* Returns whether the step sends a positive response of this kind. */
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
 
-/* Returns and reports whether the leader has committed no entry of its term. */
+/* Returns whether the leader has committed no entry of its term, and if so
+ * describes that in `s->how` and `s->evidence`. */
 bool rules__lacks_own_commit(const struct rule_step *s);
 
 /* Returns the append_request that the step handles, for `s->request`. */
@@ -92,8 +94,9 @@ bool rules__appends_as_follower(const struct rule_step *s);
 bool rules__deletes_leaders_entry(const struct rule_step *s);
 /* The node keeps entries after a snapshot that conflicts with its log. */
 bool rules__keeps_log_after_snapshot(const struct rule_step *s);
-/* A follower commits, or snapshots, an entry that only a minority has had. */
+/* A follower commits an entry that only a minority has had. */
 bool rules__commits_without_leader(const struct rule_step *s);
+/* A follower puts such an entry into a snapshot. */
 bool rules__compacts_without_leader(const struct rule_step *s);
 
 #endif

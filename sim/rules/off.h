@@ -8,12 +8,12 @@
 enum {
     SIM_OFF_HIDES_LOG = 1,     /* the log is not shown; all rules are off */
     SIM_OFF_LATE_MESSAGES = 2, /* one step of a node handles several events */
-    SIM_OFF_TICKS = 4,         /* timers are ticks, not election timeouts */
+    SIM_OFF_TICKS = 4,         /* a timer need not be an election timeout */
     SIM_OFF_MEMBERS_AT_COMMIT = 8, /* new members count only once committed */
     SIM_OFF_HIDES_COMMIT = 16,     /* the commit index is not shown */
     SIM_OFF_LATE_COMMITS = 32,     /* HIDES_COMMIT and LATE_MESSAGES */
     SIM_OFF_HIDES_MEMBERS = 64,    /* the members in use are not shown */
-    SIM_OFF_HIDES_IMAGES = 128,    /* snapshots are opaque */
+    SIM_OFF_HIDES_IMAGES = 128,    /* snapshots cannot be decoded */
     SIM_OFF_NO_MESSAGE_READ = 256, /* raftsim can decode no message */
     SIM_OFF_SOME_MESSAGES_UNREAD = 512, /* it cannot decode some messages */
     SIM_OFF_LATE_AND_OPAQUE = 1024,     /* LATE_MESSAGES and NO_MESSAGE_READ */
@@ -38,7 +38,7 @@ uint32_t sim_off_for_type(const struct sim_node_type *type);
 uint32_t sim_off_in_run(const struct sim_recorder *rec,
                         const struct sim_node_type *type);
 
-/* Returns the first of `reasons` that turns the rule off, or NULL if none. */
+/* Returns the first of the bits `reasons` that turns the rule off, or NULL. */
 const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
                                          uint32_t reasons);
 

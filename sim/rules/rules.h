@@ -30,17 +30,17 @@ struct sim_rule {
     enum rec_fact_kind fact_kind; /* The part of a step that it is about. */
     /* What a correct node does, with the section of the paper. */
     const char *text;
-    /* A few words about a violation, to follow "Node 3". */
+    /* The violation, to follow "Node 3": "commits without a majority". */
     const char *fault;
 
     /* Each of these checks may be NULL. It returns whether the rule is broken,
      * and then has described the violation in its argument's `how`. */
     bool (*start)(const struct rule_step *); /* Checks a node's start. */
     bool (*step)(const struct rule_step *);  /* Checks any other step. */
-    /* Also checks a step, by states alone, if its messages do not explain
-     * it. */
+    /* This checks a step by the nodes' states alone, in addition to `step`, if
+     * the run has undecoded messages or a step may handle several inputs. */
     bool (*by_states)(const struct rule_step *);
-    /* This checks a step whose writes do not fit the log and so end the run. */
+    /* This replaces `step` if the simulator refused the step's outputs. */
     bool (*refused)(const struct rule_step *);
     /* This checks each read answered; `asked` is the record of its arrival. */
     bool (*read)(const struct rule_step *, uint32_t asked);
@@ -51,17 +51,19 @@ struct sim_rule {
      * step, because its type declares a known deviation. It may be NULL. */
     bool (*is_exempt)(const struct rule_step *);
 
-    /* The simulator's general checks that fail only if this rule is broken. */
+    /* The simulator's general checks whose failure proves this rule broken. */
     struct {
         enum sim_check check;
-        const char *how; /* Words for the violation; NULL ends the list. */
+        const char *how; /* Text like ", though ..."; NULL if unused. */
     } checks[SIM_RULE_MAX_CHECKS];
 
     /* Adds evidence if one of `checks` failed without any. It may be NULL. */
     void (*show)(const struct rule_step *);
 
-    uint32_t off_with;    /* The SIM_OFF_... bits that turn the rule off. */
-    bool counts_majority; /* A leader may break it by a wrong response. */
+    uint32_t off_with; /* The SIM_OFF_... bits that turn the rule off. */
+    /* Whether the rule is about counting a majority, so that the blame for a
+     * violation may lie with a node that sent the leader a wrong response. */
+    bool counts_majority;
     /* Leases rely on the rule: after a violation, a leader is not at fault for
      * a stale lease. */
     bool leases_rely;
@@ -113,8 +115,8 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  struct sim_rule_violation *violations,
                                  size_t capacity);
 
-/* Returns whether a follower stored a request's entries exactly where the
- * request says, while the leader has the same entries elsewhere. */
+/* Returns whether a follower stored the entries of the append_request `sent`
+ * where it says, while the leader has the same entries at other indexes. */
 bool rules__is_misplaced(const struct sim_recorder *rec,
                          const struct rec_message *sent);
 

@@ -8,8 +8,7 @@
  * the end counts as unrecovered, unless a leader is running and has had nothing
  * to commit since.
  *
- * This only observes; the run is the same without it.
- */
+ * This only observes; the run is the same without it. */
 #ifndef SIM_AVAILABILITY_H
 #define SIM_AVAILABILITY_H
 
@@ -30,17 +29,19 @@ struct sim_availability {
 /* Frees the open faults. The initial state is all zero. */
 void sim_availability_free(struct sim_availability *availability);
 
-/* Adds the time up to the instant `time_us`; the leader must be unchanged. */
+/* Adds the time from `seen_us` to `time_us` to `leaderless_us` if the cluster
+ * has no leader. Call it before each event that may change the leader. */
 void sim_availability_advance(struct sim_availability *availability,
                               const struct sim_cluster *cluster,
                               uint64_t time_us);
 
-/* Notes recoveries after an event; `disruptions` counts the faults so far. */
+/* Notes new faults and recoveries. `disruptions` counts all faults so far. */
 void sim_availability_update(struct sim_availability *availability,
                              const struct sim_cluster *cluster,
                              uint64_t disruptions);
 
-/* Returns the number of unrecovered faults; `*since_us` is the oldest's age. */
+/* Returns the number of unrecovered faults. `*since_us` gets the time that has
+ * passed since the oldest of them, or 0. */
 uint64_t
 sim_availability_unrecovered(const struct sim_availability *availability,
                              const struct sim_cluster *cluster,
