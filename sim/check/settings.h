@@ -16,8 +16,8 @@ struct sim_settings *sim_settings_new(struct sim_checker *checker,
                                       const struct sim_node_type *type);
 void sim_settings_free(struct sim_settings *settings);
 
-/* Returns the longest safe lease: the shortest election timeout on a fast
- * clock, as a slow one measures it (dissertation, 6.4.1). */
+/* Returns the longest safe lease: the shortest election timeout, less what
+ * clocks can drift apart by `clock_drift_ppm` (dissertation, 6.4.1). */
 uint64_t sim_settings_lease_us(const struct sim_node_options *options);
 
 /* Notes a node's start, with the state (`view`) and `members` that it shows.

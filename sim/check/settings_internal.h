@@ -5,11 +5,12 @@
 #include "sim/check/internal.h"
 #include "sim/check/settings.h"
 
-/* What a leader has exchanged with another node in its term. */
+/* What a leader has exchanged with another node since that node joined: since
+ * the leader's election, or since the node became a member after that. */
 struct settings_peer {
     uint64_t sent_us;  /* time of the last message to it, or of its joining */
     uint64_t heard_us; /* time of its last response; 0: none */
-    uint64_t asked_us; /* when the last request that it may answer was sent */
+    uint64_t asked_us; /* `sent_us` when its last message arrived */
     bool is_opaque;    /* it has sent a message that cannot be read */
     bool has_acknowledged;    /* it has acknowledged entries since it joined */
     uint64_t acknowledged_us; /* when it last did so */
@@ -41,30 +42,29 @@ struct settings_node {
     sim_tip tip;            /* its log, by the last entry */
     uint64_t now_us;        /* the time of its latest step */
     uint64_t pending_reads; /* reads accepted and not yet answered */
-    uint64_t write_id;      /* its latest write */
-    uint64_t written_id;    /* its latest write that is durable */
+    uint64_t write_id;      /* the id of its latest disk write */
+    uint64_t written_id;    /* the id of the latest durable one */
     uint64_t disk_us;       /* since when it has waited for a write to finish */
 
-    uint32_t leader;          /* the leader that it knows, or SIM_NONE */
-    uint64_t heard_leader_us; /* when it last heard from a leader */
-    struct sim_set pre_votes; /* pre-votes got since its last campaign */
-    bool may_campaign;        /* a leader may have told it to campaign */
-    uint64_t campaign_term;   /* the term of its last campaign, or its start */
+    uint32_t leader;               /* the leader that it knows, or SIM_NONE */
+    uint64_t heard_leader_us;      /* when it last heard from a leader */
+    struct sim_set pre_votes;      /* pre-votes got since its last campaign */
+    bool may_campaign;             /* it may have got a TimeoutNow message */
+    uint64_t campaign_term;        /* its term at its last campaign or boot */
     struct settings_asker *askers; /* indexed by node */
 
     /* As a leader: */
     uint64_t timer_us;    /* when its timer last fired */
     uint64_t beat_us;     /* when a timer last made it send something */
-    struct sim_set heard; /* nodes heard since the last full majority */
-    uint64_t unheard_us;  /* the time without a majority, by its timers */
-    uint32_t transfer_to; /* the target of the transfer that it accepted in this
-                             step; SIM_NONE */
+    struct sim_set heard; /* senders; emptied once they are a quorum */
+    uint64_t unheard_us;  /* the time since `heard` was last emptied */
+    uint32_t transfer_to; /* target of this step's transfer, or SIM_NONE */
     struct settings_peer *peers; /* indexed by node */
 };
 
 struct sim_settings {
     struct sim_checker *checker;
-    struct sim_evidence *evidence; /* the checker's */
+    struct sim_evidence *evidence; /* the checker's details of a violation */
     const struct sim_node_type *type;
     uint32_t largest_command; /* in bytes, so far */
     uint64_t open_sessions;   /* sessions opened up to `last_session` */
@@ -78,13 +78,14 @@ static inline bool promises(const struct sim_settings *settings, uint32_t what)
     return (settings->type->promises & what) != 0;
 }
 
+/* Returns whether the nodes' type declares this SIM_FEATURE_... bit. */
 static inline bool has_feature(const struct sim_settings *settings,
                                uint32_t feature)
 {
     return (settings->type->features & feature) != 0;
 }
 
-/* Counts an evaluation. Returns `is_wrong`, or false after any violation. */
+/* Counts a check as made. Returns `is_wrong`, or false after a violation. */
 static inline bool is_first_violation(struct sim_settings *settings,
                                       bool is_wrong)
 {

@@ -5,22 +5,22 @@
 #define SIM_CHECK_STALL_KIND_H
 
 enum sim_stall_kind {
-    SIM_STALL_UNNAMED, /* Not a stall, or one that its check describes. */
-    SIM_STALL_NO_LEADER,
-    SIM_STALL_NO_COMMIT,
-    SIM_STALL_FOLLOWER_BEHIND,
+    SIM_STALL_UNNAMED,         /* Not a stall, or none of the kinds below. */
+    SIM_STALL_NO_LEADER,       /* No leader was elected in time. */
+    SIM_STALL_NO_COMMIT,       /* A leader committed nothing in time. */
+    SIM_STALL_FOLLOWER_BEHIND, /* A follower did not catch up in time. */
     SIM_STALL_NEVER_CAUGHT_UP, /* A node still lagged after the run. */
-    SIM_STALL_NO_WRITE_SERVED, /* As NO_COMMIT, if nodes hide commits. */
+    SIM_STALL_NO_WRITE_SERVED, /* No write was answered with OK in time. */
     SIM_STALL_OLD_LEADER,      /* A node still leads an old term. */
     SIM_STALL_KEEPS_EXITING,   /* A node exits after each start. */
-    SIM_STALL_KINDS,
+    SIM_STALL_KINDS,           /* The number of kinds. */
 };
 
 /* Returns the name in reports, such as "no_leader"; NULL if it is unnamed. */
 const char *sim_stall_kind_name(enum sim_stall_kind kind);
 
-/* Returns the headline of a kind that has a name. A headline about one node
- * leaves out that node, which is its subject. */
+/* Returns a report's first line for a named kind. One about a single node lacks
+ * its subject: "still leads an old term". */
 const char *sim_stall_kind_headline(enum sim_stall_kind kind);
 
 /* Returns the kind of stall in a saved report: by its headline if that is a

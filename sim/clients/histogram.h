@@ -18,8 +18,8 @@ struct sim_histogram {
 
 void sim_histogram_add(struct sim_histogram *histogram, uint64_t us);
 
-/* Returns the quantile for 1 to 1000 parts of a thousand, less than 1/128 too
- * high, or 0 for an empty histogram. */
+/* Returns a quantile in microseconds, less than 1/128 too high, or 0 for an
+ * empty histogram. `per_thousand` is from 1 to 1000: 500 gives the median. */
 uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
                                 uint32_t per_thousand);
 

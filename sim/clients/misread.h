@@ -9,14 +9,14 @@ enum sim_misread_kind {
     SIM_MISREAD_NONE,      /* None of the others is certain. */
     SIM_MISREAD_TWICE,     /* The value has an append twice. */
     SIM_MISREAD_REFUSED,   /* It has an append that was refused. */
-    SIM_MISREAD_DIRTY,     /* Its only write was refused. */
+    SIM_MISREAD_DIRTY,     /* It was set only by a refused write. */
     SIM_MISREAD_MISSING,   /* It lacks an append that was acknowledged. */
     SIM_MISREAD_CAME_BACK, /* A delete had removed it. */
 };
 
 struct sim_misread {
     enum sim_misread_kind kind;
-    uint64_t value; /* The value that was written, appended or deleted. */
+    uint64_t value; /* The number of the value set, appended or deleted. */
     uint32_t write; /* The operation of the history that did so. */
 };
 

@@ -18,8 +18,8 @@ void sim_clients_allow_stale_reads(struct sim_clients *clients,
                                    uint64_t timeout_us);
 
 /* Declares whether the service `appends` and `deletes`. `lasting` has the
- * shares of appends, deletes and keys that are written once. Call it after the
- * two above, and before the clients start. */
+ * workload's shares of appends, deletes and sets of a key that is set only
+ * once. Call it after the two above, and before the clients start. */
 void sim_clients_offer(struct sim_clients *clients,
                        const struct sim_lasting *lasting, bool appends,
                        bool deletes);
@@ -33,29 +33,31 @@ void sim_clients_submit(struct sim_clients *clients, uint64_t now_us,
                         enum sim_write_way way,
                         struct sim_client_action *action);
 
-/* Returns whether clients may make writes that are never overwritten. */
+/* Returns whether clients may append, delete, or set a key only once. */
 bool sim_clients_leave_lasting_state(const struct sim_clients *clients);
 
 /* Puts a service's answer into the history, and does not tell the client. This
  * is for an answer that is lost on its way: sim_clients_answer() does the same
- * for one that arrives. Any other answer has no effect. */
+ * for one that arrives. It ignores a `reply` that is not to an open attempt. */
 void sim_clients_note_response(struct sim_clients *clients,
                                const struct sim_reply *reply, uint64_t now_us,
                                struct sim_client_action *action);
 
 /* Starts the read `request` on the first key after number `*key` that had an
- * acknowledged write, a delete, or a single write that was refused late. Sets
- * `*key` to that key. Returns false if there is none, or if a stale read has
- * already timed out. The client may give up on a key that may have no value. */
+ * acknowledged write, a delete, or a single write refused so late that it may
+ * be in the log. Sets `*key` (0 at first) to that key. Returns false if there
+ * is none, or if a stale read has already timed out. */
 bool sim_clients_read_next(struct sim_clients *clients, uint64_t now_us,
                            struct sim_client_order request, uint64_t *key,
                            struct sim_client_action *action);
 
-/* Stops the workload, and calls sim_clients_read_next() for the last reads. */
+/* Stops the workload, and starts one of the last reads: it calls
+ * sim_clients_read_next() with the simulator's own client and request. */
 bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
                            uint64_t *key, struct sim_client_action *action);
 
-/* Returns whether the client will give up by itself if it gets no answer. */
+/* Returns whether the client reads back a key that may have no value, and so
+ * gives up by itself if it gets no answer. */
 bool sim_clients_may_fail(const struct sim_clients *clients, uint32_t client);
 
 /* Returns whether the client has nothing more to do. */

@@ -4,7 +4,8 @@
  * moment it asks for something until it has an answer, whatever it takes to get
  * one: pauses, other servers, retries. An operation that it gives up has no
  * answer; if it asks for the next one at once, it has gone on waiting.
- */
+ * A window is a time span in which waits are measured. `watched` is a window's
+ * number from sim_clients_watch(), or 0 for the whole run. */
 #ifndef SIM_WAITS_H
 #define SIM_WAITS_H
 
@@ -15,7 +16,7 @@
 extern "C" {
 #endif
 
-/* What a client waits for: an enum sim_operation, or a session. */
+/* The kinds of request: each enum sim_operation, and opening a session. */
 #define SIM_WAITS_FOR_SESSION SIM_OPERATION_COUNT
 #define SIM_WAITS_FOR_COUNT (SIM_OPERATION_COUNT + 1)
 
@@ -49,16 +50,16 @@ enum sim_wait_reason {
 };
 
 enum sim_wait_end {
-    SIM_WAIT_GOES_ON,
-    SIM_WAIT_ANSWERED,
-    SIM_WAIT_GIVEN_UP,
-    SIM_WAIT_FORGOTTEN, /* the server cannot know the outcome */
+    SIM_WAIT_GOES_ON,   /* the client still waits */
+    SIM_WAIT_ANSWERED,  /* it got its answer */
+    SIM_WAIT_GIVEN_UP,  /* it abandoned the operation */
+    SIM_WAIT_FORGOTTEN, /* its session was closed: the outcome is unknown */
 };
 
 /* Returns a static name such as "no_leader". */
 const char *sim_wait_reason_name(enum sim_wait_reason reason);
 
-#define SIM_WAIT_KEY_SIZE 24u
+#define SIM_WAIT_KEY_SIZE 24u /* the size of `sim_wait.key`, with its NUL */
 
 /* A report mentions "max_pending_reads" only if it is at most this number. */
 #define SIM_FEW_READS 64u
@@ -70,32 +71,34 @@ struct sim_wait {
     uint32_t client;
     enum sim_wait_end end;
     uint32_t given_up;           /* operations abandoned during the wait */
-    uint32_t asks_for;           /* the last request: SIM_WAITS_FOR_... */
+    uint32_t asks_for;           /* the kind of its last request */
     char key[SIM_WAIT_KEY_SIZE]; /* its key, cut if it is long; "": none */
 
     /* The server of its longest attempt, and that attempt's start and end. */
     uint32_t node;
     uint64_t asked_us, left_us;
 
-    /* A sim_wait_judge sets the rest. Capitals: the reasons with a field. */
+    /* A sim_wait_judge sets the rest. "DISK:" marks a field that applies only
+     * if `reason` is SIM_WAIT_DISK, and so on. */
     enum sim_wait_reason reason;
     uint64_t leaderless_us; /* the time without a leader */
     /* LEADER_CUT_OFF: when that leadership or the wait ended */
     uint64_t led_until_us;
     uint64_t entries_before; /* BACKLOG: entries uncommitted at its end */
-    struct sim_set
-        nodes;  /* DISK: their nodes; LINKS: their ends, or empty for those of
-                   clients; NO_MAJORITY: the voters that did not work */
+    /* The nodes to blame. DISK: those with bad disks; LINKS: the ends of the
+     * bad links (empty: clients' links); NO_MAJORITY: the voters that did not
+     * work. */
+    struct sim_set nodes;
     bool split; /* NO_MAJORITY: enough voters worked, but were partitioned */
-    bool down, paused, hung; /* NO_MAJORITY: what was wrong with any of `nodes`;
-                                `hung` is about its disk */
+    bool down, paused, hung; /* NO_MAJORITY: one of `nodes` was down, was
+                                paused, or had a hung disk */
     uint32_t max_sessions;   /* SESSION_CLOSED: the cluster's limit */
-    /* the clients' timeout, if that attempt lasted so long; else 0 */
+    /* the clients' timeout, if the longest attempt lasted so long; else 0 */
     uint64_t timeout_us;
     /* NO_ANSWER, to a read: "max_pending_reads" if it is small; else 0 */
     uint32_t max_reads;
-    /* DISK, LINKS: the scenario's longest write or message; 0 if a fault was
-     * the reason */
+    /* DISK, LINKS: the longest time that the scenario's settings give a disk
+     * write or a message; 0 if an injected fault was the reason */
     uint64_t takes_us;
     uint64_t bandwidth; /* NO_ANSWER, BACKLOG: bytes a second that links carry
                            by the scenario's settings; 0: unlimited */
@@ -105,7 +108,7 @@ struct sim_wait {
 /* Returns a static name such as "set" or "session". */
 const char *sim_waits_for_name(uint32_t asks_for);
 
-/* Long enough for a wait in words. */
+/* The size of the buffer for a description of waits. */
 #define SIM_WAIT_TEXT_SIZE 400u
 
 /* Writes "client 2 waited 0.500000 s to set k3, from 2.000000 s to 2.500000 s:
@@ -145,13 +148,12 @@ void sim_clients_watch_requests(struct sim_clients *clients,
 /* Reports the open requests to the watcher as unanswered, and then no more. */
 void sim_clients_unwatch_requests(struct sim_clients *clients);
 
-/* Stops noting waits and returns true, unless a window is watched. */
+/* Stops measuring and returns true, unless sim_clients_watch() was called. */
 bool sim_clients_ignore_waits(struct sim_clients *clients);
 
-/* Also measures waits from `from_us` until `until_us`, and compares them with
- * `limit_us`. Call it before the clients do anything. Time outside the window
- * is not part of a wait. Returns the number of the window; 0 is the whole
- * run. */
+/* Adds the window from `from_us` until `until_us`, and returns its number. A
+ * wait is late if more than `limit_us` of it lies in the window. Call it before
+ * the clients do anything. */
 uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,
                            uint64_t until_us, uint64_t limit_us);
 
@@ -187,8 +189,8 @@ sim_clients_longest_given_up(const struct sim_clients *clients,
 /* Returns how many commands got no answer because their session was closed. */
 uint64_t sim_clients_expired(const struct sim_clients *clients);
 
-/* Returns how long answers of this kind (SIM_WAITS_FOR_...) took, from the
- * first request on. */
+/* Returns how long answers took, from a request's first attempt on. `kind` is
+ * an enum sim_operation or SIM_WAITS_FOR_SESSION. */
 struct sim_latency sim_clients_latency(const struct sim_clients *clients,
                                        uint32_t kind);
 

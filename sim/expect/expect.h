@@ -8,8 +8,7 @@
  * say when it came true: "; node 3 became leader at 2.31 s, 0.31 s too late".
  *
  * A window whose end the run did not reach is unmet. A window without an end
- * lasts to the end of the run.
- */
+ * lasts to the end of the run. */
 #ifndef SIM_EXPECT_H
 #define SIM_EXPECT_H
 
@@ -40,17 +39,17 @@ struct sim_expect_sample {
 
 /* An expectation that was not met. */
 struct sim_expect_miss {
-    char pointer[64];  /* into the scenario: "/expect/commits_at_least" */
-    char text[320];    /* "expected at least 100 commits, saw 3" */
-    bool is_cut_short; /* the run ended before the time window did */
-    struct sim_symptom symptom; /* what to explain; may outlast the run */
+    char pointer[64];           /* a JSON pointer: "/expect/commits_at_least" */
+    char text[320];             /* "expected at least 100 commits, saw 3" */
+    bool is_cut_short;          /* the run ended before the time window did */
+    struct sim_symptom symptom; /* the miss as data, to find its cause */
 };
 
 #define SIM_EXPECT_MAX_MISSES 16u
 
 struct sim_expect_tracker;
 
-/* Returns a new tracker. `expect` and `tree` must outlive it. */
+/* Returns a tracker. `expect` and `tree` (all nodes' logs) must outlive it. */
 struct sim_expect_tracker *sim_expect_new(const struct sim_expect *expect,
                                           const struct sim_log_tree *tree);
 
@@ -60,7 +59,8 @@ void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
                               const struct sim_scenario *scenario,
                               struct sim_clients *clients);
 
-/* Skips the checks of leaders, terms, logs and members, if nodes hide those. */
+/* Declares that nodes do not show leaders, terms, logs and members, so that the
+ * expectations about those are skipped. */
 void sim_expect_hide_state(struct sim_expect_tracker *tracker);
 
 /* Returns when a window next begins or ends, 0 while a miss is watched, or
@@ -75,8 +75,9 @@ uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker);
 void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
                         const struct sim_expect_sample *sample);
 
-/* Checks the windows that last until the end of the scenario's duration.
- * `heals`: all faults end now. sim_expect_finish() calls it if need be. */
+/* Checks the windows without an end, once the scenario's duration is over. Pass
+ * `heals` if faults were active and all end now. sim_expect_finish() calls it
+ * if you have not. */
 void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
                     const struct sim_expect_sample *sample, bool heals);
 
@@ -90,8 +91,8 @@ sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
                   const struct sim_violation *violation,
                   struct sim_expect_miss misses[SIM_EXPECT_MAX_MISSES]);
 
-/* Notes that clients stop at `now_us`, so that a wait that was too long for a
- * window, and still goes on, is reported with its whole length. */
+/* Updates each miss about a client that still waits, so that it has the wait's
+ * whole length. Call it when the clients stop, at `now_us`. */
 void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us);
 
