@@ -1,6 +1,7 @@
 /* The state of the tracker that checks a scenario's expectations (expect.h).
- * Each belongs to a time window, and a miss is one that was not met. expect.c
- * opens and closes the windows, and the other files have a section below. */
+ * Each is a JSON key of a time window, and a miss is one that was not met. A
+ * sample holds the run's counts, leader and logs at one instant. expect.c opens
+ * and closes the windows, and the other files have a section below. */
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
 
@@ -11,7 +12,7 @@
 /* How a missed expectation may still come true. It is compared with the run
  * until it does or the run is over, so only runs with a miss pay for it. */
 enum late_kind {
-    LATE_NOT,    /* It cannot come later, or a later time says nothing. */
+    LATE_NOT,    /* It is not watched any further. */
     LATE_COUNT,  /* A count, such as of commits, is reached. */
     LATE_LEADER, /* `node` leads, or with SIM_NONE no node does. */
     LATE_ANY_LEADER,
@@ -22,11 +23,11 @@ enum late_kind {
 struct late {
     enum late_kind kind;
     const struct sim_expect_window *window; /* The one that was missed. */
-    const char *what;      /* LATE_COUNT: its name, such as "write_error". */
-    size_t field;          /* Its offset in struct sim_expect_sample. */
-    uint64_t needs;        /* The value that it has to reach. */
-    uint64_t number;       /* The rise that the window expected. */
-    uint32_t node, log;    /* For LATE_LEADER and for LATE_LOG. */
+    const char *what;      /* LATE_COUNT: the count's name: "write_error". */
+    size_t field;          /* The count's offset in a sample. */
+    uint64_t needs;        /* The count at the window's start + `number`. */
+    uint64_t number;       /* The expected rise of the count in the window. */
+    uint32_t node, log;    /* See LATE_LEADER and LATE_LOG, in this order. */
     uint64_t led_until_us; /* End of the leadership of `node`, or 0. */
     uint64_t due_us;       /* When it had to be true. */
     bool came;             /* It came true later, at `came_us`. */
@@ -45,27 +46,27 @@ struct window_state {
     const struct sim_expect_answers *answers;
     char pointer[32]; /* Such as "/expect" or "/expect/during/1". */
     enum phase phase;
-    struct sim_expect_sample start; /* Sample at its start; numbers only. */
+    struct sim_expect_sample start; /* The counts at its start. */
     bool had_leader;           /* There has been a leader since it began. */
     uint64_t leader_after_us;  /* From its start until `first_leader` led. */
     uint32_t first_leader;     /* The first leader, if it began without one. */
-    bool awaits_election;      /* "new_leader_within" is still open. */
+    bool awaits_election;      /* "new_leader_within" awaits an election. */
     uint64_t elected_after_us; /* From its start until `elected` won. */
     uint32_t elected;          /* The first leader elected within it. */
     uint64_t led_until_us;     /* When the expected leader last led, or 0. */
-    uint32_t wait_window; /* Its number among the clients' windows, or 0. */
+    uint32_t wait_window;      /* Its id from sim_clients_watch(), or 0. */
 };
 
 /* A miss, and what is needed to complete its text. */
 struct missed {
     struct sim_expect_miss miss;
     struct late late;     /* How it may still come true. */
-    uint32_t wait_window; /* Copied from its window. */
+    uint32_t wait_window; /* The `wait_window` of its window_state. */
 };
 
 struct sim_expect_tracker {
     const struct sim_expect *expect;
-    const struct sim_log_tree *tree;
+    const struct sim_log_tree *tree; /* All log entries of the run. */
     struct sim_clients *clients;
     struct window_state *windows;  /* The whole run precedes /expect/during. */
     uint32_t count;                /* The number of `windows`. */
@@ -73,11 +74,11 @@ struct sim_expect_tracker {
     struct sim_timetable_cursor cursor; /* The open windows. */
     uint64_t opens_us;                  /* Start of the next window. */
     uint64_t next_us;                   /* When a window next begins or ends. */
-    /* First leaders and elections that open windows await. */
+    /* The number of first leaders and elections that open windows await. */
     uint32_t n_awaiting;
     struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
-    /* Misses that may still come true. Invariant: n_awaited <= n_missed. */
+    /* The number of misses that may still come true; at most `n_missed`. */
     uint32_t n_awaited;
     uint64_t seen_us;  /* The time of the last sample. */
     uint32_t leader;   /* The leader in that sample. */
@@ -90,9 +91,9 @@ struct sim_expect_tracker {
 
 /* --- checks.c: the check of each key -------------------------------------- */
 
-/* Notes a miss of the window, and appends `key` to its JSON pointer. The
- * symptom's time is the window's, unless it has its own end. `late` says how
- * the miss may still come true, and is NULL if it cannot. */
+/* Notes a miss of `key`, such as "/leader_within", with a printf-style text.
+ * `symptom` says what to explain; it gets the window's start, and also its end
+ * if `time.until_us` is 0. `late` is NULL unless it may come true later. */
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct window_state *state, const char *key,
                   struct sim_symptom symptom, const struct late *late,
@@ -104,7 +105,7 @@ void expect__check(struct sim_expect_tracker *tracker,
                    const struct window_state *state, uint64_t end_us,
                    const struct sim_expect_sample *sample);
 
-/* Returns a key's name as text: "write error". */
+/* Returns a count's name as text: "write error" for "write_error". */
 struct sim_phrase expect__key_text(const char *name);
 
 /* --- responses.c: the keys about clients' responses ----------------------- */

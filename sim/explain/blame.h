@@ -2,7 +2,7 @@
  * that is to blame for a failure, and the suspect state changes in it. A replay
  * with tracing then finds the source statement that made them. A kit is the
  * adapter that runs one language's Rafts as nodes. A stall is a lack of
- * progress. */
+ * progress. A rule is one of Raft's requirements on a single step. */
 #ifndef SIM_WHY_BLAME_H
 #define SIM_WHY_BLAME_H
 
@@ -19,17 +19,15 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_SNAPSHOT,
     SIM_STATE_CHANGE_APPLY,
     SIM_STATE_CHANGE_SEND,
-    SIM_STATE_CHANGE_RAISE, /* The node's code raised an exception. */
-    /* An answer to a client. It only shows a failure, and may not be its
-     * cause. */
-    SIM_STATE_CHANGE_RESPONSE,
+    SIM_STATE_CHANGE_RAISE,    /* The node's code raised an exception. */
+    SIM_STATE_CHANGE_RESPONSE, /* An answer to a client; maybe no cause. */
     SIM_STATE_CHANGE_KINDS
 };
 
-/* A state change is something that a node did. The value is the new term, vote,
- * role, commit index or snapshot index; the first index that it appended,
- * deleted or applied; or the position of a message, or of a service's answer,
- * among those of its step. */
+/* Something that a node did. `value` depends on the kind. TERM, VOTE, ROLE: the
+ * new one. COMMIT, SNAPSHOT: the new index. APPEND, TRUNCATE, APPLY: the first
+ * index affected. SEND, RESPONSE: which of the step's messages or answers it
+ * is, counted from 0. */
 struct sim_state_change {
     enum sim_state_change_kind kind;
     uint64_t value;
@@ -41,53 +39,53 @@ struct sim_state_change {
 struct sim_stall_summary {
     char text[320]; /* A sentence, or empty. */
     /* The request that keeps failing, such as "append_request rejected", or
-     * empty. Stalls with the same text are grouped. */
+     * empty. Stalls with the same `exchange` are grouped. */
     char exchange[48];
 };
 
 /* The step to blame, and which steps to trace. A zeroed one blames nothing. */
 struct sim_blame {
-    const char *rule; /* The broken rule's name, or NULL. */
+    const char *rule; /* The broken rule, such as "one_vote", or NULL. */
+    /* A title, such as "Node 2 replied before its vote was durable", or "". */
     char headline[sizeof((struct sim_evidence *)0)->headline];
-    bool led_there; /* The failure's chain of causes reaches `step`. */
-    uint32_t node;  /* SIM_NONE if no step is to blame. */
+    bool led_there; /* `step` caused the failure; else it only broke `rule`. */
+    uint32_t node;  /* The node that took `step`; SIM_NONE if none is blamed. */
     uint64_t step;
 
-    /* The suspect changes. The first for which a statement is found is
-     * blamed. */
+    /* The suspects. The first whose source statement is found is blamed. */
     struct sim_state_change changes[SIM_BLAME_MAX_CHANGES];
     size_t n_changes;
     uint64_t change_step; /* The step in which they became visible. */
     uint64_t from_step;   /* The first step in which they may have been made. */
     uint64_t until_step;  /* The last step in which they may have been saved. */
-    bool was_lost;   /* They were right, but the restart in `step` lost them. */
-    bool kept_files; /* The crash before it lost no written data. */
+    bool was_lost;        /* The node's restart in `step` lost the changes. */
+    bool kept_files; /* With `was_lost`: no fault harmed the node's files. */
     /* The node applied an index too early, so the first statement that applied
      * it is blamed, and not the last. */
     bool is_early;
-    uint32_t client; /* The client that got the wrong response. */
-    bool is_read;    /* Whether that was to a read. */
+    uint32_t client; /* For a RESPONSE change: the client that got it. */
+    bool is_read;    /* Whether that response was to a read. */
 
-    /* A message that may share the blame: an unreadable reply that the node
-     * wrongly counted to a majority, a wrong snapshot, or the node's own reply
-     * before the lost change was durable. */
+    /* The `reply_` fields identify one message that may share the blame. It is
+     * a reply in a format unknown to raftsim that `node` wrongly counted to a
+     * majority, a leader's message with a wrong snapshot, or the reply that
+     * `node` sent before the lost change was durable. */
     uint32_t reply_node; /* Its sender; SIM_NONE without such a message. */
     uint32_t reply_to;   /* Its receiver. */
     uint64_t reply_step; /* The step that made it. */
 
-    /* A vote that was followed by a second one, or lost in a restart; else all
-     * zero. A kit may not show that the node has cleared it, so a replay looks
-     * for the statement that does. */
+    /* The term and vote that the node forgot, by voting again or by a restart;
+     * else all zero. A kit may not show that the node has cleared the vote, so
+     * a replay looks for the statement that does. */
     struct sim_hard_state voted;
     uint64_t voted_step;      /* The step that cast it. */
     uint64_t vote_from_step;  /* The first step to trace for that statement. */
     uint64_t vote_until_step; /* The last step to trace for it. */
 
-    /* By node, the first of its last steps to trace after a stall or a node's
-     * exit. It is 0 otherwise, and for a node that is down. */
+    /* By node, the step from which to trace it to the run's end, after a stall
+     * or a node's exit. It is 0 otherwise, and for a node that is down. */
     uint64_t last_steps[SIM_MAX_NODES + 1];
-    /* A lock held since this instant is stuck. */
-    uint64_t stuck_since_us;
+    uint64_t stuck_since_us; /* A lock held from then to the end is stuck. */
 
     struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */
 };
@@ -98,8 +96,8 @@ const char *sim_state_change_name(enum sim_state_change_kind kind);
 /* Returns the kind with that name, or SIM_STATE_CHANGE_KINDS. */
 enum sim_state_change_kind sim_state_change_named(const char *name);
 
-/* Fills in the blame for the explanation of a recorded run. `violation` is NULL
- * if the run had none. */
+/* Fills in `blame` from `story`, the explanation of the recorded run.
+ * `violation` is the failed check of a property, or NULL without one. */
 void sim_why_blame(const struct sim_recorder *rec,
                    const struct sim_why_story *story,
                    const struct sim_violation *violation,

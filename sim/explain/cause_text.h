@@ -1,6 +1,7 @@
 /* Writes as text why a cluster stalled. sim/stall/ finds the causes: a
- * diagnosis lists them, a round is one campaign for votes or pre-votes, and an
- * epoch is a time in which the faults do not change. */
+ * diagnosis lists them, the main one first, each followed by its details. A
+ * round is one campaign for votes or pre-votes, and an epoch is a time in which
+ * the faults do not change. `rec` is the recorded run. */
 #ifndef SIM_WHY_CAUSE_TEXT_H
 #define SIM_WHY_CAUSE_TEXT_H
 
@@ -16,8 +17,8 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
 /* Returns how many causes belong to the main one: itself and its details. */
 size_t why__count_main(const struct sim_diagnosis *diagnosis);
 
-/* Returns the rule of Raft that explains the causes, with its source, or
- * NULL. */
+/* Returns the rule of Raft that explains the causes, as a sentence that may
+ * cite the paper, or NULL. */
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 
 /* --- stall_summary.c ------------------------------------------------------ */

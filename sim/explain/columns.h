@@ -7,7 +7,8 @@
  *   records     columns: each start, crash, step, durable write and event, in
  *               order. "step" is the latest step by then, and the rest is the
  *               node's state afterwards. "log" and "disk" are its last entries,
- *               as numbers of `entries`. "client" is the caller plus one, or 0
+ *               as numbers of `entries`. "client" is the number, plus one, of
+ *               the client whose request is the step's input, or 0
  *   events      the text of each event among the records
  *   messages    columns: the step that "made" it, the one in which it "arrived"
  *               or 0, and "end_us" when it arrived or was lost, or 0

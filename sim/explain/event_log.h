@@ -1,13 +1,13 @@
-/* Builds the lines that explain a symptom, such as a stall, from a recorded
- * run: the faults, leaders, changes of members and lost elections of its
- * time. */
+/* Builds the lines that explain a symptom (what a recorded run failed to do, or
+ * did too often): the faults, leaders, changes of members and lost elections of
+ * its time. */
 #ifndef SIM_WHY_EVENT_LOG_H
 #define SIM_WHY_EVENT_LOG_H
 
 #include "sim/explain/internal.h"
 #include "sim/explain/symptoms.h"
 
-/* The importance of a line. Less important ones are left out first. */
+/* The importance of a line. If there are too many, WHY_USEFUL ones go first. */
 enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
 
 struct why_event_line {
@@ -22,7 +22,7 @@ struct why_event_log {
     const struct sim_stall_observer *observer; /* knows the run's campaigns */
     struct sim_interval time;                  /* the time window to explain */
     bool brief;        /* whether to omit faults that ended before `time` */
-    uint64_t began_us; /* the time of the earliest line that matters */
+    uint64_t began_us; /* start of `time`; unless `brief`, of its faults */
     struct why_event_line *lines; /* the `n` lines so far */
     size_t n, capacity;
 };
@@ -32,8 +32,8 @@ struct why_event_log {
 struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight);
 
-/* Replaces the lines with those that the symptoms need. The
- * caller has set `rec`, `observer`, `time` and `brief`. */
+/* Replaces the lines with those that the `count` symptoms need. The caller has
+ * set `rec`, `observer`, `time` and `brief`. */
 void why__fill_event_log(struct why_event_log *log,
                          const struct sim_symptom *symptoms, size_t count);
 

@@ -2,17 +2,17 @@
  * uses only the entries and members of sim/explain/columns.h, so it is complete
  * even if the columns cover only a part of a long run. The object has:
  *
- *   steps    one for each line of the text. "about" names the kinds of fact
- *            that the line states. It has the node's state "before" and
+ *   steps    an object for each line of the text. "about" lists its topics,
+ *            such as ["role", "vote"]. It has the node's state "before" and
  *            "after", the message that it "received" or "sent", the "votes"
  *            that a new leader counted, the client's "operation", or the
  *            "caption" of an event, the links that it "cuts", and "until_us"
- *            if it ended. A violation that changes nothing has the messages
- *            that it "made"
- *   cause    the violation of a rule that is to blame, or null: its "step" in
- *            the same form, the "line" of the text if it is one, its
+ *            if it ended. A step that only broke a rule has the messages that
+ *            it "made"
+ *   cause    the node's action that broke a rule of Raft, or null: its "step"
+ *            in the same form, the "line" of the text if it is one, its
  *            "headline", its "facts" (sim/check/evidence.h), and all "nodes"
- *   failure  "headline" and "facts" of the violation or the stall, and all
+ *   failure  "headline" and "facts" of the failed check or the stall, and all
  *            "nodes" at its end. A stall has "from_us" and "until_us"
  *
  * In a state, "log" and "disk" are numbers of entries. So is the "log" of a
@@ -29,8 +29,8 @@ struct why_case {
     const struct sim_recorder *rec;
     const struct sim_clients *clients;
     const struct sim_why_story *story; /* the lines of the explanation */
-    struct sim_evidence evidence;      /* the violation's, or empty */
-    /* what was observed in a stall; else NULL */
+    struct sim_evidence evidence;      /* the failed check's values, or empty */
+    /* what the run failed to do, if it stalled; else NULL */
     const struct sim_symptom *symptom;
     const struct sim_diagnosis *diagnosis; /* the causes of that symptom */
 };
