@@ -125,8 +125,8 @@ static void add_gap(struct strvec *gaps, int count, const char *singular,
     }
 }
 
-static void list_black_box_gaps(struct strvec *gaps, const struct scope *scope,
-                                uint32_t lacks)
+static void list_hidden_state_gaps(struct strvec *gaps,
+                                   const struct scope *scope, uint32_t lacks)
 {
     strvec_add(gaps, "the %svotes and logs that the server hides",
                scope->claims_term ? "" : "roles, terms, ");
@@ -163,7 +163,7 @@ static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
         }
     }
     if (!scope_tests_state(scope)) {
-        list_black_box_gaps(gaps, scope, lacks);
+        list_hidden_state_gaps(gaps, scope, lacks);
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
