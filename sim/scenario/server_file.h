@@ -20,7 +20,7 @@ struct sim_server_pairs {
     uint32_t n_items;
 };
 
-/* A request to the server, and shell patterns for its reply. */
+/* A request to the server, and shell patterns ("2?? *") for its reply. */
 struct sim_server_request {
     bool is_given;              /* The file has this request. */
     const char *request, *body; /* Its command or "METHOD path"; HTTP body. */
@@ -46,14 +46,14 @@ enum sim_server_protocol {
 struct sim_server_frame {
     const char *length; /* The format of a frame's length, such as "be32". */
     uint32_t before;    /* Bytes before the length. */
-    int32_t extra;      /* Bytes that the length does not count. */
+    int32_t extra;      /* Bytes that the length omits; < 0: overcounts. */
     bool counts_itself; /* The length includes its own bytes. */
 };
 
 /* How raftsim's clients talk to the server. */
 struct sim_server_client {
     bool is_given;    /* The file has the key "client". */
-    bool pipelines;   /* It takes a request before it has answered the last. */
+    bool pipelines;   /* The server takes requests before it has answered. */
     bool stale_reads; /* A read may return an old value. */
     enum sim_server_protocol protocol;
     const char *port; /* For clients; NULL: that of the first address. */
@@ -61,16 +61,18 @@ struct sim_server_client {
     const char *encoding; /* "base64" or "hex" for read values, or NULL. */
     struct sim_server_strings until; /* Patterns of a complete raw reply. */
     struct sim_server_frame frame;   /* For raw replies with a length prefix. */
-    /* The key that says where a reply ends, and its JSON, for errors. */
+    /* "until", "frame" or "protocol", and that key's JSON, for error texts. */
     const char *framing_key, *framing_json;
 };
 
+/* `find` is optional. It looks up a value, such as a member's id, that `main`
+ * can use as "{found}". */
 struct sim_server_admin_request {
     struct sim_server_request main; /* The request that does the work. */
-    struct sim_server_request find; /* Sent first, to get an id for `main`. */
+    struct sim_server_request find; /* The request that is sent before it. */
 };
 
-/* How one node joins, while the cluster is formed one node at a time. */
+/* A turn: how one node joins, while the cluster is formed node by node. */
 struct sim_server_turn {
     const char *command; /* Starts the node; NULL: it runs already. */
     struct sim_server_request ask_itself; /* Sent to the joining node. */
@@ -95,7 +97,7 @@ struct sim_server_file {
         bool members_at_commit; /* A change takes effect only at its commit. */
     } features;                 /* What the server supports through its glue. */
     uint32_t max_command_length;                  /* In bytes; 0: no limit. */
-    uint32_t *restart_on_exit, n_restart_on_exit; /* Exit codes on purpose. */
+    uint32_t *restart_on_exit, n_restart_on_exit; /* Harmless exit codes. */
     struct sim_server_client client;
     struct {
         const char *line; /* Shell pattern of a line that new leaders print. */

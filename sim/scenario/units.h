@@ -17,7 +17,7 @@ bool sim_read_size(const char *text, uint64_t max, uint64_t *bytes);
 /* Reads "2.5%" or "300ppm". */
 bool sim_read_share(const char *text, uint64_t max, uint64_t *ppm);
 
-/* Reads "100/s", and stores the number of times in 1000 seconds. */
+/* Reads "100/s" as 100000, the number of times in 1000 seconds. */
 bool sim_read_frequency(const char *text, uint64_t max, uint64_t *times);
 
 /* Reads "10MB/s", as bytes a second. */

@@ -14,7 +14,7 @@
 
 /* Returns whether the slowest part of that path takes half of `wait` or more,
  * and then sets its `reason`, `nodes` and `takes_us`. `faulty` has the nodes
- * with a disk fault for most of the wait; `down_nodes` were down for some. */
+ * with a disk fault for most of the wait; `down_nodes` were down during it. */
 bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
                            const struct sim_set *down_nodes,

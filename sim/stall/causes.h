@@ -13,7 +13,8 @@ enum sim_cause_kind {
     SIM_CAUSE_KIND_COUNT
 };
 
-/* The values for the sentence of a kind, which uses only some of them. */
+/* The values for a sentence of causes.def, which names the fields that its kind
+ * uses: "; {ppm} of the messages {way} were lost". */
 struct sim_cause {
     enum sim_cause_kind kind;
     struct sim_interval time;      /* when the cause held, in virtual time */
@@ -21,11 +22,12 @@ struct sim_cause {
     struct sim_set nodes;          /* the nodes concerned, if several */
     struct sim_position entry;     /* the log entry concerned */
     uint64_t count, total;         /* it happened `count` of `total` times */
-    uint64_t limit;                /* the value of a setting that limits it */
+    uint64_t limit;                /* a setting, such as "max_sessions" */
     uint64_t restarts, per_second; /* node restarts; requests or bytes per s */
-    uint64_t index, term;          /* `index`: in a log or a scenario's list */
-    uint64_t priority, other_priority; /* to lead, of `node` and of `other` */
-    uint64_t ppm;     /* a share of lost messages, or a drift */
+    /* A log index, or the 2 of a scenario's /network/links/2; a Raft term. */
+    uint64_t index, term;
+    uint64_t priority, other_priority; /* election priorities of both nodes */
+    uint64_t ppm;     /* message loss or clock drift, in parts per million */
     uint64_t took_us; /* a measured duration */
     uint64_t timeout_us, max_timeout_us; /* a configured timeout or range */
     uint64_t period_us;            /* the heartbeat interval, or the lease */

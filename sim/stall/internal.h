@@ -15,9 +15,9 @@ struct stall {
     const struct sim_timeline *timeline;
     const struct sim_recorder *rec; /* the recorded run, or NULL */
     struct sim_diagnosis *diagnosis;
-    uint64_t until_us; /* the instant at which the symptom's time ends */
-    bool stalls;       /* the symptom is a lack of progress */
-    struct sim_set exchangers; /* two nodes that repeat a request in vain */
+    uint64_t until_us;         /* the end of the symptom's `time` */
+    bool stalls;               /* the symptom is a lack of progress */
+    struct sim_set exchangers; /* the nodes that stall__exchange() found */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -38,8 +38,8 @@ bool stall__add(struct stall *stall, enum sim_cause_kind kind,
 #define STALL_ADD(stall, kind, ...)                                            \
     stall__add(stall, kind, (struct sim_cause){__VA_ARGS__})
 
-/* Adds a cause of this kind if a fault affected `among` (NULL: all nodes) at
- * `time_us`, unless the diagnosis has it already. */
+/* Adds `kind`, one of SIM_CAUSE_FAULTS…, if a fault affected `among` (NULL: all
+ * nodes) at `time_us`, unless the diagnosis has it already. */
 bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
                        uint64_t time_us, const struct sim_set *among);
 
@@ -81,7 +81,7 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait);
 void stall__slow_response(struct stall *stall,
                           const struct sim_symptom *symptom);
 
-/* --- measure.c: from the records ------------------------------------------ */
+/* --- measure.c: from the recorded run ------------------------------------- */
 
 /* The messages that left from one node to another; SIM_NONE: any. */
 struct stall_traffic {
@@ -129,8 +129,7 @@ struct stall_activity stall__activity(const struct stall *stall,
  * nothing follows from the absence of a kind. */
 bool stall__knows_kinds(const struct stall *stall);
 
-/* Adds the fault or network setting that dropped `lost`, unless that is
- * NULL. */
+/* Adds the fault or network setting that dropped `lost`; nothing for NULL. */
 void stall__add_origin(struct stall *stall, const struct rec_message *lost);
 
 /* Adds how many messages were lost, or that all of one kind were, and why. */

@@ -18,7 +18,7 @@ struct sim_stall_observer {
     /* When no node led. It reaches further back than `own`. */
     struct sim_timeline leaderless;
     bool is_off; /* nothing needs the timeline, so it is not updated */
-    /* The count of faults, role and member changes at the last update. */
+    /* The sum of faults, role changes and member changes at the last update. */
     uint64_t seen;
 };
 

@@ -1,12 +1,12 @@
 /* Finds in a recorded run where a leader began to ignore rejections. After a
- * follower rejects its entries, a leader has to send earlier ones. That rule
- * counts as broken only after a long wait; this finds the first occasion. */
+ * follower rejects its entries, a leader has to send earlier ones. The check of
+ * this fails only after a long wait; this module finds the first occasion. */
 #ifndef SIM_STALL_REJECTIONS_H
 #define SIM_STALL_REJECTIONS_H
 
 #include "sim/record/queries.h"
 
-#define SIM_RULE_OF_REJECTIONS "sends_what_is_missing" /* that rule's name */
+#define SIM_RULE_OF_REJECTIONS "sends_what_is_missing" /* that check's name */
 
 /* Returns the number of the first step (one input of a node) in which a leader
  * got a rejection of its latest request and did not go further back. Returns 0

@@ -1,6 +1,7 @@
 /* Finds the election rounds in a recorded run, from its messages. A round
- * begins each time a node asks for votes or pre-votes. A record holds one step
- * (a node's input and its effects), and is named by its number. */
+ * begins each time a node asks for votes or pre-votes, and a campaign when it
+ * becomes a candidate. A record holds one step (a node's input and its
+ * effects), and is named by its number; REC_NONE means no record. */
 #ifndef SIM_STALL_ROUNDS_H
 #define SIM_STALL_ROUNDS_H
 
@@ -17,7 +18,7 @@ enum sim_vote_outcome {
     SIM_VOTE_RESPONSE_LOST, /* The response is lost by chance. */
     SIM_VOTE_DISK,          /* The vote waits too long for a disk. */
     SIM_VOTE_LATE,          /* The network delays it too long. */
-    SIM_VOTE_OVER,          /* Another message had ended the round. */
+    SIM_VOTE_OVER,          /* A message ended the round before the answer. */
     SIM_VOTE_PENDING,       /* The run ended before the answer came. */
     SIM_VOTE_SPLIT,         /* The voter voted for another node. */
     SIM_VOTE_STALE,         /* The voter has kept a vote of an older term. */

@@ -20,7 +20,7 @@ enum sim_symptom_kind {
     SIM_SYMPTOM_MANY_COMMITS,   /* more than `count` entries were committed */
     SIM_SYMPTOM_SLOW_RESPONSE,  /* `wait` was too long */
     SIM_SYMPTOM_MEMBERS,        /* the final members are unexpected */
-    SIM_SYMPTOM_NOT_JOINT,      /* no membership change was joint */
+    SIM_SYMPTOM_NOT_JOINT,      /* no change used joint consensus */
     SIM_SYMPTOM_LOG,            /* `node`'s log differs from index `count` on */
     SIM_SYMPTOM_STRAGGLER,      /* `node` is behind the others */
     SIM_SYMPTOM_NO_MESSAGE,     /* no message that `trigger` waits for */
@@ -37,13 +37,13 @@ enum sim_symptom_kind {
 struct sim_symptom {
     enum sim_symptom_kind kind;
     struct sim_interval time; /* the virtual time in question */
-    uint64_t count; /* the expected number, or a log index, by `kind` */
+    uint64_t count; /* the expected number; SIM_SYMPTOM_LOG: a log index */
     uint32_t node; /* SIM_NONE if no node is meant, or no leader was expected */
     const struct sim_trigger *trigger; /* an event awaited in vain, or NULL */
     const struct sim_wait *wait;       /* the longest wait of a client */
-    struct sim_wait_counts waits;      /* the late waits, counted by reason */
-    bool stalls;        /* Progress was violated, and no fault explains that. */
-    uint64_t waited_us; /* how long it had already waited before `time` */
+    struct sim_wait_counts waits;      /* too long waits, counted by reason */
+    bool stalls;        /* Set by the progress check: faults are no excuse. */
+    uint64_t waited_us; /* how long a final check was put off before `time` */
 };
 
 /* Finds the causes, if any, in a run with a recorder. They point into the

@@ -19,10 +19,10 @@ enum sim_world_event_kind {
     SIM_WORLD_STOP_PUT_OFF, /* A stop waits for a leadership transfer. */
     SIM_WORLD_EXIT,         /* A program exits with the code `number`. */
     SIM_WORLD_RESTART,
-    SIM_WORLD_OTHER_SETTINGS, /* It has restarted with other options. */
+    SIM_WORLD_OTHER_SETTINGS, /* It restarted with other Raft settings. */
     SIM_WORLD_NEW_VERSION,    /* The node starts with an upgrade. */
-    SIM_WORLD_SLOW_APPLY,     /* Applying takes `number` microseconds. */
-    SIM_WORLD_SLOW_RESTORE,   /* Restoring takes `number` microseconds. */
+    SIM_WORLD_SLOW_APPLY,     /* An apply takes `number` microseconds. */
+    SIM_WORLD_SLOW_RESTORE,   /* Loading a snapshot takes `number` us. */
     SIM_WORLD_PAUSE,
     SIM_WORLD_RESUME,
     SIM_WORLD_WRITE_FAILED,  /* `number` identifies the write. */
@@ -31,14 +31,14 @@ enum sim_world_event_kind {
     SIM_WORLD_WRITES_LOST,
     SIM_WORLD_FILES, /* `text` says what has happened to the node's files. */
     SIM_WORLD_CLAIM, /* The node says that it leads `term`, which may be 0. */
-    SIM_WORLD_ADMIN_DONE,         /* `text` says what the node has done. */
+    SIM_WORLD_ADMIN_DONE,         /* `text` is like "has added node 3". */
     SIM_WORLD_CORRUPTION_SPARED,  /* Skipped, to keep enough intact disks. */
     SIM_WORLD_NOTHING_TO_CORRUPT, /* The disk lacks the chosen record. */
     SIM_WORLD_TORN_RECORD, /* A start drops the half-written entry `number`. */
     /* A start fails on the corrupted `record` at index `number`, or `text`. */
     SIM_WORLD_START_REFUSED,
-    SIM_WORLD_REQUEST_LOST,  /* The request came from a client. */
-    SIM_WORLD_RESPONSE_LOST, /* The answer was for a client. */
+    SIM_WORLD_REQUEST_LOST,  /* A client's request to it is lost. */
+    SIM_WORLD_RESPONSE_LOST, /* Its answer to a client is lost. */
     /* These events concern the whole run. */
     /* The operator's request `action` has the outcome `text`. */
     SIM_WORLD_OPERATOR,
@@ -53,9 +53,9 @@ enum sim_world_event_kind {
 struct sim_world_event {
     enum sim_world_event_kind kind;
     uint32_t node; /* The one node concerned, or SIM_NONE. */
-    /* The cause: a scripted step or a nemesis (random fault), or NULL. */
+    /* What caused the event: a step or a nemesis (random fault), or NULL. */
     const struct sim_action *origin;
-    /* The fault itself. If a step heals it, `origin` is that step. */
+    /* The fault or request itself: a cut, say, while `origin` is its heal. */
     const struct sim_action *action;
     uint32_t *nodes; /* The affected nodes, in the order of the action. */
     /* A link leads from a to b, and SIM_NONE stands for the clients. A link may
