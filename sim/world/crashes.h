@@ -1,5 +1,5 @@
-/* Lists the crashes of nodes that hide their commits. Such nodes show a lost
- * write only in a later read, whose report then names the crashes before it. */
+/* Lists the crashes of nodes that do not show what they commit. A lost write
+ * shows only in a later read, whose report then names the crashes before it. */
 #ifndef SIM_WORLD_CRASHES_H
 #define SIM_WORLD_CRASHES_H
 
@@ -11,7 +11,7 @@ struct sim_cluster;
 struct sim_crash {
     uint64_t time_us; /* The virtual instant of the crash. */
     uint32_t node;
-    char *files; /* What the node's files lost, in words, or NULL. */
+    char *files; /* NULL, or a text such as "the power failure loses ...". */
 };
 
 /* The crashes are in the order of time. */
@@ -26,7 +26,7 @@ sim_cluster_crashes(const struct sim_cluster *cluster);
 /* Notes that the node crashes now. */
 void crashes__add(struct sim_cluster *cluster, uint32_t node);
 
-/* Notes the `text` on what the node's files lost, if it is crashing now. */
+/* Copies `text` to `files` of the node's crash, if it is crashing now. */
 void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
                         const char *text);
 
