@@ -8,13 +8,13 @@
 
 struct sim_message_rules;
 
-/* Returns NULL if the scenario has no rules. It must outlive the result. */
+/* Returns NULL for a scenario without rules. `scenario` outlives the result. */
 struct sim_message_rules *
 sim_message_rules_new(const struct sim_scenario *scenario);
 void sim_message_rules_free(struct sim_message_rules *rules);
 
-/* Counts a message from node `from` to node `to`. Returns the index of the
- * first rule that applies to it, or the number of rules if none does. */
+/* Counts one more message from node `from` to node `to`. Returns the index of
+ * the first rule that applies to it, or the number of rules if none does. */
 uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
                                 uint32_t to, enum sim_message_kind kind);
 

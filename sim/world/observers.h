@@ -1,7 +1,8 @@
 /* Forwards what happens in the simulated cluster to its observers: the trace,
  * the checker of properties, coverage, and the recorder for explanations. None
  * of them can change the run. A step is a node's handling of one input. A
- * sim_tip names a log by its last entry. */
+ * sim_observation has its node, input and outputs. A sim_tip names a log by its
+ * last entry. `node` is always a node's id. */
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
@@ -28,10 +29,11 @@ void observers__step(struct sim_cluster *cluster,
 /* Reports that the begun step is discarded, because its outputs are invalid. */
 void observers__drop_step(struct sim_cluster *cluster);
 
-/* Reports that checks are relaxed for a node that stopped or failed a write. */
+/* Reports that a node stopped or failed a write. Its machine's `exempt` flags
+ * relax checks until it crashes: after a failed write, its log may shrink. */
 void observers__exempt(struct sim_cluster *cluster, uint32_t node);
 
-/* Reports that a node with a hidden role said at `time_us` that it leads. */
+/* Reports that a node whose role cannot be read claimed to lead `term`. */
 void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
                       uint64_t time_us);
 
@@ -39,8 +41,9 @@ void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
 void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,
                               struct sim_unshown_votes votes);
 
-/* Reports a snapshot up to `last` (index 0: none) that is in no known log. The
- * node got it in `term` (0: at its start). Returns false for a violation. */
+/* Reports a snapshot whose `last` entry (index 0: no snapshot) is in no log
+ * seen so far. The node got it in `term` (0: at its start). Returns false if it
+ * conflicts with the committed log. */
 bool observers__unknown_snapshot(struct sim_cluster *cluster, uint32_t node,
                                  struct sim_position last, uint64_t term);
 
@@ -64,9 +67,9 @@ void observers__preload(struct sim_cluster *cluster, uint32_t node, sim_tip log,
 void observers__write(struct sim_cluster *cluster, uint32_t node,
                       sim_tip before, const struct sim_disk_write *write);
 
-/* Reports the disk's new term and vote, before the step that wrote them. */
+/* Reports the log, term and vote that are now durable on the node's disk. */
 void observers__disk(struct sim_cluster *cluster, uint32_t node);
-/* Reports that synchronous write itself, after its step was reported. */
+/* Traces a synchronous write of term and vote, after observers__step(). */
 void observers__hard_state_written(struct sim_cluster *cluster, uint32_t node,
                                    uint64_t write_id);
 

@@ -20,7 +20,7 @@ struct sim_packet {
             struct sim_message message; /* its kind, term and so on */
             uint64_t given_term;        /* the sender's term at its creation */
             uint64_t posted_us;         /* virtual time at which it left */
-            uint32_t recorded;          /* its id in the run's explanation */
+            uint32_t recorded;          /* its id in the run's recorder */
         };
         struct { /* from a client: */
             enum sim_request_kind request;

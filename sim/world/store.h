@@ -17,7 +17,7 @@ void sim_store_free(struct sim_store *store); /* may be NULL */
 void sim_store_change(struct sim_store *store,
                       const struct sim_data_changes *changes);
 
-/* Makes the changes durable that sync number `sync` covers; UINT64_MAX: all. */
+/* Completes the sync requests up to number `sync`; UINT64_MAX: all changes. */
 void sim_store_sync(struct sim_store *store, uint64_t sync);
 
 /* Simulates a crash: of the changes that are not durable, none, all or a prefix
@@ -28,7 +28,7 @@ void sim_store_crash(struct sim_store *store, enum sim_unfinished unfinished,
 /* Returns how many bytes the store has copied so far, as a measure of cost. */
 uint64_t sim_store_bytes_moved(const struct sim_store *store);
 
-/* Returns the `*count` durable items by key, valid until the store changes. */
+/* Returns the `*count` durable items in key order, valid until a change. */
 const struct sim_data *sim_store_read(const struct sim_store *store,
                                       size_t *count);
 

@@ -42,9 +42,9 @@ struct pair {
     bool is_full;         /* The disk of node 1 is full. */
     uint32_t muted_node;  /* the node whose packets are all lost, or 0 */
     struct in_flight *in_flight;
-    size_t n_in_flight, capacity;
+    size_t n_in_flight, capacity; /* its used and its allocated elements */
     uint64_t n_wakings[3]; /* by node id: how often its kernel woke it up */
-    char reported[512];    /* the latest message about files, as "NODE: text" */
+    char reported[512]; /* a kernel's latest note on files, as "NODE: text" */
     struct sim_call_result reply; /* the result of the latest system call */
 };
 

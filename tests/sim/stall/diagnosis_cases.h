@@ -14,16 +14,15 @@ struct diagnosis_case {
     const struct sim_node_type *type; /* NULL for the built-in Raft */
 
     /* The causes that the first symptom must have with each failing seed, in
-     * this order; others may lie between them. */
+     * this order; others may lie between them. SIM_CAUSE_NONE (0) ends it. */
     enum sim_cause_kind causes[SIM_MAX_CAUSES];
-    enum sim_cause_kind never; /* a cause that must not be found */
+    enum sim_cause_kind never; /* a cause that must not be found, or 0 */
     bool by_chance; /* If true, only two of 20 seeds need to have `causes`. */
 
     /* What seed 1 must print; '#' stands for a number: */
     const char *text; /* a part of the text on the causes; NULL: it is empty */
     const char *rule; /* the rule of Raft that is blamed; NULL: none */
-    /* parts of the explanation's lines, in order */
-    const char *lines[MAX_LINES];
+    const char *lines[MAX_LINES]; /* parts of its timeline's lines, in order */
 };
 
 /* Runs each case with several seeds, and reports mismatches as test

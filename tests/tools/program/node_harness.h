@@ -15,7 +15,7 @@ struct node_harness {
     struct sim_apply_counts applies;  /* Counts entries the node applied. */
     struct sim_service_counts served; /* Counts its answers to clients. */
     struct sim_input input; /* The event to give the node; at first a timer. */
-    uint8_t command[64];    /* The encoded command of that input. */
+    uint8_t command[64];    /* The bytes of that input's client request. */
 };
 
 /* Sets up the node with `declaration`, the JSON in which a program lists its

@@ -35,7 +35,7 @@ struct view_harness {
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
     char committed[VIEW_LOG_SIZE]; /* The log that they have committed. */
-    /* Unless this is 0, the commands repeat after this many entries. */
+    /* The modulus that turns an entry's index into its command; 0: none. */
     size_t n_commands;
 };
 

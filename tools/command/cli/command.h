@@ -28,8 +28,9 @@ struct command_line {
 
 struct help_page;
 
-/* Parses the options that follow argv's first word, and runs the command.
- * `pages`, which NULL ends, has all commands, for hints about their options. */
+/* Runs the subcommand that `command` describes, with its options and function.
+ * `argv` is like {"run", "--seed", "1", "a.json"}, and `program` is main()'s
+ * argv[0]. `pages`, which NULL ends, has all subcommands, for hints. */
 enum exit_code command_run(const struct help_page *command,
                            const struct help_page *const *pages,
                            const char *program, int argc, char **argv);

@@ -14,7 +14,7 @@ enum file_kind {
     FILE_SHRUNK,        /* A scenario from 'raftsim shrink'. */
     FILE_HUNT,          /* A table from 'raftsim hunt'. */
     FILE_COMPARISON,    /* A table from 'raftsim compare'. */
-    FILE_FAILURE,       /* A saved failure. */
+    FILE_FAILURE,       /* A failed run, for 'raftsim replay'. */
     FILE_RUNS,          /* From 'raftsim run --json'. */
     FILE_VIEW,          /* A web page from 'raftsim view'. */
     FILE_VERDICT,       /* From 'raftsim test --json'. */
@@ -23,7 +23,7 @@ enum file_kind {
     FILE_MEASURED_PAGE, /* From 'raftsim measure --html'. */
     FILE_VERDICT_PAGE,  /* From 'raftsim test --html'. */
     FILE_LCOV,          /* Line coverage from 'raftsim test --lcov'. */
-    FILE_NATIVE,        /* The user's description of a server binary. */
+    FILE_NATIVE,        /* The user's JSON on how to run a server. */
 };
 
 /* Both return a file's kind, even if an earlier release wrote it. */

@@ -6,8 +6,9 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Sets `names` to the sorted names that end with `suffix`, without it; "" gives
- * all. Returns false and sets errno if the folder cannot be read. */
+/* Sets `names` to the sorted names that end with `suffix`, with that cut off:
+ * "a" for a.so and ".so"; "" gives all. Returns false and sets errno if the
+ * folder cannot be read. */
 bool folder_stems(const char *folder, const char *suffix, struct strvec *names);
 
 /* Returns whether the name ends with ".json", in small or capital letters. */

@@ -1,5 +1,5 @@
-/* Reports to GitHub Actions. Its runner shows a summary of each step, and looks
- * for annotations in the output, which it shows beside the changed files. */
+/* Reports to GitHub Actions. Its runner shows a summary of each workflow step,
+ * and shows the annotations in the output beside the changed files. */
 #ifndef TOOLS_GITHUB_H
 #define TOOLS_GITHUB_H
 
@@ -17,9 +17,10 @@ const char *github_summary_path(void);
 void github_add_summary(const char *command, const char *text,
                         const char *details);
 
-/* Prints an annotation of `level` "error" or "warning" for `path` (or NULL) and
- * `line` (or 0). `command` reproduces the problem. Prints nothing outside
- * GitHub Actions, or after GITHUB_MAX_ANNOTATIONS. */
+/* Prints to `out` an annotation of `level` "error" or "warning" for `path` (or
+ * NULL) and `line` (or 0). Below its `title` come the text `problem` and the
+ * shell `command` that reproduces it. Prints nothing outside GitHub Actions, or
+ * after GITHUB_MAX_ANNOTATIONS. */
 void github_annotate(const char *level, const char *path, uint64_t line,
                      const char *title, const char *problem,
                      const char *command, FILE *out);
