@@ -10,8 +10,8 @@
 bool error_line_matches(const char *line);
 
 /* Writes what distinguishes this crash from others: "KeyError in raft.py:120".
- * The values in an error differ from run to run, so only its beginning and its
- * location count. `function` stands in for a location, unless it is empty. */
+ * Values differ between runs, so only the start and location of the error in
+ * `line` count. `function`, where it crashed, or "", can replace the latter. */
 void error_line_signature(char *signature, size_t capacity, const char *line,
                           const char *function);
 

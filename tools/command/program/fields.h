@@ -17,12 +17,12 @@ const struct sim_json_value *fields_require(struct sim_json *json,
                                             const struct sim_json_value *object,
                                             const char *name);
 
-/* Returns the first item of a member that is a list, or NULL. */
+/* Returns the first item of the list `name`; NULL if it is missing or empty. */
 const struct sim_json_value *fields_first(struct sim_json *json,
                                           const struct sim_json_value *object,
                                           const char *name);
 
-/* Loops over those items. */
+/* Loops over the items of the list `name`, which may be missing. */
 #define FIELDS_FOR_EACH(item, json, object, name)                              \
     for (const struct sim_json_value *(item) =                                 \
              fields_first(json, object, name);                                 \
@@ -50,13 +50,13 @@ bool fields_boolean(struct sim_json *json, const struct sim_json_value *object,
 bool fields_is_true(struct sim_json *json, const struct sim_json_value *object,
                     const char *name);
 
-/* Returns a non-empty string, or NULL. `value` may be NULL. For any other
- * value, the problem says that it is not `what`, and gives the `advice`. */
+/* Returns a non-empty string, or NULL. `value` may be NULL. Any other value is
+ * noted as not `what` ("a guess"), with `advice` ("write it as a string"). */
 const char *fields_string(struct sim_json *json,
                           const struct sim_json_value *value, const char *what,
                           const char *advice);
 
-/* Returns a member of the whole line that is a string, or NULL. */
+/* Returns a member of the top-level object if it is a string, or NULL. */
 const char *fields_top_text(const struct sim_json *json, const char *name);
 
 /* Returns the index of a name among `n` choices, or else `n`. */
@@ -71,7 +71,7 @@ size_t fields_choice(struct sim_json *json, const struct sim_json_value *value,
 enum sim_outcome fields_outcome(struct sim_json *json,
                                 const struct sim_json_value *value);
 
-/* Notes a problem for each member that is not among the keys. */
+/* Notes a problem for each member that `keys` (NULL-ended) does not name. */
 void fields_check_keys(struct sim_json *json,
                        const struct sim_json_value *object,
                        const struct help_line *keys);

@@ -40,13 +40,13 @@ void program__read_message(struct sim_json *json,
                            const struct sim_json_value *value,
                            struct sim_message *message);
 
-/* Parses a message's bytes into `message`. */
+/* Does the same for a message's bytes, which hold its JSON. */
 void program__classify(const uint8_t *bytes, size_t size,
                        struct sim_message *message);
 /* Classes any message as "other", without parsing it. */
 void program__classify_nothing(const uint8_t *bytes, size_t size,
                                struct sim_message *message);
-/* Writes a message into `text`, as a trace shows it. */
+/* Writes a message for a trace into `text`, of SIM_DESCRIPTION_SIZE bytes. */
 void program__describe(const uint8_t *bytes, size_t size, char *text);
 /* Encodes a membership into `bytes`, and returns their number. */
 size_t program__write_members(const struct sim_configuration *members,
@@ -127,7 +127,7 @@ void program__put_input(struct program_node *node,
  * Returns false after a failure, with the reason in `node->child.problem`. */
 bool program__exchange(struct program_node *node, char **output);
 
-/* Adds the pending events of the node's simulated kernel to `node->line`. */
+/* Adds "ready" descriptors and "done" async system calls to `node->line`. */
 void program__put_events(struct program_node *node);
 
 /* Adds "file" to an input: predicted results of writes and syncs of a file. */
@@ -178,8 +178,7 @@ void program__ask_smoke_run(const struct program_node *node,
 /* Prints a definite mistake in the user's file, and exits with code 2. */
 void program__refuse_file(struct program_node *node, const char *problem);
 
-/* Suspects that the user's file hides membership changes, unless one was
- * seen. */
+/* Suspects that the user's file keeps membership changes out of the log. */
 void program__suspect_change(struct program_node *node);
 
 /* Calls program__suspect() if the output has a kit's suspicion, "doubt". */
@@ -198,12 +197,12 @@ void program__note_smoke_pass(const struct program_node *node);
  * the middle of. With `shows_variables`, it takes the commit index too. */
 void program__take_view(const struct program_output *output);
 
-/* Returns `commit`, or the previous index if a thread may be in mid-change. */
+/* Returns `commit`, or `node->commit` if a thread may be in mid-change. */
 uint64_t program__commit_that_counts(const struct program_node *node,
                                      uint64_t commit);
 
-/* Reports a mistake in the user's file if a node in the state `now` has,
- * without an election, a role name that was guessed to mean leader. */
+/* Reports a mistake in the user's file if `view.new_leader_name` cannot mean
+ * leader, because the node has that role in `now` without an election. */
 void program__check_leader_name(struct program_node *node,
                                 struct node_state now);
 
@@ -216,13 +215,14 @@ bool program__answer_role_query(struct program_node *node, const char *line);
 
 /* --- log.c ---------------------------------------------------------------- */
 
-/* Limit on the entries that raftsim fills in for indexes that it never saw. */
+/* Bound on a gap in a node's log that raftsim fills with empty entries. */
 #define PROGRAM_MAX_SKIPPED 1000u
 
 /* Fills raftsim's copy of the log from the disk image at a node's start. */
 void program__load_log(struct program_node *node,
                        const struct sim_image *image);
 
+/* Compares the terms, kinds and bytes. */
 bool program__are_same_entries(const struct sim_entry *a,
                                const struct sim_entry *b);
 
@@ -249,7 +249,7 @@ void program__take_change(const struct program_output *output);
 /* Appends an entry to raftsim's copy of the log, and to the step's write. */
 void program__append(struct program_node *node, const struct sim_entry *entry);
 
-/* Returns the state machine's image at `index`. `node->answers` owns it. */
+/* Returns the state machine serialized at `index`. `node->answers` owns it. */
 const uint8_t *program__image_at(struct program_node *node, uint64_t index,
                                  size_t *size);
 
@@ -257,8 +257,8 @@ const uint8_t *program__image_at(struct program_node *node, uint64_t index,
  * and knows that they are applied. */
 void program__write_snapshot(struct program_node *node);
 
-/* Takes the snapshot of a program that hides its log. Called twice per output:
- * a snapshot whose entries are not known yet waits for the call `is_final`. */
+/* Takes the snapshot of a program that hides its log. If its entries are not
+ * known yet, it waits for this output's second call, which sets `is_final`. */
 void program__take_snapshot_without_log(const struct program_output *output,
                                         bool is_final);
 
@@ -291,13 +291,12 @@ void program__take_read_value(const struct program_output *output,
 void program__take_failure(const struct program_output *output,
                            const struct sim_json_value *result, bool is_read);
 
-/* Suspects `part`, quoting the last failed reads, or writes if not
- * `of_reads`. */
+/* Suspects `part`, quoting the last failed reads (`of_reads`) or writes. */
 void program__suspect_replies(struct program_node *node, enum program_part part,
                               bool of_reads, const char *problem);
 
-/* Before a stall is reported, asks for smoke runs of failing reads, or writes
- * if not `of_reads`. Returns the patterns in the user's file that the last
+/* When a run makes no progress, asks for smoke runs of the failing reads
+ * (`of_reads`) or writes. Returns the patterns in the user's file that the last
  * failed reply did not fit, or "". */
 const char *program__review_replies(struct sim_node *base, bool of_reads);
 
@@ -324,7 +323,7 @@ const char *program__name_of_write(const struct sim_input *input);
 void program__put_call(struct program_node *node, const struct sim_input *input,
                        struct program_request *request);
 
-/* Accepts the input if it is a write, and takes "results". */
+/* Reports a write in the input as accepted, and takes "results" of calls. */
 void program__take_results(const struct program_output *output);
 
 /* --- backlog.c ------------------------------------------------------------ */

@@ -8,7 +8,7 @@
 enum launch_kind {
     LAUNCH_NONE,    /* A shared object, or nothing that is known. */
     LAUNCH_COMMAND, /* Text with a space, which is not the name of a file. */
-    LAUNCH_KIT,     /* A name for which the program NAME.kit prints argv. */
+    LAUNCH_KIT,     /* A shipped kit, whose program NAME.kit prints argv. */
     LAUNCH_FOLDER,  /* A folder of Go code, which go.kit builds. */
     LAUNCH_PYTHON,  /* A file *.py that is not executable. */
     LAUNCH_NATIVE,  /* A file *.json that describes a compiled server. */

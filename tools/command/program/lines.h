@@ -1,6 +1,7 @@
 /* Line coverage of a Raft that runs as a child process: which source lines have
  * code, and which have run. Its outputs and raftsim's reports have it as the
- * JSON member "lines". The order of merges is irrelevant. */
+ * JSON member "lines": [{"file": "a.py", "code": [3, 4], "ran": [3]}]. The
+ * order of merges is irrelevant. */
 #ifndef TOOLS_LINES_H
 #define TOOLS_LINES_H
 
@@ -17,7 +18,7 @@ enum line_state { LINE_WITHOUT_CODE, LINE_UNREACHED, LINE_RAN };
 
 struct lines_file {
     char *name;           /* Path, safe to print on one line. */
-    uint8_t *states;      /* An enum line_state for each line below `end`. */
+    uint8_t *states;      /* An enum line_state, indexed by line number. */
     size_t end, capacity; /* Items used and allocated in `states`. */
 };
 
@@ -38,12 +39,12 @@ struct lines_count {
     uint64_t ran;  /* Lines that have run. */
 };
 
-/* Adds the member "lines" of an object, if it has one. Whatever is wrong with
+/* Merges an object's member "lines", if any, into `lines`. What is wrong with
  * it is noted as a problem of `json`. */
 void lines_take(struct lines *lines, struct sim_json *json,
                 const struct sim_json_value *object);
 
-/* Does the same for a report, and returns false if the member is malformed. */
+/* Does the same for a cJSON report. Returns false if "lines" is malformed. */
 bool lines_read(struct lines *lines, const struct cJSON *object);
 
 /* Merges `other` into `lines`. */

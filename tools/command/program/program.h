@@ -39,10 +39,10 @@ bool program_uses_native_kit(const struct sim_node_type *type);
 struct program_declared {
     bool stays_alive;  /* Its process can be reused. */
     bool watches;      /* It can trace the statements of any step. */
-    bool watches_ends; /* It can trace errors and waits of the last steps. */
+    bool watches_ends; /* It can trace errors and waits at a run's end. */
     bool debugs;       /* It has a debugger. */
     bool prints_stack; /* It prints its stack at SIGWINCH. */
-    char *binary;      /* Name of its build, safe to print, or NULL. */
+    char *binary;      /* Printable id of its build (a hash), or NULL. */
 };
 
 struct program_declared program_declared(const struct sim_node_type *type);
@@ -50,9 +50,9 @@ struct program_declared program_declared(const struct sim_node_type *type);
 /* A program declares these limits. 0 means no limit. */
 struct program_limits {
     uint64_t min_nodes, max_nodes;          /* Size of the cluster. */
-    uint64_t max_commands, max_value_bytes; /* What clients send in a run. */
-    uint64_t max_command_bytes; /* A longer one is replaced by a stand-in. */
-    /* Soft forms of the `max_` limits, to save time. Size tests exceed them. */
+    uint64_t max_commands, max_value_bytes; /* Per run, and per value. */
+    uint64_t max_command_bytes; /* A longer one is sent as a short stand-in. */
+    /* Like the `max_` limits, but only to save time: size tests exceed them. */
     uint64_t usual_commands, usual_value_bytes;
 };
 
@@ -61,8 +61,8 @@ struct program_limits program_limits(const struct sim_node_type *type);
 /* Least `max_command_bytes`: the size of the shortest stand-in. */
 #define PROGRAM_MIN_COMMAND_BYTES 5u
 
-/* Returns the libraries that its build took in place of others, as it declares.
- * The list is empty for a type that is not a program. */
+/* Returns the libraries that its build used in place of those that its sources
+ * ask for. The list is empty for a type that is not a program. */
 const struct strvec *program_substituted(const struct sim_node_type *type);
 
 /* Returns a sentence for each guess, an assumption about the program: from its
@@ -112,7 +112,7 @@ struct program_breakpoint {
 /* How this process runs the nodes of programs from now on. */
 extern struct program_settings {
     bool shows_errors;  /* Whether their standard error is passed on. */
-    bool reports_hangs; /* Whether an endless step fails only its run. */
+    bool reports_hangs; /* Whether a hung step only fails its run. */
     uint64_t timeout_s; /* A lower time limit for each step, or 0. */
     struct program_tracer *tracer; /* For a program that "watches", or NULL. */
     /* For a program that "debugs", or NULL. The debugger uses standard input
@@ -124,8 +124,7 @@ extern struct program_settings {
 extern const struct help_line program_declaration_keys[];
 extern const struct help_line program_output_keys[];
 
-/* SIM_FEATURE_... open to a program that hides its state but says if it
- * leads. */
+/* Features open to a program that hides its state but says whether it leads. */
 #define PROGRAM_ADMIN_FEATURES                                                 \
     ((uint32_t)(SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER |                 \
                 SIM_FEATURE_MEMBERS))

@@ -3,7 +3,8 @@
  * quoted names are their keys. The first output declares what it supports.
  * A kit is an adapter that drives a Raft as the user's file says. If a part of
  * that file is suspected to be wrong, a smoke run, without faults, tests it. A
- * change is half made while a thread is in the middle of it. */
+ * change is half made while a thread is in the middle of it. A pattern is a
+ * form that the user's file expects of a server's reply. */
 #ifndef TOOLS_PROGRAM_STATE_H
 #define TOOLS_PROGRAM_STATE_H
 
@@ -19,24 +20,24 @@
 #define PROGRAM_SPEED UINT64_C(1024)
 
 #define PROGRAM_ROLE_NAME_SIZE 48u
-#define PROGRAM_QUOTED_NODES 9u /* Nodes whose failed replies are kept. */
+#define PROGRAM_QUOTED_NODES 9u /* Most nodes quoted in an error. */
 
 /* The last reads, or writes, that failed, for error messages. */
 struct program_failures {
     char reasons[PROGRAM_QUOTED_NODES][320]; /* "reason" of each node, or "". */
     char patterns[480]; /* Patterns that the last reply did not fit. */
-    struct sim_set without_reply; /* Nodes without such patterns. */
+    struct sim_set without_reply; /* Nodes whose failure named no pattern. */
 };
 
 /* What the runs of this process have shown of the program. */
 struct program_history {
-    /* First name of a role that a node had after its own campaign. */
+    /* The program's name for the leader's role, once an election proves it. */
     char leader_name[PROGRAM_ROLE_NAME_SIZE];
-    bool has_candidates; /* Whether a name was taken to mean a candidate. */
+    bool has_candidates; /* Whether a role name was read as candidate. */
     uint32_t admin_done; /* A bit for each sim_admin_request that worked. */
     struct program_failures failures[2]; /* [0]: writes; [1]: reads. */
     struct program_suspicion *suspicions;
-    size_t n_suspicions, n_taken; /* The first `n_taken` were handed out. */
+    size_t n_suspicions, n_taken; /* All, and those the runner took. */
 };
 
 /* State of a smoke run. It is zero in any other process. */
@@ -44,7 +45,7 @@ struct program_smoke_run {
     bool is_on;                /* Whether this process makes one. */
     enum program_part part;    /* The part under test. */
     bool has_passed;           /* Whether it has worked. */
-    bool tries_length;         /* Whether it tests a size of commands. */
+    bool tries_length;         /* Whether it sets `max_command_bytes`. */
     uint64_t first_failure_us; /* When its admin request first failed, or 0. */
     uint64_t n_ambiguous;      /* Reads that returned several values. */
 };
@@ -63,7 +64,7 @@ struct program {
     /* Without a declaration, it gets only the oldest kinds of input. */
     bool has_declaration;
     struct program_declared declared;
-    bool shows_variables;      /* Outputs may show a half-made change. */
+    bool shows_variables;      /* Outputs copy the Raft's raw variables. */
     bool foresees;             /* Inputs predict results of system calls. */
     struct strvec substituted; /* Libraries that its build replaced. */
     struct program_limits limits;
@@ -97,13 +98,13 @@ struct program_request {
 struct program_streak {
     uint64_t count;
     uint64_t since_us;        /* Time of the first of these calls. */
-    uint64_t term, n_written; /* Those fields of the node at that time. */
+    uint64_t term, n_written; /* The node's term and OK writes then. */
 };
 
 /* A change of the log that the node has shown, not yet in raftsim's copy. */
 struct program_change {
     bool is_deferred; /* Whether it may be half made, and awaits an output. */
-    bool has_grown;   /* Whether this output has only added entries to it. */
+    bool has_grown;   /* Whether the last output only extended `entries`. */
     bool has_snapshot;
     struct sim_position snapshot; /* Its last term and index. */
     uint64_t keep_from; /* First entry that the snapshot leaves in the log. */
@@ -126,7 +127,7 @@ struct program_log {
     char *data;         /* The snapshot's "data", or NULL. */
     uint64_t applied;   /* Last applied index. */
     uint64_t reported_commit, reported_applied; /* As the outputs gave them. */
-    uint64_t pending_restore; /* Snapshot index yet to be restored, or 0. */
+    uint64_t pending_restore; /* Index of a deferred "restore", or 0. */
     uint64_t restored;        /* Index of the snapshot last restored. */
     bool is_out_of_order; /* Whether it has applied or restored out of order. */
     bool is_wrong_restore; /* Whether the first such mistake was a restore. */
@@ -165,12 +166,12 @@ struct program_view {
     bool has_old_role, has_old_vote;
     bool has_same_vote;       /* Whether the vote is as before the term rose. */
     uint64_t last_old_sync;   /* The node's `last_sync` when the term rose. */
-    uint64_t last_old_ticket; /* Its `n_tickets` at that time. */
-    /* Whether, in this term, it wrote to the candidate of a half-made vote. */
+    uint64_t last_old_ticket; /* The node's `n_tickets` at that time. */
+    /* Whether, in this term, it messaged the candidate of a half-made vote. */
     bool has_sent_vote;
     bool has_sent_last_vote;          /* The same, for the vote in `last`. */
     struct sim_unshown_votes unshown; /* This step's half-made votes. */
-    /* A name for the leader's role that is still to be tested, or "". */
+    /* A role name read as leader, until the node shows that role, or "". */
     char new_leader_name[PROGRAM_ROLE_NAME_SIZE];
 };
 
@@ -198,8 +199,8 @@ struct program_node {
     bool is_traced;         /* Whether this step's statements are traced. */
     bool is_debugged;       /* Whether it has got the breakpoint. */
     bool has_failed;        /* The reason is in `child.problem`. */
-    bool process_survives;  /* Whether the process has outlived a crash. */
-    bool has_pending_start; /* Whether the start's output awaits a step. */
+    bool process_survives;  /* Whether its process is reusable after a crash. */
+    bool has_pending_start; /* Whether its start's output is undelivered. */
 
     /* The Raft's state, without half-made changes. */
     enum sim_role role;
@@ -221,7 +222,7 @@ struct program_node {
     /* Signs of a mistake in the user's file. */
     struct program_streak empty_reads, failed_writes[SIM_WRITE_DELETE + 1];
     uint64_t n_suspect_calls[2]; /* Failed writes [0] and reads [1]. */
-    bool has_listened;           /* Whether it has called `listen`. */
+    bool has_listened;           /* Whether it listened on a socket. */
     uint32_t n_changes_asked;    /* Requests to change the members. */
     struct sim_claim claim;      /* Whether it says it leads, in this step. */
     char last_status[160];       /* Last status reply, for error messages. */
@@ -236,7 +237,7 @@ struct program_node {
     struct sim_data *changes; /* This step's changes to its stored data. */
     size_t n_changes, changes_capacity;
     uint64_t sync; /* Number of this step's request to sync, or 0. */
-    uint64_t last_sync, last_synced; /* Latest such number asked, and done. */
+    uint64_t last_sync, last_synced; /* Last sync requested, and completed. */
 };
 
 #endif

@@ -12,21 +12,19 @@
 /* The parts of the user's file, each of which may or may not work. */
 enum program_part {
     PROGRAM_PROPOSALS, /* Handing a command to the Raft. */
-    /* Setting a key; this and the next two are in the order of enum
-     * sim_write_way. */
-    PROGRAM_WRITES,
-    PROGRAM_APPENDS,
-    PROGRAM_DELETES,
+    /* The next three are in the order of enum sim_write_way. */
+    PROGRAM_WRITES,  /* Setting a key. */
+    PROGRAM_APPENDS, /* Appending to a key's value. */
+    PROGRAM_DELETES, /* Deleting a key. */
     PROGRAM_READS,
     PROGRAM_MISSING, /* Reads of a key without a value. */
-    PROGRAM_LEADER,  /* The pattern by which a node claims to lead. */
-    /* Asking for a snapshot; this and the next three are admin requests, in the
-     * order of enum sim_admin_request. */
-    PROGRAM_SNAPSHOTS,
-    PROGRAM_TRANSFER, /* Transferring leadership. */
-    PROGRAM_ADD,      /* Adding a member. */
-    PROGRAM_REMOVE,   /* Removing a member. */
-    /* Whether replies still fit their patterns later in a run. */
+    PROGRAM_LEADER,  /* The pattern that a leader's status reply fits. */
+    /* The next four are admin requests, ordered as enum sim_admin_request. */
+    PROGRAM_SNAPSHOTS, /* Asking for a snapshot. */
+    PROGRAM_TRANSFER,  /* Transferring leadership. */
+    PROGRAM_ADD,       /* Adding a member. */
+    PROGRAM_REMOVE,    /* Removing a member. */
+    /* The file's patterns for replies, which must also fit late in a run. */
     PROGRAM_LATE_REPLIES,
     PROGRAM_PARTS, /* The number of parts. */
 };
@@ -54,7 +52,7 @@ void program_print_problem(const struct sim_node_type *type,
 uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted);
 
 /* Dedicates this process to a smoke run of `part`, and forgets earlier runs.
- * Each command has `command_bytes`, unless that is 0. */
+ * `command_bytes`, unless it is 0, replaces the limit `max_command_bytes`. */
 void program_begin_smoke_run(const struct sim_node_type *type,
                              enum program_part part, uint32_t command_bytes);
 
