@@ -7,9 +7,9 @@
 #include "tools/command/failure/failure.h"
 
 struct root_cause {
-    uint64_t step;                /* Its number; 0 if no step is to blame. */
-    char rule[FAILURE_WHAT_SIZE]; /* Name of the rule. */
-    /* Step that `explain` blames, maybe a later one; or 0. */
+    uint64_t step; /* Its number in the run; 0 if there is none. */
+    char rule[FAILURE_WHAT_SIZE]; /* Rule name, such as "durable_first". */
+    /* Number of the step that `explain` blames: `step`, a later one, or 0. */
     uint64_t shown_in;
 };
 

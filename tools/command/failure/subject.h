@@ -22,7 +22,7 @@ struct subject {
 enum exit_code subject_read(struct subject *subject,
                             const struct command_line *line);
 
-/* Returns the command that reproduces the run, quoted, to be freed. */
+/* Returns the quoted `run` or `replay` command that repeats it, to be freed. */
 char *subject_repeat(const struct subject *subject);
 
 void subject_clear(struct subject *subject);

@@ -1,4 +1,5 @@
 /* Runs simulations in worker processes, and yields an outcome for each seed.
+ * A job is a range of seeds to run with the same options and scenario files.
  *
  * A "death" is a run whose worker crashed, hung or printed garbage; a new
  * worker goes on with the next seed. A seed whose worker got SIGTERM, SIGINT or
@@ -23,18 +24,17 @@ enum job_refusal {
     REFUSAL_NEVER,       /* never: the exit counts as a death */
 };
 
-/* The runs of one request. Derive from it to add context. It and all that it
- * points to must live until `end` is called. */
+/* A job. Derive from it to add context. It and all that it points to must live
+ * until `end` is called. */
 struct job {
-    /* With a range of seeds, or one. With `until_failure`, the job ends at its
-     * first failure or death, whatever the reason. */
+    /* Options and seeds. `until_failure` ends it at any failure or death. */
     struct run_request request;
     const char *executable;   /* the raftsim program of its workers */
     const char *const *files; /* scenarios, which take turns for each seed; more
                                  than one only with `until_failure` */
     uint32_t n_files;
-    bool replays;              /* `files` is one saved failure, to replay */
-    bool is_scratch;           /* `files` are temporary */
+    bool replays;    /* `files` is one saved failure, to replay */
+    bool is_scratch; /* `files` are temporary: print no command with them */
     struct pool_limits limits; /* for each of its workers */
     /* Its worker may have done other jobs, and go on to more. Only for a node
      * that keeps nothing from one run to the next. */
@@ -52,11 +52,11 @@ struct job {
 
     /* The rest belongs to the driver, and is zero at first. */
     uint64_t n_done;        /* outcomes so far */
-    bool has_begun;         /* a worker of it was started, and has ended */
+    bool has_begun;         /* set at the end of a worker that did start */
     bool is_over;           /* no further outcome is to come */
     bool was_terminated;    /* the present run is a retry after a signal */
     uint32_t n_workers;     /* workers that run it now */
-    char draws[DRAWS_SIZE]; /* seeds of the present run's random choices */
+    char draws[DRAWS_SIZE]; /* the present run's value of --draws, or "" */
 };
 
 enum driver_end {
@@ -75,7 +75,7 @@ struct driver {
     uint32_t n_workers;        /* the most that run at the same time */
     /* Returns a job for an idle worker, or NULL if there is none now. */
     struct job *(*next)(struct driver *self);
-    /* Called several times a second, to draw the progress bar. */
+    /* The timer callback, called several times a second to draw `bar`. */
     void (*turn)(struct driver *self);
 
     struct progress_bar bar;   /* to be cleared before anything is printed */

@@ -17,8 +17,8 @@
 struct outcome_metrics {
     uint64_t elections, commits; /* Leaders elected, and entries committed. */
     uint64_t messages, bytes;    /* Sent in the run. */
-    uint64_t observed_us, leaderless_us; /* Time in all, and leaderless. */
-    /* Count, sum, maximum. */
+    uint64_t observed_us, leaderless_us; /* Total; part with no leader. */
+    /* Number of recoveries, their total time, and the longest one. */
     uint64_t recoveries, recovery_us, longest_recovery_us;
     uint64_t unrecovered, unrecovered_us; /* Faults not recovered from at the
                                              end, and the age of the oldest. */
@@ -36,14 +36,16 @@ struct outcome {
     uint64_t steps;             /* Simulated events. */
     char hash[RUN_HASH_SIZE];   /* Hash of all steps; "" after a death. */
     uint64_t cpu_us;            /* Worker's processor time at the run's end. */
-    uint32_t lacks;             /* Mask of required SIM_FEATURE_... it lacks. */
-    uint32_t is_without;        /* Mask of optional ones that it lacks. */
+    /* Masks of the SIM_FEATURE_... that the node does not have. */
+    uint32_t lacks;      /* Those that the scenario requires. */
+    uint32_t is_without; /* Those that the scenario uses if they are there. */
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;
     /* Folder where an unsynced file name survived a power failure, or "". */
     char unsynced_folder[64];
-    bool was_idle;                     /* No fault met a working cluster. */
+    /* Whether the nodes report no commit index and acknowledged no write. */
+    bool was_idle;
     struct sim_struck struck;          /* Faults that took place. */
     uint64_t counts[RUN_COUNTS];       /* By RUN_COUNT_... */
     struct property_counts properties; /* Evaluations of each property. */
@@ -59,7 +61,7 @@ struct outcome {
 enum outcome_line {
     OUTCOME_GARBAGE,   /* It is not a valid report. */
     OUTCOME_UNDECIDED, /* The run was interrupted. */
-    OUTCOME_DRAWS,     /* It has the seeds that configure the next run. */
+    OUTCOME_DRAWS,     /* It has the --draws of the run that begins now. */
     OUTCOME_RESULT,    /* It has the result of a finished run. */
 };
 
@@ -84,7 +86,7 @@ void outcome_add_last_steps(struct failed_run *death,
 /* Returns the type of its failure, or FAILURE_NONE. */
 enum failure_type outcome_type(const struct outcome *outcome);
 
-/* Returns a record with the seed, steps and hash of the run, and no failure. */
+/* Returns a new failed_run into which only seed, steps and hash are copied. */
 struct failed_run outcome_record(const struct outcome *outcome);
 
 /* Frees what the outcome owns. */

@@ -31,7 +31,7 @@ struct plan_item {
 /* Some seeds of an item. */
 struct plan_batch {
     size_t item;                  /* its position in the plan */
-    uint64_t number;              /* among all batches of seeds; 1 has seed 1 */
+    uint64_t number;              /* n: the nth batch, counting from seed 1 */
     struct seeds seeds;           /* those of the batch that the item has */
     struct outcome *outcomes;     /* one for each seed, in order */
     size_t n_outcomes;            /* fewer than the seeds if cut short */
@@ -49,20 +49,20 @@ struct plan {
     const char *executable; /* path of the program that the workers run */
     uint32_t n_workers;     /* at the same time */
 
-    /* Gets each run whose worker died, at once and in no order, because a batch
-     * of runs that hang takes minutes. */
+    /* Unless NULL, gets each run whose worker died, at once and in no order,
+     * because a batch of runs that hang takes minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
-    /* Called several times a second, unless NULL. It may stop the driver. */
+    /* A timer callback (several a second), or NULL. It may stop the driver. */
     void (*turn)(struct plan *self, struct driver *driver);
     /* All batches of an item come before those of the next. A worker is shared
      * only by items with the same request, so fewer are started. */
     bool is_item_by_item;
     bool hang_ends_batch;     /* a hung run skips the rest of its batch */
-    bool is_foreign;          /* the executable is not this command itself */
+    bool is_foreign;          /* `executable` is the user's: reuse no worker */
     uint32_t shard, shards;   /* part `shard`, from 1, of `shards`; 0: all */
     uint64_t time_us;         /* start batches for this long; 0: no limit */
-    uint64_t silence_us;      /* limit on a run's wall time; 0: the default */
+    uint64_t silence_us;      /* longest wait for a run's result; 0: default */
     uint64_t memory_bytes;    /* for each worker; 0: WORKERS_MEMORY_BYTES */
     enum job_refusal refusal; /* which exits of a worker end the whole plan */
     bool wants_last_steps;    /* rerun a seed that killed its worker, traced */

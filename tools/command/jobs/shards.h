@@ -20,7 +20,7 @@ uint32_t shards_present(const struct shards *shards);
 /* Adds the shards of `other`. Returns how many of them were there already. */
 uint32_t shards_join(struct shards *shards, const struct shards *other);
 
-/* Writes the member "shards" of a report. */
+/* Writes a report's member such as "shards": {"of": 4, "present": [1, 3]}. */
 void shards_put(struct sim_json_writer *json, const struct shards *shards);
 
 /* Reads that member of a report. Returns false if it is malformed. */

@@ -7,10 +7,11 @@
 
 /* A set of such workers and their results. Derive from it to add context. */
 struct subcommand {
-    struct pool_client client; /* the caller may set its periodic callback */
+    struct pool_client client; /* callbacks; the caller may set `turn` */
     const struct plan *plan; /* gives the executable and the workers' limits */
     uint64_t silence_us;     /* how long a worker may print nothing */
-    const char *complaint;   /* prefix of each error message, or NULL */
+    /* The text printed before a failed worker's stderr; NULL prints neither. */
+    const char *complaint;
 
     struct pool *pool;      /* NULL until a worker is added */
     struct sim_text output; /* stdout of all workers, in order; to be freed */

@@ -18,7 +18,7 @@ void consent_remember(const char *node);
 
 /* Returns whether the node that the file at `path` names may run. Built-in and
  * installed nodes always may. If it may not, prints the node on stderr, and the
- * line to type: `command` with --node added. */
+ * line to type: `command`, such as "raftsim replay f.json", plus --node. */
 bool consent_ask(const char *node, const char *path, const char *command);
 
 #endif

@@ -16,7 +16,7 @@ bool node_is_builtin(const char *word);
  * (a list with ':'), or that came with the command; or a command line, *.py,
  * *.json or Go folder. It stays loaded. Returns EXIT_AS_EXPECTED, or prints an
  * error and returns EXIT_BAD_INPUT if there is no such file, and EXIT_BROKEN if
- * it is not a usable adapter. */
+ * it does not implement the interface of sim/node.h. */
 enum exit_code node_load(const char *word, const struct sim_node_type **type);
 
 /* Does the same for the value in the saved failure at `path`. The user must

@@ -43,7 +43,7 @@ struct child_options {
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
      * ends with this process, as every child does on Linux. */
     bool own_group;
-    bool takes_turns;      /* Whether it is pinned to this process's core. */
+    bool takes_turns;      /* Whether to pin it to this process's CPU. */
     bool no_core;          /* Whether to suppress core dumps. */
     uint64_t cpu_us;       /* CPU limit, enforced 1 to 2 s late; 0: none. */
     uint64_t memory_bytes; /* Limit on its address space; 0 to inherit. */
@@ -64,7 +64,7 @@ enum child_end_kind {
 struct child_end {
     enum child_end_kind kind;
     int code;      /* Its meaning depends on `kind`. */
-    bool returned; /* Its work returned, and nothing called exit(). */
+    bool returned; /* Whether `work->run` returned, without an exit(). */
     uint64_t wall_us, cpu_us; /* How long it ran. */
     const char *complaint; /* End of its stderr if a pool kept that, or "". */
 };
@@ -72,12 +72,12 @@ struct child_end {
 struct child {
     pid_t pid;            /* 0 if there is no process. */
     int in, out, err;     /* Our ends of the pipes, or -1 if closed. */
-    int status;           /* Pipe that says that its work has returned. */
+    int status;           /* Pipe on which it reports that `work` returned. */
     int kill_pipe[2];     /* Pipe whose closing kills its group. */
     bool own_group;       /* Whether it has a process group of its own. */
     bool was_killed;      /* Whether child_kill() has killed it. */
     uint64_t started_us;  /* Wall clock at its start. */
-    uint64_t core;        /* Changes when it is pinned to another core. */
+    uint64_t core;        /* affinity_pin_self() when it was last pinned. */
     struct child_end end; /* Final once `pid` is 0. */
 };
 

@@ -28,7 +28,7 @@ struct stopwatch {
 struct stopwatch_sample {
     uint64_t wall_us;  /* Wall clock when it was taken. */
     uint64_t cpu_us;   /* Processor time since they began. */
-    uint32_t n_busy;   /* Processors that they would use on an idle machine. */
+    uint32_t n_busy;   /* Threads that want a CPU or disk; at most all CPUs. */
     uint64_t peak_kib; /* Peak resident size of the largest process. */
 };
 

@@ -4,8 +4,7 @@
  * then older than its task, so a task has its input by value or in its text.
  * If a task ends its worker, later tasks get a new one.
  *
- * Workers have process groups of their own and limited
- * memory. What they print is dropped. */
+ * Each worker has a process group and a memory limit; its output is dropped. */
 #ifndef TOOLS_TASK_POOL_H
 #define TOOLS_TASK_POOL_H
 
@@ -19,7 +18,7 @@ struct worker_task {
     size_t size;      /* Size of the derived struct. */
     const char *text; /* Input, which has to outlast the task. */
 
-    /* A running task should return soon once this is set. */
+    /* Set in the worker's copy by task_pool_drop(); run() should end soon. */
     volatile bool is_dropped;
 
     bool has_ended; /* Whether run() has returned or the worker has died. */

@@ -48,7 +48,7 @@ struct program_child {
     size_t n_line;       /* Bytes in `line`. */
     char last_line[128]; /* Last line that states an error, or else the last. */
     bool states_error;   /* Whether that is an error since the last input. */
-    char last_function[SIM_CAUSE_SIZE]; /* From a Python traceback. */
+    char last_function[SIM_CAUSE_SIZE]; /* Innermost in a Python traceback. */
 };
 
 /* Starts the program. Its standard error goes to this process's, unless
@@ -65,23 +65,23 @@ bool program_child_ask(struct program_child *child, const char *text,
 bool program_child_fail(struct program_child *child, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Sets the problem for a program that has timed out. Returns false. */
+/* Sets `child->problem` to "did not answer within N s". Returns false. */
 bool program_child_give_up(struct program_child *child);
 
 /* Sets the problem for the error `crash`, which the program has reported. */
 void program_child_crashed(struct program_child *child, const char *crash);
 
-/* Prints "node N", `text` and its stack, and exits with EXIT_BAD_INPUT. */
+/* Prints "node N", `text` and its stack, then calls program_child_abandon(). */
 void program_child_refuse(struct program_child *child, const char *text);
 
-/* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */
+/* Kills the program and all idle ones, and exits with EXIT_BAD_INPUT. */
 void program_child_abandon(struct program_child *child);
 
-/* Sends "stop", and keeps the process for reuse. The caller must still call
- * program_child_end(). */
+/* Sends the input "stop", and moves the process to a global list of idle ones,
+ * if it can be reused. The caller must still call program_child_end(). */
 void program_child_keep_idle(struct program_child *child);
 
-/* Gives `child` a kept process. Returns false if there is none. */
+/* Gives `child` a process from that list. Returns false if there is none. */
 bool program_child_reuse_idle(struct program_child *child);
 
 /* Kills the process, if there is one, and frees what `child` owns. */
