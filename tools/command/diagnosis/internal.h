@@ -7,10 +7,10 @@
 
 #include "tools/command/diagnosis/tracing.h"
 
-/* Returns zeroed elements in the arena, which diagnosis__free() frees. */
+/* Returns zeroed elements in `memory`, which diagnosis__free() frees. */
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count,
                      size_t size);
-/* Returns a copy of `text` in the arena, made safe to print. */
+/* Returns a copy of `text` in `memory`, made safe to print. */
 const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
 void diagnosis__free(struct diagnosis_memory *memory);
 
@@ -33,7 +33,7 @@ struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
                                             const char *text, uint32_t before,
                                             uint32_t after);
 
-/* The inputs and the result of the search for the guilty statement. */
+/* The result and inputs of a search for the statement that broke the rule. */
 struct search {
     struct diagnosis *diagnosis;
     const struct sim_blame *blame;
@@ -46,7 +46,7 @@ const struct traced_event *
 diagnosis__find_read(const struct search *search,
                      const struct traced_event *access);
 
-/* Returns the diagnosis for the simulator's `blame` and the traced events. */
+/* Returns the whole diagnosis; the four functions below each fill a part. */
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct source_trace *trace);
 

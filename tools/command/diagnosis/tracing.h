@@ -12,16 +12,16 @@ enum {
     TRACED_READ,                           /* A file is read. */
     TRACED_RENAME,
     TRACED_LINK,        /* A file gets a second name. */
-    TRACED_DECIDE,      /* A helper function returns a truth value. */
-    TRACED_RETURN,      /* A function returns. */
+    TRACED_DECIDE,      /* A function of the Raft returns a boolean. */
+    TRACED_RETURN,      /* The last return before a node answers. */
     TRACED_CATCH,       /* An exception is caught. */
     TRACED_WAIT,        /* A thread is blocked. */
     TRACED_LOCK_HOLDER, /* Holds the lock that the WAIT before wants. */
-    TRACED_PANIC,
-    TRACED_PRINT,      /* The node prints a line. */
-    TRACED_PREEMPTION, /* raftsim suspends a thread. */
-    TRACED_OTHER,      /* A kind that raftsim does not know. */
-    TRACED_STEP,       /* Marker before the events of each step. */
+    TRACED_PANIC,       /* A thread panics, and the program survives. */
+    TRACED_PRINT,       /* The node prints a line. */
+    TRACED_PREEMPTION,  /* raftsim suspends a thread. */
+    TRACED_OTHER,       /* A kind that raftsim does not know. */
+    TRACED_STEP,        /* Marker before the events of each step. */
 };
 
 struct traced_step {
@@ -33,11 +33,15 @@ struct traced_step {
  * missing is UINT64_MAX, and a text is empty. */
 struct traced_event {
     struct traced_step step;
-    unsigned what;    /* TRACED_..., or an enum sim_state_change_kind. */
-    uint64_t value;   /* New value of the state, or receiver of a message. */
-    uint64_t message; /* Position among the messages of the step. */
+    unsigned what; /* TRACED_..., or an enum sim_state_change_kind. */
+    /* By `what`: the new term, vote, role, commit or snapshot index; the first
+     * index appended, truncated or applied; a send's receiver; an answer's
+     * position; 1 for a wait at a lock, a caught network error, or a crash
+     * whose text says what the node does ("aborts"). */
+    uint64_t value;
+    uint64_t message; /* A send's position in its step, from 0. */
     const char *to;   /* New path of a file that is renamed or linked. */
-    struct diagnosis_location location; /* Its "text" and "stack". */
+    struct diagnosis_location location; /* Stack; text or file's path. */
 };
 
 /* The events of all steps, in their order. A last TRACED_STEP stands at `end`,

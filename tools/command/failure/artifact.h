@@ -11,11 +11,11 @@
  *   failure            "what", "check", "kind" and "rule" (failure.h), and
  *                      the "text" of this one failure
  *   steps, time_us, hash  the length and the hash of the whole run
- *   guilty             "step" and "rule", if they are known (root_cause.h)
+ *   guilty             the first "step" to break a "rule" of Raft, if known
  *   rate               how often other seeds failed, if `test` measured it
  *   faults             the lines of the trace at which faults struck
  *   last_steps         the last lines of the trace
- *   scenario           the expanded scenario (sim/scenario/expand.h)
+ *   scenario           the scenario, with its random choices made
  *   decisions          the random decisions (sim/run/recording_json.h)
  *
  * A run that could not be repeated when it was saved, such as one whose node
@@ -83,7 +83,7 @@ bool artifact_check_folder(const char *directory);
 
 /* Returns DIRECTORY/NAME-SEED.json, to be freed. NAME is `file` without folders
  * and ".json", and `text` is its content. If another file than this failure is
- * there, it tries NAME-SEED-WHAT.json, NAME-SEED-WHAT-2.json and so on. */
+ * there, it adds `what` (failure.h): NAME-SEED-died.json, then -died-2.json. */
 char *artifact_path(const char *directory, const char *file,
                     const struct input_text *text, uint64_t seed,
                     const char *what);

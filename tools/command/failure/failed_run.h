@@ -24,7 +24,7 @@ struct failed_run {
     struct failure id;        /* What went wrong. A hang counts as a death. */
     uint64_t seed, steps;     /* The run's seed, and its number of steps. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
-    char draws[DRAWS_SIZE];   /* Seeds of the scenario's choices, or "". */
+    char draws[DRAWS_SIZE];   /* Value of --draws ("17,4,..."), or "". */
     int exit_code;            /* Exit code of the worker, after DEATH_EXIT. */
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
@@ -32,7 +32,7 @@ struct failed_run {
     char *problem;             /* One line: "... was violated in step 8". */
     char *headline;            /* Short title of a violation. */
     char *detail;     /* A violation in full, or how two runs differ. */
-    char *unmet;      /* Text of a broken rule or unmet expectation. */
+    char *unmet;      /* Message of the last unmet expectation. */
     char *last_steps; /* Lines of the trace before a death. */
     char *repeat;     /* Command that reproduces the run. */
     char *saved;      /* Path of the saved failure, or NULL. */
@@ -47,7 +47,7 @@ struct failed_run failed_run_copy(const struct failed_run *run);
 /* Frees `*field`, and sets it to `text`, now owned. NULL changes nothing. */
 void failed_run_set(char **field, char *text);
 
-/* Returns whether two runs ended in the same way, as far as is known. */
+/* Returns whether two runs have the same `id.what`, `hash` and `steps`. */
 bool failed_run_same_end(const struct failed_run *a,
                          const struct failed_run *b);
 

@@ -2,9 +2,8 @@
  * not say where, when or on which node that happened. Its texts are:
  *
  *   what                       kind
- *   a property's name          the check that failed, as the first release
- *                              called it (sim_check_kind())
- *   "contract"                 the rule that was broken, in the same way
+ *   a property's name          its message's pattern (sim_check_kind())
+ *   "contract"                 the same, for a misuse of the simulator
  *   "expectation"              the JSON pointers that were not met
  *   "step_limit"               (none)
  *   "time_limit"               (none)
@@ -16,8 +15,8 @@
  * depends on the words of a message.
  *
  * A program is a node that runs as a child process. The check of its crash is
- * "contract.program_crashed: " and the crash's signature. In older files it is
- * "contract.step_refused_input", which matches every crash (see failure.c).
+ * "contract.program_crashed: " plus error and place, "KeyError in raft.py:120".
+ * Older files have "contract.step_refused_input", which matches every crash.
  *
  * An unmet "/expect/keeps_rules" also names the rule of Raft that was broken.
  * If a file lacks that name, the failure matches every rule.
@@ -56,15 +55,15 @@ enum failure_death {
     DEATH_EXIT,
     DEATH_SILENCE,   /* Killed for its wall-clock time. */
     DEATH_CPU_LIMIT, /* Killed for its processor time. */
-    DEATH_LONG_LINE, /* Killed for a line without an end. */
-    DEATH_GARBAGE,   /* Killed for a line that is not its report. */
+    DEATH_LONG_LINE, /* Killed for printing an overlong line. */
+    DEATH_GARBAGE,   /* Killed for output that is no run's report. */
 };
 
 /* The kind of an expectation that a run did not meet. */
 enum failure_demand {
     DEMAND_STEP,        /* A scripted action of the scenario must happen. */
     DEMAND_RULES,       /* No rule of Raft may be broken. */
-    DEMAND_UPPER_BOUND, /* A run that does less meets it as well. */
+    DEMAND_UPPER_BOUND, /* A maximum, such as "terms_at_most". */
     DEMAND_OTHER,       /* Any other key of "expect". */
 };
 
@@ -74,7 +73,7 @@ struct failure_expectation {
     enum failure_demand demand;
     uint32_t window; /* Index in /expect/during, or FAILURE_WHOLE_RUN. */
     char key[32];    /* Its key, such as "log"; "" for DEMAND_STEP. */
-    char within[32]; /* JSON pointer below the key, or to the action. */
+    char within[32]; /* JSON pointer below `key`; the action's if no key. */
 };
 
 /* Decide by the enums, the flags and `unmet`. The texts are for files and
@@ -161,7 +160,8 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 enum exit_code failure_exit_code(enum failure_type type);
 
 /* Returns why the failure cannot be shrunk, as a literal without a full stop,
- * or NULL if it can. `has_control`: a correct Raft must pass the result. */
+ * or NULL if it can. `has_control` means that --control names a second, correct
+ * Raft, which must pass the shrunk scenario. */
 const char *failure_unshrinkable(const struct failure *failure,
                                  bool has_control);
 

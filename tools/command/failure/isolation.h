@@ -14,7 +14,7 @@ struct isolated_work {
 };
 
 /* Returns whether runs need a child process. Those of a Raft in a shared object
- * do, except in a worker process, under a debugger, or with threads. */
+ * do, unless raftsim is a worker process, is being debugged, or has threads. */
 bool isolation_is_needed(const struct runner_options *options);
 
 /* Like isolation_is_needed(), but true if the saved run's process died. */

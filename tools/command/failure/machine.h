@@ -22,8 +22,9 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const struct sim_scenario *scenario)
 {
     /* Version 4 differs from 3 only in the service that raftsim plays for a
-     * course's lab. Version 5 differs from 4 in the Go kit's draws, and in
-     * where the Python kit holds threads. Only it both watches and debugs. */
+     * course's lab. Version 5 differs from 4 in the Go kit's random numbers,
+     * and in where the Python kit preempts threads. Only the Python kit can
+     * both trace statements (`watches`) and run a debugger (`debugs`). */
     bool preempts_python = scenario->preempts && type != NULL &&
                            program_declared(type).watches &&
                            program_declared(type).debugs;

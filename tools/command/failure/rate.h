@@ -19,12 +19,12 @@
 
 struct rate {
     uint64_t runs;   /* Seeds that were run. */
-    uint64_t failed; /* Runs that failed alike, or broke the same rule. */
-    /* Masks of the faults that all failed runs had. Bit i of `steps` is item i
-     * of the scenario's "faults", and bit i of `nemeses` is that of
-     * "nemeses". */
+    uint64_t failed; /* Runs with that failure, or its broken Raft rule. */
+    /* Masks of the faults that all failed runs had. Bit i stands for item i of
+     * the scenario's scripted "faults" (`steps`) or random "nemeses". */
     uint64_t steps, nemeses;
-    /* Sum of the node's own shortest and longest election timeouts, or 0. */
+    /* Sum of the node's own shortest and longest election timeouts, or 0. The
+     * rate no longer applies if that sum changes by a factor above 1.25. */
     uint64_t timeouts_us;
 };
 

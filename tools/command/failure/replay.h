@@ -14,8 +14,7 @@ struct replay_search {
     uint64_t runs;            /* 0 if there was no search. */
     uint64_t others;          /* Runs that failed another check. */
     uint64_t rule_violations; /* Runs that broke the root cause's rule. */
-    /* Number of runs that passed with the faults that the rate's failures
-     * had. */
+    /* Runs that passed although they had the faults in the rate's masks. */
     uint64_t passed;
     bool found;             /* A run had the same failure. */
     uint64_t seed;          /* Seed of the last run. */
@@ -31,15 +30,15 @@ struct replay {
     /* The saved first step to break a rule; zero if that rule is unchecked. */
     struct root_cause root_cause;
     uint64_t violation_step; /* First step to break that rule now, or 0. */
-    struct rate rate;        /* The saved rate, if it still applies. */
+    struct rate rate;        /* The saved rate; zero if it no longer applies. */
     bool same_hash;          /* The replay is identical to the saved run. */
-    /* raftsim has changed for this node since the file was saved. */
+    /* machine_has_changed() holds, and the replay passed or differs. */
     bool raftsim_changed;
     bool is_check_off;   /* The check that failed is off for this node. */
     bool binary_changed; /* The node names another build than the file. */
     struct replay_search search;
-    bool is_strict; /* An undecided failure counts as failing. */
-    bool twice;     /* The run was made twice, and compared. */
+    bool is_strict; /* --strict: replay_is_undecided() counts as failing. */
+    bool twice;     /* Run twice, because it was saved as not repeatable. */
     bool differs;   /* The two runs differed. */
     struct sim_difference difference; /* How they differed. */
 };

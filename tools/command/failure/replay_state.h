@@ -1,6 +1,7 @@
 /* Decides whether a saved failure is fixed. `replay` and `sweep --corpus` both
  * give the facts of a replay to replay_decide(), and differ only in labels. The
- * search runs other seeds; the rate is how often those failed before. */
+ * search runs other seeds; the rate is how often those failed before. A step is
+ * a node's handling of one input. */
 #ifndef TOOLS_REPLAY_STATE_H
 #define TOOLS_REPLAY_STATE_H
 
@@ -30,13 +31,13 @@ struct replay_facts {
     bool was_searched;    /* Other seeds of the scenario were run. */
     bool found_again;     /* One of them had the same failure. */
     bool found_other;     /* One of them had another failure. */
-    bool is_rate_gone;    /* So many passed that the rate (rate.h) is gone. */
+    bool is_rate_gone;    /* At least rate_runs_needed() seeds passed. */
 };
 
-/* A failure is fixed if its check is on, no run fails or breaks the guilty
- * step's rule, and there is one of three kinds of evidence: the replay made
- * each recorded step; it made them through the guilty one, and there was a
- * search; or the rate is gone. The states between FIXED and INTERRUPTED are
+/* A failure is fixed if its check is on, no run fails or breaks the rule of
+ * `guilty_step`, and there is one of three kinds of evidence: the replay made
+ * each recorded step; it made them through `guilty_step`, and there was a
+ * search; or `is_rate_gone`. The states between FIXED and INTERRUPTED are
  * undecided: the replay did not fail, but the defect may still be there. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
