@@ -7,10 +7,10 @@
 #include "tools/command/failure/inevitability.h"
 
 /* Writes the members that 'raftsim help explain' lists into the open object.
- * `path` is the file as typed. These may be NULL: `narrative`, the steps that
- * led to the failure; `remarks`, on what was not tested; `inevitability`, the
- * step from which the failure was certain; `repeat`, the command that repeats
- * the run. */
+ * `path` is the scenario or saved failure, as typed. These may be NULL:
+ * `narrative`, the events that led to the failure; `remarks`, on what was not
+ * tested; `inevitability`, the event from which the failure was certain;
+ * `repeat`, the command that repeats the run. */
 void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
                          const struct sim_why_story *narrative,

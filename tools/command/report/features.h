@@ -19,7 +19,7 @@ void bit_names_put(struct sim_json_writer *json, const char *key, uint32_t bits,
 uint32_t bit_names_read(const cJSON *list, bit_name *name_of);
 
 /* Returns the keyword by which a node declares one feature, or NULL if there is
- * no such feature. It is the name in JSON, except for "joint". */
+ * none. It is the name in JSON, but "joint" for "joint_consensus". */
 const char *features_keyword(uint32_t feature);
 
 /* Appends the features' keywords, such as "members, transfer". */

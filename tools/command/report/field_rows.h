@@ -16,15 +16,15 @@ enum field_type {
     FIELD_HASH,       /* A uint64_t; a hexadecimal string in JSON. */
     FIELD_FLAG,       /* A bool. */
     FIELD_TEXT,       /* An owned string, or NULL. */
-    FIELD_LINE,       /* The same, made safe to print on one line when read. */
+    FIELD_LINE,       /* A FIELD_TEXT, made one safe line when read. */
     FIELD_CHARS,      /* An array of char. A longer string is cut off. */
     FIELD_STRINGS,    /* A struct strvec. */
     FIELD_FEATURES,   /* A uint32_t of SIM_FEATURE_...; names in JSON. */
-    FIELD_PROPERTIES, /* The same, with a bit for each enum sim_property. */
+    FIELD_PROPERTIES, /* A uint32_t, a bit per sim_property; names in JSON. */
 };
 
-/* Without a flag, a member is always written, and the reader ignores it if it
- * is missing or has another type. */
+/* A row's `flags`. Without any, a member is always written, and the reader
+ * ignores it if it is missing or has another type. */
 enum {
     FIELD_IF_SET = 1,   /* Not written while it is empty or `unset`. */
     FIELD_CHECKED = 2,  /* The reader refuses another type. */
@@ -35,9 +35,9 @@ enum field_merge {
     FIELD_KEEP, /* The first report's value stays. */
     FIELD_SUM,
     FIELD_MAX,
-    FIELD_ANY,     /* A flag or a bit is set if either report has it. */
-    FIELD_ALL,     /* A flag is set if both reports have it. */
-    FIELD_GUESSES, /* Lists of strings are joined, without duplicates. */
+    FIELD_ANY,     /* A bool or a bit is set if either report has it. */
+    FIELD_ALL,     /* A bool is true if it is in both reports. */
+    FIELD_GUESSES, /* The sorted union of two lists of strings. */
 };
 
 /* A row that is all zero ends a table. */
@@ -46,7 +46,7 @@ struct field {
     enum field_type type;
     size_t offset, size; /* Where the field is in `owner`, in bytes. */
     unsigned flags;      /* FIELD_IF_SET, FIELD_CHECKED, FIELD_REQUIRED. */
-    uint64_t unset;      /* Number that FIELD_IF_SET leaves out. */
+    uint64_t unset;      /* Value that FIELD_IF_SET omits; usually 0. */
     enum field_merge merge;
     /* Error for reports that differ here, or NULL if they may differ. */
     const char *mismatch;

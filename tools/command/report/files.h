@@ -9,8 +9,8 @@
 struct report_files {
     const char *json, *junit;
     const char *lcov; /* Line coverage, which only `test` writes. */
-    bool strict;      /* JUnit's test cases also fail if they tested nothing. */
-    bool merged;      /* From `merge`: JUnit fails if seeds are missing. */
+    bool strict;      /* --strict: JUnit cases that tested nothing fail. */
+    bool merged;      /* Set by `merge`: JUnit fails for missing seeds. */
 };
 
 /* The options --json and --junit. */

@@ -5,8 +5,8 @@
 
 #include "sim/base/text.h"
 
-/* Appends the lines that come before the title. They name `command`, so that
- * raftsim later recognizes the page as its own. */
+/* Appends the lines that come before the title. They name `command`, "test" or
+ * "measure", so that raftsim later recognizes the page as its own. */
 void html_add_start(struct sim_text *html, const char *command);
 
 /* Appends a text between two pieces of markup. The text is escaped, also for an

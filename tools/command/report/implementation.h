@@ -19,7 +19,7 @@
 char *implementation_describe(const char *node,
                               const struct strvec *substituted);
 
-/* Ends a title or a verdict with " (that line)" and a newline. */
+/* Prints implementation_describe() in parentheses, and a newline. */
 void implementation_end_line(const char *node, const struct strvec *substituted,
                              FILE *out);
 

@@ -1,11 +1,12 @@
-/* Warns when a saved failure or a shrunk scenario is run with another Raft, or
- * another version of raftsim, than the one it came from. Such a
- * run may well pass, and would look like a confirmed fix.
+/* Warns when a saved failure or a shrunk (minimized) scenario is run with
+ * another Raft, or another version of raftsim, than the one it came from. Such
+ * a run may well pass, and would look like a confirmed fix.
  *
- * A note is two lines that are safe to print: what ran, and the command that
- * runs the file's own implementation. It is to be freed, and NULL if there is
- * nothing to note. `program` is raftsim's name as typed, `command` a word such
- * as "explain", `node` the value of --node, `artifact` the saved failure. */
+ * A note is two lines that are safe to print: what differs, and a command to
+ * run instead. It is to be freed, and NULL if nothing differs. `program` is
+ * raftsim's name as typed, `command` a subcommand such as "explain", `node` the
+ * value of --node, `type` that node as loaded, `artifact` the saved failure,
+ * and `path` the file that is run. */
 #ifndef TOOLS_ORIGIN_H
 #define TOOLS_ORIGIN_H
 
@@ -20,14 +21,13 @@ char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
                          const struct sim_scenario *scenario);
 
-/* Returns the note for the failure at `path`, if `node` runs it although it was
- * saved with another. If only the node's binary is another, the note names both
- * binaries. */
+/* Returns the note for a failure that was saved with another --node than
+ * `node`, or with another binary of it; the note then names both binaries. */
 char *origin_of_node(const char *node, const struct sim_node_type *type,
                      const char *program, const char *command, const char *path,
                      const struct artifact *artifact);
 
-/* Returns that note, followed by the one on a change of raftsim. */
+/* Returns origin_of_node(), followed by a note if raftsim has changed. */
 char *origin_of_failure(const char *node, const struct sim_node_type *type,
                         const char *program, const char *command,
                         const char *path, const struct artifact *artifact);

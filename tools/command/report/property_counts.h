@@ -13,8 +13,8 @@
 /* Both masks have a bit for each enum sim_property. */
 struct property_counts {
     uint64_t evaluated[SIM_MAX_PROPERTIES]; /* How often, by property. */
-    uint32_t listed; /* The properties that the runs asked for. */
-    uint32_t partly; /* Those where raftsim did some of the node's work. */
+    uint32_t listed; /* Those that the runs list in their reports. */
+    uint32_t partly; /* Those that raftsim, not the node, partly ensured. */
 };
 
 /* Returns the bit of an enum sim_property in those masks. */
@@ -30,8 +30,7 @@ void property_counts_add(struct property_counts *sum,
 void property_counts_put(struct sim_json_writer *json,
                          const struct property_counts *counts);
 
-/* Reads that member, without unknown names. If it is missing, none is
- * listed. */
+/* Reads that member, without unknown names. Without it, the result is zero. */
 struct property_counts property_counts_read(const cJSON *object);
 
 #endif

@@ -51,11 +51,13 @@ uint64_t remark_counts_failed(const struct remark_counts *counts,
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 
-/* Does the same, but sums up many nemeses (random faults) in one line. */
+/* Does the same, but gives the nemeses (sources of random faults) that never
+ * struck one line in all, if there are more than three. */
 void remark_counts_print_briefly(const struct remark_counts *counts,
                                  uint64_t runs, FILE *out);
 
-/* Returns how many runs ended with a failure that --allow waives. */
+/* Returns how many runs ended with a failure that --allow waives. Each has a
+ * remark SIM_REMARK_ALLOWED, whose `pointer` names the check that failed. */
 uint64_t remark_counts_allowed(const struct remark_counts *counts);
 
 /* Prints a line for each check that was waived in the scenario at `path`. */

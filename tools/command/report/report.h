@@ -1,5 +1,6 @@
 /* Prints the report of one simulated run, as text or as JSON. A step is one
- * simulated event; a remark says that a part of the scenario tested nothing. */
+ * simulated event; a remark says that a part of the scenario tested nothing. A
+ * run is "as expected" if it ends as its scenario says it should. */
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 
@@ -28,18 +29,18 @@ struct report {
     const struct runner_options *options;
     const struct runner_outcome *outcome;
     const char *last_steps; /* Lines of the trace, or NULL. */
-    bool twice;             /* The run was made twice, and compared. */
-    bool differs;           /* A second run did not end as the first did. */
+    bool twice;             /* Two runs of the seed were compared in full. */
+    bool differs;           /* Any repetition, even a partial one, differed. */
     const struct sim_difference *difference; /* How they differ, or NULL. */
     const char *repeat;                      /* Command that repeats the run. */
-    const char *explain;    /* Command that explains a violation. */
-    bool reads_stream;      /* `repeat` and `explain` read a stream (stdin). */
-    const char *origin;     /* Warning that the Raft differs, or NULL. */
-    const char *saved_path; /* Path of the saved failure, or NULL. */
+    const char *explain; /* Command that explains a violation. */
+    bool reads_stream;   /* `path` is a stream, to be fed to `repeat` again. */
+    const char *origin;  /* A warning from origin.h, or NULL. */
+    const char *saved_path;      /* Path of the saved failure, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
     /* What the run did not test, or NULL if that is unknown. */
     const struct sim_remarks *remarks;
-    const struct sim_samples *samples; /* NULL if none were taken. */
+    const struct sim_samples *samples; /* Measured waits, or NULL. */
     const struct lines *lines;         /* Line coverage, or NULL. */
     bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
@@ -65,14 +66,16 @@ void report_put_implementation(struct sim_json_writer *json,
 /* Prints the summary, for people. */
 void report_print(const struct report *report, FILE *out);
 
-/* Returns whether the scenario asks for the property, so that it is listed. */
+/* Returns whether the report lists the property. Some are listed only if the
+ * scenario expects "keeps_promises": see sim_property_is_promise(). */
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 
 /* Prints "In the way: " and what blocked progress, unless `obstacle` is "". */
 void report_print_obstacle(const char *obstacle, FILE *out);
 
-/* Prints any unmet expectations; with `explains`, as `raftsim explain` does. */
+/* Prints the scenario's unmet expectations, if any. `explains` selects the
+ * layout of `raftsim explain`, which leaves out redundant ones. */
 void report_print_unmet(const struct runner_outcome *outcome, bool explains,
                         FILE *out);
 
@@ -83,7 +86,7 @@ void report_print_json(const struct report *report, FILE *out);
 struct death_report {
     const char *path; /* Path of the file that was run, as typed. */
     const struct runner_options *options;
-    uint64_t seed, steps;
+    uint64_t seed, steps; /* Its seed, and the number of steps made. */
     const struct failure *failure;
     const char *last_steps;      /* Lines of the trace, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
@@ -100,8 +103,7 @@ void report_print_death_json(const struct death_report *report, FILE *out);
 void report_problem(const struct report *report,
                     char text[REPORT_PROBLEM_SIZE]);
 
-/* Prints that as one line among many: "FILE, seed 7: election_safety was
- * violated in step 812". */
+/* Prints report_problem() as one line among many, after "FILE, seed 7: ". */
 void report_print_short(const struct report *report, FILE *out);
 
 /* Returns whether 'raftsim explain' can trace what went wrong. */
@@ -113,7 +115,7 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 /* The metrics begin in this column, after two spaces and their labels. */
 #define REPORT_INDENT 17
 
-/* Prints the column of metrics (report_metrics.c). */
+/* Prints the run's measurements, such as latencies (report_metrics.c). */
 void report_print_metrics(const struct report *report, FILE *out);
 
 /* Prints the values that the seed chose from ranges, among the metrics. */
@@ -124,7 +126,8 @@ void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_put_drawn(struct sim_json_writer *json,
                       const struct sim_scenario *scenario);
 
-/* Returns whether clients waited; `kind` indexes `result->latencies`. */
+/* Returns whether clients waited for requests of `kind`: an enum sim_operation,
+ * or SIM_WAITS_FOR_SESSION. */
 bool report_has_waits(const struct sim_result *result, uint32_t kind);
 
 /* Returns 1234567 as "1,234,567". */

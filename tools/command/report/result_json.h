@@ -6,7 +6,8 @@
 #include "sim/base/json_write.h"
 #include "tools/command/runner/runner.h"
 
-/* Returns a static string for how the run ended, such as "as_expected". */
+/* Returns how the run ended: "as_expected", "unexpected", "interrupted",
+ * "step_limit", "time_limit", or "contract" (a breach of sim/node.h). */
 const char *result_json_verdict(const struct sim_result *result);
 
 /* Writes which property was violated, when and by which nodes, or null. */

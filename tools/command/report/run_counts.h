@@ -22,7 +22,7 @@ extern const struct run_count {
 void run_counts_put(struct sim_json_writer *json,
                     const struct sim_result *result);
 
-/* Returns the count RUN_COUNT_... from a worker's line or a report, or 0. */
+/* Returns the counter `index`, a RUN_COUNT_..., from a run or report, or 0. */
 uint64_t run_counts_read(const cJSON *object, size_t index);
 
 #endif

@@ -1,8 +1,8 @@
 /* Writes and reads a run's samples, its measured waiting times, as JSON.
  *
- * The waits of one kind are a single string, because cJSON is slow on long
- * lists: microseconds with spaces between them, ">" before a wait that had not
- * ended (is censored), and "*N" after one that came N times. */
+ * The waits of one kind (enum sim_sampled) are a single string of microseconds,
+ * because cJSON is slow on long lists. "250 900*3 >5000" is a wait of 250,
+ * three of 900, and one that had not ended after 5000 (is censored). */
 #ifndef TOOLS_SAMPLES_JSON_H
 #define TOOLS_SAMPLES_JSON_H
 

@@ -1,8 +1,7 @@
 /* The scope of a result: what a pass does not cover with this node. That is the
  * parts of its service that raftsim stands in for, the rules that are off, and
- * the features that it lacks. Rules are the checks of single steps against the
- * Raft paper. A scope is plain data, so it can be printed without loading the
- * node. */
+ * the features that it lacks. A rule checks single events against the Raft
+ * paper. A scope is plain data, so it can be printed without the node. */
 #ifndef TOOLS_SCOPE_H
 #define TOOLS_SCOPE_H
 
@@ -14,11 +13,11 @@
 
 /* A run may leave these parts of a service untested. */
 enum {
-    SCOPE_READS = 1,
-    SCOPE_RESPONSES = 2, /* Its responses to clients. */
-    SCOPE_STATE_MACHINE = 4,
-    SCOPE_APPLY_ORDER = 8, /* The order of applies; known after a run. */
-    SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
+    SCOPE_READS = 1,         /* It has no reads, or the run made none. */
+    SCOPE_RESPONSES = 2,     /* raftsim answers the clients in its place. */
+    SCOPE_STATE_MACHINE = 4, /* raftsim's state machine replaces its own. */
+    SCOPE_APPLY_ORDER = 8,   /* In a run, raftsim chose the order of applies. */
+    SCOPE_STATE = 16, /* It hides its commits, so only answers are checked. */
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
     SCOPE_APPENDS = 64,  /* Its key-value service has reads, but no append. */
     SCOPE_DELETES = 128, /* Its key-value service has reads, but no delete. */
@@ -27,7 +26,7 @@ enum {
 struct scope {
     uint32_t untested;   /* Sum of SCOPE_... */
     uint32_t rules_off;  /* Sum of SIM_OFF_...: why rules are off. */
-    uint32_t declarable; /* SIM_FEATURE_... that its kind can declare. */
+    uint32_t declarable; /* SIM_FEATURE_... that its interface can declare. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
     bool claims_lead;    /* The node reports when it leads. */
     bool claims_term;    /* The node reports the term that it leads. */
@@ -36,7 +35,8 @@ struct scope {
 /* Returns the scope that holds for every run of this node type. */
 struct scope scope_of(const struct sim_node_type *type);
 
-/* Returns that scope plus SCOPE_APPENDS and SCOPE_DELETES where they apply. */
+/* Returns the scope for `raftsim test`: scope_of() plus SCOPE_APPENDS and
+ * SCOPE_DELETES where they apply. */
 struct scope scope_of_test(const struct sim_node_type *type);
 
 /* Returns whether runs check the nodes' state, and not only their answers. */
@@ -49,13 +49,14 @@ static inline bool scope_tests_state(const struct scope *scope)
 struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
 
-/* Returns the SIM_FEATURE_... in `lacks` that may be called missing. A node
- * with leases of its own lacks only the means to turn them on and off. */
+/* Returns `lacks`, the SIM_FEATURE_... that the node does not declare, but
+ * without leases if it `has_own_leases`: it only cannot turn them on and
+ * off. */
 uint32_t scope_missing(const struct scope *scope, uint32_t lacks);
 
-/* Returns the share of a property that the node's own code decided in the run,
- * such as "for its log; raftsim drops repeated commands", or NULL if it decided
- * all of it. */
+/* Returns how far a property tested the node's own code in the run, such as
+ * "for its log; raftsim drops repeated commands", or NULL if it did so
+ * fully. */
 const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
                         const struct sim_result *result);

@@ -18,9 +18,9 @@ uint64_t adapt_usual_timeout_us(void);
  * nodes are assumed to have no others, and the checks rely on them. */
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
-/* Makes a valid scenario expect only the properties and promises that every
- * correct Raft keeps, whatever its speed and features, and gives it a network
- * in which nodes of this type can work. */
+/* Makes a valid scenario expect only what every correct Raft achieves, whatever
+ * its speed and features. Removes what nodes of this type cannot work with:
+ * reordered messages, clock drift or narrow links. */
 void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);
 
 /* Caps the scenario's cluster sizes and load at the limits that a program (a
