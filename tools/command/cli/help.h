@@ -43,12 +43,12 @@ struct help_page {
     char man_section;    /* '1' (commands), '5' (files) or '7'. */
     const char *purpose; /* Such as "run scenarios and report the results". */
     enum exit_code (*run)(const struct command_line *line);
-    const char *usage; /* Synopsis after the name; other options are added. */
+    const char *usage; /* Such as "FILE..."; the other options are added. */
     const struct option_row *options;
     size_t size; /* Size of the struct that the options fill. */
     enum help_operands operands;
-    /* End of the error "COMMAND needs ..." when no operand is given. With NULL,
-     * that is not an error, or `run` decides. */
+    /* End of the error "COMMAND needs ..." if no operand is given, such as "a
+     * file with a history". With NULL, that is no error, or `run` decides. */
     const char *needs;
     bool needs_one; /* Whether several operands are that error too. */
     const struct help_section *sections;
@@ -56,8 +56,8 @@ struct help_page {
     /* Optional callbacks that print generated text. */
     void (*verbatim)(FILE *out); /* In place of the whole page. */
     void (*brief)(FILE *out);    /* In place of what -h prints. */
-    void (*markdown)(FILE *out); /* The page's table for the manual. */
-    /* Prints the table `name` for the manual; false if the name is unknown. */
+    void (*markdown)(FILE *out); /* The page's only table, for the manual. */
+    /* Prints one of several such tables; false if `name` is unknown. */
     bool (*table)(const char *name, FILE *out);
     /* Prints further sections, after the first of `sections`. */
     void (*more)(const struct help_format *format, FILE *out);
@@ -65,10 +65,10 @@ struct help_page {
 
 /* The callbacks that print a page as text, or as a man page. */
 struct help_format {
-    void (*begin)(const struct help_page *page, FILE *out);
+    void (*begin)(const struct help_page *page, FILE *out); /* The title. */
     void (*heading)(const char *heading, FILE *out);
     void (*lines)(const struct help_line *lines, FILE *out);
-    /* Prints a term on a line of its own, and its meaning. */
+    /* Prints one term, such as an option, on its own line, and its meaning. */
     void (*item)(const char *term, const char *text, FILE *out);
 };
 
@@ -83,7 +83,8 @@ extern const struct help_line help_run_exit[];
  * option names, such as "seed", and each text fits on that line. */
 extern const char help_usual_options[];
 
-/* These two lines of an example write lost.json, a scenario that fails. */
+/* Lines 1 and 2 of a shell command that writes lost.json, a scenario that
+ * fails. Several pages use it in their examples. */
 extern const char help_failing_scenario[];
 extern const char help_failing_scenario_end[];
 

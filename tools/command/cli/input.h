@@ -16,11 +16,11 @@ struct input_text {
 
 /* Reads and parses the scenario at `path` ("-" is standard input). Returns NULL
  * after printing why not, as lines "FILE:LINE:COLUMN: /pointer: message".
- * `seed` (may be NULL) decides the scenario's random choices. */
+ * `seed` decides the scenario's random choices; NULL means its own seed. */
 struct sim_scenario *input_scenario(const char *path, const uint64_t *seed);
 
 /* Returns a scenario file's `*size` bytes and a zero, to be freed; or NULL and
- * errno, after printing why. */
+ * errno, after printing why. A file above INPUT_SCENARIO_MIB is refused. */
 char *input_read(const char *path, size_t *size);
 /* Parses `text`, read from `path`, as input_scenario() does. */
 struct sim_scenario *input_parse(const char *path, const char *text,
@@ -43,7 +43,7 @@ void input_print_problems(const char *path,
                           const struct sim_scenario_problems *problems,
                           FILE *out);
 
-/* Returns the bytes of any file, as input_read() does for a scenario. */
+/* Works like input_read() for any file, without a scenario's size limit. */
 char *input_read_any(const char *path, size_t *size);
 
 /* Parses the JSON `text` of `path`. Returns NULL after printing its mistake. */

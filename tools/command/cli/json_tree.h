@@ -32,8 +32,8 @@ bool json_list_has(const cJSON *list, const char *text);
  * anything else. */
 bool json_number(const cJSON *item, uint64_t *number);
 
-/* These read a string: a seed is a number, and a hash is 16 hexadecimal digits.
- * They return false for anything else. */
+/* These read a JSON string: a seed such as "42", or a hash of 16 hexadecimal
+ * digits. They return false for anything else. */
 bool json_seed(const cJSON *item, uint64_t *seed);
 bool json_hash(const cJSON *item, uint64_t *hash);
 
@@ -52,7 +52,7 @@ void json_put_strings(struct sim_json_writer *json, const char *name,
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text);
 
-/* Closes the outermost object, and returns its line, to be freed. */
+/* Closes the outermost object, and returns the JSON as a line, to be freed. */
 char *json_finish(struct sim_json_writer *json);
 
 /* Closes the outermost object, prints its line, and clears the writer. */

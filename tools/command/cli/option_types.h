@@ -17,9 +17,8 @@ struct option_number {
 };
 
 struct option_seeds {
-    bool given; /* Whether the command line has the option. */
-    /* The value is "-": read seeds from standard input. */
-    bool from_input;
+    bool given;         /* Whether the command line has the option. */
+    bool from_input;    /* Whether the value is "-", for standard input. */
     struct seeds range; /* From the value "A..B". */
 };
 
@@ -37,8 +36,9 @@ extern const struct option_type option_duration; /* microseconds, above 0 */
 extern const struct option_type option_size;     /* bytes, from 1 MiB on */
 extern const struct option_type option_share;    /* per million, up to 100% */
 
-/* Callbacks that other types can reuse. "read" parses `text` into `field`,
- * "write" appends the field's values as text, and "release" frees them. */
+/* The callbacks of option_text, option_list and option_duration, for other
+ * types to reuse. "read" parses `text` into `field`, "write" appends the
+ * field's values to `values` as text, and "release" frees them. */
 bool option_read_text(const struct option_row *row, const char *text,
                       void *field);
 void option_write_text(const void *field, struct strvec *values);

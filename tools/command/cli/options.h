@@ -1,6 +1,6 @@
 /* Options are rows of a table. A row names a field of the command's struct;
  * parsing, help, man pages, completions, the manual's table and the command
- * lines of worker processes all follow from it.
+ * lines of workers (child processes that do the runs) all follow from it.
  *
  * The syntax is GNU's: long options may be shortened while they stay
  * unambiguous, options may follow operands, and `--` ends them. If an option is
@@ -33,7 +33,7 @@ struct option_type {
     void (*preset)(void *field);
     /* Releases what `read` has allocated. It may be NULL. */
     void (*release)(void *field);
-    /* Workers get "--name=value" in one word, which wrapper scripts match. */
+    /* Whether it is passed on as "--name=value", for wrapper scripts. */
     bool is_joined;
 };
 
@@ -46,7 +46,7 @@ enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 enum option_forwarding {
     FORWARD_NEVER,
     FORWARD_TO_WORKERS,
-    FORWARD_TO_REPEATS, /* Commands that reproduce a run. */
+    FORWARD_TO_REPEATS, /* Printed commands that reproduce a run. */
 };
 
 /* A row is an option or a group of them. An all-zero row ends a list. */
@@ -66,8 +66,8 @@ struct option_row {
     /* Commands that take the option, as in "run sweep"; NULL: all. */
     const char *commands;
     const char *help; /* One paragraph, to which the default is appended. */
-    /* A group is not an option, but has the rows of the struct at `offset`,
-     * which several commands share. Those rows have no groups themselves. */
+    /* NULL, or shared rows that take this row's place. Their offsets count
+     * from this row's `offset`, and they have no groups themselves. */
     const struct option_row *group;
 };
 
@@ -85,19 +85,19 @@ void options_list(struct option_table *table, const struct option_row *rows,
 /* Returns the row for a name such as "seed", or NULL. */
 const struct option_row *options_find(const struct option_table *table,
                                       const char *name);
-/* Returns the row for a word such as "--seed" or "-s", or NULL. */
+/* Returns the row for an argument such as "--seed" or "-s", or NULL. */
 const struct option_row *options_find_spelled(const struct option_table *table,
                                               const char *word);
 
 /* An option or operand as it was typed. */
 struct option_use {
-    const char *word; /* the word in which it begins */
+    const char *word; /* the item of argv in which it begins */
     bool is_operand;
     const struct option_row *row; /* the option; NULL if it is unknown */
     struct sim_phrase spelling; /* "-s", or "--seed" even if it is shortened */
     /* the value or operand, or what is joined to a flag as in -j4; or NULL */
     const char *value;
-    bool is_joined; /* whether the value is in the option's word */
+    bool is_joined; /* whether `value` is in `word`, as in --seed=1 */
 };
 
 /* Returns the options and operands before any "--", in their order, to be
@@ -143,8 +143,8 @@ bool options_refuse(const char *name, const char *text, const char *format, ...)
 void options_unknown(const char *what, const char *given,
                      const char *const *known, size_t count);
 
-/* Points to the help page `page`, or to the overview if that is NULL, on stderr
- * after a usage error. */
+/* Tells the user on stderr, after a usage error, to read the help page named
+ * `page`, or the overview if that is NULL. */
 void options_hint(const char *page);
 
 /* Prints a usage error of `command` with that hint. Returns false. */

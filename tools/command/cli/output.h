@@ -13,15 +13,15 @@
 bool output_is_stdout(const char *path);
 
 /* Returns whether `option` ("--json") may write to `path`, and prints why not.
- * The path must be NULL, missing, empty, not a regular file, or of this kind.
- * After this call, a closed standard output (`| head -1`) does not end the
- * command before the file is written. */
+ * The path must be NULL, missing, empty, not a regular file, or an earlier
+ * output of this `kind`. After this call, a closed standard output
+ * (`| head -1`) does not end the command before the file is written. */
 bool output_check(const char *option, const char *path, enum file_kind kind);
 
 struct output_file {
     const char *option; /* The option that names the file, such as "--json". */
     const char *path;   /* "-" is standard output, and NULL means not wanted. */
-    enum file_kind kind;
+    enum file_kind kind; /* What will be written to it. */
 };
 
 /* Does output_check() for several files, which also have to differ. */
@@ -43,7 +43,8 @@ FILE *output_open_trace(const char *path);
 /* Prints that `path` or "-" cannot be written because of this errno. */
 void output_print_error(const char *path, int error);
 
-/* Collects what is printed to `file`. It must not be moved meanwhile. */
+/* Collects what is printed to `file` as `size` bytes of `text`. The struct must
+ * not be moved between the two calls below. */
 struct output_capture {
     FILE *file;
     char *text;

@@ -4,7 +4,7 @@
 
 #include "sim/base/text.h"
 
-/* Returns "PROGRAM COMMAND PATH", quoted, to be freed. `path` may be NULL. */
+/* Returns a line like "raftsim run a.json", to be freed. `path` may be NULL. */
 char *quoting_command(const char *program, const char *command,
                       const char *path);
 
@@ -15,8 +15,8 @@ char *quoting_with_node(const char *program, const char *command,
 /* Appends a space and the word, in single quotes if it needs them. */
 void quoting_add(struct sim_text *line, const char *word);
 
-/* Returns whether a command from a file has the form of those that repeat a
- * run: one 'run' or 'replay', with nothing in it that a shell would act on. */
+/* Returns whether a command line from a file has the form of those that repeat
+ * a run: one 'run' or 'replay', with nothing that a shell would act on. */
 bool quoting_is_safe_repeat(const char *command);
 
 #endif

@@ -16,7 +16,8 @@ bool scenario_files_add(struct strvec *files, char **operands, int count);
 
 bool scenario_files_is_folder(const char *path);
 
-/* Adds one folder's files. If it has none, prints "no `what`" and fails. */
+/* Adds one folder's files. If it has none, returns false after an error that
+ * calls them `what`, such as "saved failures". */
 bool scenario_files_add_folder(struct strvec *files, const char *folder,
                                const char *what);
 

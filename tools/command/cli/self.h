@@ -11,8 +11,8 @@ char *self_path(const char *program);
 char *self_sibling_path(const char *name);
 
 /* Returns where an installed path such as "/usr/local/share/raftsim" is now, to
- * be freed. If the installation was moved to another prefix, the result begins
- * with that prefix. It need not exist. */
+ * be freed. That is its place under the program's present prefix if it exists
+ * there, as after a move, and otherwise `path` itself. */
 char *self_installed(const char *path);
 
 #endif

@@ -27,7 +27,7 @@ struct strvec shipped_names(void);
 /* Returns shipped_names(), then those in subfolders, such as "test/churn". */
 struct strvec shipped_all_names(void);
 
-/* Returns the names of swarm*.json, whose settings and faults are random. */
+/* Returns the names that begin with "swarm": random settings and faults. */
 struct strvec shipped_swarms(void);
 
 /* Suggests on stderr a shipped scenario with nearly the name of `path`. */

@@ -25,6 +25,6 @@ bool strvec_has(const struct strvec *list, const char *string);
 /* Returns whether two lists have the same strings in the same order. */
 bool strvec_equal(const struct strvec *a, const struct strvec *b);
 
-void strvec_free(struct strvec *list);
+void strvec_free(struct strvec *list); /* Leaves the list empty. */
 
 #endif

@@ -1,6 +1,6 @@
 /* The composer writes a scenario from a seed: a workload, a sequence of three
- * faults that overlap, further faults that start at events, and an ending. The
- * result is an ordinary scenario in JSON.
+ * faults that overlap, further faults that start at events, and an ending, in
+ * which faults heal or nodes stay down. The result is an ordinary scenario.
  *
  * Many defects need the state that one fault leaves, and then another fault. So
  * the seeds from 1 on take the kinds of fault in a fixed order, in which each
@@ -34,7 +34,7 @@
 /* Returns the `support` that a type of node declares. */
 uint64_t compose_support(const struct sim_node_type *type);
 
-/* Returns how many kinds of fault such a node gets. */
+/* Returns how many kinds of fault (crash, delay...) such a node gets. */
 uint32_t compose_n_kinds(uint64_t support);
 
 /* Returns the length of a cycle: the seeds needed for all pairs of kinds. */
@@ -55,7 +55,9 @@ struct composition {
     struct compose_part parts[COMPOSE_MAX_PARTS]; /* The steps come first. */
     uint32_t n_parts;
     uint32_t sequence; /* Index in `parts` of the sequence's first fault. */
-    uint32_t kinds[COMPOSE_FAULTS]; /* Kinds of the sequence's faults. */
+    /* Kinds of the sequence's faults, numbered from 0 among those that the node
+     * supports. They are not values of enum compose_kind. */
+    uint32_t kinds[COMPOSE_FAULTS];
 };
 
 /* Composes the scenario of `seed` for a node with this `support`. */

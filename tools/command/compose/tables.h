@@ -3,7 +3,8 @@
  * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
  * the default election timeout of 150 to 300 ms. In an action, $N stands for
  * target nodes, $L for the two ends of links, and $T for a delay. A nemesis is
- * a recurring fault, and the sequence is the scenario's three main faults. */
+ * a recurring fault, the sequence is the scenario's three main faults, and the
+ * ending is what follows them. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 
@@ -21,25 +22,25 @@
 /* Every row begins with this. */
 struct compose_row {
     const char *name; /* Its text in the scenario's description. */
-    uint64_t needs;   /* Mask of the Raft's abilities and the aim it needs. */
+    uint64_t needs;   /* Required `support` bits (compose.h) and aim. */
     uint32_t weight;  /* Its relative chance of being drawn. */
-    const char *json;
+    const char *json; /* Such as "'crash': $N" in the row of a fault. */
 };
 
 /* The kinds of fault come equally often, and so do the rows of one kind. */
 enum compose_kind {
-    COMPOSE_ISOLATION,
-    COMPOSE_PARTITION,
-    COMPOSE_CUT, /* Links that fail. */
+    COMPOSE_ISOLATION, /* The target nodes are cut off. */
+    COMPOSE_PARTITION, /* The cluster is split into groups. */
+    COMPOSE_CUT,       /* Links that fail. */
     COMPOSE_DELAY,
-    COMPOSE_LOSS,
+    COMPOSE_LOSS, /* Messages are lost, doubled or reordered. */
     COMPOSE_CLOG, /* Links that hold messages back. */
     COMPOSE_PAUSE,
     COMPOSE_CRASH,
-    COMPOSE_OUTAGE, /* All nodes crash, or one stops cleanly. */
-    COMPOSE_DISK,
-    COMPOSE_TIMER, /* An early timeout, or a wrong clock. */
-    COMPOSE_SNAPSHOT,
+    COMPOSE_OUTAGE,   /* All nodes crash, or one stops cleanly. */
+    COMPOSE_DISK,     /* A slow, failing, full or corrupt disk. */
+    COMPOSE_TIMER,    /* An early timeout, or a wrong clock. */
+    COMPOSE_SNAPSHOT, /* Nodes are made to compact their logs. */
     COMPOSE_TRANSFER, /* Leadership is transferred. */
     COMPOSE_REMOVAL,  /* A member is removed, demoted or replaced. */
     COMPOSE_ADDITION, /* A member is added. */
@@ -81,12 +82,11 @@ struct compose_event {
 struct compose_workload {
     struct compose_row row;
     uint64_t aim; /* COMPOSE_FOR_... */
-    /* Snapshot intervals to draw from: "0, 3, 7". */
+    /* Log entries between snapshots, as a list to draw from: "0, 3, 7". */
     const char *snapshots_every;
 };
 
-/* How a run ends. The `json` is a scripted action after the faults have ended,
- * or NULL. */
+/* How a run ends. The `json` is an action after the sequence, or NULL. */
 struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Whether each crash of the run is a power failure. */
@@ -100,7 +100,7 @@ struct compose_size {
     uint32_t nodes;         /* The number of nodes. */
 };
 
-/* A table is an array of `count` structs of `size` bytes. */
+/* A table is an array of `count` structs of `size` bytes each. */
 struct compose_table {
     const void *rows;
     size_t count, size;
@@ -128,8 +128,8 @@ extern const char compose_settings[];
 /* JSON of two nemeses: write to each new leader, and read from the old one. */
 extern const char compose_probes[];
 
-/* JSON of actions that let three nodes lead in turn, and read all keys from
- * each. NULL ends the list. */
+/* JSON of actions after the ending that let three nodes lead in turn, and read
+ * all keys from each. NULL ends the list. */
 extern const char *const compose_rotation[];
 
 #endif

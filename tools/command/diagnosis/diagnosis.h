@@ -1,6 +1,7 @@
-/* The diagnosis of a failure names the guilty (blamed) step, in which a node
- * handled one input and broke a rule of Raft; the statement in the user's
- * source that changed the node's state in it; and where threads are stuck. */
+/* A run is a series of numbered steps, in which a node handles one input, such
+ * as a message. The diagnosis of a failure names the guilty step, in which a
+ * node broke a rule of Raft; the guilty statement, which made the wrong change
+ * in the user's source; and where threads are stuck. */
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 
@@ -29,25 +30,26 @@ struct diagnosis_location {
 struct diagnosis_statement {
     struct diagnosis_location location;
     enum sim_state_change_kind kind; /* Which state it changed. */
-    uint64_t step;                   /* Step in which the statement ran. */
+    uint64_t step;                   /* Number of the step in which it ran. */
     bool was_lost; /* Its change was right, but a restart lost it. */
-    struct diagnosis_location decision; /* Boolean helper it called last. */
-    /* Where the entry before was applied, or the return before a response. */
+    /* Where the last predicate that its function had called returned. */
+    struct diagnosis_location decision;
+    /* If it applies an entry: where the node applied the one before. If it
+     * answers a client: where its thread had returned just before. */
     struct diagnosis_location earlier;
-    /* Where another node sent a message that shares the blame. */
+    /* Where a peer sent what misled it, such as an ack of a missing entry. */
     struct diagnosis_location reply;
-    struct diagnosis_location reply_decision; /* `decision` of its sender. */
-    /* Where raftsim had preempted a thread of its node. */
+    struct diagnosis_location reply_decision; /* `decision` at that peer. */
+    /* Where raftsim last preempted a thread before it in that step. */
     struct diagnosis_location preemption;
-    /* Where a lost change was written to the disk, and read after the
-     * restart. */
+    /* Where a lost change was written to disk, and read after the restart. */
     struct diagnosis_location write, read;
 };
 
 /* All threads that do the same at one line. */
 struct diagnosis_thread {
     struct diagnosis_location location;
-    struct diagnosis_location holder; /* Holder of the lock they wait for. */
+    struct diagnosis_location holder; /* Where their lock's holder is. */
     struct sim_set nodes;             /* The nodes that have such a thread. */
     uint64_t count;                   /* Number of waits, or of exceptions. */
     bool catches;    /* They keep catching an exception, and do not wait. */
@@ -72,12 +74,14 @@ struct diagnosis_memory {
 /* A zeroed diagnosis is empty. Its texts are safe to print. */
 struct diagnosis {
     uint32_t node; /* Node of the guilty step, or SIM_NONE if there is none. */
-    uint64_t step;
-    const char *rule, *headline; /* Rule that it broke, and how; or NULL. */
-    /* The failure was traced back to the step. If not, the step has broken a
-     * rule, but may have nothing to do with the failure. */
+    uint64_t step; /* Number of the guilty step. */
+    /* The broken rule, such as "one_vote", and a title, such as "Node 2 replied
+     * before its vote was durable". Each may be NULL. */
+    const char *rule, *headline;
+    /* Whether the step caused the failure, and did not only break a rule. */
     bool led_there;
-    /* A stall's likely cause, and the messages that show it; or NULL. */
+    /* If progress stopped: a sentence on the likely cause, and the request that
+     * keeps failing, such as "append_request rejected". Each may be NULL. */
     const char *clue, *exchange;
     struct diagnosis_statement statement;
     struct diagnosis_thread *threads; /* Most suspect first. */
@@ -101,9 +105,8 @@ struct diagnosis diagnosis_read(const struct cJSON *object);
 void diagnosis_put(struct sim_json_writer *json,
                    const struct diagnosis *diagnosis);
 
-/* Returns the location that a reader should look at first: that of the
- * statement which led to the failure, or else where a thread is stuck. Returns
- * NULL if its line is not known. */
+/* Returns where to look first: at the statement that led to the failure, or
+ * else where a thread is stuck. Returns NULL if that line is not known. */
 const struct diagnosis_location *
 diagnosis_first_location(const struct diagnosis *diagnosis);
 
@@ -112,7 +115,7 @@ diagnosis_first_location(const struct diagnosis *diagnosis);
 const struct diagnosis_location *
 diagnosis_guilty_location(const struct diagnosis *diagnosis);
 
-/* Returns whether both have a frame at that depth, on the same line. */
+/* Returns whether both have a `frames[depth]`, on the same line. */
 bool diagnosis_is_same_line(const struct diagnosis_location *a,
                             const struct diagnosis_location *b, size_t depth);
 
