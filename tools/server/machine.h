@@ -14,12 +14,12 @@
 struct machine_server {
     uint64_t identity; /* a random number that identifies its data directory */
     char address[BATCH_MAX_ADDRESS];
-    bool is_gone; /* its removal was requested */
+    bool is_gone; /* asked to leave; it may still be a Raft member */
 };
 
 /* The replies to a session's latest batch, in case the batch is repeated. */
 struct machine_session {
-    uint64_t name;     /* the index of the entry that opened the session */
+    uint64_t name;     /* its id: the index of the entry that opened it */
     uint64_t sequence; /* that batch's number in the session */
     struct buffer replies;
 };
@@ -29,7 +29,7 @@ struct machine {
     struct map map;                 /* the keys and values */
     struct machine_server *servers; /* the one with id 1 first */
     size_t n_servers;
-    uint64_t n_changes;               /* changes of `servers` since the start */
+    uint64_t n_changes;               /* bumped when `servers` changes */
     struct machine_session *sessions; /* sorted by name */
     size_t n_sessions;
     struct buffer replies; /* scratch space for machine_apply() */

@@ -10,9 +10,11 @@ struct server;
 /* Starts the node and the disk. Returns false after printing why it cannot. */
 bool node_start(struct server *server);
 
-/* Reports finished writes to the node, or stops it if the disk has failed. */
+/* Reports durable writes to the node. Calls node_stop() if the disk failed. */
 void node_poll_disk(struct server *server);
-void node_tick(struct server *server); /* polls, and restarts a stopped node */
+
+/* Calls node_poll_disk(), and restarts a stopped node when a retry is due. */
+void node_tick(struct server *server);
 
 /* Makes a snapshot if the log has grown enough. */
 void node_compact(struct server *server);

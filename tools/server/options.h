@@ -5,27 +5,27 @@
 
 #include <stdbool.h>
 
-/* A long option. Its argument goes to `*value`, or else it sets `*flag`. */
+/* A long option, such as --listen ADDRESS. */
 struct command_option {
-    const char *name; /* without "--"; NULL ends the list */
-    const char **value;
-    bool *flag;
+    const char *name;   /* without "--"; NULL ends the list */
+    const char **value; /* the place for its argument; NULL: it takes none */
+    bool *flag;         /* set if it is given; unused unless `value` is NULL */
 };
 
 #define COMMAND_MAX_OPTIONS 8u /* in one list */
 
-/* Parses a subcommand's arguments, and sets the targets of `options`. */
+/* Sets the targets of `options` from `argv`, whose first is the subcommand. */
 int options_read(int argc, char **argv, const struct command_option *options,
                  const char **folder); /* gets the one non-option argument */
 
 /* Checks that the text `given` is IP:PORT or NULL. */
 int options_check_address(const char *given);
 
-/* Checks that other servers can connect to it: it is not a wildcard. */
+/* Rejects a wildcard address such as 0.0.0.0:7001, which no peer can reach. */
 int options_check_advertised(const char *text);
 
-/* Copies the address `given`, unless NULL, to the 64 bytes of `present`, which
- * must be empty or the same. `option` is its name for the error message. */
+/* Copies the address `given`, unless NULL, to `present` (64 bytes), which must
+ * be empty or the same. Errors name `option`, such as "--listen". */
 int options_set_address(char *present, const char *given, const char *option);
 
 #endif

@@ -1,10 +1,11 @@
 /* TCP links between raftkv servers. Each server connects to each other one, and
  * only sends on that link. Replies come over the other server's link.
  *
- * A link begins like a client's: RAFTKV LINK VERSION CLUSTER FROM TO ADDRESS,
- * all as text. After the reply +OK follow frames: the size of the payload in 4
- * bytes, the kind in one, and the payload. A lane is the index of one of a
- * server's Raft client sessions, through which it sends writes. */
+ * A link begins with a greeting, the Redis request RAFTKV LINK VERSION CLUSTER
+ * FROM TO ADDRESS: the protocol version, the decimal ids of the cluster, sender
+ * and receiver, and the sender's address. After the reply +OK follow frames:
+ * the payload's size in 4 bytes, the kind in one, and the payload. A lane is
+ * the index of one of the Raft client sessions that carry a server's writes. */
 #ifndef SERVER_PEERS_H
 #define SERVER_PEERS_H
 
@@ -21,7 +22,8 @@ enum peers_kind {
     PEERS_OPENED,      /* from the leader: lane, session, 8 unused bytes */
     PEERS_APPLIED,     /* from the leader: lane, session, sequence, replies */
     PEERS_REFUSED,     /* from the leader: a lane that has to ask again */
-    PEERS_REFUSED_BY,  /* to all: a leader that refuses connections, its term */
+    PEERS_REFUSED_BY,  /* to all: the id and term of a leader whose port
+                          refused the sender's TCP connection */
 };
 
 #define PEERS_MAX_FRAME ((size_t)32 << 20) /* bytes of payload */
@@ -37,7 +39,7 @@ struct peer { /* another server, in a list that is sorted by id */
     bool is_up;              /* the greeting was accepted */
     struct buffer queue;     /* frames that are not yet written */
     uint64_t retry_us;       /* server_now_us() of the next attempt */
-    uint64_t lost_us;        /* when a link that worked ended last */
+    uint64_t lost_us;        /* when its last accepted link was lost */
     char problem[200];       /* the error that was printed last */
 };
 

@@ -21,7 +21,7 @@ struct reads {
     bool was_rejected;    /* query `asked` has failed */
     uint64_t retry_us;    /* server_now_us() for a retry after a failure */
     uint64_t permitted;   /* the highest query that succeeded */
-    uint64_t forgotten;   /* the last query before a disk failure */
+    uint64_t forgotten;   /* `asked` at the last disk failure; 0: none */
     uint32_t n_open;      /* queries without a reply */
 };
 

@@ -28,7 +28,7 @@ struct requests {
     enum requests_need need;
     struct context context; /* its protocol version and open transaction */
     struct resp_rest rest;  /* unread rest of an oversized request */
-    struct queue_link in_waiting; /* queued for a read or a write */
+    struct queue_link in_waiting; /* its link in a read or write queue */
     uint64_t since_us;            /* server_now_us() when its wait began */
     uint32_t lane;                /* which Raft client session its writes use */
     struct writes_run run; /* without commands if no write is in flight */
@@ -43,8 +43,8 @@ struct requests {
 /* Starts a client with an `id` that no other connection here has had. */
 void requests_open(struct kv_client *client, uint64_t id);
 
-/* Processes requests until it has a `need`. Returns false if the client was
- * accepted beyond the connection limit, and turns out not to be a server. */
+/* Processes requests until it must stop, and sets `need`. Returns false for a
+ * client beyond the connection limit that turns out not to be a server. */
 bool requests_process(struct kv_client *client);
 
 /* Ends the client's wait for the cluster, and schedules it to be served. */
@@ -54,7 +54,7 @@ void requests_reply(struct kv_client *client, struct byte_reader *replies);
 /* Fails its requests, and resumes it. The string `why` must stay valid. */
 void requests_fail(struct kv_client *client, const char *why);
 
-/* Fails a client that has waited too long. */
+/* Fails a waiting client after SERVER_TIMEOUT_US without progress. */
 void requests_tick(struct kv_client *client, uint64_t now_us);
 
 /* Returns the bytes that its buffers hold. */

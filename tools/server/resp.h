@@ -15,13 +15,13 @@
 /* The part of an oversized request that has not yet arrived, and will be
  * dropped. It is zero if there is none. */
 struct resp_rest {
-    size_t n_bytes;   /* the rest of this string, with its line end */
-    size_t n_strings; /* the number of strings after it */
+    size_t n_bytes;   /* the rest of the current argument, with its CRLF */
+    size_t n_strings; /* the number of arguments after that one */
 };
 
 struct resp_request {
     struct slice arguments[RESP_MAX_ARGUMENTS]; /* the first is the command */
-    size_t n_arguments;                         /* 0: bytes that get no reply */
+    size_t n_arguments;                         /* 0: empty or dropped input */
     size_t size;                  /* input bytes that it takes up */
     struct resp_rest rest;        /* to be dropped after `size` bytes */
     const char *problem;          /* the reply, if it is too large or broken */
@@ -31,9 +31,9 @@ struct resp_request {
 enum resp_status {
     RESP_WHOLE,     /* a complete request */
     RESP_PARTIAL,   /* more has to come */
-    RESP_TOO_LARGE, /* the requests after it can be read */
-    RESP_BROKEN,    /* what follows cannot be read */
-    RESP_HTTP,      /* what follows must not be read: it may be an attack */
+    RESP_TOO_LARGE, /* over a limit; the requests after it can be read */
+    RESP_BROKEN,    /* a protocol error; what follows cannot be read */
+    RESP_HTTP,      /* HTTP, perhaps an attack; the rest must not be read */
 };
 
 /* Reads the request at the front of `bytes`: an array of strings, or a line of

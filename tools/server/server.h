@@ -48,7 +48,7 @@ struct server {
     struct folder folder;           /* the data directory */
     struct table_metadata metadata; /* its ids and addresses, as stored */
 
-    /* Both are NULL while the disk fails. */
+    /* `raft` and `store` are NULL from a disk failure until the restart. */
     struct raft *raft;
     struct store *store;        /* the disk thread */
     struct raft_view view;      /* the node's state after its latest input */
@@ -59,8 +59,8 @@ struct server {
     struct machine machine;  /* the replicated state machine */
     uint64_t n_changes;      /* machine.n_changes when `peers` was updated */
     uint64_t log_bytes;      /* log bytes applied since the last snapshot */
-    uint64_t keep_from;      /* first index that the next snapshot keeps */
-    uint64_t next_keep_from; /* the next value of `keep_from` */
+    uint64_t keep_from;      /* first log index that compaction will keep */
+    uint64_t next_keep_from; /* its successor, once `recent_bytes` is large */
     uint64_t recent_bytes;   /* log bytes applied from `next_keep_from` on */
 
     struct clients clients; /* incoming connections */
@@ -70,7 +70,7 @@ struct server {
     struct peers peers;   /* outgoing links to the other servers */
     struct failover failover; /* reports that the leader's process is dead */
 
-    uint64_t leaving_since_us; /* when it began to shut down, or 0 */
+    uint64_t leaving_since_us; /* when a signal asked it to stop, or 0 */
     uv_timer_t deadline;       /* the node's timer */
     uint64_t deadline_us;      /* when that is due */
     uv_timer_t tick;           /* drives the periodic ..._tick() functions */
@@ -89,7 +89,8 @@ enum server_tag {
 };
 
 /* Returns the tag that matches a Raft input to its reply. `from` is the server
- * that asks, and `slot` (< 256) the index of its client session, or 0. */
+ * that asks, or 0 for a read. `slot` (< 256) is its lane (writes.h) for a
+ * proposal or session, else 0. A read's number is ORed into the result. */
 uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t slot);
 
 uint64_t server_now_us(void); /* monotonic; the clock of all _us instants */

@@ -29,9 +29,9 @@ struct table_metadata {
     char listen[64];   /* where it accepts connections */
     char address[64];  /* the address that it advertises */
 
-    /* The other servers as they were last known, each as "ID=ADDRESS ". A
-     * server looks for them there after a start, because its state machine may
-     * not know them before there is a leader. */
+    /* The other servers as they were last known, as in "2=10.0.0.2:7001 ",
+     * one after another. A server looks for them there after a start, because
+     * its state machine may not know them before there is a leader. */
     char others[TABLE_MAX_OTHERS];
 };
 
@@ -60,7 +60,7 @@ struct table {
     sqlite3 *file;
     sqlite3_stmt *statements[TABLE_N_STATEMENTS];
     struct table_state state;
-    int log_pages; /* in SQLite's write-ahead log, as of the last commit */
+    int log_pages; /* pages in SQLite's write-ahead log at the last commit */
     char problem[PROBLEM_SIZE];
 };
 
@@ -97,7 +97,7 @@ struct table_content {
     struct buffer data;     /* the data of all entries */
     struct buffer meta;     /* the Raft library's metadata of the snapshot */
     struct buffer snapshot; /* the serialized state machine */
-    uint64_t n_damaged; /* entries at the end of the log that are left out */
+    uint64_t n_damaged;     /* entries left out: the first damaged one and on */
 };
 
 /* Loads the file. If entries are damaged, loads those before, but fails. */

@@ -4,6 +4,7 @@
 
 #include "tools/server/table.h"
 
+/* `format` is the version of the file, such as TABLE_FORMAT. */
 uint64_t table__sum_metadata(uint64_t format,
                              const struct table_metadata *metadata);
 uint64_t table__sum_state(const struct table_state *state);

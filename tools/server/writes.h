@@ -32,11 +32,12 @@ struct writes_lane {
     struct buffer batch;  /* empty if none is in flight */
     uint64_t session;     /* the session's id; 0: none yet */
     uint64_t sequence;    /* the number of `batch` in that session */
-    raft_id leader;       /* where the last request was sent */
+    raft_id leader;       /* the server that got the last request */
     uint64_t term;        /* the term in which it was sent last */
     uint64_t retry_us;    /* server_now_us() at which to resend */
     uint64_t moved_us;    /* server_now_us() when a batch was last applied */
-    bool skipped_entries; /* a snapshot came since the batch began */
+    bool skipped_entries; /* a snapshot was installed since the batch began,
+                             and may hide that the batch was applied */
 };
 
 struct writes {
@@ -46,13 +47,13 @@ struct writes {
 /* Adds a command, as batch_command() and its arguments make it. Returns false
  * if the run is full, which an empty one never is. */
 bool writes_extend(struct writes_run *run, struct slice command);
-void writes_clear(struct writes_run *run);
+void writes_clear(struct writes_run *run); /* empties the run for reuse */
 
 /* Queues the client's run, until requests_reply() or requests_fail(). */
 void writes_wait(struct server *server, struct kv_client *client);
 
 /* Submits a command of the server itself, and drops its reply. The command is
- * dropped if the first lane is busy. */
+ * dropped if the first lane has a batch in flight. */
 void writes_offer(struct server *server, struct slice command);
 
 /* Sends each lane's next batch or session request, or resends it if due. */
