@@ -20,7 +20,8 @@
 #define BATCH_MAX_VALUES 16u
 #define BATCH_MAX_VALUE_BYTES ((size_t)BATCH_MAX_VALUES << 20)
 
-/* The kinds of command, each with its arguments. */
+/* The kinds of command, each with its arguments. An id is a server's Raft id;
+ * an identity is the random number that identifies its data directory. */
 enum batch_kind {
     BATCH_SET = 1,     /* key, value */
     BATCH_DELETE,      /* keys */
@@ -31,7 +32,7 @@ enum batch_kind {
                         that is left; from `raftkv recover` alone */
     BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, GET and REPLY */
     BATCH_GET,         /* key */
-    BATCH_REPLY,       /* the reply to a command that needs no data */
+    BATCH_REPLY,       /* the ready reply to, say, a PING in a transaction */
 };
 
 enum batch_flag {
@@ -56,7 +57,7 @@ struct batch_command {
     struct byte_reader arguments; /* at the next unread argument */
 };
 
-/* Returns the next command of a batch. */
+/* Returns the next command of a batch. `reader` must be past its header. */
 struct batch_command batch_read(struct byte_reader *reader);
 
 /* Returns the next command of a transaction. */

@@ -4,9 +4,9 @@
 
 #include "tools/server/buffer.h"
 
-/* Sends the formatted command to the server at `address`, and waits for the
- * reply: a string, a number or an error, as text with a final 0. Returns false
- * for an error or if no reply comes; `reply` then says why. */
+/* Sends a command in printf() format, such as "GET %s", to `address` (IP:PORT),
+ * and waits for the reply: a string or a number, as text with a final 0.
+ * Returns false for an error or if no reply comes; `reply` then says why. */
 __attribute__((format(printf, 3, 4))) bool
 call_server(const char *address, struct buffer *reply, const char *format, ...);
 

@@ -34,8 +34,8 @@ struct kv_client {
     struct queue_link in_all;  /* in clients.all, until it is closed */
     struct queue_link in_busy; /* in clients.busy, if it is to be served */
     size_t n_bytes;            /* buffer bytes at the last count */
-    raft_id peer; /* the server that sends messages here; or RAFT_NONE */
-    uint64_t guest_since_us; /* when it came as a guest, or 0 */
+    raft_id peer; /* the server at the other end; RAFT_NONE for a client */
+    uint64_t guest_since_us; /* when it was accepted; 0: it is no guest */
 };
 
 struct clients {
@@ -69,7 +69,8 @@ void clients_serve(struct server *server);
 /* Fails the requests, and closes the connections, that have timed out. */
 void clients_tick(struct server *server);
 
-/* Begins the shutdown: takes no new connections, reads or writes. */
+/* Begins the shutdown: stops listening. From now on, a new request to read or
+ * write keys ends its connection. */
 void clients_leave(struct server *server);
 
 /* Returns whether a client waits for the cluster. */

@@ -8,10 +8,10 @@
 int command_serve(int argc, char **argv);   /* runs a server */
 int command_status(int argc, char **argv);  /* lists the servers */
 int command_remove(int argc, char **argv);  /* removes a server */
-int command_recover(int argc, char **argv); /* after a lost majority */
+int command_recover(int argc, char **argv); /* makes a server sole voter */
 int command_demo(int argc, char **argv);    /* runs three local servers */
 
-/* Prints `problem` and the offending `argument` (or NULL). Returns 2. */
+/* Prints `problem` and the bad `argument` (or NULL). Returns exit code 2. */
 int usage_error(const char *problem, const char *argument);
 
 #endif

@@ -10,10 +10,10 @@ struct server;
 enum commands_kind {
     COMMANDS_NOW,         /* `out` is the reply */
     COMMANDS_LAST,        /* `out` is the reply; then disconnect */
-    COMMANDS_UNSUPPORTED, /* `out` is an error: only Redis supports this */
+    COMMANDS_UNSUPPORTED, /* `out` is an error: raftkv lacks this option */
     COMMANDS_READ,        /* a GET, which the caller has to answer */
     COMMANDS_WRITE,       /* `out` is the command, encoded for the log */
-    COMMANDS_LINK,        /* another server opens its link to this one */
+    COMMANDS_LINK,        /* RAFTKV LINK: the sender is another server */
 };
 
 /* Processes a request with at least one argument, for the connection with this
@@ -23,8 +23,8 @@ enum commands_kind commands_process(const struct server *server,
                                     const struct resp_request *request,
                                     struct buffer *out);
 
-/* Encodes a valid SET, DEL or INCR into `out` for a Raft log entry, and
- * returns false for any other request. Changes nothing but `out`. */
+/* Encodes a valid SET, DEL or INCR into `out` for a Raft log entry, or returns
+ * false. It changes nothing else, so it can look ahead in a pipeline. */
 bool commands_process_write(const struct resp_request *request,
                             struct buffer *out);
 

@@ -8,7 +8,7 @@
 #include "tools/server/buffer.h"
 
 struct connection {
-    uv_poll_t poll; /* its `data` is the owner's */
+    uv_poll_t poll; /* libuv's watcher; the caller may use `poll.data` */
     int socket;
     int events;        /* the watched events: UV_READABLE, UV_WRITABLE */
     struct buffer in;  /* received bytes */
@@ -49,7 +49,8 @@ size_t connection_unsent(const struct connection *connection); /* bytes */
 /* Tells the other side that nothing more is sent. */
 void connection_shut(struct connection *connection);
 
-/* Closes the socket and frees the buffers. Keep the struct until `closed`. */
+/* Closes the socket and frees the buffers. Keep the struct until libuv calls
+ * `closed`. */
 void connection_close(struct connection *connection, uv_close_cb closed);
 
 #endif

@@ -16,7 +16,7 @@
 enum context_state {
     CONTEXT_PLAIN,   /* outside a transaction */
     CONTEXT_QUEUING, /* after MULTI */
-    CONTEXT_ABORTED, /* after MULTI and a refused request */
+    CONTEXT_ABORTED, /* after MULTI and a refused request: EXEC will fail */
 };
 
 struct context {
@@ -39,7 +39,8 @@ void context_queue(struct context *context, struct slice command,
                    struct buffer *out);
 void context_discard(struct context *context, struct buffer *out);
 
-/* Handles EXEC. Returns true if `out` is not the reply but a log command. */
+/* Handles EXEC. Returns true if `out` is the transaction, encoded for the Raft
+ * log, and false if it is the reply. */
 bool context_exec(struct context *context, struct buffer *out);
 
 /* Aborts the transaction, if one has begun, after a refused request. */

@@ -29,10 +29,11 @@ struct failover {
     bool has_reported[RAFT_MAX_MEMBERS]; /* by index in the configuration */
 };
 
-/* Notes that the server `dead` refuses connections. */
+/* Notes that `dead` refuses connections and, if it leads, tells the others. */
 void failover_begin(struct server *server, raft_id dead);
 
-/* Handles a report by `from` of a refusal. `frame` has the leader and term. */
+/* Handles the report that the leader has refused the server `from`. `frame` is
+ * the message: the leader's id and its term, in 8 bytes each. */
 void failover_receive(struct server *server, raft_id from, struct slice frame);
 
 /* Campaigns if it is time, and there is no new leader. */

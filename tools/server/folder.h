@@ -1,16 +1,15 @@
 /* The data directory of a raftkv server, used by one process at a time:
  *
- *   lock     held by the process. It counts the commits that were reported as
- *            durable, in 8 bytes; since format 2, their checksum follows
- *   table-N  the Raft state, as an SQLite file with table-N-wal beside it;
- *            of several, the highest N is current
+ *   lock       locked by the process. It holds the number of SQLite commits
+ *              reported as durable, then a checksum (8 bytes each). Beside a
+ *              table of format 1, the checksum may be missing
+ *   table-N    a "table": an SQLite file with the Raft state, and table-N-wal
+ *              beside it; of several, the highest N is current
+ *   new-table  the next table, while it is written
  *
- * Files of other names, except for new-table, are left alone.
- *
- * Each start reads the table, writes what it holds into a new one, and syncs
- * that. So a start after a failed write, after a crash, and any other are the
- * same: what is read may be only in the system's cache, and the system may have
- * given up writing it. */
+ * Other files are left alone. Each start copies the table into a new one, and
+ * syncs that: after a crash or a failed write, what is read may be only in the
+ * system's cache, and the system may have given up writing it. */
 #ifndef SERVER_FOLDER_H
 #define SERVER_FOLDER_H
 

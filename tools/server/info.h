@@ -6,7 +6,7 @@
 
 struct server;
 
-/* Appends the sections with these names to `out`; all if `n_names` is 0. */
+/* Appends the named sections, such as "Raft", to `out`; all if given none. */
 void info_print(const struct server *server, const struct slice *names,
                 size_t n_names, struct buffer *out);
 

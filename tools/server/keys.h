@@ -11,8 +11,8 @@
 
 /* Applies a SET, DELETE, ADD or TRANSACTION, and adds its reply, in RESP 2, to
  * `out`. `*room` is how many bytes of stored values replies may still hold, and
- * is reduced. If it is too small, a SET is applied without a reply, and a
- * transaction is not applied. */
+ * is reduced. If it is too small, a SET that asks for the old value is applied
+ * without a reply, and a transaction gets an error and is not applied. */
 void keys_apply(struct map *map, struct batch_command *command, size_t *room,
                 struct buffer *out);
 

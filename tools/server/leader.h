@@ -1,6 +1,7 @@
 /* The leader's side of writes. It proposes each server's batches of commands to
  * the Raft node, and sends that server the outcome as soon as they are applied.
- * A lane is a server's Raft client session, with one batch in flight. */
+ * A server writes through several lanes: each is a Raft client session with at
+ * most one batch in flight. */
 #ifndef SERVER_LEADER_H
 #define SERVER_LEADER_H
 
@@ -13,7 +14,7 @@ struct server;
 struct leader_request {
     raft_id from;  /* the requesting server; RAFT_NONE: the slot is free */
     uint32_t lane; /* the lane's index on that server */
-    struct raft_position opening; /* the entry that opens the session */
+    struct raft_position opening; /* log position of the new session */
     uint64_t session;             /* the id of the batch's session */
     uint64_t sequence;            /* the batch's number in that session */
     struct raft_position entry;   /* where that batch was added to the log */
@@ -30,16 +31,19 @@ void leader_open_session(struct server *server, raft_id from, uint32_t lane);
 void leader_propose(struct server *server, raft_id from, uint32_t lane,
                     uint64_t session, uint64_t sequence, struct slice commands);
 
-/* Handles a `frame` from a server, of `kind` PEERS_SESSION or _PROPOSAL. */
+/* Decodes the message `frame`, and calls the first function above if `kind` is
+ * PEERS_SESSION, the second if it is PEERS_PROPOSAL (see peers.h). */
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 
-/* Handle the Raft node's decision on the request with this server_tag(). */
+/* Handle the Raft node's decision on a request: it is in the log at `position`,
+ * or refused. `tag` names the server and lane (server_tag() in server.h). */
 void leader_accepted(struct server *server, uint64_t tag,
                      struct raft_position position);
 void leader_rejected(struct server *server, uint64_t tag);
 
-/* Sends the outcome to the lane, if any, that waits for this applied entry. */
+/* Tells the lane, if any, that waits for the entry at `index` that it is
+ * applied. `replies` has the results of the entry's commands. */
 void leader_applied(struct server *server, uint64_t index,
                     const struct raft_entry *entry, struct slice replies);
 

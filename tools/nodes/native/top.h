@@ -26,8 +26,8 @@ void step_run_incarnation(const cJSON *start_input, char *saved_disks);
  * first incarnation, in place of the program. Exits when it has finished. */
 _Noreturn void step_run_setup(const cJSON *start_input);
 
-/* Initializes the simulated Linux, and creates the thread that will load the
- * program or the setup command. `saved_disks` is as above. */
+/* Initializes the simulated Linux for the two functions above, and creates the
+ * thread that loads the program or setup command. `saved_disks` is as above. */
 void program_start(char *saved_disks);
 
 #endif
