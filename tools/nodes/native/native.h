@@ -5,7 +5,7 @@
  * Link with -pthread. Outside raftsim, raftsim_serve() does nothing, so the
  * program stays the one that you ship.
  *
- * If no "client" of the JSON file can speak the server's protocol, define a
+ * If no "client" of the settings (JSON) speaks the server's protocol, define a
  * write and a read, and call raftsim_serve_clients() once, with or without
  * raftsim_serve(). */
 #ifndef RAFTSIM_NATIVE_H
@@ -34,6 +34,7 @@ struct raftsim_view {
     FILE *out; /* The connection to the kit. */
 };
 
+/* The callbacks by which the kit reads and drives one node's Raft. */
 struct raftsim_glue {
     void *raft; /* is passed to each function */
 
@@ -46,10 +47,10 @@ struct raftsim_glue {
      * node's messages wait as long as it does, which can hide a defect. */
     void (*show)(void *raft, uint64_t from, struct raftsim_view *view);
 
-    /* Makes the leader append a command, a word of letters and digits that it
-     * may wrap. Each call has its own thread, and may block. The word is valid
-     * until it returns, and has any length unless "max_command_length" is set.
-     * With a "client" in the settings, this may be NULL. */
+    /* Makes the leader append a command, which the entry may embed in other
+     * bytes: "cmd", hex digits and "x", of any length unless the settings have
+     * "max_command_length". It is valid until the call returns. Each call has
+     * its own thread, and may block. With a "client", this may be NULL. */
     void (*propose)(void *raft, const char *command);
 
     /* Takes a snapshot, in a thread of its own. It may be NULL. */
@@ -96,7 +97,7 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
         while (end < size && raftsim__is_hex((unsigned char)text[end])) {
             end++;
         }
-        /* The kit also gets a word without its end, to say that it was cut. */
+        /* The kit also gets a command without its 'x', which was cut short. */
         fwrite(text + at, 1, end - at, view->out);
         if (end < size && text[end] == 'x') {
             fputc('x', view->out);
@@ -113,7 +114,7 @@ struct raftsim_members {
     uint32_t old_voters; /* in joint consensus */
 };
 
-/* Callbacks for the JSON file's "features", passed to raftsim_serve_with().
+/* Callbacks for the settings' "features", passed to raftsim_serve_with().
  * Each is called on the leader, in its own thread, and may block or refuse. */
 struct raftsim_orders {
     /* Makes one change towards `wanted`. Without the feature "joint", at most
@@ -176,7 +177,7 @@ struct raftsim_reply {
 struct raftsim_service {
     void *server; /* is passed to each function */
 
-    /* The value is a word of letters and digits, which it may wrap. */
+    /* Sets the key. `value` is letters and digits, which it may embed. */
     int (*write)(void *server, const char *key, const char *value);
 
     /* Passes the key's value to raftsim_value(), unless the key is absent. */
@@ -299,6 +300,7 @@ static inline char *raftsim__read_line(FILE *in)
     }
 }
 
+/* Returns a loopback address. Port 1 is the kit's, and 2 is for clients. */
 static inline struct sockaddr_in raftsim__address(uint16_t port)
 {
     struct sockaddr_in address;

@@ -12,14 +12,14 @@
 
 #define FIRST_FOLDER "/cwd" /* the working folder at the start */
 
-struct file {
+struct file { /* an open file or folder, of either type below */
     struct description base;
     char *path; /* Absolute path by which it was opened. */
     long inode; /* 0 until files_inode() has cached it. */
     bool was_opened_to_append;
 
-    struct sim_text entries; /* A folder's, as getdents64() gives them. */
-    size_t position;         /* Byte offset of the next one to read. */
+    struct sim_text entries; /* A folder's entries, for getdents64(). */
+    size_t position;         /* Byte offset of the next entry to read. */
 };
 
 extern const struct description_type file_type; /* on the simulated disk */
@@ -32,7 +32,8 @@ long files_inode(const struct description *file);
  * `number`, or for that descriptor itself if the path is "". */
 long files_stat(int number, const char *path, struct stat *status);
 
-/* These work as ftruncate(), fstat() and statfs() do, but return -errno. */
+/* These work as ftruncate(), fstat() and statfs() do, but return -errno.
+ * `descriptor` is the program's, and statfs() describes the simulated disk. */
 long files_truncate(struct description *file, long size);
 long files_fstat(int descriptor, struct stat *status);
 long files_statfs(struct statfs *status);

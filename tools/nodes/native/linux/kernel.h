@@ -7,7 +7,8 @@
 
 /* Makes the call `name`, and waits for the disk if it has to. Each character of
  * `types` is an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a
- * pointer and a size_t. Returns the result, or -errno. */
+ * pointer and a size_t. Returns the result, or -errno. An example is
+ * kernel_call("write", "ib", number, data, size). */
 long kernel_call(const char *name, const char *types, ...);
 
 /* The reply to a kernel_call() may have more values after its result. Each of
@@ -15,8 +16,8 @@ long kernel_call(const char *name, const char *types, ...);
 long kernel_next_int(void);
 const char *kernel_next_data(size_t *size);
 
-/* Wakes the kernel_call() that waits for the disk under the number `ticket`,
- * and makes it return `result`. */
+/* Makes a kernel_call() that waits for the disk return `result`. `ticket` is
+ * the id that the simulated kernel gave that call when it had to wait. */
 void kernel_take_result(long ticket, long result);
 
 #endif

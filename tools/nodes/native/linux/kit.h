@@ -29,10 +29,10 @@ struct linux_machine {
     uint32_t node, nodes; /* This node, from 1, and the cluster's size. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
-    bool is_starting;     /* Starting up: no thread may be paused yet. */
+    bool is_starting;     /* In the node's start-up: no random pauses. */
     uint64_t now_ns;      /* Time of the monotonic clock. */
     uint64_t day_ns;      /* Offset of the time of day from that clock. */
-    uint64_t timeout_ns;  /* The program's timeout, which scales pauses. */
+    uint64_t timeout_ns;  /* Lower bound of the timeout in the settings. */
     uint64_t preempts_until_ns; /* Monotonic time when preemption ends. */
     uint64_t longest_wait_ns;   /* Longest sleep or timeout so far. */
     struct sim_prng random;     /* Source of the program's random bytes. */
@@ -49,7 +49,7 @@ struct description;
  * program runs, and is called in the program's current thread. */
 struct hooks {
     void (*exit)(int status); /* The program exits. Does not return. */
-    /* A signal kills it, at the instruction `fault` or 0. Does not return. */
+    /* A signal kills it at the code address `fault` (or 0). Never returns. */
     void (*kill)(int signal, uintptr_t fault);
 
     /* A TCP socket connects to this port of the loopback address. Returns true
@@ -69,6 +69,7 @@ struct hooks {
 
 extern struct hooks hooks;
 
+/* Converts an address to a pointer, without a cast. */
 static inline void *pointer_to(uintptr_t address)
 {
     return (union {

@@ -15,8 +15,9 @@ uintptr_t memory_reserve(size_t size);
  * is killed, all of that survives or none, because its order is unknown. */
 void memory_write_back(void);
 
-/* Updates a file's maps after `size` bytes of `data` were written at `offset`
- * (-1: they end at its position). A `size` of 0: it was truncated there. */
+/* Updates a file's maps after `size` bytes of `data` were written at `offset`,
+ * or just before the file position if that is -1. If `size` is 0, the file was
+ * resized to `offset` bytes, and `data` is NULL. */
 void memory_note_change(const struct description *file, long offset,
                         const void *data, size_t size);
 

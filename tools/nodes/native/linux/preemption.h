@@ -15,7 +15,8 @@ void preempt_note_locks(const int *n_held);
 
 /* May preempt this thread before system call `number` with arguments `a`. */
 void preempt_at_call(int number, const union argument *a);
-/* May preempt a new thread. `creator`: its parent's stack pointer at clone. */
+/* May preempt a new thread. `creator` is its parent's stack pointer at clone(),
+ * which stands for the call site. */
 void preempt_at_start(uintptr_t creator);
 
 /* Returns "a send" or "its start": where a thread was preempted since the last

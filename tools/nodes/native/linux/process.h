@@ -12,7 +12,7 @@ void process_begin(void); /* sets the initial resource limits */
 
 void process_random_bytes(void *bytes, size_t size); /* from the seed */
 
-/* Takes over a warning for the user. Drops it if another is still queued. */
+/* Queues a malloc()ed warning for the user, or frees it if one is queued. */
 void process_warn(char *warning);
 
 /* Returns -error for a system call that needs the unsimulated feature `what`,

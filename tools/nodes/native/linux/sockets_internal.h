@@ -27,7 +27,7 @@ struct socket {
 
     /* bind() sets these. */
     uint16_t bound_port; /* Port as the program knows it. */
-    bool has_spare_port; /* That was taken, so raftsim's kernel uses another. */
+    bool has_spare_port; /* That is in use, so the simulated port differs. */
     unsigned kinds;      /* IP versions that it is bound for: enum ip_kind. */
 };
 
@@ -42,22 +42,20 @@ static inline bool is_remote(uint32_t node)
 /* Returns the socket of a descriptor, or NULL with -errno in `*error`. */
 struct socket *socket_at(int descriptor, long *error);
 
-/* These two convert from and to the program's struct sockaddr in `bytes`, and
- * return -errno or 0. Writing sets `*size`, or is skipped if `bytes` is
- * NULL. */
+/* These convert from and to the program's struct sockaddr in `bytes`, and
+ * return -errno or 0. Writing sets `*size`, and skips a NULL `bytes`. */
 long socket_read_address(const struct socket *socket, const void *bytes,
                          int size, struct address *address);
 long socket_write_address(const struct socket *socket, struct address address,
                           void *bytes, int *size);
 
-/* Returns -errno for a buffer whose size is missing or negative, or 0. */
+/* Returns -errno if `bytes` is set but `size` is NULL or negative, else 0. */
 long socket_check_room(const void *bytes, const int *size);
 
 /* Returns the node's host with this port; node 0 gives the host 0.0.0.0. */
 struct address socket_address_of(uint32_t node, long port);
 
-/* Returns the node that an address leads to, or 0, and notes the attempt in
- * `traffic`. */
+/* Returns the node at an address, or 0. Notes the attempt in `traffic`. */
 uint32_t socket_route(struct address address);
 
 /* Opens a netlink socket, and returns its descriptor. Uses only O_CLOEXEC. */

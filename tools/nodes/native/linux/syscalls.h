@@ -63,8 +63,7 @@ typedef long (*call_function)(const union argument *a);
 
 /* clang-format off */
 /* TAKE_n expands to the first n registers of `a`, each as the member that has
- * its parameter's type. SEVENTH picks the TAKE_n by the number of
- * parameters. */
+ * its parameter's type. SEVENTH picks the TAKE_n by the parameter count. */
 #define TAKE_1(a, parameter)                                                   \
     _Generic((void (*)(parameter))0,                                           \
              void (*)(int): (a)->integer,                                      \
@@ -86,7 +85,7 @@ void syscalls_register(int number, call_function function, long result);
 /* Carries out a system call, as if the current thread had made it. */
 long syscalls_call(int number, const union argument *a);
 
-const char *syscalls_name(int number);
+const char *syscalls_name(int number); /* such as "read" for SYS_read */
 
 /* Starts to intercept the system calls of the program under test. (trap.c) */
 void trap_begin(void);

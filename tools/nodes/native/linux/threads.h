@@ -4,7 +4,8 @@
  * Each has a stack on which the kit carries out its system calls, so a call
  * that blocks simply switches to the scheduler. The seed decides which thread
  * runs next. Computing takes no time. A step handles one input of raftsim. Each
- * `until_ns` is a deadline on the simulated monotonic clock, or NEVER. */
+ * `until_ns` is a deadline on the simulated monotonic clock, or NEVER. A tick
+ * is the shortest wait for which a thread asks raftsim for another step. */
 #ifndef NATIVE_THREADS_H
 #define NATIVE_THREADS_H
 
@@ -14,7 +15,7 @@
 #include "tools/nodes/native/linux/syscalls.h"
 
 enum wait {
-    RUNS,
+    RUNS, /* running, or ready to run */
     SLEEPS,
     IDLES,           /* in threads_idle_sleep(), until another runs */
     WAITS_FOR_EVENT, /* on any descriptor; the thread then checks again */
@@ -26,22 +27,22 @@ enum wait {
 };
 
 struct thread {
-    int id;
+    int id;              /* result of gettid() */
     uintptr_t tls;       /* its register FS */
     ucontext_t *context; /* registers at its current system call */
     uint64_t blocked_signals, pending_signals; /* masks, as in sigset_t */
     unsigned n_handlers;   /* Depth of nested signal handlers. */
-    ucontext_t *signalled; /* Registers that the outermost one interrupted. */
+    ucontext_t *signalled; /* Registers before the outermost handler ran. */
     stack_t signal_stack;  /* from sigaltstack(); its size is 0 without one */
-    char name[16];
+    char name[16];         /* from prctl(PR_SET_NAME) */
     int *clear_tid; /* zeroed and woken as a futex when the thread ends */
 
     /* The rest is for the scheduler. */
     void *stack, *stack_pointer; /* its stack in the kit, and its saved SP */
     enum wait wait;
     uint64_t until_ns;   /* when its wait times out */
-    uint64_t call_ns;    /* when raftsim must step for that; maybe later */
-    const int *futex;    /* the word that it waits on; NULL once woken */
+    uint64_t call_ns;    /* when it asks raftsim for a step to wake it */
+    const int *futex;    /* the int that it waits on; NULL once woken */
     unsigned futex_bits; /* the mask of FUTEX_WAIT_BITSET */
     uint32_t polls;      /* calls of threads_poll() since its last wait */
     uintptr_t creator;   /* the parent's stack pointer at clone() */
@@ -97,7 +98,7 @@ void threads_yield(void);
 /* Counts a read of the clock, or a failed attempt, to notice a busy loop. */
 void threads_poll(void);
 
-void threads_offer_switch(void); /* yields, at random */
+void threads_offer_switch(void); /* yields at random, except in Go */
 void threads_offer_pause(void);  /* pauses this thread, at random */
 
 /* Pauses this thread for the duration `pause_ns`, as a busy machine would. */
@@ -117,16 +118,15 @@ bool threads_run(void);
 /* Runs only this thread, until it waits. */
 void threads_run_only(struct thread *thread);
 
-/* Returns the earliest `until_ns` of any thread, and sets the earliest
- * `call_ns`, which is later after a sleep shorter than a tick. Both may be
- * NEVER. */
+/* Returns the earliest `until_ns` of any thread, or NEVER. Sets `*call_ns` to
+ * the earliest `call_ns`, which is later if a wait is shorter than a tick. */
 uint64_t threads_next_ns(uint64_t *call_ns);
 
 /* Returns whether a thread may be in the middle of a change: it waits for the
  * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
 bool threads_are_mid_change(void);
 
-/* Returns a tick: a small fixed fraction of `machine.timeout_ns`. */
+/* Returns a tick's length: a small fixed fraction of `machine.timeout_ns`. */
 uint64_t threads_tick_ns(void);
 
 /* Returns the stack on which the current thread handles signals. */
