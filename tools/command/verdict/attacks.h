@@ -1,10 +1,9 @@
 /* A run may break a safety rule of Raft without any harm. An attack then tries
  * to cause harm. It is a shipped scenario, test/NAME.json, of one of two kinds:
  *
- * - Most are appended to the run, at the step that broke the rule. Their
- * actions have times ("at") counted from there, and all numbers in them are
- * nodes. Node 1 stands for the node that broke the rule, and node 2 for each
- * other one.
+ * - Most are appended to the run, at the moment when it broke the rule. Their
+ *   actions have times ("at") counted from there, and all numbers in them are
+ *   nodes. Node 1 stands for the violator, and node 2 for each other node.
  * - Some harm needs a state that cannot be reached afterwards, such as a rival
  *   that is still in an older term. Such an attack runs on a new cluster, and
  *   provokes the violation again. Appended attacks then follow it. */
@@ -19,7 +18,8 @@ struct test_attack {
     const char *name;
     uint32_t new_cluster_nodes; /* Least cluster size; 0 if it is appended. */
     uint32_t needs;             /* SIM_FEATURE_... bits for a new cluster. */
-    const char *rules[TEST_MAX_ATTACKED_RULES]; /* Names; none means all. */
+    /* Broken rules that it is for, like "durable_first"; none means all. */
+    const char *rules[TEST_MAX_ATTACKED_RULES];
 };
 
 extern const struct test_attack test_attacks[];

@@ -10,9 +10,9 @@
 /* All zero if the test has no composed runs. */
 struct test_pairs {
     uint64_t n_kinds; /* Number of kinds of fault that the node can get. */
-    /* For each kind, a bit for each kind that has followed it. */
+    /* Bit b of followers[a] is set if kind b has followed kind a. */
     uint64_t followers[COMPOSE_MAX_KINDS];
-    uint64_t runs_for_all; /* A number of runs that tries every pair. */
+    uint64_t runs_for_all; /* A value of --runs that tries every pair. */
 };
 
 /* Adds the pairs of a run of the generated scenario `composition`. `struck` has

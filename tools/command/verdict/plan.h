@@ -11,7 +11,7 @@ struct test_target {
     uint32_t features;             /* SIM_FEATURE_... bits that it supports. */
     uint64_t min_nodes, max_nodes; /* Its cluster sizes; 0 means any. */
     struct scope scope;            /* What it hides from the checks. */
-    uint64_t compose_support;      /* Ability bits that select random faults. */
+    uint64_t compose_support;      /* Its `support` mask (see compose.h). */
     bool is_program;               /* Whether its nodes are processes. */
     bool cuts_large_values; /* Whether its adapter truncates large values. */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
@@ -24,7 +24,7 @@ struct test_entry {
     uint32_t topic;                /* Index into test_topics. */
     enum test_omission omission;   /* Why it is not run, if it is not. */
     uint32_t required_seeds;       /* A pass needs the seeds from 1 to this. */
-    /* Number of its latest runs in a row that only repeated a known failure. */
+    /* Number of its latest consecutive runs that failed in a known way. */
     uint32_t repeats;
 };
 
@@ -44,7 +44,7 @@ struct test_plan {
  * what it leaves out. */
 void test_plan_make(struct test_plan *plan, struct test_verdict *verdict);
 
-/* Returns why the entry cannot be run, or TEST_NOT_OMITTED. */
+/* Returns why the target or --set rules the entry out, or TEST_NOT_OMITTED. */
 enum test_omission test_plan_check(const struct test_plan *plan,
                                    const struct test_entry *entry);
 

@@ -1,7 +1,7 @@
 /* Turns the plan and budget of `raftsim test` into the runs of one shard (one
- * machine's share). The runs that a pass requires come first, then rounds in
- * which scenarios take turns with further seeds. Runs go to the shards
- * round-robin. */
+ * machine's share). The runs that a pass requires come first, then rounds. In
+ * a round, each scenario whose turn it is runs one batch of further seeds. Runs
+ * go to the shards round-robin. */
 #ifndef TOOLS_TEST_SCHEDULE_H
 #define TOOLS_TEST_SCHEDULE_H
 
@@ -10,7 +10,7 @@
 
 struct test_budget {
     uint64_t runs;          /* For all shards together; 0 means no limit. */
-    uint64_t first_seed;    /* First seed of the optional random runs. */
+    uint64_t first_seed;    /* --start-from, or 1; only for rounds. */
     uint32_t shard, shards; /* This shard, counted from 1, and their number. */
 };
 
@@ -18,14 +18,14 @@ struct test_budget {
 struct test_slice {
     size_t entry; /* Index of the scenario in the plan's `entries`. */
     uint64_t first_seed, n_seeds;
-    uint32_t batch_size;     /* Number of seeds in one turn. */
+    uint32_t batch_size;     /* Number of seeds in one batch. */
     struct plan_turns turns; /* Rounds in which it has a turn. */
 };
 
 struct test_schedule {
     struct test_slice *slices; /* The caller frees them. */
     size_t count, capacity;
-    /* Runs needed to try each kind of fault after each kind; 0 if none do. */
+    /* The --runs that tries every ordered pair of fault kinds; 0 if none. */
     uint64_t runs_for_pairs;
 };
 

@@ -22,10 +22,11 @@ struct test_stage {
 
     struct plan_item *items; /* Each is one scenario with a range of seeds. */
     struct test_source *sources; /* The scenario of each item. */
-    uint64_t *n_seeds_done; /* For each item, the seeds run or passed over. */
+    uint64_t *n_seeds_done; /* For each item, the number of seeds dealt with. */
     size_t items_capacity, sources_capacity;
-    bool can_pause; /* Whether a pause leaves the order of the runs as it is. */
-    bool is_paused; /* Whether it was stopped to show the first failure. */
+    /* Whether each item has one seed, so that a pause keeps the runs' order. */
+    bool can_pause;
+    bool is_paused; /* Whether it stopped for `test->preview`, to resume. */
 };
 
 /* Returns a stage without runs. Its runs are not divided among machines. */
@@ -59,8 +60,8 @@ void test_note_broken_rules(struct test *test, const struct test_source *source,
 void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 
-/* Returns the text of a scenario as the test runs it with this seed, to be
- * freed; NULL after printing why not. `with_set` applies the user's --set. */
+/* Returns a scenario's text for this seed, adapted to the Raft under test, to
+ * be freed; NULL after printing why not. `with_set` applies --set as well. */
 char *test_read_adapted(const struct test *test,
                         const struct test_source *source, uint64_t seed,
                         bool with_set);

@@ -1,6 +1,5 @@
-/* The state of `raftsim test` while it runs. It searches for failures, and
- * attacks the runs that broke a rule of Raft: it adds faults to provoke
- * harm. */
+/* The state of `raftsim test` while it runs. It searches for failures. It also
+ * attacks each run that broke a rule of Raft: adds faults to provoke harm. */
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
@@ -15,7 +14,7 @@
 /* The scenario that a run uses. Its strings are borrowed for the search. */
 struct test_source {
     uint32_t topic;   /* Index of its group of scenarios in test_topics. */
-    size_t entry;     /* Index into the plan; 0 for an attack. */
+    size_t entry;     /* Index into the plan's `entries`; 0 for an attack. */
     const char *name; /* Name of the shipped scenario. */
     const char *file; /* Path of a changed copy that is run instead, or NULL. */
 };
@@ -32,12 +31,12 @@ struct test {
     struct plan workers;        /* Worker count, limits and shard. */
     struct test_budget budget;  /* Number of runs, and this machine's share. */
     uint64_t time_us;           /* Longest wall-clock duration, or 0. */
-    struct option_number start; /* --start-from: first seed of random runs. */
+    struct option_number start; /* --start-from, for `budget.first_seed`. */
     uint64_t stop_after;        /* Failed runs that end the search, or 0. */
-    bool no_shrink, verbose;
-    struct report_files files; /* Paths of the JSON and JUnit reports. */
-    const char *pages;         /* Folder of --html, or NULL. */
-    char *index_page;          /* Path of the verdict's page in it. */
+    bool no_shrink, verbose;    /* --no-shrink and --verbose. */
+    struct report_files files;  /* Paths of the JSON and JUnit reports. */
+    const char *pages;          /* Folder of --html, or NULL. */
+    char *index_page;           /* Path of the verdict's page in it. */
 
     const char *program; /* Name of this command, as it was typed. */
     const struct sim_node_type *type; /* The Raft under test. */
@@ -52,10 +51,11 @@ struct test {
     struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];
+    /* Number of `unsynced_runs`, and of those that test_try_posix() reran. */
     uint32_t n_unsynced_runs, n_unsynced_retried;
-    struct progress progress;    /* Counts of runs and failures so far. */
-    struct progress_bar bar;     /* Its start time is also the test's. */
-    enum driver_end end;         /* DRIVER_DONE while the test may go on. */
+    struct progress progress; /* Counts of runs and failures so far. */
+    struct progress_bar bar;  /* Its start time is also the test's. */
+    enum driver_end end;      /* Why runs ended; DRIVER_DONE lets it go on. */
     struct test_verdict verdict; /* The results so far. */
 };
 

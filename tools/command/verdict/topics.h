@@ -15,8 +15,8 @@
 enum test_rank {
     TEST_ORDINARY, /* Any scenario that is none of the following. */
     TEST_COMPOSED, /* Generated from the seed: a "composed" run. */
-    TEST_EARLY,    /* Short, and covers what no dense scenario does. */
-    TEST_DENSE,    /* Finds most defects per step, so gets most seeds. */
+    TEST_EARLY,    /* Short, and covers what no TEST_DENSE one does. */
+    TEST_DENSE,    /* Finds most defects for its cost; gets most seeds. */
     TEST_RANKS
 };
 
@@ -42,7 +42,7 @@ struct test_scenario {
     /* The most of those seeds that composed runs replace, because they find the
      * same defects. A test without composed runs replaces none. */
     uint32_t replaced_seeds;
-    bool is_unlimited;     /* Whether a long test keeps giving it new seeds. */
+    bool is_unlimited;     /* Whether a long test has no last seed for it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
     enum test_rank rank;
     enum test_visibility visibility;
@@ -63,12 +63,13 @@ struct test_topic {
     uint32_t needs; /* SIM_FEATURE_... bits that the node must have. */
     /* List that ends at a NULL name. The follow-up and the swarms have none. */
     const struct test_scenario *scenarios;
-    /* Checks and properties that are about its feature alone. Other topics use
-     * that feature too, and are not blamed for these. */
+    /* Checks of its feature alone, like "progress.reads_do_not_work". Their
+     * failures count here even if they occur in a topic on another feature. */
     const char *owned_checks[TEST_MAX_OWNED_CHECKS];
-    bool runs_twice;       /* Whether each run is repeated and compared. */
-    bool proves_tolerance; /* Whether a verdict on fault tolerance needs it. */
-    const char *note;      /* Text that is added to its failures, or NULL. */
+    bool runs_twice; /* Whether each run is repeated and compared. */
+    /* Whether "fault tolerance was not tested" is noted if it is untested. */
+    bool proves_tolerance;
+    const char *note; /* Text that is added to its failures, or NULL. */
 };
 
 /* Elsewhere, a `topic` is an index into this table. */
@@ -85,8 +86,7 @@ const char *test_topic_folder(uint32_t topic);
 uint32_t test_required_seeds(const struct test_scenario *scenario,
                              bool has_composed_runs);
 
-/* Returns how many seeds the swarm `name` runs before the next scenario's
- * turn. */
+/* Returns how many seeds the swarm `name` runs before another scenario. */
 uint32_t test_swarm_batch_size(const char *name);
 
 #endif

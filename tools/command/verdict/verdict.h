@@ -41,10 +41,11 @@ enum test_result {
     TEST_RESULTS,
 };
 
+/* The result for one enum sim_property, which is what a `property` is below. */
 enum test_property_result {
     TEST_NOT_EVALUATED,
     TEST_HELD,
-    TEST_HELD_PARTLY, /* raftsim did part of the node's work. */
+    TEST_HELD_PARTLY, /* It held, but raftsim itself ensured a part of it. */
     TEST_VIOLATED,    /* Even if --allow waives the violation. */
     TEST_PROPERTY_RESULTS,
 };
@@ -60,15 +61,15 @@ struct test_shrinking {
 struct test_example {
     struct failed_run run; /* Its seed, its failure and its saved file. */
     uint32_t topic;
-    uint64_t position;   /* Rank of its scenario; the lower is the easier. */
-    char *scenario;      /* Name of its scenario. */
-    char *text;          /* Sentence that says what failed. */
-    char *faults;        /* Line that names the faults of a composed run. */
-    char *rule;          /* Broken rule that led to the failure. */
+    uint64_t position; /* Its scenario's index in the plan; lower is easier. */
+    char *scenario;    /* Name of its scenario. */
+    char *text;        /* Sentence that says what failed. */
+    char *faults;      /* Line that names the faults of a composed run. */
+    char *rule;        /* Broken rule that led to the failure. */
     char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
     struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
     struct test_shrinking shrinking;
-    const char *file; /* Scenario that an attack made, or NULL. Not owned. */
+    const char *file;       /* Borrowed path of a changed scenario, or NULL. */
     bool is_on_new_cluster; /* Whether it is an attack on a new cluster. */
 };
 
@@ -82,14 +83,14 @@ struct test_follow_up {
 /* All runs that failed in the same way. */
 struct test_finding {
     struct failure id; /* What failed; it identifies the finding. */
-    /* First rule that its runs broke, or "". */
+    /* For TEST_UNSAFE, the first rule of Raft that its runs broke; or "". */
     char first_rule[FAILURE_WHAT_SIZE];
     enum test_result result;
     bool is_allowed;                /* Whether --allow waives it. */
     uint64_t runs[TEST_MAX_TOPICS]; /* Its runs, by topic. */
     struct test_example example;
     struct test_follow_up follow_up;
-    size_t cause; /* Index of the first finding with the same defect. */
+    size_t cause; /* Index in `findings` of the first one with its defect. */
 };
 
 /* Why the plan leaves a scenario out. A topic that loses all of its scenarios
@@ -102,7 +103,7 @@ enum test_omission {
     OMITTED_FOR_WIPES,        /* The node must not lose its disk. */
     OMITTED_FOR_VALUE_SIZE,   /* The node cannot take its large values. */
     OMITTED_FOR_FEATURE,      /* The node lacks a feature that it needs. */
-    OMITTED_FOR_OWN_LEASES,   /* No scenario can switch the node's leases. */
+    OMITTED_FOR_OWN_LEASES,   /* Scenarios cannot control its lease reads. */
     OMITTED_FOR_CLUSTER_SIZE,
     OMITTED_FOR_UPGRADE,    /* The node has no version to upgrade to. */
     OMITTED_FOR_CORRUPTION, /* The node does not detect corruption. */
@@ -119,7 +120,7 @@ struct test_omitted {
 /* A verdict that is all zero is empty. */
 struct test_verdict {
     char *node;                   /* Value of --node. */
-    struct strvec substituted;    /* Libraries that its build replaced. */
+    struct strvec substituted;    /* Stand-in libraries in its build. */
     struct strvec guesses;        /* What raftsim assumed about the node. */
     struct strvec set;            /* KEY=VALUE overrides (--set). */
     struct strvec left_out;       /* Scenarios that --set does not fit. */
@@ -129,24 +130,24 @@ struct test_verdict {
     enum test_omission skipped[TEST_MAX_TOPICS];
     struct scope scope; /* What no run can test with this node. */
     uint32_t lacks; /* SIM_FEATURE_... bits that topics need, but it lacks. */
-    uint32_t unchecked; /* A bit for each property that the node hides. */
-    /* The Raft's own, if times were scaled; or 0. */
+    uint32_t unchecked; /* property_bit() of each that the node hides. */
+    /* The Raft's own timeout, if scenarios' times were scaled to it; or 0. */
     uint64_t election_timeout_us;
-    bool cuts_commands;   /* Whether its adapter truncates large values. */
-    bool limits_values;   /* Whether it declares a limit below large values. */
-    bool rules;           /* Whether a deviation fails the test (--rules). */
-    uint64_t settings;    /* Hash of the options that shards must share. */
-    struct shards shards; /* The shards that it covers. */
+    bool cuts_commands;     /* Whether its adapter truncates large values. */
+    bool limits_values;     /* Whether it declares a size limit under 40 KiB. */
+    bool rules;             /* Whether a deviation fails the test (--rules). */
+    uint64_t settings;      /* Hash of the options that shards must share. */
+    struct shards shards;   /* The shards that it covers. */
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
     bool has_error;    /* Whether an error, such as a bad file, ended it. */
     uint64_t runs[TEST_MAX_TOPICS];    /* Runs made, by topic. */
-    struct property_counts properties; /* Evaluations, without attacks. */
+    struct property_counts properties; /* Times checked, without attacks. */
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS]; /* By RUN_COUNT_ and topic. */
     uint64_t required[TEST_MAX_TOPICS]; /* Required runs, of all shards. */
     uint64_t required_made;             /* Required runs that were made. */
-    uint64_t digest;                    /* Sum of a hash of each run. */
-    struct lines lines;                 /* Line coverage, without attacks. */
+    uint64_t digest;               /* Sum of the hashes of non-attack runs. */
+    struct lines lines;            /* Line coverage, without attacks. */
     struct test_pairs pairs;       /* Which kind of fault has followed which. */
     struct test_finding *findings; /* The worst first, once sorted. */
     size_t n_findings, capacity;   /* Used and allocated `findings`. */
@@ -195,13 +196,11 @@ bool test_omits(const struct test_verdict *verdict, uint32_t topic,
 bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding);
 
-/* Returns the first finding with the same cause as this one, which may be
- * itself. */
+/* Returns the first finding with the same defect; that may be this one. */
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
 
-/* Returns whether the finding is the first with its cause (defect).
- */
+/* Returns whether the finding is the first with its cause (defect). */
 static inline bool test_is_cause(const struct test_verdict *verdict,
                                  const struct test_finding *finding)
 {
@@ -233,8 +232,7 @@ uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);
 /* Returns how many runs were made, without those of follow-ups. */
 uint64_t test_verdict_runs(const struct test_verdict *verdict);
 
-/* Returns how many of the first `runs` runs of a test go to a shard, counted
- * from 1. */
+/* Returns how many of a test's first `runs` runs go to `shard` (1 and up). */
 uint64_t test_shard_runs(uint64_t runs, uint32_t shard, uint32_t shards);
 
 /* Returns how many required runs belong to the shards that are present. */
@@ -247,7 +245,7 @@ bool test_awaits_follow_up(const struct test_finding *finding);
 /* Returns how many causes there are for which the test fails. */
 size_t test_verdict_failures(const struct test_verdict *verdict);
 
-/* The reason why a test in which nothing failed is not a pass. */
+/* Why a test in which nothing failed is not a pass, but undecided. */
 enum test_undecided_reason {
     TEST_DECIDED,   /* The test has passed or failed. */
     TEST_CUT_SHORT, /* An interrupt or an error ended it. */
@@ -256,7 +254,7 @@ enum test_undecided_reason {
     TEST_REQUIRED_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
     TEST_RUN_UNDECIDED,   /* A finding has the result TEST_UNDECIDED. */
-    TEST_SERVED_TOO_LATE, /* Most runs served no write in time to count. */
+    TEST_SERVED_TOO_LATE, /* Most runs served no write before faults ended. */
     TEST_EMPTY_SHARD,     /* No run was made. */
 };
 

@@ -19,12 +19,12 @@ extern const struct sim_node_type raftsim_node_type;
 /* A node's state, shared by C and Go. */
 struct etcd_adapter {
     struct sim_node base;             /* what raftsim knows the node by */
-    struct sim_answers answers;       /* Go's outputs for the current input */
-    struct sim_view view;             /* Go's role, term and indexes */
-    struct sim_configuration members; /* Go's current configuration */
+    struct sim_answers answers;       /* the outputs for the current input */
+    struct sim_view view;             /* role, term and indexes, set by Go */
+    struct sim_configuration members; /* the current members, set by Go */
     uint64_t number;                  /* the node's handle in the Go half */
     const struct sim_state_machine_functions *functions; /* for `machine` */
-    struct sim_state_machine *machine; /* a copy, for snapshots to send */
+    struct sim_state_machine *machine; /* applied state, for snapshots */
 };
 
 /* struct sim_input without its union, which Go cannot read. Fields that the
@@ -33,7 +33,7 @@ struct etcd_input {
     enum sim_input_kind kind;
     uint64_t now_us;      /* the node's clock */
     uint64_t tag;         /* identifies a request; its answer repeats it */
-    uint32_t peer;        /* the sender, or the target of a transfer */
+    uint32_t peer;        /* a message's sender, or a transfer's target */
     const uint8_t *bytes; /* a message, a command or a snapshot's data */
     size_t size;          /* the length of `bytes` */
     uint64_t write_id;    /* the write that has become durable */
@@ -103,7 +103,7 @@ static inline void etcd_image(const struct etcd_adapter *node, uint8_t *bytes)
     node->functions->image(node->machine, bytes);
 }
 
-/* Sends a message once the write numbered `after_write` (or 0) is durable. */
+/* Sends a message once disk write `after_write` is durable; at once for 0. */
 static inline void etcd_send(struct sim_answers *answers, uint32_t to,
                              uint64_t after_write, const uint8_t *bytes,
                              size_t size)

@@ -6,11 +6,13 @@
 
 #include <cjson/cJSON.h>
 
-/* Returns the settings' command line "join" if this node was removed and added
- * again, or else NULL. Fails the run if the node is also upgraded. */
+/* Returns the command line that starts a node that was removed and added again
+ * ("join" under "admin"). Returns NULL for any other node, or if it is not set.
+ * Fails the run if the node is also upgraded. */
 const char *admin_join_command(void);
 
-/* Begins or rejects an input; `kind` is "snapshot", "transfer" or "change". */
+/* Begins or rejects the request that raftsim's message `input` asks for. `kind`
+ * is "snapshot", "transfer" (of leadership) or "change" (of members). */
 void admin_take_request(const cJSON *input, const char *kind);
 
 /* Adds the finished requests' outcomes to the next reply to raftsim. */
