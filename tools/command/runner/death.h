@@ -20,13 +20,13 @@ struct death_trace {
 void death_watch(uint64_t seed, bool prints_note,
                  const struct death_trace *trace);
 
-/* Sets the run's simulation, so that the note can name the step. */
+/* Sets the run's simulation, from which the handler reads the current step. */
 void death_watch_steps(const struct sim_simulation *simulation);
 
 void death_unwatch(void); /* Ends the effect of the two functions above. */
 
-/* Has the step, time and node of a watched run stored in `position` when the
- * process ends, by a signal or by exit(). */
+/* Has the step, time and node of a watched run stored in `position`, for the
+ * parent process to report, when this one ends by a signal or by exit(). */
 void death_note_in(struct sim_whereabouts *position);
 bool death_is_noted(void); /* Returns whether death_note_in() was called. */
 

@@ -1,5 +1,5 @@
-/* Reads and prints the value of --draws, a list of seeds: "17,17,4,...". Each
- * seed decides some of the scenario's "one_of" and "chance" choices. */
+/* Reads and prints the value of --draws, a list of 16 seeds: "17,17,4,...".
+ * Each "one_of" and "chance" of a scenario is decided by one of them. */
 #ifndef TOOLS_DRAWS_H
 #define TOOLS_DRAWS_H
 
@@ -17,13 +17,14 @@ bool draws_read(const char *text, struct sim_draws *draws);
 /* Writes the list into `text`, which has DRAWS_SIZE bytes, and returns it. */
 const char *draws_print(const struct sim_draws *draws, char *text);
 
-/* Returns the scenario's text with its choices fixed as `draws` decides them,
- * and others by `seed`. The caller frees `bytes`. Empty `draws` give a copy. */
+/* Returns the text with all its choices made by `draws`, such a list, and with
+ * `seed` as its "seed". Empty `draws` give a copy. The caller frees `bytes`. */
 struct input_text draws_make(const struct input_text *text, uint64_t seed,
                              const char *draws);
 
-/* Parses the scenario, with the choices of `draws`, or if that is empty, of
- * `*seed` (NULL: its own). If it is invalid, prints why and returns NULL. */
+/* Parses `text`, read from `path`. `*seed`, unless NULL, replaces the text's
+ * seed, which makes the choices if `draws` is empty. If the scenario is
+ * invalid, prints why and returns NULL. */
 struct sim_scenario *draws_scenario(const char *path,
                                     const struct input_text *text,
                                     const uint64_t *seed, const char *draws);

@@ -31,10 +31,10 @@ const char *guide_conflict(const struct run_request *request);
  * else one seed if `is_slow` (a run takes seconds), or else BATCH_SEEDS. */
 uint32_t guide_batch_size(const struct run_request *request, bool is_slow);
 
-/* Returns the first seed that has to be run in order to run `seed`. */
+/* Returns the first seed of the round of `seed`, or if unguided, `seed`. */
 uint64_t guide_first(const struct run_request *request, uint64_t seed);
 
-/* Returns the least seed from `seed` on that needs no others before it. */
+/* Returns `seed` if unguided or if it starts a round, else the next start. */
 uint64_t guide_next_start(const struct run_request *request, uint64_t seed);
 
 /* Turns guiding off in `request` after a run has killed its worker, because a
@@ -56,7 +56,7 @@ struct sim_scenario *guide_scenario(struct guide *guide,
                                     struct sim_scenario_text *text,
                                     uint64_t seed, struct run_request *request);
 
-/* Records the result of guide_scenario()'s last run, if it is as expected. */
+/* Learns from the run of guide_scenario()'s last scenario, unless it failed. */
 void guide_learn(struct guide *guide, const struct sim_result *result);
 
 #endif

@@ -23,7 +23,7 @@ struct run_request {
     struct option_number seed; /* Replaces the scenario's own, if given. */
     const char *node; /* NULL means builtin, or the node of a saved failure. */
     const struct sim_node_type *type; /* run_request_load() sets it. */
-    bool may_not_start; /* Whether a node that fails to start is accepted. */
+    bool may_not_start; /* Set if the saved failure is a failed start. */
     struct strvec set;  /* Values of --set: KEY=VALUE. */
     bool rules;    /* Whether breaking a rule of the paper fails the run. */
     bool portable; /* Whether to expect only what every Raft does. */
@@ -41,9 +41,9 @@ struct run_request {
     const char *failures;      /* Directory for saved failures, or NULL. */
     uint64_t max_alike;        /* Limit on the listed failures of one kind. */
     struct option_number search; /* Further seeds that a replay tries. */
-    bool strict;       /* Whether a part that tested nothing fails the run. */
+    bool strict;       /* Whether e.g. a fault without effect fails the run. */
     const char *trace; /* Path of the trace, or NULL. */
-    bool verbose, json, brief, samples, lines, quiet; /* Flags, as below. */
+    bool verbose, json, brief, samples, lines, quiet; /* Options so named. */
 };
 
 /* Parsers and printers: request_node is for the field `node`, and so on. */
@@ -311,8 +311,10 @@ struct sim_options run_request_simulation(const struct run_request *request);
 
 /* Loads the Raft that --node names into `*type`. Without --node, it loads
  * `saved`, the node of the saved failure at `path`, or for NULL the builtin
- * one. It sets `request->node`, and returns EXIT_AS_EXPECTED on success. Call
- * it before reading a portable scenario, which depends on the type. */
+ * one. `line` is raftsim's command line, used only with `saved`. It sets
+ * `request->node`, checks that a node starts unless `may_not_start`, and
+ * returns EXIT_AS_EXPECTED on success. Call it before reading a portable
+ * scenario, which depends on the type. */
 enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const char *path,
                                 const struct command_line *line,
@@ -346,13 +348,12 @@ char *run_request_read(const struct run_request *request, const char *path,
  * generated from the request's seed, or from the first of its seeds. */
 bool run_request_composes(const char *path);
 
-/* Returns false, after printing why, if the scenario at `path` is composed.
- * `command`, named in the message, needs one scenario for all seeds and nodes.
- */
+/* Returns false, after printing why, if run_request_composes(`path`). The
+ * message says that `command` needs one scenario for all seeds and nodes. */
 bool run_request_is_fixed(const char *command, const char *path);
 
-/* Returns the scenario's `text` with its random choices fixed by `seed` and
- * `draws`; the caller frees `bytes`. A composed one is generated anew. */
+/* Returns draws_make() of the scenario's `text`; the caller frees `bytes`. A
+ * scenario with "compose": true is generated anew for `seed`. */
 struct input_text run_request_made(const struct run_request *request,
                                    const char *path,
                                    const struct input_text *text, uint64_t seed,

@@ -17,8 +17,8 @@
 /* Step limit for a recording that the user did not ask for (about 100 MB). */
 #define RUNNER_MAX_RECORDED_STEPS 200000u
 
-/* Inspects a finished run, and its explanation if it has one, before the run is
- * freed. Derive from it to add context. */
+/* A callback for a finished run, before it is freed. `story` is its
+ * explanation, or NULL. To add context, embed this as a first member. */
 struct runner_inspector {
     void (*inspect)(struct runner_inspector *self,
                     const struct sim_simulation *simulation,
@@ -37,7 +37,7 @@ struct runner_options {
     const char *rule;   /* Name of a rule to check in each step, or NULL. */
 
     /* Each of the rest may be NULL. */
-    struct sim_remarks *remarks; /* Gets notes on what tested nothing. */
+    struct sim_remarks *remarks; /* Gets notes on parts without effect. */
     struct sim_samples *samples; /* Gets measured waits, unless run twice. */
     struct runner_inspector *inspector; /* Called by runner_explain(). */
 };
@@ -46,16 +46,16 @@ struct runner_outcome {
     struct sim_result result;
     uint64_t wall_us; /* How long the run took. */
     struct runner_checkpoint {
-        uint64_t slices; /* Batches of 256 steps before it; 0: none. */
+        uint64_t slices; /* Length, in units of 256 steps; 0: none. */
         uint64_t hash;   /* Hash of those steps. */
-    } checkpoint;        /* An early point of a run of child processes. */
+    } checkpoint;        /* The first steps, if the nodes are programs. */
     bool interrupted;    /* Whether Ctrl-C has cut the run short. */
     int trace_error;     /* The errno of a write that stopped the run, or 0. */
     /* Why each unmet expectation was missed, and at [SIM_OBSTACLE_TO_PROGRESS]
      * why progress stalled. A text is empty if not requested or not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
     uint64_t violation_step; /* First step that broke `rule`, or 0. */
-    struct sim_blame blame;  /* The faulty step, from runner_explain(). */
+    struct sim_blame blame;  /* Step to blame; runner_explain() sets it. */
 };
 
 /* Installs a handler with which Ctrl-C ends the current run cleanly, and a
@@ -63,7 +63,7 @@ struct runner_outcome {
  * calls of runner_is_interrupted() for two seconds. */
 void runner_catch_interrupt(void);
 
-bool runner_is_interrupted(void);
+bool runner_is_interrupted(void); /* Returns whether Ctrl-C was pressed. */
 
 /* Returns whether a node ended the run: it refused its input, or is a program
  * that did not answer. That is then the failure, even if its step varies. */
@@ -82,10 +82,10 @@ bool runner_run_twice(const struct sim_scenario *scenario,
                       struct progress_bar *bar, struct runner_outcome *outcome,
                       struct sim_difference *difference);
 
-/* Does as runner_run(), with `explain` in the options, and finds the obstacles.
- * `story` explains the violation or the missed expectations in at most
- * `max_lines` lines (sim_simulation_tell_why()). Returns false if there was
- * neither. */
+/* Does as runner_run(), and fills the outcome's `obstacles` and `blame`. The
+ * caller sets `options->simulation.explain`. `story` explains the violation or
+ * the missed expectations in at most `max_lines` lines. Returns false if there
+ * was neither. */
 bool runner_explain(const struct sim_scenario *scenario,
                     const struct runner_options *options,
                     struct progress_bar *bar, size_t max_lines,
@@ -98,8 +98,8 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome);
 
-/* Returns whether a second run differs up to the outcome's checkpoint, if any.
- * For a long run, that costs much less than runner_last_steps(). */
+/* Repeats only the steps of `outcome->checkpoint`, if any, and returns whether
+ * their hash differs. That costs much less than runner_last_steps(). */
 bool runner_prefix_differs(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            const struct runner_outcome *outcome);

@@ -19,15 +19,15 @@ char *settings_write(const char *path, const cJSON *value);
  * "raft.pre_vote", to be deleted. Returns NULL if it gives none. */
 cJSON *settings_value(const char *setting, const char *path);
 
-/* Takes over the text of the scenario at `file`, and returns it with the
- * settings, which must be well-formed, applied in order. Returns NULL, after
- * printing why, if they make it invalid. A scenario that is invalid with and
- * without them is returned unchanged. */
+/* Takes over `bytes`, the text of the scenario at `file`, and returns it with
+ * the well-formed settings applied in order, updating `*size`. Returns NULL,
+ * after printing why, if they make it invalid. A scenario that is invalid with
+ * and without them is returned unchanged. */
 char *settings_apply(const struct strvec *settings, const char *file,
                      char *bytes, size_t *size);
 
-/* Returns the text with the settings made, to be freed. Returns NULL, and
- * prints nothing, if it is not a valid scenario then. */
+/* Like settings_apply(), but leaves `bytes` to the caller and prints nothing.
+ * Returns a text to be freed, or NULL if that is not a valid scenario. */
 char *settings_try(const struct strvec *settings, const char *bytes,
                    size_t size);
 
@@ -36,8 +36,8 @@ char *settings_try(const struct strvec *settings, const char *bytes,
 void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted);
 
-/* Returns a scenario's text as a tree to edit, with its ranges spelled out, or
- * NULL if the text is not an object of JSON. */
+/* Returns a scenario's text as a tree to edit, in which ranges written "A..B"
+ * have their long JSON form, or NULL if the text is not a JSON object. */
 cJSON *settings_tree(const char *bytes, size_t size);
 
 #endif

@@ -7,12 +7,13 @@
 
 #include "sim/node.h"
 
-/* Makes a smoke run for each newly suspected mistake in that file. If one is
- * confirmed, prints it and ends the process with EXIT_BAD_INPUT. */
+/* Makes a smoke run for each new suspicion, a sign in earlier runs of `type`
+ * that the file has a mistake, as when an operation never works. If a mistake
+ * is confirmed, prints it and ends the process with EXIT_BAD_INPUT. */
 void smoke_check_suspicions(const struct sim_node_type *type);
 
-/* Tests whether a native server truncates or refuses long commands, although
- * its file states no limit. If so, prints the limit and returns true. */
+/* Tests whether a native server truncates or refuses long client commands,
+ * though its file states no limit. If so, prints the limit and returns true. */
 bool smoke_print_unstated_limit(const struct sim_node_type *type);
 
 /* Returns whether the glue truncates a command of this size. It returns false

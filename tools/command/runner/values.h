@@ -20,7 +20,7 @@ cJSON *values_read(const struct sim_key *key, const char *text,
 /* Returns the value as text that values_read() accepts, to be freed. */
 char *values_write(const struct sim_key *key, const cJSON *value);
 
-/* Returns a range of durations, to be deleted. */
+/* Returns a range of durations, such as ["150ms","300ms"], to be deleted. */
 cJSON *values_range(uint64_t low_us, uint64_t high_us);
 
 /* Returns the values of "A,B,C", to be freed. A comma within brackets or

@@ -9,7 +9,7 @@
 enum key_listing {
     KEYS_OUTLINE,         /* The keys of an object, without nested keys. */
     KEYS_ALL,             /* The keys of an object, with nested keys. */
-    KEYS_WORDS,           /* The keywords that a key accepts. */
+    KEYS_WORDS,           /* The fixed strings that a key accepts. */
     KEYS_EVENTS,          /* The events that can trigger a fault. */
     KEYS_MACHINE_ACTIONS, /* Fault actions on nodes, disks and clocks. */
     KEYS_NETWORK_ACTIONS, /* Fault actions on the network. */
@@ -17,8 +17,9 @@ enum key_listing {
     KEYS_CLIENT_ACTIONS,  /* Actions of clients. */
 };
 
-/* Prints the table for the key at `path`, such as "raft", after the optional
- * `introduction`. If `format` is NULL, prints the table alone, as Markdown. */
+/* Prints the table for the key at `path`, such as "raft" ("faults.when" for
+ * events, "faults" for actions), after `introduction`, which may be NULL. If
+ * `format` is NULL, prints the table alone, as Markdown. */
 void key_table_print(const char *path, enum key_listing listing,
                      const char *introduction, const struct help_format *format,
                      FILE *out);

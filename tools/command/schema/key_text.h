@@ -1,5 +1,5 @@
 /* Makes the texts about a scenario key that the schema and the manual share,
- * from its row in sim/scenario/keys.h. */
+ * from its definition in sim/scenario/keys.h. */
 #ifndef TOOLS_KEY_TEXT_H
 #define TOOLS_KEY_TEXT_H
 
@@ -15,10 +15,10 @@ const char *key_form_name(enum sim_form form);
  * if it has none. `owner` is the type of the object that has the key. */
 cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner);
 
-/* Returns "64KiB", or a number if no unit fits, to be deleted. */
+/* Returns the size as JSON, to be deleted: "64KiB" or a plain number. */
 cJSON *key_size(uint64_t bytes);
 
-/* Appends a row's text without its Markdown: a link becomes its words, and a
+/* Appends `markdown` to `text` as plain text: a link becomes its words, and a
  * name in backticks gets quotation marks. */
 void key_put_plain(struct sim_text *text, const char *markdown);
 

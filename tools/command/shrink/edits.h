@@ -9,22 +9,23 @@
 
 /* One value in a scenario, as a rule sees it. */
 struct edit_site {
-    const struct shrink *shrink;
-    uint64_t parameter;  /* As passed to edits_try() or edits_draw(). */
-    const cJSON *item;   /* The value itself. */
-    struct sim_key key;  /* Definition of the value's key. */
-    const char *section; /* Top-level key at or above the value. */
-    unsigned depth;      /* Nesting depth; 1 for a top-level key. */
-    bool is_in_raft;     /* Whether it is within any key "raft". */
+    const struct shrink *shrink; /* The state of the shrinker. */
+    uint64_t parameter;          /* Rule's argument (a depth, say), or 0. */
+    const cJSON *item;           /* The value itself. */
+    struct sim_key key;          /* Definition of the value's key. */
+    const char *section;         /* Top-level key at or above the value. */
+    unsigned depth;              /* Nesting depth; 1 for a top-level key. */
+    bool is_in_raft;             /* Whether it is within any key "raft". */
 };
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is
  * nothing to try. The values within one that is changed are not visited. */
 typedef cJSON *edit_rule(const struct edit_site *site);
 
-/* Applies as many of the rule's changes to `shrink->best` as keep it failing
- * and achieve `gain`, the required improvement. Removes emptied lists and
- * sections. Returns whether it applied any change. */
+/* Applies as many of the rule's changes to `shrink->best`, the best failing
+ * scenario so far, as keep it failing and achieve `gain`, the required
+ * improvement. The rule gets `parameter` in its edit_site. Removes emptied
+ * lists and sections. Returns whether it applied any change. */
 bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
                enum shrink_gain gain);
 
