@@ -5,7 +5,7 @@
 
 #include "tools/command/shrink/shrink.h"
 
-/* Returns the cluster size of a scenario in which that size is not random. */
+/* Returns the number at the key "nodes", or else the default cluster size. */
 unsigned shrink_nodes_of(const struct cJSON *scenario);
 
 /* Removes the timed and random faults, members, links and clocks that name only
@@ -13,7 +13,7 @@ unsigned shrink_nodes_of(const struct cJSON *scenario);
  * close the gap. It does not change the key "nodes". */
 void shrink_remove_nodes(struct cJSON *scenario, unsigned first, unsigned last);
 
-/* Keeps only the first `count` nodes, unless the Raft needs more. */
+/* Keeps only nodes 1 to `count`; does nothing if the Raft needs more nodes. */
 void nodes_keep(const struct shrink *shrink, struct cJSON *scenario,
                 unsigned count);
 

@@ -32,20 +32,20 @@ struct candidate {
     uint64_t run_cost; /* Expected cost of a run; 0 if unknown. */
     uint64_t max_failing_step; /* Last step at which a failure counts. */
     uint64_t max_steps;        /* Step at which a run is stopped. */
-    uint64_t wait_us; /* Cap on the time allowed for progress; 0: none. */
+    uint64_t wait_us;          /* Cap on "expect.progress_within"; 0: none. */
 };
 
 /* The size of a run that failed. Times are virtual. */
 struct failing_run {
     uint64_t seed;
-    bool stalls;             /* Whether something failed to happen in time. */
-    uint64_t steps, time_us; /* When it failed or began to stall. */
-    uint64_t total_steps, end_us; /* Where the whole run ended. */
+    bool stalls;             /* Whether it is a stall: a lack of progress. */
+    uint64_t steps, time_us; /* Step and time of failure or stall onset. */
+    uint64_t total_steps, end_us; /* Step and time at which the run ended. */
     uint64_t actions; /* Faults, and requests of clients and the operator. */
     uint64_t cost;    /* What the run cost, in the unit of `run_cost`. */
-    uint64_t events;  /* Events before its process died; 0 if it did not. */
+    uint64_t events;  /* Simulator events before a process death, or 0. */
     char message[SIM_VIOLATION_TEXT_SIZE]; /* Says what failed. */
-    enum sim_stall_kind stall;             /* What failed to happen. */
+    enum sim_stall_kind stall; /* What did not happen, if `stalls`. */
 };
 
 /* Returns a run's size for a reader: its steps, plus ten for each action. */
@@ -59,7 +59,7 @@ struct oracle {
     uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
 
     struct failure wanted; /* The failure that a candidate has to reproduce. */
-    /* Whether `stall` is set; if not, any kind counts. */
+    /* Whether only a stall of the kind `stall` counts, rather than any. */
     bool knows_stall;
     enum sim_stall_kind stall; /* The kind of stall to reproduce. */
     uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */

@@ -6,14 +6,15 @@
 #include "tools/command/shrink/edits.h"
 
 /* Gives as many of these settings as keep the scenario failing their simplest
- * value (`choice` 0) or second simplest (1). Returns whether it changed any. */
+ * value (`choice` 0: no clients, say) or second simplest (1: one client).
+ * Returns whether it changed any. */
 bool settings_simplify(struct shrink *shrink, uint64_t choice);
 
 /* Takes over the scenario, and returns it with each of these settings at its
  * simplest value with a chance of `ppm` in a million. */
 cJSON *settings_draw(struct shrink *shrink, cJSON *scenario, uint32_t ppm);
 
-/* Returns whether the value is one of these settings. */
+/* Returns whether the scenario's value at `site` is one of these settings. */
 bool settings_include(const struct edit_site *site);
 
 /* Returns whether changing timeouts, limits or features could stall a correct

@@ -61,9 +61,9 @@ struct shrink {
                                        const struct cJSON *scenario,
                                        uint64_t first, uint64_t last);
     void (*on_progress)(struct shrink *self); /* Optional; after each change. */
-    bool needs_control; /* Whether shrinking this failure requires a control. */
+    bool needs_control; /* Whether to give up if the control fails the input. */
 
-    enum control_result control_result; /* The control's, for the input. */
+    enum control_result control_result; /* The control's result, on input. */
     struct failing_run original; /* The input's run; no result is larger. */
     uint64_t n_original_values;  /* JSON values in the input's scenario. */
     uint64_t max_actions;        /* Limit on the actions of a result. */
@@ -108,26 +108,27 @@ void shrink_free(struct shrink *shrink);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* What a change has to achieve. Lighter means a lower repro_weight(). */
+/* What a change has to achieve besides failing. Lighter and heavier refer to
+ * repro_weight(). A change of form is always a gain. */
 enum shrink_gain {
-    /* Any simpler text; heavier is fine, except with ANY_SEED. */
+    /* Nothing: the run may be heavier, except in the form SHRINK_ANY_SEED. */
     SHRINK_SIMPLER,
     SHRINK_NO_HEAVIER,
     SHRINK_LIGHTER,
-    SHRINK_ROUNDER, /* Rounder numbers, for up to a few more steps. */
+    SHRINK_ROUNDER, /* At most 4 heavier, as the price of round numbers. */
 };
 
 /* Returns whether the scenario has neither random faults nor a workload. */
 bool repro_is_script(const struct repro *repro);
 
-/* Returns a script's timed actions and message rules. For another scenario, it
- * returns the actions that took effect in the run, if those are more. */
+/* Returns a script's number of timed actions and "network.messages" items. For
+ * another scenario, returns those that took effect in the run, if more. */
 uint64_t repro_actions(const struct repro *repro);
 
 /* Returns the size for a reader: its steps, plus ten for each action. */
 uint64_t repro_weight(const struct repro *repro);
 
-bool repro_is_small(const struct repro *repro);
+bool repro_is_small(const struct repro *repro); /* See SHRINK_FEW_STEPS. */
 
 /* Returns a rank, where less is better. A scenario that needs its seed is of
  * less use, but a small one is better than any large one. */
@@ -139,7 +140,7 @@ void repro_assign(struct repro *to, const struct repro *from);
 /* Returns the budget for trying one change, in the unit of `oracle.spent`. */
 uint64_t shrink_effort(const struct shrink *shrink);
 
-/* Names the next stage, and gives its passes a budget. */
+/* Begins a stage, a series of passes that share one budget, and names it. */
 void shrink_begin_stage(struct shrink *shrink, const char *stage);
 
 /* Returns whether the stage's budget or the time is up, or on an interrupt. */
@@ -153,7 +154,7 @@ struct cJSON *shrink_copy(const struct shrink *shrink);
 bool shrink_try(struct shrink *shrink, struct cJSON *changed,
                 enum shrink_gain gain);
 
-/* Like shrink_try(), for a scenario in a later form, which may be larger. */
+/* Like shrink_try(), for a scenario in `form`, which may differ from best's. */
 bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form, enum shrink_gain gain);
 
@@ -164,9 +165,8 @@ bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
 bool shrink_try_variants(struct shrink *shrink,
                          struct cJSON *variants[SHRINK_VARIANTS]);
 
-/* Looks among fresh seeds for a lighter run of `best`, and returns whether the
- * weight fell by over an eighth. With SHRINK_SIMPLER, any failing run
- * counts. */
+/* Tries fresh seeds for a run of `best` that achieves `gain`. Returns whether
+ * it took one that is over an eighth lighter (any, with SHRINK_SIMPLER). */
 bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
 
 /* Returns whether this scenario, like the best, fails with each of many seeds.
@@ -186,12 +186,11 @@ struct shrink_changes {
 bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
                     enum shrink_gain gain);
 
-/* Returns a new scenario, with each change at a chance of `ppm` in a
- * million. */
+/* Returns a new scenario that has each change with a chance of `ppm`/10^6. */
 struct cJSON *shrink_draw(struct shrink *shrink,
                           const struct shrink_changes *changes, uint32_t ppm);
 
-/* Returns whether each change has to pass the control. */
+/* Returns whether a control passed the input, so must pass every change. */
 bool shrink_is_controlled(const struct shrink *shrink);
 
 /* Returns whether the control is unused, or passes `n_seeds` from `seed` on. */
@@ -204,9 +203,9 @@ bool shrink_control_passes(const struct shrink *shrink,
 /* Makes the verified reproducer `from` the best, with the short wait again. */
 void shrink_resume(struct shrink *shrink, const struct repro *from);
 
-/* Verifies `best` and copies it to `verified`, or else reverts it and returns
- * false. Unless `needed` is set, a stall is verified only once the runs since
- * the last verification have cost as much as a verification does. */
+/* Verifies `best` (see `wait_us`) and copies it to `verified`, or else reverts
+ * it and returns false. `needed` forces this; otherwise a stall is skipped
+ * until the runs since the last verification have cost as much as one. */
 bool shrink_verify(struct shrink *shrink, bool needed);
 
 /* Makes the original failure the first result, and derives the size limits. */
@@ -233,12 +232,12 @@ void shrink_polish(struct shrink *shrink);
  * until one is lighter. Returns true if one was. */
 bool variants_try(struct shrink *shrink);
 
-/* Replaces each "one_of" with the alternative that was drawn. */
+/* Replaces each "one_of" (a random choice) with the alternative drawn. */
 void shrink_resolve(struct cJSON *scenario);
 
-/* Removes the scenario's expectations, which a shorter run may miss, except for
- * progress, the Raft's promises and the one that `failure` is about. It updates
- * the list indexes by which `failure` names that expectation. */
+/* Removes the keys of "expect", which a shorter run may miss, except
+ * "progress_within", "keeps_promises", "despite_faults", "no_leaks" and the one
+ * that `failure` is about, whose list indexes it updates in `failure`. */
 void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
 /* --- write.c -------------------------------------------------------------- */
@@ -248,8 +247,8 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
                          struct sim_recording *recording);
 
-/* Rewrites the script `best` in the form SHRINK_ANY_SEED; false if it
- * cannot. */
+/* Records a run of `best`, a script, and tries the script of that run in the
+ * form SHRINK_ANY_SEED. Returns whether that became the best. */
 bool shrink_rewrite_script(struct shrink *shrink);
 
 /* Scripts the elections if that is lighter, and returns whether it was. */

@@ -64,7 +64,7 @@ static inline uint64_t duration_of(const cJSON *scenario)
                : sim_key_find("duration")->default_value;
 }
 
-/* Returns whether the scenario has a workload of random clients. */
+/* Returns whether random clients run, as they do unless their number is 0. */
 static inline bool has_clients(const cJSON *scenario)
 {
     const cJSON *clients = get(get(scenario, "workload"), "clients");

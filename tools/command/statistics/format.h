@@ -5,7 +5,8 @@
 #include "sim/base/text.h"
 #include "tools/command/statistics/statistics.h"
 
-/* Returns three digits or more: "35.1", ">58,000" (lower bound), "-" (none). */
+/* Rounds to three significant digits, or from 100 on to a whole number: "35.1",
+ * ">58,000" (lower bound), "-" (no estimate). */
 struct sim_phrase format_rounded(struct estimate estimate);
 
 /* Returns the median's 95% confidence interval, "281..295". `estimates` is

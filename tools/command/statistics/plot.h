@@ -13,10 +13,13 @@
 #define PLOT_COLOURS 12u
 
 struct plot_tick {
-    uint64_t value;     /* In thousandths of the axis's unit. */
-    unsigned box_class; /* Least width class (1 to 4) with a label; 0: none. */
+    uint64_t value; /* In thousandths of the axis's unit. */
+    /* Least plot width, from 1 (narrow) to 4, at which its label is shown (CSS
+     * class "room1" to "room4"); 0 if it has no label. */
+    unsigned box_class;
 };
 
+/* What an axis measures: a time, things per second, or a number of things. */
 enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };
 
 /* One curve and its histogram. Values are in thousandths of the unit. */
@@ -29,8 +32,8 @@ struct plot_series {
 struct plot_axis {
     const struct plot_series *series; /* Borrowed. */
     size_t n_series;
-    enum plot_unit unit; /* PLOT_RATE is per second. */
-    uint64_t low, high;  /* Its ends, in thousandths of the unit. */
+    enum plot_unit unit;
+    uint64_t low, high; /* Its ends, in thousandths of the unit. */
     bool is_logarithmic;
     struct plot_tick ticks[PLOT_MAX_TICKS];
     size_t n_ticks;

@@ -54,14 +54,14 @@ struct summary {
     uint64_t worst_seed; /* Seed of the run with the worst sample. */
     struct mass *masses; /* Owned; in ascending order of value. */
     size_t n_masses;
-    double tail_share; /* Censored share above the worst sample. */
+    double tail_share; /* Share estimated to lie above the worst sample. */
 };
 
 struct sample_point;
 struct sample_entry;
 
 /* A collection of samples. A point counts equal samples, and an entry those of
- * one point in one group. The set is empty if all but `lower_is_worse` is 0. */
+ * one point in one group. Callers zero it, and set only `lower_is_worse`. */
 struct sample_set {
     bool lower_is_worse; /* If true, no sample may be censored. */
     struct sample_point *points;

@@ -1,4 +1,4 @@
-/* Prints the steps that led to a failure as a Mermaid sequence diagram. */
+/* Prints the events that led to a failure as a Mermaid sequence diagram. */
 #ifndef TOOLS_EXPLAIN_MERMAID_H
 #define TOOLS_EXPLAIN_MERMAID_H
 

@@ -8,12 +8,11 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Returns the pages' names, such as "tutorial", to be freed. It omits a name
- * that a command or a built-in help page has, because `help` prints that
- * one. */
+/* Returns the pages' names, such as "tutorial", to be freed. It omits those of
+ * commands and built-in help pages, which `help` prints instead. */
 struct strvec manual_names(void);
 
-/* Returns whether the name is an alias of a page or section, as "seeds" is. */
+/* Returns whether `name` is an alias, as "scenario" is of the page "format". */
 bool manual_is_alias(const char *name);
 
 /* Prints the page `name` (without ".md"). Returns false if there is none. */

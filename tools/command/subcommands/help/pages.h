@@ -16,8 +16,9 @@ extern const struct help_page *const help_pages[];
  * this name, and suggests the most similar name. */
 void help_refuse(const char *name, bool commands_only);
 
-/* Prints a description of the simulator's check, property or rule of this name.
- * A check's name may omit its property. Returns false for an unknown name. */
+/* Describes the property (a guarantee), check (one test of a property) or rule
+ * (a requirement on a Raft) of this name. A check is "property.check", or just
+ * "check". Returns false for an unknown name. */
 bool help_describe_check(const char *name, FILE *out);
 
 #endif

@@ -16,7 +16,7 @@ struct verdict_options {
 
 struct verdict {
     struct operations operations; /* With a `problem` if the file is refused. */
-    bool is_read;                 /* Whether the whole file was read. */
+    bool is_read;                 /* Whether the file could be parsed. */
     struct sim_history *history;  /* NULL if nothing was checked. */
     struct sim_linearizability found; /* The checker's result. */
     /* Evidence of a violation, if any. */
@@ -38,11 +38,10 @@ const struct operation *verdict_get(const struct verdict *verdict, uint32_t id);
 
 /* --- reason.c: for a history that is not linearizable --------------------- */
 
-/* Appends ": " and why no sequential order exists, if there is a brief
- * reason. */
+/* Appends ": " and a brief reason why no sequential order exists, if known. */
 void verdict_add_reason(struct sim_text *text, const struct verdict *verdict);
 
-/* Adds hints to the operations' notes, such as to try --initial-value. */
+/* Adds hints, such as to try --initial-value, to `operations.notes`. */
 void verdict_hint(struct verdict *verdict);
 
 /* --- verdict.c: text for people ------------------------------------------- */

@@ -1,6 +1,7 @@
-/* Internal interface of a hunt, a mutation test. A "start" is one search for
- * one mutant, which either finds it (a run fails) or lets it escape. A "ground"
- * is the scenarios that it runs, the "control" is the unmutated build, and an
+/* Internal interface of a hunt, a mutation test. A mutant is a Raft with a
+ * planted defect. A "start" is one of its numbered searches, each with its own
+ * seeds, which ends in a "find" (a run fails) or an "escape". A "ground" is the
+ * scenarios that it runs, the "control" is the unmutated build, and an
  * "ablation" repeats a find without one nemesis (a random fault). */
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
@@ -15,7 +16,7 @@
 struct hunter {
     struct driver driver;        /* Runs the jobs in worker processes. */
     struct hunt *hunt;           /* Options and results. */
-    size_t n_first;              /* Starts that wait for no other start. */
+    size_t n_first;              /* Starts to begin unconditionally. */
     size_t next;                 /* Index of the next of them to begin. */
     uint32_t n_found, n_escaped; /* Counts of starts, by their result. */
     uint32_t n_tasks, n_done;    /* Tasks made so far, and those that ended. */
@@ -27,9 +28,9 @@ struct task {
     struct job job;
     struct hunter *hunter;
     uint32_t mutant; /* Index of the mutant; NO_MUTANT for the control. */
-    uint32_t ground, start; /* Indexes, from 0. */
+    uint32_t ground, start; /* Index of its ground and its start. */
     uint32_t nemesis; /* Index that an ablation leaves out, or ALL_NEMESES. */
-    char *without;    /* Owned value of --without, or NULL. */
+    char *without;    /* Owned list of nemeses for --without, or NULL. */
     void (*take)(struct task *task, const struct outcome *outcome);
     bool is_over; /* Set by `take` if no further run is wanted. */
 };
@@ -52,7 +53,8 @@ void hunt__examine_find(const struct task *found);
 
 /* --- the control (control.c) ---------------------------------------------- */
 
-/* Starts the control once this start is over for all mutants of the ground. */
+/* Runs the control with the seeds of `start`, if all of the ground's mutants
+ * are done with that start; otherwise does nothing. */
 void hunt__begin_control(struct hunter *hunter, uint32_t ground,
                          uint32_t start);
 
@@ -71,7 +73,7 @@ struct job *hunt__single_job(const struct task *task, const char *program);
 void hunt__name_outcome(const struct outcome *outcome,
                         char what[FAILURE_WHAT_SIZE]);
 
-/* Returns whether the worker has exited without an error, and without a run. */
+/* Returns whether the outcome is the worker's exit with status 0, not a run. */
 bool hunt__has_quit(const struct outcome *outcome);
 
 /* --- grounds (grounds.c) -------------------------------------------------- */
@@ -87,8 +89,7 @@ void hunt__free_grounds(struct hunt *hunt);
 bool hunt__read_scenario(struct hunt_scenario *scenario,
                          const struct run_request *request, const char *path);
 
-/* Sets `drawn[i]` to whether nemesis i was on in the run with which `at` found
- * its mutant. */
+/* Sets `drawn[i]` to whether nemesis i was on in the failing run of `at`. */
 void hunt__draw(const struct hunt_scenario *scenario,
                 const struct hunt_start *at, bool *drawn);
 void hunt__free_scenario(struct hunt_scenario *scenario);
@@ -98,6 +99,7 @@ void hunt__free_scenario(struct hunt_scenario *scenario);
 /* Buffer size, in bytes, for the text of a table cell or a metric. */
 #define HUNT_CELL_SIZE 256u
 
+/* Measures of what a start cost. */
 enum hunt_metric { METRIC_RUNS, METRIC_STEPS, METRIC_TIME };
 
 /* Returns whether the start found its mutant, as confirmed by the control. */
@@ -106,9 +108,8 @@ bool hunt__is_found(const struct hunt_start *start);
 /* Returns how many finds are void, because the control fails likewise. */
 uint32_t hunt__count_shared(const struct hunt *hunt);
 
-/* Computes the median and the maximum of a metric over a mutant's finished
- * starts. Time is processor time in microseconds. An escape counts as
- * UINT64_MAX. */
+/* Computes the median and maximum of a metric over a mutant's finished starts.
+ * Time is processor time in microseconds. An escape counts as UINT64_MAX. */
 void hunt__measure(const struct hunt *hunt, size_t mutant,
                    enum hunt_metric metric, uint64_t *median, uint64_t *worst);
 
