@@ -1,8 +1,7 @@
 /* The clients of the server under test: threads in the server's own process
- * that send it raftsim's writes and reads, as its JSON settings describe.
- *
- * With "pipelines", about every second request follows another on its
- * connection without waiting for the reply.
+ * that send it raftsim's writes and reads, as its JSON settings describe. If
+ * "client.pipelines" is set there, about every second request follows another
+ * on its connection without waiting for the reply.
  *
  * A reply that fits no pattern leaves the outcome unknown, and goes to raftsim
  * with the patterns. raftsim also decides what the values in a reply mean. */
@@ -14,20 +13,22 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
 
-/* Begins a request; `id` labels its result, or is 0 if no client awaits that.
- * `digits` is the value of a write or an append in hex, or else NULL. */
+/* Begins a request; `id` labels its result, or is 0 if it only proposes a Raft
+ * command. `digits` is the value of a write or an append in hex, or NULL. */
 void clients_call(int64_t id, enum sim_server_call call, const char *key,
                   const char *digits);
 
-/* Begins the client request in an input. Returns false for another `kind`. */
+/* Begins the request in an input from raftsim if its `kind` is "write", "read",
+ * "append" or "delete". Otherwise returns false. */
 bool clients_take_input(const cJSON *input, const char *kind);
 
 /* Adds the finished requests' results to the next reply to raftsim. */
 void clients_report(void);
 
 /* Sends the request template `form` to node `to`, waits, and adds the reply or
- * an error to `reply`. `admin_values` is NULL, except for an admin request: it
- * fills in {node} and {found}, and enables {id} and the "refused" patterns. */
+ * an error to `reply`. `admin_values` is NULL unless the request is from the
+ * "admin" settings (member changes, leadership transfers). It then fills in
+ * {node} and {found}, and enables {id} and the "refused" patterns. */
 enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
                              const struct placeholders *admin_values,
                              struct sim_text *reply);

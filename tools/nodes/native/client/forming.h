@@ -8,9 +8,9 @@
 
 #include "tools/nodes/native/linux/bytes.h"
 
-/* Returns the host's folder with the disks of a formed cluster of this size, to
- * be freed. Forms the cluster if it is not cached. `fingerprint` identifies the
- * server's executable. */
+/* Returns the host's folder with the disks of a formed cluster with this run's
+ * number of nodes, to be freed. Forms the cluster if it is not cached.
+ * `fingerprint` identifies the server's executable. */
 char *forming_disks(const char *fingerprint);
 
 /* Copies this node's files from the `folder` of forming_disks() to its

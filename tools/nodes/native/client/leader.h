@@ -7,17 +7,17 @@
 
 #define LEADER_TERM "{term}" /* In a pattern: captures the Raft term. */
 
-/* Returns the pattern that a leader's line or reply matches, or NULL. */
+/* Returns the pattern that a leader's line or reply matches, or NULL if none is
+ * in use, as when the server reports its Raft state. */
 const char *leader_pattern(void);
 
 /* Begins to send status requests, if the settings have one. */
 void leader_begin(void);
 
-/* Scans printed bytes for that line. `stream` only identifies the stream. */
+/* Scans printed bytes for a leader's line. `stream` is only an identity. */
 void leader_take_output(const void *stream, const char *data, size_t size);
 
-/* Adds to `output` whether the node leads, if the server has newly said so or
- * denied it. */
+/* Adds to `output` whether the node leads, if the server has newly said. */
 void leader_report(struct sim_json_writer *output);
 
 #endif

@@ -8,9 +8,9 @@
 /* Returns whether one of the shell patterns matches the text. */
 bool matches_any(const struct sim_server_strings *patterns, const char *text);
 
-/* Returns NULL unless the pattern matches the whole text. Otherwise returns
- * the text at the marker, to be freed: the last run of characters from
- * `alphabet` that fits, or "" if the pattern does not have the marker. */
+/* Returns NULL unless the pattern matches the whole text. Otherwise returns the
+ * last run of characters from `alphabet` that fits at the marker, to be freed,
+ * or "" without a marker. With digits, "*{term}*" on "n1 t25" gives "25". */
 char *pattern_capture(const char *pattern, const char *marker,
                       const char *alphabet, const char *text);
 

@@ -5,7 +5,7 @@
 #include "tools/nodes/native/linux/bytes.h"
 
 struct encoding {
-    const char *name;
+    const char *name;   /* "base64" or "hex". */
     const char *digits; /* The alphabet, in the order of the digits' values. */
     unsigned bits;      /* Bits per digit. */
     size_t group; /* '=' pads the text to a multiple of this many digits. */

@@ -8,12 +8,12 @@
 
 struct incarnation {
     uint32_t generation; /* How often the node was removed and re-added. */
-    uint32_t members;    /* Members at the start, as bits 1 << node. */
+    uint32_t members;    /* Voters at the start, as bits 1 << node. */
     uint64_t started_ns; /* Time of the start, by the monotonic clock. */
     bool is_first;       /* The node has not run before. */
-    bool is_removed;     /* The node may have been removed, so it may exit. */
-    bool is_upgraded;    /* It runs the new version of the server. */
-    bool is_setup;       /* It only prepares the disk for the server. */
+    bool is_removed;     /* Joining or maybe removed, says raftsim: may exit. */
+    bool is_upgraded;    /* It runs the "upgrade" command of the settings. */
+    bool is_setup;       /* It runs their "setup" command, not the server. */
     bool has_exited;     /* The server has exited, and awaits its restart. */
 };
 

@@ -23,8 +23,8 @@ static inline uint64_t input_number(const cJSON *input, const char *key)
     return item != NULL ? (uint64_t)item->valuedouble : 0;
 }
 
-/* Returns the "voters" or "learners" of the input's members, as a set that has
- * the bit 1 << node for each node. */
+/* Returns the list `key` ("voters" or "learners") in the input's "members", as
+ * a set that has the bit 1 << node for each node. */
 static inline uint32_t input_nodes(const cJSON *input, const char *key)
 {
     const cJSON *item;

@@ -20,7 +20,7 @@ void output_send(void);
 /* Drops the step's output, and returns an empty one. */
 struct sim_json_writer *output_reset(void);
 
-/* Moves the JSON values in `items`, if any, to the output's list `name`. */
+/* Moves the values in `items`, if any, to a new list `name` in the output. */
 void output_move_list(const char *name, struct sim_json_writer *items);
 
 #endif

@@ -8,11 +8,13 @@
 
 /* The values of the placeholders. A field that is NULL or 0 is not set. */
 struct placeholders {
-    uint32_t node;           /* Number of a node, from 1. */
+    uint32_t node;           /* The number for {node}, from 1. */
     const char *key, *value; /* What a client reads or writes. */
-    const char *found;       /* Captured from the reply to an admin's "find". */
-    uint64_t id;             /* Number that no other request of the run has. */
-    bool is_raw;             /* Binary placeholders such as be32 are allowed. */
+    /* Text, such as a member's id, from the reply to a "find" request: a lookup
+     * that precedes an "admin" request of the settings. */
+    const char *found;
+    uint64_t id; /* Number that no other request of the run has. */
+    bool is_raw; /* Binary placeholders such as be32 are allowed. */
 };
 
 /* Returns the text with its placeholders filled in, to be freed. */

@@ -28,8 +28,8 @@ char *console_last_lines(void);
 /* Returns whether a runtime has reported a panic or an uncaught exception. */
 bool console_shows_crash(void);
 
-/* Returns "panics", and the message of the latest panic if there is one. The
- * text is valid until the next call. */
+/* Returns "panics: MESSAGE" for the latest panic, or "panics" if no message is
+ * known. The text is valid until the next call. */
 const char *console_panic(void);
 
 /* Returns the start of the stacks that Go has printed for a crash, or "". */

@@ -9,7 +9,7 @@
 _Noreturn void crash_by_signal(int signal, uintptr_t fault);
 
 /* Reports that the server has unexpectedly exited with `code`. Ends the process
- * if raftsim traces this event, and otherwise returns. */
+ * if raftsim wants details of this event (tracing.h), and otherwise returns. */
 void crash_by_exit(int code);
 
 /* Prints where the current thread is, and ends this process. */

@@ -46,7 +46,7 @@ struct call_stack stacks_of(const struct thread *thread);
 /* Returns the locations in the user's source, without system libraries. */
 struct locations stacks_locate(const struct call_stack *stack);
 
-/* Returns whether one of the innermost functions has the text in its name. */
+/* Returns whether the name of one of the 5 innermost functions has `text`. */
 bool stacks_is_in(const struct call_stack *stack, const char *text);
 
 /* Parses the locations in the stack trace that Go prints. Modifies the text. */

@@ -12,17 +12,19 @@
 /* Turns tracing on for this step if raftsim's input has the key "watch". */
 void tracing_take_input(const cJSON *input);
 
-/* Notes `what`: a "send" to node `to`, or a "write" or "read" of `path`. */
+/* Notes the current thread's stack for a traced step. `what` is "send" (to node
+ * `to`; `path` is ""), or "write" or "read" (of the file `path`; `to` is 0). */
 void tracing_note_io(const char *what, uint32_t to, const char *path);
 
 /* Adds those details, under the key "watched", if this step is traced. */
 void tracing_report(struct sim_json_writer *output);
 
-/* Returns where the server ends; with `is_by_panic`, where its panic began. */
+/* Returns the source lines at which the server is crashing or exiting, or with
+ * `is_by_panic`, those at which its panic began. */
 struct locations tracing_end_locations(bool is_by_panic);
 
-/* If this step is traced, reports that the server ends at the location above,
- * and exits. `action` is a phrase such as "exits with code 3". */
+/* If this step is traced, reports tracing_end_locations() and exits. `action`
+ * says what the server does, such as "exits with code 3". */
 void tracing_end(const char *action, bool is_by_panic);
 
 #endif

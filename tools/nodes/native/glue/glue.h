@@ -20,8 +20,8 @@ __attribute__((format(printf, 1, 2))) void glue_send(const char *format, ...);
  * the run if the entries show that the Raft truncates commands. */
 char *glue_ask(uint64_t from);
 
-/* Call this after a send. It interrupts the thread so that the state is read at
- * once, if that is possible without running another thread of the server. */
+/* Call this after the server sends to a node. It interrupts the thread so that
+ * the state is read at once, if that needs no other thread of the server. */
 void glue_note_send(void);
 
 /* Ends the run as a failure of the Raft, because its state cannot be read. */

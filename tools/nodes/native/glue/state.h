@@ -14,7 +14,7 @@ bool state_poll(void);
 /* Adds the last polled role, term, vote and commit index to that reply. */
 void state_report(void);
 
-/* Returns whether the role, term or vote has changed since the last poll. */
+/* Returns whether the role, term or vote differs from that at state_poll(). */
 bool state_has_changed(void);
 
 bool state_leads(void); /* whether it was leader at the last poll */

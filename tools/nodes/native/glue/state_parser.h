@@ -19,11 +19,11 @@ enum entry_set { VOTERS, LEARNERS, OLD_VOTERS, ADDED, REMOVED, ENTRY_SETS };
 struct entry {
     uint64_t term;
     uint32_t sets[ENTRY_SETS]; /* Nodes as bits 1 << node. */
-    char *command;             /* Hexadecimal digits, or NULL. */
+    char *command;             /* The command in hex, or NULL if it has none. */
 };
 
 struct log {
-    uint64_t snapshot, snapshot_term; /* Last index and term in it, or 0. */
+    uint64_t snapshot, snapshot_term; /* Last entry in the snapshot, or 0. */
     uint64_t first;                   /* Log index of entries[0]. */
     struct entry *entries;
     size_t count, capacity;

@@ -17,8 +17,9 @@ struct address {
  * Returns another node that has it already, or else 0. */
 uint32_t addresses_add(uint32_t node, const char *host, uint16_t port);
 
-/* Returns the node at the address, or 0. If no port matches, a host of only one
- * node leads to that node, and the loopback address to this node. */
+/* Returns the node at the address, or 0. If no port matches, the host decides:
+ * loopback or this node's host gives this node (or, from port 32800 on, node
+ * port % 100 if it exists), and another gives its node if it has only one. */
 uint32_t addresses_node_at(struct address address);
 
 /* Returns the first address of a node. */

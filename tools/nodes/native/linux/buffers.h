@@ -1,4 +1,5 @@
-/* Checks and copies the buffers of the simulated program's system calls. */
+/* Checks and copies the buffers of the simulated program's system calls. A
+ * vector is an array of `count` buffers, its `parts`, as in readv(). */
 #ifndef NATIVE_BUFFERS_H
 #define NATIVE_BUFFERS_H
 

@@ -9,8 +9,7 @@ char *bytes_extend(struct sim_text *text, size_t size);
 
 void bytes_add(struct sim_text *text, const void *data, size_t size);
 
-/* Removes the first `size` bytes. */
-void bytes_drop(struct sim_text *text, size_t size);
+void bytes_drop(struct sim_text *text, size_t size); /* from the front */
 
 void bytes_free(struct sim_text *text);
 

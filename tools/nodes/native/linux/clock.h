@@ -9,12 +9,12 @@
 
 #include "tools/nodes/native/linux/kit.h"
 
-/* Reads the monotonic clock. */
+/* Reads the monotonic clock. Another thread may run first. */
 uint64_t clock_read_ns(void);
 
 bool clock_is_of_day(int clock); /* true for wall clocks */
 
-/* Returns whether Linux gives EINVAL for a time. NULL is valid. */
+/* Returns whether `time` is negative or has a bad tv_nsec. NULL is valid. */
 bool clock_is_invalid(const struct timespec *time);
 
 /* Convert a duration to and from ns. NULL, or over a century, gives NEVER. */

@@ -30,9 +30,11 @@ struct description {
     const struct description_type *type;
     int flags;        /* Flags as F_GETFL returns them. */
     int n_references; /* Descriptors and other users that keep it open. */
-    int number;       /* The kernel's descriptor, a real one, or -1. */
-    unsigned events;  /* Events of poll() that the kernel reported last. */
-    uint64_t edges;   /* Count of new events, for EPOLLET. */
+    /* The descriptor behind it, which the program never sees: the kernel's, or
+     * the host's for a file that is read from the host, or -1 for neither. */
+    int number;
+    unsigned events; /* Events of poll() that the kernel reported last. */
+    uint64_t edges;  /* Count of new events; EPOLLET fires if it grows. */
     uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
 };
 
@@ -40,8 +42,7 @@ struct description {
 struct description *description_new(const struct description_type *type,
                                     size_t size, int flags);
 
-/* Attaches the kernel's descriptor `number`, which is closed when the last
- * reference is released. */
+/* Attaches the kernel's descriptor `number`; the last release closes it. */
 void description_bind(struct description *description, long number);
 
 /* Drops a reference. Dropping the last closes and frees the description. */
@@ -58,8 +59,8 @@ void description_notify(struct description *description);
 bool description_wait(const struct description *description, unsigned events,
                       uint64_t until_ns);
 
-/* Calls `attempt` again after each -EAGAIN, once `event` (POLLIN or POLLOUT)
- * occurs, unless the description is non-blocking or its timeout has passed. */
+/* Returns attempt(description, argument). After -EAGAIN, waits for `event`
+ * (POLLIN or POLLOUT) and tries again, unless non-blocking or timed out. */
 long description_retry(struct description *description, unsigned event,
                        long (*attempt)(struct description *description,
                                        void *argument),
@@ -85,7 +86,7 @@ void descriptors_take_events(int number, unsigned events);
 /* Removes a description from all sets of epoll. (polling.c) */
 void polling_forget(const struct description *description);
 
-/* Counts an EPOLLET event on each nested epoll that watches the description. */
+/* Increments `edges` of each epoll that watches it, if nested in another. */
 void polling_pass_on_edge(const struct description *description);
 
 /* Fires each due timerfd. Returns the next expiry (monotonic ns) or NEVER. */
