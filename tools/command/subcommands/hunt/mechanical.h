@@ -1,9 +1,9 @@
 /* Mutation testing with generated ("mechanical") mutants. Each is raft/, or a
  * Raft in Python or Go, with one operator, condition or statement changed.
  *
- * The control, which has no change, makes all runs first. Each mutant then
- * makes the same runs until one fails. If none does, their hashes say whether
- * the change had any effect. */
+ * A run is one scenario with one seed. The unchanged Raft (the control) makes
+ * all runs first. Each mutant then makes them until one fails. If none does,
+ * the hashes of their traces say whether the change had any effect. */
 #ifndef TOOLS_MECHANICAL_H
 #define TOOLS_MECHANICAL_H
 
@@ -13,13 +13,13 @@
 #define MECHANICAL_MAX_RUNS 10000000u /* Upper bound on `runs` below. */
 
 struct mechanical_options {
-    const struct hunt_options *common; /* Options of both kinds of hunts. */
+    const struct hunt_options *common; /* Scenarios, workers and so on. */
     const char *build;                 /* Directory for the shared objects. */
-    const char *node;          /* A Raft in Python or Go; NULL for raft/. */
-    struct strvec sources;     /* Its files to mutate. */
-    uint64_t count;            /* Mutants to sample; with 0, `only` decides. */
+    const char *node;                  /* Value of --node, or NULL for raft/. */
+    struct strvec sources;             /* Its files to mutate. */
+    uint64_t count;            /* Sample size; 0: just those in `only`. */
     struct option_number seed; /* Seed that selects that sample. */
-    const char *only; /* Mutants to keep, as "NAME,NAME"; NULL for all. */
+    const char *only; /* "NAME,NAME" to keep; NULL keeps the whole sample. */
     uint64_t runs;    /* Limit on the runs of each mutant. */
 };
 
@@ -37,7 +37,7 @@ struct mechanical_mutant {
     struct job job; /* Its runs, in a worker process. */
     struct mechanical *hunt;
     const cJSON *change; /* Description from build.py; NULL for the control. */
-    char *path;          /* Value for --node. */
+    char *path;          /* The built mutant, as a value for --node. */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE]; /* Failed check, "crash", ..., or "". */
     uint64_t n_changed;                /* Runs that passed with another hash. */
@@ -49,7 +49,7 @@ struct mechanical_mutant {
 struct mechanical {
     struct driver driver; /* Runs the jobs in worker processes. */
     struct mechanical_options options;
-    cJSON *built;      /* Output of build.py. */
+    cJSON *built;      /* Output of build.py, which makes the mutants. */
     uint64_t possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;

@@ -1,6 +1,8 @@
-/* The grid of scenario settings (KEY=VALUE) that `raftsim measure`
- * varies. Each varied key is a column on an axis. The columns of one axis
- * change together, and each combination of the axes' positions is a row. */
+/* The grid of scenario settings (KEY=VALUE) that `raftsim measure` varies. Each
+ * varied key is a column on an axis. The columns of one axis change together,
+ * and each combination of the axes' positions is a row. So `--vary a=1,2 --with
+ * b=3,4 --vary c=5,6` has three columns, two axes, and the rows (1,3,5),
+ * (1,3,6), (2,4,5) and (2,4,6). */
 #ifndef TOOLS_AXES_H
 #define TOOLS_AXES_H
 
@@ -34,14 +36,13 @@ struct axes_column *axes_add(struct axes *axes, const char *key,
 /* Returns the number of rows, or some number above AXES_MAX_ROWS if more. */
 size_t axes_count_rows(const struct axes *axes);
 
-/* Returns the setting of a column in a row of the grid; the first axis changes
- * least often. */
+/* Returns the KEY=VALUE of a column in a row; both count from 0. */
 const char *axes_setting(const struct axes *axes, size_t row, size_t column);
 
 /* Returns the VALUE of what axes_setting() returns. */
 const char *axes_value(const struct axes *axes, size_t row, size_t column);
 
-/* Returns the settings of a row as an object of JSON, to be deleted. */
+/* Returns all keys and values of a row as a JSON object, to be deleted. */
 cJSON *axes_settings(const struct axes *axes, size_t row);
 
 /* Sets `is_distinguishing` in the first column of each axis, and in each other

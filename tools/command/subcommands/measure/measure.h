@@ -10,11 +10,12 @@
 #include "tools/command/statistics/plot.h"
 #include "tools/command/subcommands/measure/axes.h"
 
-/* The measured quantities, in thousandths of their unit. The first numbers are
- * the waits for a leader and for a response, and the latency. */
+/* The measured quantities, in thousandths of their unit. Values 0 to 2 are
+ * those of enum sim_sampled, in ms: the time from a fault to the next leader,
+ * that to the next response, and client latency. */
 enum quantity {
     QUANTITY_COMMITS = SIM_SAMPLED_COUNT, /* Commits per second. */
-    QUANTITY_NEEDLESS,                    /* Elections despite a good leader. */
+    QUANTITY_NEEDLESS, /* Healthy leaders replaced per run. */
     QUANTITY_COUNT,
 };
 
@@ -39,10 +40,10 @@ struct row_failure {
 };
 
 /* One combination of settings and Raft, with the results of its runs. Its
- * `baseline` has the earlier results (--beside) that it is compared with. */
+ * `baseline` has the figures to compare with, from the file of --beside. */
 struct row {
     size_t grid_index;          /* Index of its settings in the grid. */
-    struct run_request request; /* Options; it owns their `set`. */
+    struct run_request request; /* Options; the row owns `request.set`. */
     char *text;                 /* The scenario as it is run. */
     uint64_t n_runs, n_failed;
     uint64_t n_unrecovered; /* Runs that ended unrecovered from a fault. */
@@ -55,8 +56,7 @@ struct row {
 };
 
 struct measurement {
-    /* The runs for the workers; first, so that callbacks find the
-     * measurement. */
+    /* The workers' runs; first, so that callbacks can cast it to this type. */
     struct plan plan;
     /* The command line sets the fields from here to `command`. */
     struct run_request request; /* Options that all rows share. */
@@ -69,8 +69,8 @@ struct measurement {
     char *command;        /* Command line that repeats the measurement. */
 
     char *path, *description; /* Path and description of the scenario. */
-    char *baseline_name;      /* Name of the earlier results, or NULL. */
-    char *baseline_source;    /* Its citation, or NULL. */
+    char *baseline_name;      /* Label of the --beside figures, or NULL. */
+    char *baseline_source;    /* Their citation, or NULL. */
     struct row *rows;         /* Rows by grid index, then by node. */
     size_t n_rows;
     enum driver_end end; /* Why the runs ended. */
@@ -101,9 +101,9 @@ char *measure_command(const struct measurement *measurement,
                       const struct row *row, uint64_t seed,
                       bool prefers_viewer);
 
-/* Returns the row's values of the varied keys that tell rows apart (of all,
- * with `all_columns`), and its node if needed. For a NULL `row`, it returns the
- * keys. The caller frees the list. */
+/* Returns the cells that label a row, to be freed: the values of the keys that
+ * tell rows apart (of all varied keys, with `all_columns`), and its node if
+ * needed. For a NULL `row`, it returns the headings, which are the keys. */
 struct strvec measure_keys(const struct measurement *measurement,
                            const struct row *row, bool all_columns);
 

@@ -8,16 +8,17 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/program/program.h"
 
-/* Fills in the breakpoint `stop` for the next run with `options`. The caller
- * zeroes it, except for a step that the user named. For gdb, this process first
- * becomes gdb, which runs `program` (raftsim) on `path`, the file of the saved
- * failure `artifact`. Returns EXIT_AS_EXPECTED, or prints an error. */
+/* Makes the next run with `options` stop at the breakpoint `stop`. The caller
+ * zeroes it and may set `stop->step`; else a trial run finds the step. For a
+ * node inside this process, it execs gdb, which runs `program` (raftsim) again
+ * on `path`, the file of the saved failure `artifact`. Returns
+ * EXIT_AS_EXPECTED, or prints an error. */
 enum exit_code debug_begin(struct program_breakpoint *stop,
                            struct artifact *artifact,
                            struct runner_options *options, const char *program,
                            const char *path);
 
-/* Returns whether the run reached the breakpoint; prints an error if not. */
+/* After the run, returns whether it reached `stop`; prints an error if not. */
 bool debug_end(struct program_breakpoint *stop,
                const struct runner_options *options);
 

@@ -1,5 +1,7 @@
 /* Internal interface of `raftsim run`, which runs scenario files with one seed
- * or many, prints a report of each run, and saves the failures. */
+ * or many, prints a report of each run, and saves the failures. A scenario is a
+ * JSON file that describes a cluster, its faults and the expected result. A
+ * part of it, such as a fault, is untested if it never took effect. */
 #ifndef TOOLS_RUN_H
 #define TOOLS_RUN_H
 
@@ -20,29 +22,29 @@ struct run_state {
     const char *path;              /* Path of its scenario. */
     const struct input_text *text; /* Text of its scenario. */
     uint64_t seed;
-    char draws[DRAWS_SIZE]; /* Seeds of its random choices (--draws), or "". */
+    char draws[DRAWS_SIZE]; /* Seeds of its setup: "17,4" (--draws), or "". */
     uint64_t n_done, n_passed; /* Counts of the earlier runs. */
     bool io_failed;            /* Whether some output could not be written. */
 };
 
 struct run {
     const char *program;        /* raftsim's name, as typed. */
-    struct run_request request; /* The current run's options. */
+    struct run_request request; /* The current run's command-line options. */
     enum sim_trace_format trace_format;
     const char *junit;   /* Path of --junit, or NULL. */
     bool many;           /* Whether --seeds or --until-failure was given. */
-    struct guide *guide; /* Search that learns from coverage, or NULL. */
+    struct guide *guide; /* State of --guided search, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
-    struct remark_counts *remarks; /* The file's untested parts, or NULL. */
+    struct remark_counts *remarks; /* Scenario's untested parts, or NULL. */
     struct duplicates duplicates;  /* Counts of equal failures. */
     struct failure_list *failures; /* Failures to list at the end. */
     struct run_state *state;       /* The run in progress. */
     struct progress_bar bar;  /* Progress of all runs, or of the current one. */
-    char *first_repeat;       /* With `many`: repeats the first failure. */
+    char *first_repeat;       /* With `many`: the first failure's command. */
     char *first_explain;      /* Command that explains it, or NULL. */
     bool repeat_reads_stream; /* Whether those two need the same piped input. */
     struct sim_text origins;  /* Warnings that run_add_origin() collected. */
-    struct strvec guesses;    /* What raftsim assumed about the node. */
+    struct strvec guesses;    /* Assumptions about the Raft, as sentences. */
     struct runner_options runner; /* Options of the simulation itself. */
 };
 
@@ -62,7 +64,7 @@ void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
 
-/* Returns whether little more than the verdict of each run is printed. */
+/* Returns whether reports are short: with `many`, or for JSON with --brief. */
 bool run_is_brief(const struct run *run);
 
 /* Runs and reports a scenario, which was parsed from `text` with `seed`.
@@ -85,7 +87,7 @@ bool run_isolated(struct run *run, struct isolated_work *work,
 
 /* --- run_seeds.c ---------------------------------------------------------- */
 
-/* Prints a line for a run among many, unless it was as expected. */
+/* Prints a line for one of many runs, unless its result was expected. */
 void run_print_short(struct run *run, const struct report *report);
 
 /* Runs all `count` scenario files with the first seed, then all with the next,

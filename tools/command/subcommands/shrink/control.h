@@ -1,15 +1,14 @@
-/* The control is a correct Raft that must pass a shrunk scenario, so that the
- * scenario shows a real defect. This module runs it in a
- * child process: this raftsim with another node, or another raftsim. */
+/* The control is a correct Raft that must pass a shrunk (minimized) scenario,
+ * so that the scenario shows a real defect. It runs in a child process. */
 #ifndef TOOLS_SHRINK_CONTROL_H
 #define TOOLS_SHRINK_CONTROL_H
 
 #include "tools/command/shrink/shrink.h"
 
-/* Runs the scenario with each of the seeds. If `control` is "builtin", an
- * adapter's name or a path that ends in ".so", it is a node for this raftsim,
- * which was started as `program`; else it is a command. `oracle` gives the
- * deadline at which the child is stopped. */
+/* Runs the scenario with the seeds from first to last, inclusive. If `control`
+ * names a Raft ("builtin", "./my.so", ...), it is passed as --node to this
+ * raftsim, whose argv[0] is `program`. Otherwise it is another raftsim's
+ * executable. The child is stopped at the shrinker's deadline, in `oracle`. */
 enum control_result control_run(const char *control, const char *program,
                                 const struct cJSON *scenario,
                                 uint64_t first_seed, uint64_t last_seed,

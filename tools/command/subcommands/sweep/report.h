@@ -1,6 +1,7 @@
 /* The report of a sweep, or of several merged ones, says which seeds of which
  * scenarios were run, and which failed. It is written as JSON and read back,
- * and all other output is made from it. A shard is one machine's share.
+ * and all other output is made from it. A shard is one machine's share of the
+ * seeds. To shrink a scenario is to minimize it while it still fails.
  *
  * Nothing in it depends on the number of workers, on time or on the machine.
  * The same seeds of the same scenarios give the same report, byte for byte,
@@ -28,32 +29,33 @@ struct sweep_digest {
 };
 
 struct sweep_scenario {
-    char *path;               /* Path as the user gave it. */
-    uint64_t hash;            /* Hash of the file's bytes. */
-    char *shrunk_with;        /* The Raft that it was shrunk with, or NULL. */
-    uint32_t machine_version; /* Machine model when shrunk; not in JSON. */
-    bool preempts;            /* Whether threads get held up; not in JSON. */
-    struct ranges done;       /* Seeds that were run. */
-    uint32_t lacks;           /* SIM_FEATURE_... bits that the node lacks. */
+    char *path;        /* Path as the user gave it. */
+    uint64_t hash;     /* Hash of the file's bytes. */
+    char *shrunk_with; /* The --node that it was shrunk with, or NULL. */
+    /* Version of the simulated machine when shrunk, or 0; not in JSON. */
+    uint32_t machine_version;
+    bool preempts;               /* Whether it preempts threads; not in JSON. */
+    struct ranges done;          /* Seeds that were run. */
+    uint32_t lacks;              /* SIM_FEATURE_... bits wanted, but missing. */
     struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* Ordered by batch. */
     size_t n_digests, digests_capacity;
-    struct remark_counts remarks; /* Parts of it that tested nothing. */
+    struct remark_counts remarks; /* Its parts that tested nothing. */
 };
 
 struct sweep_report {
     struct ranges seeds;       /* Requested seeds; without end if `by_time`. */
     bool by_time;              /* Whether only --time limited the seeds. */
-    struct shards shards;      /* Shards covered; `has` only if `by_time`. */
-    uint64_t max_steps;        /* Limit for each run, or SIM_UNLIMITED. */
+    struct shards shards;      /* Shards; `.has` is only for `by_time`. */
+    uint64_t max_steps;        /* Most inputs per run, or SIM_UNLIMITED. */
     uint64_t max_time_us;      /* Limit on a run's virtual time, or 0. */
     uint64_t double_check;     /* Seeds divisible by this ran twice; 0: none. */
-    bool guided;               /* Whether runs learnt from each other. */
-    bool single;               /* Whether each batch has only one seed. */
+    bool guided;               /* Whether coverage guided the runs. */
+    bool single;               /* Whether an unguided batch is one seed. */
     char *node;                /* Value of --node; never NULL. */
     struct strvec substituted; /* Libraries that the node's build replaced. */
-    struct strvec guesses;     /* What raftsim assumed about the node. */
+    struct strvec guesses;     /* Sentences on what was assumed about it. */
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
     struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;
@@ -78,7 +80,7 @@ void sweep_scenario_digest(struct sweep_scenario *scenario,
 
 /* --- questions ------------------------------------------------------------ */
 
-/* These count runs; sweep_report_twice() those repeated for a comparison. */
+/* These count all runs, those repeated for `double_check`, and the failed. */
 uint64_t sweep_report_runs(const struct sweep_report *report);
 uint64_t sweep_report_twice(const struct sweep_report *report);
 uint64_t sweep_report_failed(const struct sweep_report *report);
@@ -151,8 +153,8 @@ void sweep_print_summary(const struct sweep_report *report,
 /* Prints the command that reproduces the first failure, if any (summary.c). */
 void sweep_print_first(const struct sweep_report *report, FILE *out);
 
-/* Returns whether a part of the scenario tested nothing, or no seed of it was
- * run, for which --strict fails (idle.c). */
+/* Returns whether the scenario is idle, for which --strict fails: a part of it
+ * (such as a fault) tested nothing, or no seed of it was run (idle.c). */
 bool sweep_scenario_is_idle(const struct sweep_report *report,
                             const struct sweep_scenario *scenario);
 

@@ -3,8 +3,8 @@
  * Outcomes are taken in a fixed order, so the output is the same for any number
  * of workers. A failure is on disk before it is printed.
  *
- * A corpus is a folder of saved failures. They are replayed before the first
- * seed, a worker each. */
+ * The corpus is the saved failures in the folder `request.failures`. They are
+ * replayed before the first seed, each in a worker of its own. */
 #ifndef TOOLS_SWEEP_H
 #define TOOLS_SWEEP_H
 
@@ -14,7 +14,7 @@
 struct sweep_options {
     struct run_request request;       /* Options of each run, such as --node. */
     const struct sim_node_type *type; /* Type of that node. */
-    struct plan plan;    /* The workers and their limits, without items. */
+    struct plan plan;    /* Workers and limits; the sweep adds the runs. */
     const char *program; /* raftsim's name, as typed. */
     const char *const *scenarios; /* Paths. */
     uint32_t n_scenarios;
@@ -69,7 +69,8 @@ struct sweep_streams {
 bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
                         const struct run_request *request);
 
-/* Frees `streams`. Unless `keep`, removes the files, and `folder` if new. */
+/* Frees `streams`. Unless `keep`, removes the files, and also their `folder`
+ * (`request->failures`) if sweep_streams_save() created it. */
 void sweep_streams_end(struct sweep_streams *streams, const char *folder,
                        bool keep);
 

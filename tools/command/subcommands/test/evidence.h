@@ -1,5 +1,7 @@
 /* After `raftsim test` has searched, this module saves, explains and shrinks an
- * example run of each failure that it found, and makes web pages of them. */
+ * example run of each failure that it found, and makes web pages of them. A
+ * finding is all runs that failed one check; a cause stands for the findings
+ * with the same defect. To shrink a run is to minimize its scenario. */
 #ifndef TOOLS_TEST_EVIDENCE_H
 #define TOOLS_TEST_EVIDENCE_H
 

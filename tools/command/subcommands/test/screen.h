@@ -1,8 +1,9 @@
 /* Prints the verdict of `raftsim test` for people. The web page and the reports
  * for CI use the same parts. A finding is all runs that failed one check, and a
  * cause is the finding that stands for all with the same defect. Its example is
- * one of its runs. A `topic` is the index of a group of scenarios. `program` is
- * raftsim's name, as typed. */
+ * one of its runs. A `topic` is the index of a group of scenarios, such as
+ * "churn". A property is a guarantee of Raft; a rule is a duty of one node,
+ * whose breach may do no harm. `program` is raftsim's name, as typed. */
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 
@@ -11,18 +12,17 @@
 
 /* --- screen.c ------------------------------------------------------------- */
 
-/* Prints all causes and topics, and what the test could not check. */
+/* Prints the long verdict (--verbose): causes, topics and what is unchecked. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 
-/* Appends a count such as "1,200 runs". */
+/* Appends a count: 1200 and "run" give "1,200 runs". */
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun);
 
 /* Prints the text, if any, wrapped and indented by columns, and empties it. */
 void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out);
 
-/* Ends a capture of output, and returns the rows that it takes in 80
- * columns. */
+/* Ends a capture of output, and returns how many screen rows it takes. */
 size_t test_count_rows(struct output_capture *capture);
 
 /* --- screen_short.c ------------------------------------------------------- */
@@ -56,7 +56,7 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out);
 
 /* --- screen_source.c ------------------------------------------------------ */
 
-/* Prints the source lines that led to a failure, cut to `rows` if possible. */
+/* Prints the source lines that led to a failure, in `rows` rows if it can. */
 void test_print_source(const struct diagnosis *diagnosis, size_t rows,
                        FILE *out);
 
@@ -133,7 +133,7 @@ void test_print_line_coverage(const struct lines *lines, bool lists_unreached,
 /* Appends an HTML section with the lines that never ran, if they are known. */
 void test_add_unreached(struct sim_text *html, const struct lines *lines);
 
-/* Appends source line number `line` as HTML, with a CSS class or NULL. */
+/* Appends source line number `line` as HTML; `style` is a CSS class or NULL. */
 void test_add_source_line(struct sim_text *html, uint64_t line,
                           const char *text, const char *style);
 
@@ -163,8 +163,8 @@ char *test_verdict_junit(const struct test_verdict *verdict,
 char *test_verdict_page(const struct test_verdict *verdict,
                         const char *program);
 
-/* Prints the manual's table "floor" (required runs) or "attacks" (scenarios
- * that exploit broken rules). Returns false, with an error, for other names. */
+/* Prints the manual's table "floor" (runs that a pass needs) or "attacks"
+ * (scenarios that exploit broken rules); else an error, and returns false. */
 bool test_print_table(const char *name, FILE *out);
 
 #endif
