@@ -46,7 +46,7 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
   $ raftsim replay f --strict | pick -o '^UNDECIDED[^(]*node'
   UNDECIDED: the check is off for this node
   [1]
-  $ raftsim sweep ../scenarios/first-election.json --seeds 1 --corpus f --report r.json >/dev/null 2>&1
+  $ raftsim sweep ../scenarios/first-election.json --seeds 1..1 --corpus f --json r.json >/dev/null 2>&1
   $ raftsim merge r.json | pick -o 'undecided: its check is off|: fixed'
   undecided: its check is off
 
