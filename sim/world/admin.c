@@ -36,7 +36,7 @@ void cluster__add_admin(struct sim_cluster *cluster)
         1, sizeof(struct admin) + (cluster->n + 1) * sizeof(struct member));
 }
 
-uint32_t cluster__generation(const struct sim_cluster *cluster, uint32_t node)
+uint32_t cluster__n_rejoins(const struct sim_cluster *cluster, uint32_t node)
 {
     const struct admin *admin = world_of(cluster)->admin;
     return admin != NULL ? admin->nodes[node].generation : 0;

@@ -133,7 +133,7 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
 void cluster__reply(struct sim_cluster *cluster, uint32_t node,
                     const struct sim_reply *reply)
 {
-    step_of(cluster)->is_seen = true;
+    step_of(cluster)->has_effect = true;
     bool is_lost = !sim_cluster_is_heard(cluster, node);
     if (is_lost && !reply->by_service) {
         return;

@@ -80,7 +80,7 @@ static void restore_state(struct sim_disk *disk, const struct disk_state *state)
     for (size_t i = 0; i < SIM_RECORD_COUNT; i++) {
         disk->corrupt[i] = false;
     }
-    disk__find_log(disk);
+    disk__update_log(disk);
     disk__forget_from(disk, 0);
 }
 

@@ -235,7 +235,7 @@ void host__reset(struct sim_cluster *cluster, uint32_t node)
     while (host->state.inbox_count > 0) {
         struct sim_event event = take_from_inbox(host);
         if (event.kind == SIM_QUEUE_RECEIPT) {
-            cluster__lose(cluster, (uint32_t)event.b);
+            cluster__drop_packet(cluster, (uint32_t)event.b);
         }
     }
     host->state = (struct sim_host_state){0};

@@ -137,7 +137,7 @@ bool cluster__end_kernel_step(struct sim_cluster *cluster,
                         before->commit_index != after->commit_index ||
                         sim_observation_has(seen, SIM_OUTPUT_APPLY));
     bool has_sent = sim_kernel_end_step(
-        machine->kernel, has_counted || step_of(cluster)->is_seen ||
+        machine->kernel, has_counted || step_of(cluster)->has_effect ||
                              sim_observation_has(seen, SIM_OUTPUT_SEND));
     if (has_sent && cluster->traits.hides_role) {
         cluster__guess_from_send(cluster, seen);
@@ -180,7 +180,7 @@ bool cluster__end_kernel_sync(struct sim_cluster *cluster, uint32_t node,
         return false;
     }
     sim_kernel_end_sync(cluster->machines[node].kernel, has_failed);
-    world_of(cluster)->last_ticket = id - SYNC_ID_BASE;
+    world_of(cluster)->last_sync_id = id - SYNC_ID_BASE;
     return true;
 }
 
@@ -189,7 +189,7 @@ void cluster__report_kernel_syncs(struct sim_cluster *cluster, uint32_t node)
     const struct sim_kernel *kernel = cluster->machines[node].kernel;
     if (kernel != NULL && sim_kernel_has_events(kernel)) {
         struct sim_input input = {.kind = SIM_INPUT_WRITTEN};
-        input.written.write_id = world_of(cluster)->last_ticket;
+        input.written.write_id = world_of(cluster)->last_sync_id;
         cluster__step(cluster, node, &input);
     }
 }

@@ -71,7 +71,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .first_members = cluster->traits.hides_role && machine->incarnation > 0
                              ? &machine->members
                              : &cluster->initial,
-        .generation = cluster__generation(cluster, node),
+        .generation = cluster__n_rejoins(cluster, node),
         .usual = &cluster->scenario->raft,
         .snapshot_every = cluster->scenario->snapshots.every,
         .snapshot_keep = cluster->scenario->snapshots.keep,
@@ -110,8 +110,8 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
 
 /* --- a failure ------------------------------------------------------------ */
 
-void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
-                           bool is_start)
+void cluster__take_failed_step(struct sim_cluster *cluster, uint32_t node,
+                               bool is_start)
 {
     const struct sim_machine *machine = &cluster->machines[node];
     const struct sim_node_type *type = cluster->type;
@@ -232,7 +232,7 @@ void cluster__take_data(struct sim_cluster *cluster,
         cluster->type->program->changes(machine->node);
     uint64_t completes_us;
     sim_store_change(machine->store, &changes);
-    step_of(cluster)->is_seen |= changes.count > 0;
+    step_of(cluster)->has_effect |= changes.count > 0;
     if (cluster->traits.hides_role) {
         cluster__guess_from_step(cluster, seen);
     }
@@ -264,8 +264,8 @@ void cluster__take_data(struct sim_cluster *cluster,
     }
 }
 
-bool cluster__walk_syncs(struct sim_cluster *cluster, uint32_t node,
-                         bool has_failed)
+bool cluster__finish_syncs(struct sim_cluster *cluster, uint32_t node,
+                           bool has_failed)
 {
     bool has_store = false;
     struct sim_machine *machine = &cluster->machines[node];

@@ -14,7 +14,7 @@ static enum exit_code run_with(const struct help_page *command,
          (command->needs_one && line->n_operands > 1))) {
         fprintf(stderr, "raftsim: %s needs %s\n", command->name,
                 command->needs);
-        options_hint(command->name);
+        options_suggest_help(command->name);
         return EXIT_BAD_INPUT;
     }
     return command->run(line);
@@ -49,7 +49,7 @@ enum exit_code command_run(const struct help_page *command,
         code = EXIT_AS_EXPECTED;
         break;
     case OPTIONS_WRONG:
-        options_hint(*command->name != '\0' ? command->name : NULL);
+        options_suggest_help(*command->name != '\0' ? command->name : NULL);
         break;
     }
     options_release(&table, line.values);

@@ -367,7 +367,7 @@ void options_unknown(const char *what, const char *given,
     fputc('\n', stderr);
 }
 
-void options_hint(const char *page)
+void options_suggest_help(const char *page)
 {
     fprintf(stderr, "Try 'raftsim help%s%s'.\n", page != NULL ? " " : "",
             page != NULL ? page : "");
@@ -376,6 +376,6 @@ void options_hint(const char *page)
 bool options_usage_error(const char *command, const char *problem)
 {
     fprintf(stderr, "raftsim: %s\n", problem);
-    options_hint(command);
+    options_suggest_help(command);
     return false;
 }

@@ -46,7 +46,7 @@ enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 enum option_forwarding {
     FORWARD_NEVER,
     FORWARD_TO_WORKERS,
-    FORWARD_TO_REPEATS, /* Printed commands that reproduce a run. */
+    FORWARD_TO_REPRO, /* Printed commands that reproduce a run. */
 };
 
 /* A row is an option or a group of them. An all-zero row ends a list. */
@@ -145,7 +145,7 @@ void options_unknown(const char *what, const char *given,
 
 /* Tells the user on stderr, after a usage error, to read the help page named
  * `page`, or the overview if that is NULL. */
-void options_hint(const char *page);
+void options_suggest_help(const char *page);
 
 /* Prints a usage error of `command` with that hint. Returns false. */
 bool options_usage_error(const char *command, const char *problem);

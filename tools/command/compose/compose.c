@@ -235,8 +235,8 @@ static struct aimed_fault aim(struct composer *composer,
         draw_row(composer, has_it ? &compose_event_targets : &compose_targets);
     aimed.links =
         draw_row(composer, has_it ? &compose_event_links : &compose_links);
-    aimed.strength_ms = compose_strengths_ms[sim_prng_below(&composer->prng,
-                                                            COMPOSE_STRENGTHS)];
+    aimed.strength_ms =
+        compose_delays_ms[sim_prng_below(&composer->prng, COMPOSE_N_DELAYS)];
     composer->changes_members |= (fault->row.needs & SIM_FEATURE_MEMBERS) != 0;
     return aimed;
 }

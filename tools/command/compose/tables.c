@@ -172,8 +172,7 @@ static const struct compose_row event_links[] = {
 
 const struct compose_table compose_event_links = TABLE(event_links);
 
-const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS] = {40, 120, 200, 400,
-                                                          700};
+const uint32_t compose_delays_ms[COMPOSE_N_DELAYS] = {40, 120, 200, 400, 700};
 
 /* --- events --------------------------------------------------------------- */
 

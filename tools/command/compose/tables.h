@@ -118,8 +118,8 @@ extern const struct compose_table compose_targets, compose_event_targets,
 #define COMPOSE_LARGE_BYTES 4000
 
 /* The values of $T: below, near and above the election timeout. */
-#define COMPOSE_STRENGTHS 5u
-extern const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS];
+#define COMPOSE_N_DELAYS 5u
+extern const uint32_t compose_delays_ms[COMPOSE_N_DELAYS];
 
 /* JSON members that make the settings random. The last one, the object "disk",
  * lacks its closing brace. */

@@ -530,7 +530,7 @@ bool run_request_fits_failure(const struct run_request *request,
     struct run_request rest = *request;
     struct strvec options = {0};
     rest.node = NULL;
-    add_options(&rest, "run", FORWARD_TO_REPEATS, &options);
+    add_options(&rest, "run", FORWARD_TO_REPRO, &options);
     bool fits = options.count == 0;
     if (!fits) {
         fprintf(stderr,
@@ -569,7 +569,7 @@ char *run_request_command(const struct run_request *request,
     char *start = quoting_command(program, command, path);
     sim_text_put(&line, start);
     free(start);
-    add_options(request, command, FORWARD_TO_REPEATS, &options);
+    add_options(request, command, FORWARD_TO_REPRO, &options);
     for (size_t i = 0; i < options.count; i++) {
         quoting_add(&line, options.items[i]);
     }

@@ -58,7 +58,7 @@ static const struct option_row run_request_rows[] = {
      .value = "N",
      .type = &option_number,
      .offset = offsetof(struct run_request, seed),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run shrink explain view",
      .help = "Run with this seed instead of the scenario's own: 0 to "
              "18446744073709551615, decimal or 0x hexadecimal."},
@@ -67,7 +67,7 @@ static const struct option_row run_request_rows[] = {
      .type = &request_node,
      .offset = offsetof(struct run_request, node),
      .hint = HINT_NODE,
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run test sweep replay shrink explain view",
      .help = "The Raft to run: FILE.py in Python, a FOLDER in Go, FILE.json "
              "for a server in C, C++ or Rust, the path of a program or a "
@@ -80,7 +80,7 @@ static const struct option_row run_request_rows[] = {
      .type = &request_set,
      .offset = offsetof(struct run_request, set),
      .hint = HINT_KEY,
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run check test sweep shrink explain view measure compare "
                  "hunt",
      .help = "Change a key of each scenario, as if its file said so. KEY is a "
@@ -92,7 +92,7 @@ static const struct option_row run_request_rows[] = {
      .abbreviations = {"r", "ru"},
      .type = &option_flag,
      .offset = offsetof(struct run_request, rules),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run test sweep shrink explain view measure compare hunt",
      .help = "Expect each scenario to keep the rules of the paper too, as "
              "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
@@ -112,7 +112,7 @@ static const struct option_row run_request_rows[] = {
     {.name = "portable",
      .type = &option_flag,
      .offset = offsetof(struct run_request, portable),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep shrink explain view measure",
      .help = "Expect only what every correct Raft does, as 'raftsim test' "
              "does. The counts and deadlines of \"expect\" are dropped, all "
@@ -123,7 +123,7 @@ static const struct option_row run_request_rows[] = {
      .value = "TIME",
      .type = &request_election_timeout,
      .offset = offsetof(struct run_request, election_timeout_us),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep shrink explain view hunt",
      .help = "Adapt each scenario to an implementation that keeps its own "
              "election timeout of about TIME. All times and rates are scaled "
@@ -135,7 +135,7 @@ static const struct option_row run_request_rows[] = {
      .type = &option_number,
      .offset = offsetof(struct run_request, max_steps),
      .max = OPTION_JSON_MAX,
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep",
      .help = "Stop each run after N steps. It is then undecided, and counts as "
              "failed: exit status 1."},
@@ -143,7 +143,7 @@ static const struct option_row run_request_rows[] = {
      .value = "TIME",
      .type = &option_duration,
      .offset = offsetof(struct run_request, max_time_us),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep",
      .help = "Stop each run before anything that happens later than TIME, in "
              "virtual time: 500ms, 1.5s, 5m or 1h. It is then undecided, and "
@@ -153,14 +153,14 @@ static const struct option_row run_request_rows[] = {
      .value = "LIST",
      .type = &request_without,
      .offset = offsetof(struct run_request, without),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run explain view",
      .help = "Leave nemeses out, such as /nemeses/3,/nemeses/7 (counted from "
              "0). They never act, and all other random choices stay the same."},
     {.name = "no-checks",
      .type = &option_flag,
      .offset = offsetof(struct run_request, no_checks),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run",
      .help = "Check no property and record no coverage, to measure what both "
              "cost. The run and its hash stay the same."},
@@ -169,7 +169,7 @@ static const struct option_row run_request_rows[] = {
      .value = "N",
      .type = &option_count,
      .offset = offsetof(struct run_request, double_check),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run sweep",
      .help = "Run every Nth seed (those that N divides) twice, side by side, "
              "and compare the two runs step by step; 1 is every seed. If they "
@@ -179,7 +179,7 @@ static const struct option_row run_request_rows[] = {
      .value = "SEEDS",
      .type = &request_draws,
      .offset = offsetof(struct run_request, draws),
-     .forwarding = FORWARD_TO_REPEATS,
+     .forwarding = FORWARD_TO_REPRO,
      .commands = "run explain view",
      .help = "Repeat a guided run, which prints these 16 seeds. They replace "
              "--seed for the choices that are made before the run: each "

@@ -42,7 +42,7 @@ void help_refuse(const char *name, bool commands_only)
                     known.count);
     strvec_free(&known);
     if (commands_only) {
-        options_hint(NULL);
+        options_suggest_help(NULL);
     } else {
         fputs("Try 'raftsim --help', which lists all pages.\n", stderr);
     }
