@@ -26,14 +26,14 @@ struct option_type {
     /* Parses `text` (NULL for a flag), which outlives the field. Returns false
      * after options_refuse(). */
     bool (*read)(const struct option_row *row, const char *text, void *field);
-    /* Adds the text of each value in the field, and none if that is all zero.
-     * It may be NULL if no such option leaves this process. */
+    /* Adds each value in the field to `values` as text; none if the field is
+     * zero. It may be NULL if no option of this type is forwarded. */
     void (*write)(const void *field, struct strvec *values);
-    /* Sets a default that has to be computed. It may be NULL. */
+    /* Computes the default for a row without a `preset`. It may be NULL. */
     void (*preset)(void *field);
     /* Releases what `read` has allocated. It may be NULL. */
     void (*release)(void *field);
-    /* Whether it is passed on as "--name=value", for wrapper scripts. */
+    /* Whether workers get it as "--name=value", for wrapper scripts. */
     bool is_joined;
 };
 
@@ -55,12 +55,12 @@ struct option_row {
     char letter;      /* Short form, such as 's' for -s, or 0. */
     /* Prefixes of the name that stay valid although they are ambiguous. */
     const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
-    const char *value; /* Its name in the help, such as "N"; NULL for a flag. */
+    const char *value; /* The N of "--seed N" in help; NULL for a flag. */
     const struct option_type *type;
     size_t offset;      /* Offset of the field in the command's struct. */
     const char *preset; /* Default, as it would be typed; NULL leaves zero. */
     uint64_t max;       /* Largest number; 0 means UINT64_MAX. */
-    const char *const *choices; /* Values to offer; NULL ends the list. */
+    const char *const *choices; /* Values to suggest; ends with NULL. */
     enum option_hint hint;
     enum option_forwarding forwarding;
     /* Commands that take the option, as in "run sweep"; NULL: all. */
@@ -91,7 +91,7 @@ const struct option_row *options_find_spelled(const struct option_table *table,
 
 /* An option or operand as it was typed. */
 struct option_use {
-    const char *word; /* the item of argv in which it begins */
+    const char *word; /* the item of argv that begins it, as "--se=1" */
     bool is_operand;
     const struct option_row *row; /* the option; NULL if it is unknown */
     struct sim_phrase spelling; /* "-s", or "--seed" even if it is shortened */
@@ -108,7 +108,7 @@ struct option_use *options_scan(const struct option_table *table, int argc,
 enum options_result {
     OPTIONS_GOOD,
     OPTIONS_HELP,  /* --help was given, and what follows it is not read. */
-    OPTIONS_BRIEF, /* -h was given, with the same effect. */
+    OPTIONS_BRIEF, /* The same for -h, which asks for the short help. */
     OPTIONS_WRONG, /* The reason is on stderr. */
 };
 

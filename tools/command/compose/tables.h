@@ -22,7 +22,7 @@
 /* Every row begins with this. */
 struct compose_row {
     const char *name; /* Its text in the scenario's description. */
-    uint64_t needs;   /* Required `support` bits (compose.h) and aim. */
+    uint64_t needs;   /* The Raft's abilities (compose.h), and an aim. */
     uint32_t weight;  /* Its relative chance of being drawn. */
     const char *json; /* Such as "'crash': $N" in the row of a fault. */
 };
@@ -31,10 +31,10 @@ struct compose_row {
 enum compose_kind {
     COMPOSE_ISOLATION, /* The target nodes are cut off. */
     COMPOSE_PARTITION, /* The cluster is split into groups. */
-    COMPOSE_CUT,       /* Links that fail. */
-    COMPOSE_DELAY,
-    COMPOSE_LOSS, /* Messages are lost, doubled or reordered. */
-    COMPOSE_CLOG, /* Links that hold messages back. */
+    COMPOSE_CUT,       /* Links lose all messages. */
+    COMPOSE_DELAY,     /* Links deliver each message later by $T. */
+    COMPOSE_LOSS,      /* Messages are lost, doubled or reordered. */
+    COMPOSE_CLOG,      /* Links hold messages until the fault ends. */
     COMPOSE_PAUSE,
     COMPOSE_CRASH,
     COMPOSE_OUTAGE,   /* All nodes crash, or one stops cleanly. */
@@ -50,13 +50,13 @@ enum compose_kind {
 
 /* How long a fault lasts. */
 enum compose_span {
-    COMPOSE_INSTANT,  /* The action takes no "for". */
+    COMPOSE_INSTANT,  /* It has no duration, and so no "for" in JSON. */
     COMPOSE_ENDS,     /* It ends by itself, perhaps while later faults act. */
     COMPOSE_MAY_LAST, /* It may also last until the run's ending. */
     COMPOSE_GROWS,    /* It lasts until the ending, and its $T rises. */
 };
 
-/* A fault. Its weight is used only when it is drawn for an event. */
+/* A fault. Its `row.weight` counts only when a compose_event draws it. */
 struct compose_fault {
     struct compose_row row;
     enum compose_kind kind;
@@ -67,7 +67,7 @@ struct compose_fault {
 struct compose_prelude {
     struct compose_row row; /* Without a name or a `json`. */
     uint32_t for_ms;    /* The duration of the prelude and its first fault. */
-    uint32_t second_ms; /* The second fault's offset from the first. */
+    uint32_t second_ms; /* When `faults[1]` starts, after `faults[0]`. */
     struct compose_fault faults[2];
 };
 
@@ -91,7 +91,7 @@ struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Whether each crash of the run is a power failure. */
     bool is_permanent;   /* Whether the action is never undone. */
-    bool has_trigger;    /* Whether `json` has its own "when". */
+    bool has_trigger;    /* Whether `json` waits for an event ("when"). */
 };
 
 /* A size of cluster. */
@@ -100,7 +100,7 @@ struct compose_size {
     uint32_t nodes;         /* The number of nodes. */
 };
 
-/* A table is an array of `count` structs of `size` bytes each. */
+/* An array of `count` structs of `size` bytes that begin with a compose_row. */
 struct compose_table {
     const void *rows;
     size_t count, size;
@@ -114,7 +114,7 @@ extern const struct compose_table compose_faults, compose_preludes,
 extern const struct compose_table compose_targets, compose_event_targets,
     compose_links, compose_event_links;
 
-/* The size of the values in the workload that needs COMPOSE_LARGE. */
+/* The size of the values that clients write in the workload of large values. */
 #define COMPOSE_LARGE_BYTES 4000
 
 /* The values of $T: below, near and above the election timeout. */
