@@ -69,7 +69,7 @@ enum exit_code subject_read(struct subject *subject,
         return EXIT_BAD_INPUT;
     }
     if (is_failure) {
-        subject->request.may_not_start =
+        subject->request.skip_start_check =
             artifact_fails_at_start(&subject->artifact);
         code = run_request_load(&subject->request, subject->artifact.node,
                                 subject->path, line, &simulation->node_type);

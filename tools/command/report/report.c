@@ -228,7 +228,7 @@ static bool is_redundant(const struct sim_result *result, uint32_t number)
                : result->rule != NULL && number + 1 == result->n_unmet;
 }
 
-void report_print_unmet(const struct runner_outcome *outcome, bool explains,
+void report_print_unmet(const struct runner_outcome *outcome, bool for_explain,
                         FILE *out)
 {
     const struct sim_result *result = &outcome->result;
@@ -237,20 +237,22 @@ void report_print_unmet(const struct runner_outcome *outcome, bool explains,
     for (uint32_t k = 0; k < 2 * result->n_unmet; k++) {
         uint32_t i = k % result->n_unmet;
         if ((result->unmet_kinds[i] == SIM_UNMET_STEP) != (k == i) ||
-            (explains && is_redundant(result, i))) {
+            (for_explain && is_redundant(result, i))) {
             continue;
         }
         if (obstacle == NULL) {
             fputs("\n  ", out);
             terminal_print(
-                out, explains ? TERMINAL_TITLE : TERMINAL_PLAIN,
-                explains ? "What was expected"
-                         : "Expectations of the scenario that were not met:");
+                out, for_explain ? TERMINAL_TITLE : TERMINAL_PLAIN,
+                for_explain
+                    ? "What was expected"
+                    : "Expectations of the scenario that were not met:");
             fputc('\n', out);
         }
         char *text = sim_format("%s: %s", result->unmet[i].pointer,
                                 result->unmet[i].text);
-        terminal_wrap(out, text, 4, explains ? terminal_width(out) : UINT_MAX);
+        terminal_wrap(out, text, 4,
+                      for_explain ? terminal_width(out) : UINT_MAX);
         free(text);
         bool is_same = obstacle != NULL && obstacle[0] != '\0' &&
                        strcmp(obstacle, outcome->obstacles[i]) == 0;
@@ -398,8 +400,8 @@ static void print_verdict(FILE *out, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
     fputc('\n', out);
-    if (report->origin != NULL) {
-        terminal_print(out, TERMINAL_CAUTION, report->origin);
+    if (report->origin_warning != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, report->origin_warning);
     }
     if (report->is_allowed) {
         struct failure failure;
@@ -492,9 +494,10 @@ void report_print(const struct report *report, FILE *out)
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         const char *input = report->reads_stream ? " with the same input" : "";
-        fprintf(out, "To reproduce it%s: %s\n", input, report->repeat);
+        fprintf(out, "To reproduce it%s: %s\n", input, report->repro_command);
         if (report_can_be_explained(report)) {
-            fprintf(out, "To explain it%s: %s\n", input, report->explain);
+            fprintf(out, "To explain it%s: %s\n", input,
+                    report->explain_command);
         }
     }
     if (report->saved_path != NULL) {

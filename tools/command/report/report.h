@@ -32,16 +32,17 @@ struct report {
     bool twice;             /* Two runs of the seed were compared in full. */
     bool differs;           /* Any repetition, even a partial one, differed. */
     const struct sim_difference *difference; /* How they differ, or NULL. */
-    const char *repeat;                      /* Command that repeats the run. */
-    const char *explain; /* Command that explains a violation. */
-    bool reads_stream;   /* `path` is a stream, to be fed to `repeat` again. */
-    const char *origin;  /* A warning from origin.h, or NULL. */
+    const char *repro_command;               /* Command that repeats the run. */
+    const char *explain_command; /* Command that explains a violation. */
+    bool reads_stream; /* `path` is a stream, to be fed to `repro_command`
+                          again. */
+    const char *origin_warning;  /* A warning from origin.h, or NULL. */
     const char *saved_path;      /* Path of the saved failure, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
     /* What the run did not test, or NULL if that is unknown. */
     const struct sim_remarks *remarks;
     const struct sim_samples *samples; /* Measured waits, or NULL. */
-    const struct lines *lines;         /* Line coverage, or NULL. */
+    const struct lines *line_coverage; /* Line coverage, or NULL. */
     bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
@@ -74,9 +75,9 @@ bool report_has_property(const struct report *report,
 /* Prints "In the way: " and what blocked progress, unless `obstacle` is "". */
 void report_print_obstacle(const char *obstacle, FILE *out);
 
-/* Prints the scenario's unmet expectations, if any. `explains` selects the
+/* Prints the scenario's unmet expectations, if any. `for_explain` selects the
  * layout of `raftsim explain`, which leaves out redundant ones. */
-void report_print_unmet(const struct runner_outcome *outcome, bool explains,
+void report_print_unmet(const struct runner_outcome *outcome, bool for_explain,
                         FILE *out);
 
 /* Prints the summary for programs: one JSON object on one line. */
@@ -90,9 +91,9 @@ struct death_report {
     const struct failure *failure;
     const char *last_steps;      /* Lines of the trace, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
-    const char *repeat;          /* Command that repeats the run. */
+    const char *repro_command;   /* Command that repeats the run. */
     bool is_allowed;             /* --allow waives the failure. */
-    bool explains; /* Whether to print the JSON of 'raftsim explain'. */
+    bool for_explain; /* Whether to print the JSON of 'raftsim explain'. */
 };
 
 /* Prints such a run as one JSON object on one line. */

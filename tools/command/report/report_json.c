@@ -450,11 +450,11 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->samples != NULL) {
         samples_json_put(json, "samples", report->samples);
     }
-    if (report->lines != NULL) {
-        lines_put(json, report->lines);
+    if (report->line_coverage != NULL) {
+        lines_put(json, report->line_coverage);
     }
     put_ending(json, report);
-    sim_json_put_text(json, "repeat", report->repeat);
+    sim_json_put_text(json, "repeat", report->repro_command);
     json_print_line(json, out);
 }
 
@@ -462,7 +462,7 @@ void report_print_death_json(const struct death_report *report, FILE *out)
 {
     struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
     sim_json_open_object(json, NULL);
-    sim_json_put_text(json, report->explains ? "file" : "scenario",
+    sim_json_put_text(json, report->for_explain ? "file" : "scenario",
                       report->path);
     sim_json_put_seed(json, "seed", report->seed);
     sim_json_put_text(json, "verdict",
@@ -473,7 +473,7 @@ void report_print_death_json(const struct death_report *report, FILE *out)
     put_lines(json, "last_steps",
               report->last_steps != NULL ? report->last_steps : "");
     put_failure(json, report->failure);
-    if (!report->explains) {
+    if (!report->for_explain) {
         sim_json_put_number(json, "exit_code",
                             report->is_allowed ? EXIT_AS_EXPECTED
                                                : EXIT_BROKEN);
@@ -488,6 +488,6 @@ void report_print_death_json(const struct death_report *report, FILE *out)
         }
         sim_json_close_object(json);
     }
-    sim_json_put_text(json, "repeat", report->repeat);
+    sim_json_put_text(json, "repeat", report->repro_command);
     json_print_line(json, out);
 }

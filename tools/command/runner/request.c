@@ -218,7 +218,7 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
         code = node_load(request->node, type);
         request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
     }
-    return code != EXIT_AS_EXPECTED || request->may_not_start
+    return code != EXIT_AS_EXPECTED || request->skip_start_check
                ? code
                : node_check_start(*type);
 }
@@ -485,10 +485,10 @@ char *run_request_read(const struct run_request *request, const char *path,
     return bytes != NULL ? run_request_edit(request, path, bytes, size) : NULL;
 }
 
-struct input_text run_request_made(const struct run_request *request,
-                                   const char *path,
-                                   const struct input_text *text, uint64_t seed,
-                                   const char *draws)
+struct input_text run_request_instantiate(const struct run_request *request,
+                                          const char *path,
+                                          const struct input_text *text,
+                                          uint64_t seed, const char *draws)
 {
     struct run_request single = run_request_single(request, seed, false);
     struct input_text own = {.bytes = NULL};

@@ -23,8 +23,8 @@ struct run_request {
     struct option_number seed; /* Replaces the scenario's own, if given. */
     const char *node; /* NULL means builtin, or the node of a saved failure. */
     const struct sim_node_type *type; /* run_request_load() sets it. */
-    bool may_not_start; /* Set if the saved failure is a failed start. */
-    struct strvec set;  /* Values of --set: KEY=VALUE. */
+    bool skip_start_check; /* Set if the saved failure is a failed start. */
+    struct strvec set;     /* Values of --set: KEY=VALUE. */
     bool rules;    /* Whether breaking a rule of the paper fails the run. */
     bool portable; /* Whether to expect only what every Raft does. */
     uint64_t election_timeout_us;   /* Timeout to scale all times to, or 0. */
@@ -312,7 +312,7 @@ struct sim_options run_request_simulation(const struct run_request *request);
 /* Loads the Raft that --node names into `*type`. Without --node, it loads
  * `saved`, the node of the saved failure at `path`, or for NULL the builtin
  * one. `line` is raftsim's command line, used only with `saved`. It sets
- * `request->node`, checks that a node starts unless `may_not_start`, and
+ * `request->node`, checks that a node starts unless `skip_start_check`, and
  * returns EXIT_AS_EXPECTED on success. Call it before reading a portable
  * scenario, which depends on the type. */
 enum exit_code run_request_load(struct run_request *request, const char *saved,
@@ -354,10 +354,10 @@ bool run_request_is_fixed(const char *command, const char *path);
 
 /* Returns draws_make() of the scenario's `text`; the caller frees `bytes`. A
  * scenario with "compose": true is generated anew for `seed`. */
-struct input_text run_request_made(const struct run_request *request,
-                                   const char *path,
-                                   const struct input_text *text, uint64_t seed,
-                                   const char *draws);
+struct input_text run_request_instantiate(const struct run_request *request,
+                                          const char *path,
+                                          const struct input_text *text,
+                                          uint64_t seed, const char *draws);
 
 /* Returns whether the scenario at `path` can be run as the request says, and
  * prints why if not. */

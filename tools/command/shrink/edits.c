@@ -123,7 +123,7 @@ cJSON *edits_draw(struct shrink *shrink, cJSON *scenario, edit_rule *rule,
                   uint64_t parameter, uint32_t ppm)
 {
     struct edits edits = edits_new(shrink, scenario, rule, parameter);
-    cJSON *changed = shrink_draw(shrink, &edits.base, ppm);
+    cJSON *changed = shrink_apply_random(shrink, &edits.base, ppm);
     edits_clear(&edits);
     return changed;
 }

@@ -302,7 +302,7 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
     free(times.us);
     /* An audit that was cut short might have found something worse. */
     return failure_equal(&failure, &oracle->wanted) &&
-           (!oracle->knows_stall || oracle->stall == run->stall) &&
+           (!oracle->match_stall || oracle->stall == run->stall) &&
            (failure.type != FAILURE_EXPECTATION ||
             run->total_steps < max_steps);
 }

@@ -60,7 +60,7 @@ struct oracle {
 
     struct failure wanted; /* The failure that a candidate has to reproduce. */
     /* Whether only a stall of the kind `stall` counts, rather than any. */
-    bool knows_stall;
+    bool match_stall;
     enum sim_stall_kind stall; /* The kind of stall to reproduce. */
     uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */
     uint64_t n_runs, spent; /* Runs so far, and the sum of their costs. */

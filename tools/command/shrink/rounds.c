@@ -135,7 +135,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
     } while (!found && dies &&
              ++candidate.seed - best->run.seed < CRASH_RETRY_SEEDS);
     if (found) {
-        shrink->oracle.knows_stall = true;
+        shrink->oracle.match_stall = true;
         shrink->oracle.stall = best->run.stall;
     } else {
         best->run.steps = best->run.total_steps = best->run.cost = steps;

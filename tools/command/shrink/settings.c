@@ -146,7 +146,7 @@ cJSON *settings_draw(struct shrink *shrink, cJSON *scenario, uint32_t ppm)
 {
     struct settings settings = {.base.apply = apply, .scenario = scenario};
     collect(&settings, shrink);
-    cJSON *changed = shrink_draw(shrink, &settings.base, ppm);
+    cJSON *changed = shrink_apply_random(shrink, &settings.base, ppm);
     cJSON_Delete(scenario);
     return changed;
 }

@@ -85,7 +85,7 @@ static uint32_t affordable_runs(const struct shrink *shrink, uint64_t n_short,
     return (uint32_t)sim_max(n_short * SHORT_RUN / cost, fewest);
 }
 
-uint64_t shrink_effort(const struct shrink *shrink)
+uint64_t shrink_change_budget(const struct shrink *shrink)
 {
     return sim_max((uint64_t)shrink->seeds_per_change * SHORT_RUN,
                    shrink->best.run.cost);
@@ -94,8 +94,8 @@ uint64_t shrink_effort(const struct shrink *shrink)
 void shrink_begin_stage(struct shrink *shrink, const char *stage)
 {
     shrink->stage = stage;
-    shrink->stage_limit =
-        shrink->oracle.spent + CHANGES_OF_A_STAGE * shrink_effort(shrink);
+    shrink->stage_limit = shrink->oracle.spent +
+                          CHANGES_OF_A_STAGE * shrink_change_budget(shrink);
 }
 
 bool shrink_is_over(const struct shrink *shrink)
@@ -153,7 +153,7 @@ static struct candidate candidate_of(const struct shrink *shrink,
                        ? affordable_runs(shrink, SEEDS_PER_SCRIPT, FEWEST_SEEDS)
                        : n_seeds,
         .run_cost = run->cost,
-        .budget = any_seed ? SIM_UNLIMITED : shrink_effort(shrink),
+        .budget = any_seed ? SIM_UNLIMITED : shrink_change_budget(shrink),
         .max_failing_step = steps,
         .max_steps = sim_min(steps + more, shrink->max_total_steps + 1),
         .wait_us = shrink->wait_us};
@@ -282,7 +282,7 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
         candidate_of(shrink, shrink->best.scenario, SHRINK_RANDOM, gain);
     candidate.goal = gain == SHRINK_SIMPLER ? GOAL_FIRST : GOAL_LIGHTEST;
     take_fresh_seeds(shrink, &candidate, 8 * shrink->seeds_per_change,
-                     4 * shrink_effort(shrink));
+                     4 * shrink_change_budget(shrink));
     return try_candidate(shrink, &candidate, shrink->best.form, gain) &&
            (gain == SHRINK_SIMPLER ||
             repro_weight(&shrink->best) < weight - weight / 8);
@@ -340,8 +340,9 @@ bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
     return shrink->n_accepted > n_accepted;
 }
 
-struct cJSON *shrink_draw(struct shrink *shrink,
-                          const struct shrink_changes *changes, uint32_t ppm)
+struct cJSON *shrink_apply_random(struct shrink *shrink,
+                                  const struct shrink_changes *changes,
+                                  uint32_t ppm)
 {
     bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
     for (size_t i = 0; i < changes->count; i++) {

@@ -138,7 +138,7 @@ uint64_t repro_rank(const struct repro *repro);
 void repro_assign(struct repro *to, const struct repro *from);
 
 /* Returns the budget for trying one change, in the unit of `oracle.spent`. */
-uint64_t shrink_effort(const struct shrink *shrink);
+uint64_t shrink_change_budget(const struct shrink *shrink);
 
 /* Begins a stage, a series of passes that share one budget, and names it. */
 void shrink_begin_stage(struct shrink *shrink, const char *stage);
@@ -187,8 +187,9 @@ bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
                     enum shrink_gain gain);
 
 /* Returns a new scenario that has each change with a chance of `ppm`/10^6. */
-struct cJSON *shrink_draw(struct shrink *shrink,
-                          const struct shrink_changes *changes, uint32_t ppm);
+struct cJSON *shrink_apply_random(struct shrink *shrink,
+                                  const struct shrink_changes *changes,
+                                  uint32_t ppm);
 
 /* Returns whether a control passed the input, so must pass every change. */
 bool shrink_is_controlled(const struct shrink *shrink);

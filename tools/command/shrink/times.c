@@ -202,7 +202,7 @@ bool times_close_gaps(struct shrink *shrink, uint64_t max_us)
 cJSON *times_draw_gaps(struct shrink *shrink, cJSON *script, uint32_t ppm)
 {
     struct gaps gaps = gaps_new(script, closed, 0);
-    cJSON *changed = shrink_draw(shrink, &gaps.base, ppm);
+    cJSON *changed = shrink_apply_random(shrink, &gaps.base, ppm);
     gaps_clear(&gaps);
     return changed;
 }

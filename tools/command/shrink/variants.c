@@ -59,7 +59,7 @@ static cJSON *draw_variant(struct shrink *shrink)
 bool variants_try(struct shrink *shrink)
 {
     uint64_t until =
-        shrink->oracle.spent + BUDGET_IN_CHANGES * shrink_effort(shrink);
+        shrink->oracle.spent + BUDGET_IN_CHANGES * shrink_change_budget(shrink);
     bool found = false;
     while (!found && shrink->best.form != SHRINK_ANY_SEED &&
            !repro_is_small(&shrink->best) && shrink->oracle.spent < until &&

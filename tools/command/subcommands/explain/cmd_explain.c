@@ -498,8 +498,8 @@ static enum exit_code explain_in_child(struct explanation *explanation)
         .steps = is_saved ? artifact->steps : death.at.step,
         .failure = &death.failure,
         .last_steps = is_saved ? artifact->last_steps : NULL,
-        .repeat = repeat,
-        .explains = true};
+        .repro_command = repeat,
+        .for_explain = true};
     if (explanation->format == AS_JSON) {
         report_print_death_json(&report, stdout);
     } else if (explanation->format == AS_MERMAID) {

@@ -87,7 +87,7 @@ static void init_mutant(struct mechanical_mutant *mutant,
     char *path =
         hunt->options.node != NULL
             ? sim_strdup(json_text_or_empty(
-                  change != NULL ? change : hunt->built, "node"))
+                  change != NULL ? change : hunt->manifest, "node"))
             : sim_format("%s/%s.so", hunt->options.build,
                          change != NULL ? json_text_or_empty(change, "name")
                                         : "control");
@@ -114,17 +114,18 @@ bool mechanical_init(struct mechanical *hunt,
     }
     struct strvec argv = builder_argv(options);
     if (access(argv.items[2], R_OK) == 0) {
-        hunt->built = call_builder(&argv);
+        hunt->manifest = call_builder(&argv);
     } else {
         fputs("raftsim: mechanical mutants are built from the sources of "
               "raftsim; use the command in the build folder of a checkout\n",
               stderr);
     }
     strvec_free(&argv);
-    if (!json_number(json_member(hunt->built, "possible"), &hunt->possible)) {
+    if (!json_number(json_member(hunt->manifest, "possible"),
+                     &hunt->n_possible)) {
         return false;
     }
-    const cJSON *changes = json_member(hunt->built, "mutants");
+    const cJSON *changes = json_member(hunt->manifest, "mutants");
     hunt->mutants =
         sim_calloc((size_t)cJSON_GetArraySize(changes), sizeof *hunt->mutants);
     for (const cJSON *at = changes->child; at != NULL; at = at->next) {
@@ -143,7 +144,7 @@ void mechanical_free(struct mechanical *hunt)
     free(hunt->mutants);
     free(hunt->control.path);
     free(hunt->hashes);
-    cJSON_Delete(hunt->built);
+    cJSON_Delete(hunt->manifest);
 }
 
 /* --- running -------------------------------------------------------------- */

@@ -49,8 +49,8 @@ struct mechanical_mutant {
 struct mechanical {
     struct driver driver; /* Runs the jobs in worker processes. */
     struct mechanical_options options;
-    cJSON *built;      /* Output of build.py, which makes the mutants. */
-    uint64_t possible; /* Count of all mutants that could be drawn. */
+    cJSON *manifest;     /* Output of build.py, which makes the mutants. */
+    uint64_t n_possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
     char (*hashes)[RUN_HASH_SIZE]; /* Hashes of the control's runs. */

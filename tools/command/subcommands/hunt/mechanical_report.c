@@ -96,7 +96,7 @@ static void print_totals(const struct mechanical *hunt, bool markdown,
     fprintf(out,
             "%zu of %" PRIu64 " possible mutants, with up to %" PRIu64
             " runs each.\n",
-            hunt->n_mutants, hunt->possible, hunt->options.runs);
+            hunt->n_mutants, hunt->n_possible, hunt->options.runs);
     if (changing > 0) {
         fprintf(out, "Found: %zu of the %zu that change runs (%zu%%).\n", found,
                 changing, 100 * found / changing);
@@ -153,7 +153,7 @@ char *mechanical_json(const struct mechanical *hunt)
     cJSON *root = cJSON_CreateObject();
     cJSON_AddStringToObject(root, "format", "raftsim hunt");
     cJSON_AddNumberToObject(root, "version", 1);
-    cJSON_AddNumberToObject(root, "possible", (double)hunt->possible);
+    cJSON_AddNumberToObject(root, "possible", (double)hunt->n_possible);
     cJSON *totals = cJSON_AddObjectToObject(root, "totals");
     for (size_t result = 0; result < MECHANICAL_RESULTS; result++) {
         cJSON_AddNumberToObject(totals, result_names[result].id,

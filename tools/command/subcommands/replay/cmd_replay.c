@@ -146,8 +146,8 @@ static enum exit_code replay_artifact(struct replayer *replaying,
                             .differs = replay.differs,
                             .difference =
                                 replay.differs ? &replay.difference : NULL,
-                            .repeat = repeat,
-                            .explain = explain,
+                            .repro_command = repeat,
+                            .explain_command = explain,
                             .reads_stream = scenario_files_is_stream(path)};
     char *last_steps = NULL;
     if (!replay.differs && (outcome.result.violated ||
@@ -214,7 +214,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
                                             .failure = &death.failure,
                                             .last_steps = artifact->last_steps,
                                             .replay = &replay,
-                                            .repeat = repeat};
+                                            .repro_command = repeat};
         report_print_death_json(&report, stdout);
         free(repeat);
     } else {
@@ -269,7 +269,7 @@ static enum exit_code replay_file(const struct command_line *line,
     struct artifact artifact;
     enum exit_code code = EXIT_BAD_INPUT;
     if (artifact_read(path, &artifact)) {
-        request.may_not_start = artifact_fails_at_start(&artifact);
+        request.skip_start_check = artifact_fails_at_start(&artifact);
         code = run_request_load(&request, artifact.node, path, line,
                                 &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;

@@ -26,7 +26,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
     memcpy(run->request.draws, run->state->draws, DRAWS_SIZE);
     death_describe(death, message);
     if (run->request.failures != NULL && !is_allowed) {
-        struct input_text made = run_request_made(
+        struct input_text made = run_request_instantiate(
             &run->request, path, run->state->text, seed, run->request.draws);
         char *saved_path = artifact_save_unrecorded(
             run->request.failures, path, &made, seed, &run->runner,
@@ -47,7 +47,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
                                    .steps = death->at.step,
                                    .failure = &death->failure,
                                    .is_allowed = is_allowed,
-                                   .repeat = repeat},
+                                   .repro_command = repeat},
             stdout);
     } else if (is_allowed) {
         printf("%s, %s: %s\nALLOWED: died is waived by --allow",

@@ -93,7 +93,7 @@ static void print_report(struct run *run, const struct report *report,
         struct report noted = *report;
         char *origin = origin_of_scenario(&run->request, run->program, "run",
                                           report->path, report->scenario);
-        noted.origin = origin;
+        noted.origin_warning = origin;
         noted.is_quiet = run->request.quiet;
         report_print(&noted, stdout);
         free(origin);
@@ -164,8 +164,8 @@ static void print_with_commands(struct run *run, struct report *report,
         free(repeat);
         repeat = strict;
     }
-    report->repeat = repeat;
-    report->explain = explain;
+    report->repro_command = repeat;
+    report->explain_command = explain;
     print_report(run, report, surplus);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         char problem[REPORT_PROBLEM_SIZE];
@@ -295,7 +295,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
     report.saved_path = saved_path;
     /* Repeats of the run come before this, so none counts for the next run. */
     struct lines lines = program_take_lines(simulation->node_type);
-    report.lines = run->request.lines ? &lines : NULL;
+    report.line_coverage = run->request.lines ? &lines : NULL;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);
     free(saved_path);

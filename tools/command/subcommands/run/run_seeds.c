@@ -38,9 +38,9 @@ void run_print_short(struct run *run, const struct report *report)
     }
     report_print_short(report, stdout);
     if (run->first_repeat == NULL && code != EXIT_INTERRUPTED) {
-        run->first_repeat = sim_strdup(report->repeat);
+        run->first_repeat = sim_strdup(report->repro_command);
         run->first_explain = report_can_be_explained(report)
-                                 ? sim_strdup(report->explain)
+                                 ? sim_strdup(report->explain_command)
                                  : NULL;
         run->repeat_reads_stream = report->reads_stream;
     }

@@ -273,7 +273,7 @@ static enum exit_code load_saved_failure(struct shrinker *command,
     }
     command->seed = artifact->seed;
     command->file = artifact->file;
-    command->request.may_not_start = artifact_fails_at_start(artifact);
+    command->request.skip_start_check = artifact_fails_at_start(artifact);
     enum exit_code code = choose_node(command, artifact->node, path);
     if (code != EXIT_AS_EXPECTED) {
         return code;

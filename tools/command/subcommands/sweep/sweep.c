@@ -28,7 +28,7 @@ static void save(struct sweeper *sweeper, size_t item,
 {
     const struct run_request *request = &sweeper->sweep->options.request;
     const struct failed_run *failure = outcome->failure;
-    struct input_text text = run_request_made(
+    struct input_text text = run_request_instantiate(
         &sweeper->sweep->options.request, sweeper->plan.items[item].path,
         &sweeper->sweep->texts[item], outcome->seed, failure->draws);
     if (!sweeper->cannot_save) {
@@ -57,7 +57,7 @@ static char *keep_or_remove_file(struct sweeper *sweeper, size_t item,
                                  const struct outcome *outcome, bool is_surplus)
 {
     const struct failed_run *failure = outcome->failure;
-    struct input_text text = run_request_made(
+    struct input_text text = run_request_instantiate(
         &sweeper->sweep->options.request, sweeper->plan.items[item].path,
         &sweeper->sweep->texts[item], outcome->seed, failure->draws);
     char *path = artifact_path(sweeper->sweep->options.request.failures,
