@@ -1,6 +1,6 @@
 /* Prints the report of one simulated run, as text or as JSON. A step is one
- * simulated event; a remark says that a part of the scenario tested nothing. A
- * run is "as expected" if it ends as its scenario says it should. */
+ * input to a node; a remark says that a part of the scenario tested nothing.
+ * The verdict says whether the run ended as the scenario expects. */
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 
@@ -34,15 +34,14 @@ struct report {
     const struct sim_difference *difference; /* How they differ, or NULL. */
     const char *repro_command;               /* Command that repeats the run. */
     const char *explain_command; /* Command that explains a violation. */
-    bool reads_stream; /* `path` is a stream, to be fed to `repro_command`
-                          again. */
-    const char *origin_warning;  /* A warning from origin.h, or NULL. */
+    bool reads_stream; /* Both commands need `path`, a pipe, fed again. */
+    const char *origin_warning;  /* E.g. that another Raft saved it, or NULL. */
     const char *saved_path;      /* Path of the saved failure, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
     /* What the run did not test, or NULL if that is unknown. */
     const struct sim_remarks *remarks;
-    const struct sim_samples *samples; /* Measured waits, or NULL. */
-    const struct lines *line_coverage; /* Line coverage, or NULL. */
+    const struct sim_samples *samples; /* Each wait (--samples), or NULL. */
+    const struct lines *line_coverage; /* Source lines that ran, or NULL. */
     bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
@@ -57,18 +56,19 @@ bool report_fails_strict(const struct report *report);
 /* Returns one line that names the Raft that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);
 
-/* Ends a verdict with that line in parentheses, and a newline. */
+/* Ends the verdict's line with report_implementation() in parentheses. */
 void report_end_verdict(const struct runner_options *options, FILE *out);
 
-/* Writes "node", "substituted" (libraries) and "guesses" (assumptions). */
+/* Writes "node" (the value of --node), "substituted" (libraries that its build
+ * replaced) and "guesses" (what raftsim had to assume about the program). */
 void report_put_implementation(struct sim_json_writer *json,
                                const struct runner_options *options);
 
 /* Prints the summary, for people. */
 void report_print(const struct report *report, FILE *out);
 
-/* Returns whether the report lists the property. Some are listed only if the
- * scenario expects "keeps_promises": see sim_property_is_promise(). */
+/* Returns whether the report lists the property: the optional ones are checked
+ * and listed only if the scenario's "expect" has "keeps_promises": true. */
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 

@@ -13,8 +13,8 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/runner/draws.h"
 
-/* The rule that a node must not rely on more than POSIX promises about unsynced
- * folders. `raftsim test` checks it by comparing two runs. */
+/* The name of the check that a node relies on no more than POSIX promises about
+ * unsynced folders. `raftsim test` makes it by comparing two runs. */
 #define RULE_FOLDER_SYNCED "folder_synced"
 
 /* The values of the options; run_request_rows below describes each. A request
@@ -22,28 +22,30 @@
 struct run_request {
     struct option_number seed; /* Replaces the scenario's own, if given. */
     const char *node; /* NULL means builtin, or the node of a saved failure. */
-    const struct sim_node_type *type; /* run_request_load() sets it. */
-    bool skip_start_check; /* Set if the saved failure is a failed start. */
+    const struct sim_node_type *type; /* `node` once loaded, or NULL. */
+    bool skip_start_check; /* Set to replay a node's failure to start. */
     struct strvec set;     /* Values of --set: KEY=VALUE. */
-    bool rules;    /* Whether breaking a rule of the paper fails the run. */
+    bool rules;    /* Whether breaking a rule of Raft's paper fails a run. */
     bool portable; /* Whether to expect only what every Raft does. */
     uint64_t election_timeout_us;   /* Timeout to scale all times to, or 0. */
     struct strvec allow;            /* Checks whose failures are waived. */
     struct option_number max_steps; /* Limit on simulated events. */
     uint64_t max_time_us;           /* Limit on virtual time, or 0. */
-    const char *without;            /* Random faults to leave out, or NULL. */
+    const char *without;            /* Faults to omit: "/nemeses/3", or NULL. */
     bool no_checks;                 /* Whether to check no property. */
-    uint64_t double_check;     /* Divisor of the seeds that run twice, or 0. */
-    char draws[DRAWS_SIZE];    /* Seeds that configure the run, or "". */
-    bool until_failure;        /* Whether to stop at the first failure. */
-    struct option_seeds seeds; /* The range of seeds to run. */
-    bool guided;               /* Whether later runs learn from earlier. */
-    const char *failures;      /* Directory for saved failures, or NULL. */
-    uint64_t max_alike;        /* Limit on the listed failures of one kind. */
-    struct option_number search; /* Further seeds that a replay tries. */
+    uint64_t double_check;          /* N: every Nth seed runs twice; 0: none. */
+    char draws[DRAWS_SIZE];         /* Seeds of "one_of" and "chance", or "". */
+    bool until_failure;             /* Whether to stop at the first failure. */
+    struct option_seeds seeds;      /* The range of seeds to run. */
+    bool guided;                    /* Whether coverage steers later runs. */
+    const char *failures;           /* Directory for saved failures, or NULL. */
+    uint64_t max_alike;          /* Limit on the listed failures of one kind. */
+    struct option_number search; /* Seeds to try if a replay passes. */
     bool strict;       /* Whether e.g. a fault without effect fails the run. */
-    const char *trace; /* Path of the trace, or NULL. */
-    bool verbose, json, brief, samples, lines, quiet; /* Options so named. */
+    const char *trace; /* File to write each step to, or NULL. */
+    bool verbose, quiet; /* Whether to print the trace too; or only failures. */
+    bool json, brief; /* Whether to print JSON; and without costly metrics. */
+    bool samples, lines; /* Whether JSON has each wait; and line coverage. */
 };
 
 /* Parsers and printers: request_node is for the field `node`, and so on. */
@@ -309,12 +311,12 @@ const char *run_request_node(const struct run_request *request);
 /* Returns options with the seed, the checks and the limits, and no others. */
 struct sim_options run_request_simulation(const struct run_request *request);
 
-/* Loads the Raft that --node names into `*type`. Without --node, it loads
- * `saved`, the node of the saved failure at `path`, or for NULL the builtin
- * one. `line` is raftsim's command line, used only with `saved`. It sets
- * `request->node`, checks that a node starts unless `skip_start_check`, and
- * returns EXIT_AS_EXPECTED on success. Call it before reading a portable
- * scenario, which depends on the type. */
+/* Loads the Raft that --node names into `*type` and `request->type`. Without
+ * --node, it loads `saved`, the node of the saved failure at `path`, into
+ * `*type` alone, or the builtin one if `saved` is NULL. `path` and `line`,
+ * raftsim's command line, are used only with `saved`. It sets `request->node`,
+ * checks that a node starts unless `skip_start_check`, and returns
+ * EXIT_AS_EXPECTED on success. Call it before reading a portable scenario. */
 enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const char *path,
                                 const struct command_line *line,
@@ -328,8 +330,8 @@ bool run_request_is_twice(const struct run_request *request, uint64_t seed);
 struct run_request run_request_single(const struct run_request *request,
                                       uint64_t seed, bool twice);
 
-/* Returns false, after printing why, if the request would change the saved
- * failure at `path`, which holds all that decides its run except the node. */
+/* Returns false, after printing why, if an option such as --seed would change
+ * the run of the saved failure at `path`. Only the node may be another. */
 bool run_request_fits_failure(const struct run_request *request,
                               const char *path);
 
@@ -352,8 +354,8 @@ bool run_request_composes(const char *path);
  * message says that `command` needs one scenario for all seeds and nodes. */
 bool run_request_is_fixed(const char *command, const char *path);
 
-/* Returns draws_make() of the scenario's `text`; the caller frees `bytes`. A
- * scenario with "compose": true is generated anew for `seed`. */
+/* Returns a copy of the scenario `text` (free its `bytes`) with the choices of
+ * `draws`, if any, made. A "compose": true one is generated anew for `seed`. */
 struct input_text run_request_instantiate(const struct run_request *request,
                                           const char *path,
                                           const struct input_text *text,

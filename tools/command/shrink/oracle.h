@@ -29,21 +29,21 @@ struct candidate {
     uint64_t next_seed; /* Second seed; the others count up from it. */
     uint32_t n_seeds;
     uint64_t budget;   /* Cost after which no seed begins, or SIM_UNLIMITED. */
-    uint64_t run_cost; /* Expected cost of a run; 0 if unknown. */
+    uint64_t run_cost; /* Expected cost, to divide the work; 0: unknown. */
     uint64_t max_failing_step; /* Last step at which a failure counts. */
     uint64_t max_steps;        /* Step at which a run is stopped. */
     uint64_t wait_us;          /* Cap on "expect.progress_within"; 0: none. */
 };
 
-/* The size of a run that failed. Times are virtual. */
+/* The seed, size and outcome of a run that failed. Times are virtual. */
 struct failing_run {
     uint64_t seed;
     bool stalls;             /* Whether it is a stall: a lack of progress. */
     uint64_t steps, time_us; /* Step and time of failure or stall onset. */
     uint64_t total_steps, end_us; /* Step and time at which the run ended. */
     uint64_t actions; /* Faults, and requests of clients and the operator. */
-    uint64_t cost;    /* What the run cost, in the unit of `run_cost`. */
-    uint64_t events;  /* Simulator events before a process death, or 0. */
+    uint64_t cost;    /* Estimated processor time, in steps. */
+    uint64_t events;  /* Events that are safe to rerun if the node dies. */
     char message[SIM_VIOLATION_TEXT_SIZE]; /* Says what failed. */
     enum sim_stall_kind stall; /* What did not happen, if `stalls`. */
 };
@@ -59,8 +59,7 @@ struct oracle {
     uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
 
     struct failure wanted; /* The failure that a candidate has to reproduce. */
-    /* Whether only a stall of the kind `stall` counts, rather than any. */
-    bool match_stall;
+    bool match_stall;      /* Whether a stall counts only if of kind `stall`. */
     enum sim_stall_kind stall; /* The kind of stall to reproduce. */
     uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */
     uint64_t n_runs, spent; /* Runs so far, and the sum of their costs. */
@@ -90,7 +89,7 @@ struct cJSON *oracle_record(struct oracle *oracle,
                             struct sim_recording *recording,
                             struct failing_run *run);
 
-/* Runs a child process until it ends, or stops it when time is up. */
+/* Runs any child process until it ends, or stops it at `deadline_us`. */
 void oracle_run_child(const struct oracle *oracle, struct child *child,
                       const struct child_options *options);
 

@@ -63,12 +63,12 @@ struct shrink {
     void (*on_progress)(struct shrink *self); /* Optional; after each change. */
     bool needs_control; /* Whether to give up if the control fails the input. */
 
-    enum control_result control_result; /* The control's result, on input. */
+    enum control_result control_result; /* Its result on the input scenario. */
     struct failing_run original; /* The input's run; no result is larger. */
     uint64_t n_original_values;  /* JSON values in the input's scenario. */
     uint64_t max_actions;        /* Limit on the actions of a result. */
     uint64_t max_total_steps;    /* Limit on the steps of a candidate's run. */
-    struct repro best;           /* The reproducer that the passes change. */
+    struct repro best;           /* The working copy, which passes change. */
     struct repro result;         /* The smallest reproducer of all rounds. */
     bool is_smaller;             /* Whether `result` improves on the input. */
 
@@ -86,8 +86,8 @@ struct shrink {
     uint64_t fresh_seed;       /* First seed that was never tried. */
     struct sim_prng prng;      /* Source of random variants. */
     const char *stage;         /* Current stage, in words for the user. */
-    uint64_t stage_limit;      /* Value of `oracle.spent` that ends it. */
-    uint64_t n_tried, n_accepted; /* Changes tried, and kept. */
+    uint64_t stage_limit;      /* `oracle.spent` at which the stage ends. */
+    uint64_t n_tried, n_accepted; /* Counts of changes tried, and kept. */
 };
 
 /* --- rounds.c ------------------------------------------------------------- */
@@ -111,7 +111,7 @@ void shrink_free(struct shrink *shrink);
 /* What a change has to achieve besides failing. Lighter and heavier refer to
  * repro_weight(). A change of form is always a gain. */
 enum shrink_gain {
-    /* Nothing: the run may be heavier, except in the form SHRINK_ANY_SEED. */
+    /* No demand: the run may be heavier, except in SHRINK_ANY_SEED. */
     SHRINK_SIMPLER,
     SHRINK_NO_HEAVIER,
     SHRINK_LIGHTER,
@@ -121,8 +121,8 @@ enum shrink_gain {
 /* Returns whether the scenario has neither random faults nor a workload. */
 bool repro_is_script(const struct repro *repro);
 
-/* Returns a script's number of timed actions and "network.messages" items. For
- * another scenario, returns those that took effect in the run, if more. */
+/* Returns the number of timed actions and "network.messages" items in the
+ * scenario or, unless it is a script, `run.actions` if that is more. */
 uint64_t repro_actions(const struct repro *repro);
 
 /* Returns the size for a reader: its steps, plus ten for each action. */
@@ -169,8 +169,8 @@ bool shrink_try_variants(struct shrink *shrink,
  * it took one that is over an eighth lighter (any, with SHRINK_SIMPLER). */
 bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
 
-/* Returns whether this scenario, like the best, fails with each of many seeds.
- * If so, a copy becomes the best. */
+/* Returns whether `scenario`, unchanged, fails in the same way with each of up
+ * to 200 seeds. If so, a copy becomes `best`, in the form SHRINK_ANY_SEED. */
 bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario);
 
 /* A set of independent changes. Derive from the struct to add context. */
@@ -205,8 +205,8 @@ bool shrink_control_passes(const struct shrink *shrink,
 void shrink_resume(struct shrink *shrink, const struct repro *from);
 
 /* Verifies `best` (see `wait_us`) and copies it to `verified`, or else reverts
- * it and returns false. `needed` forces this; otherwise a stall is skipped
- * until the runs since the last verification have cost as much as one. */
+ * it and returns false. Unless `needed`, it puts off a stall's check, and
+ * returns true, until the runs since the last one have cost as much as it. */
 bool shrink_verify(struct shrink *shrink, bool needed);
 
 /* Makes the original failure the first result, and derives the size limits. */
@@ -252,7 +252,7 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
  * form SHRINK_ANY_SEED. Returns whether that became the best. */
 bool shrink_rewrite_script(struct shrink *shrink);
 
-/* Scripts the elections if that is lighter, and returns whether it was. */
+/* Fixes who times out when in `best`, and returns true, if that is lighter. */
 bool shrink_write_elections(struct shrink *shrink);
 
 /* Returns whether the best is a script that fails with each of many seeds, if

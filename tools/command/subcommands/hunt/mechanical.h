@@ -16,10 +16,10 @@ struct mechanical_options {
     const struct hunt_options *common; /* Scenarios, workers and so on. */
     const char *build;                 /* Directory for the shared objects. */
     const char *node;                  /* Value of --node, or NULL for raft/. */
-    struct strvec sources;             /* Its files to mutate. */
-    uint64_t count;            /* Sample size; 0: just those in `only`. */
-    struct option_number seed; /* Seed that selects that sample. */
-    const char *only; /* "NAME,NAME" to keep; NULL keeps the whole sample. */
+    struct strvec sources;             /* That Raft's files to mutate. */
+    uint64_t count;            /* Mutants to draw; 0: just those in `only`. */
+    struct option_number seed; /* Seed that draws them. */
+    const char *only; /* Mutants to keep, "NAME,NAME"; NULL keeps all. */
     uint64_t runs;    /* Limit on the runs of each mutant. */
 };
 
@@ -27,7 +27,7 @@ enum mechanical_result {
     MECHANICAL_UNDECIDED, /* The hunt ended first. */
     MECHANICAL_FOUND,     /* A check of the simulator failed. */
     MECHANICAL_DIED,      /* It crashed or hung before a check failed. */
-    MECHANICAL_UNNOTICED, /* Runs changed, but all passed. */
+    MECHANICAL_UNNOTICED, /* Some traces changed, but all runs passed. */
     MECHANICAL_NO_EFFECT, /* All runs were the same as without it. */
     MECHANICAL_NOT_BUILT, /* It does not compile. */
     MECHANICAL_RESULTS,   /* The number of results above. */
@@ -36,7 +36,7 @@ enum mechanical_result {
 struct mechanical_mutant {
     struct job job; /* Its runs, in a worker process. */
     struct mechanical *hunt;
-    const cJSON *change; /* Description from build.py; NULL for the control. */
+    const cJSON *change; /* Its entry in `manifest`; NULL for the control. */
     char *path;          /* The built mutant, as a value for --node. */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE]; /* Failed check, "crash", ..., or "". */
@@ -49,13 +49,13 @@ struct mechanical_mutant {
 struct mechanical {
     struct driver driver; /* Runs the jobs in worker processes. */
     struct mechanical_options options;
-    cJSON *manifest;     /* Output of build.py, which makes the mutants. */
+    cJSON *manifest;     /* build.py's list of the mutants that it built. */
     uint64_t n_possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[RUN_HASH_SIZE]; /* Hashes of the control's runs. */
-    /* Wall clock: the instant at which the control's last run ended, and the
-     * duration of its longest run. */
+    char (*hashes)[RUN_HASH_SIZE]; /* The control's trace hashes, by run. */
+    /* Wall clock: when the control's latest run ended, and the duration of its
+     * longest run. A mutant whose run takes far longer counts as hung. */
     uint64_t last_run_us, longest_us;
     enum driver_end end; /* Why the hunt ended. */
 };
