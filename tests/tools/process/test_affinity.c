@@ -29,12 +29,12 @@ static pid_t start_family(struct child *child, bool takes_turns)
 {
     char *const argv[] = {"sh", "-c", "sleep 600 & echo $!; wait", NULL};
     char text[24] = "";
-    cr_assert(child_start(child,
-                          &(struct child_options){.argv = argv,
-                                                  .on_path = true,
-                                                  .out = CHILD_PIPE,
-                                                  .own_group = true,
-                                                  .takes_turns = takes_turns}));
+    cr_assert(
+        child_start(child, &(struct child_options){.argv = argv,
+                                                   .on_path = true,
+                                                   .out = CHILD_PIPE,
+                                                   .own_group = true,
+                                                   .shares_cpu = takes_turns}));
     poll(&(struct pollfd){child->out, POLLIN, 0}, 1, -1);
     child_read(&child->out, text, sizeof text - 1);
     return (pid_t)strtol(text, NULL, 10);

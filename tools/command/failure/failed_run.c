@@ -13,7 +13,7 @@ static const size_t texts[] = {
     offsetof(struct failed_run, detail),
     offsetof(struct failed_run, unmet),
     offsetof(struct failed_run, last_steps),
-    offsetof(struct failed_run, repeat),
+    offsetof(struct failed_run, repro_command),
 };
 
 #define N_TEXTS (sizeof texts / sizeof *texts)
@@ -31,7 +31,7 @@ struct failed_run failed_run_new(void)
 struct failed_run failed_run_copy(const struct failed_run *run)
 {
     struct failed_run copy = *run;
-    copy.saved = NULL;
+    copy.saved_path = NULL;
     for (size_t i = 0; i < N_TEXTS; i++) {
         const char *text = *text_at(run, i);
         *text_at(&copy, i) = sim_strdup(text != NULL ? text : "");
@@ -82,7 +82,7 @@ char *failed_run_path_in(const struct failed_run *run, const char *folder,
                          const char *ending)
 {
     size_t size;
-    const char *name = artifact_name(run->saved, &size);
+    const char *name = artifact_name(run->saved_path, &size);
     return sim_format("%s/%.*s%s", folder, (int)size, name, ending);
 }
 
@@ -91,5 +91,5 @@ void failed_run_free(struct failed_run *run)
     for (size_t i = 0; i < N_TEXTS; i++) {
         free(*text_at(run, i));
     }
-    free(run->saved);
+    free(run->saved_path);
 }

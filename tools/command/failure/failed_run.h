@@ -31,11 +31,11 @@ struct failed_run {
     enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
     char *problem;             /* One line: "... was violated in step 8". */
     char *headline;            /* Short title of a violation. */
-    char *detail;     /* A violation in full, or how two runs differ. */
-    char *unmet;      /* Message of the last unmet expectation. */
-    char *last_steps; /* Lines of the trace before a death. */
-    char *repeat;     /* Command that reproduces the run. */
-    char *saved;      /* Path of the saved failure, or NULL. */
+    char *detail;        /* A violation in full, or how two runs differ. */
+    char *unmet;         /* Message of the last unmet expectation. */
+    char *last_steps;    /* Lines of the trace before a death. */
+    char *repro_command; /* Command that reproduces the run. */
+    char *saved_path;    /* Path of the saved failure, or NULL. */
 };
 
 /* Returns a summary in which nothing is known. */

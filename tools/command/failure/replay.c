@@ -78,8 +78,8 @@ static bool is_check_off(const struct failure *failure,
            !root_cause_is_checked(failure->rule, type, result);
 }
 
-void replay_differs(const struct artifact *artifact,
-                    const struct sim_result *result, struct replay *replay)
+void replay_set_differs(const struct artifact *artifact,
+                        const struct sim_result *result, struct replay *replay)
 {
     failure_of(&replay->failure, result, true);
     replay->end = replay_end_of(&replay->failure, &artifact->failure);
@@ -162,12 +162,11 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .diverged_at = replay_diverged_at(replay),
         .found_again = search->found,
         .guilty_step = replay->root_cause.step,
-        .breaks_rule =
-            replay->violation_step > 0 || search->rule_violations > 0,
+        .breaks_rule = replay->violation_step > 0 || search->n_rule_broken > 0,
         .is_check_off = replay->is_check_off,
         .was_searched = search->runs > 0,
-        .found_other = search->others > 0,
-        .is_rate_gone = needed > 0 && search->passed >= needed,
+        .found_other = search->n_other_failures > 0,
+        .is_rate_gone = needed > 0 && search->n_passed >= needed,
     });
 }
 
@@ -233,17 +232,18 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     struct death death;
     enum exit_code end;
     if (isolation_run(&attempt->base, &end, &death)) {
-        search->others += (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
-        search->passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
+        search->n_other_failures +=
+            (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
+        search->n_passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
         return (enum replay_end)end == REPLAY_SAME;
     }
     if (!failure_equal(&death.failure, &artifact->failure)) {
-        search->others++;
+        search->n_other_failures++;
         return false;
     }
     search->found = true;
     search->type = FAILURE_DIED;
-    search->saved = artifact_save_unrecorded(
+    search->saved_path = artifact_save_unrecorded(
         directory, artifact->file, &artifact->expanded, search->seed,
         &attempt->options, &death.failure, death_describe(&death, description),
         "");
@@ -270,13 +270,13 @@ static void try_seed(const struct artifact *artifact,
         (!isolation_is_needed_for(artifact, options) ||
          survives_and_fails(&attempt, directory, search))) {
         enum replay_end end = (enum replay_end)make_attempt(&attempt.base);
-        search->passed += end == REPLAY_PASSED ? 1 : 0;
-        search->others += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
-        search->rule_violations += attempt.replay.violation_step > 0 ? 1 : 0;
+        search->n_passed += end == REPLAY_PASSED ? 1 : 0;
+        search->n_other_failures += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
+        search->n_rule_broken += attempt.replay.violation_step > 0 ? 1 : 0;
         if (attempt.replay.end == REPLAY_SAME) {
             search->found = true;
             search->type = attempt.replay.failure.type;
-            search->saved = artifact_save(
+            search->saved_path = artifact_save(
                 directory, artifact->file, &artifact->expanded,
                 &attempt.options, &attempt.outcome, attempt.replay.differs);
         }
@@ -293,10 +293,10 @@ static uint64_t usual_runs(const struct replay *replay)
 {
     const struct replay_search *search = &replay->search;
     uint64_t needed = rate_runs_needed(&replay->rate);
-    uint64_t lost = search->runs - search->passed;
+    uint64_t lost = search->runs - search->n_passed;
     bool goes_on = replay->end == REPLAY_PASSED &&
                    replay->violation_step == 0 &&
-                   search->rule_violations + search->others == 0 &&
+                   search->n_rule_broken + search->n_other_failures == 0 &&
                    needed + lost > USUAL_SEARCH_RUNS && lost <= needed;
     return goes_on ? needed + lost : USUAL_SEARCH_RUNS;
 }
@@ -354,6 +354,6 @@ enum exit_code replay_exit_code(const struct replay *replay,
 
 void replay_clear(struct replay *replay)
 {
-    free(replay->search.saved);
+    free(replay->search.saved_path);
     sim_difference_clear(&replay->difference);
 }

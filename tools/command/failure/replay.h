@@ -11,15 +11,15 @@
 
 /* The runs with other seeds, for a failure that the replay did not show. */
 struct replay_search {
-    uint64_t runs;            /* 0 if there was no search. */
-    uint64_t others;          /* Runs that failed another check. */
-    uint64_t rule_violations; /* Runs that broke the root cause's rule. */
+    uint64_t runs;             /* 0 if there was no search. */
+    uint64_t n_other_failures; /* Runs that failed another check. */
+    uint64_t n_rule_broken;    /* Runs that broke the root cause's rule. */
     /* Runs that passed although they had the faults in the rate's masks. */
-    uint64_t passed;
+    uint64_t n_passed;
     bool found;             /* A run had the same failure. */
     uint64_t seed;          /* Seed of the last run. */
     enum failure_type type; /* Type of the failure that was found. */
-    char *saved;            /* Path where that run was saved, or NULL. */
+    char *saved_path;       /* Path where that run was saved, or NULL. */
 };
 
 struct replay {
@@ -75,8 +75,8 @@ enum exit_code replay_exit_code(const struct replay *replay,
 
 /* Records that a repetition of the run was different, so that the replay's
  * failure becomes FAILURE_NOT_REPEATABLE. */
-void replay_differs(const struct artifact *artifact,
-                    const struct sim_result *result, struct replay *replay);
+void replay_set_differs(const struct artifact *artifact,
+                        const struct sim_result *result, struct replay *replay);
 
 void replay_clear(struct replay *replay);
 

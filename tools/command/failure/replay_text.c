@@ -60,13 +60,13 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
                      "in %s, with the seeds from %" PRIu64 " on.",
                      sim_count(search->runs, "run").text, artifact->seed + 1);
     }
-    if (!search->found && search->others > 0) {
+    if (!search->found && search->n_other_failures > 0) {
         sim_text_add(text, " %" PRIu64 " of them failed differently.",
-                     search->others);
+                     search->n_other_failures);
     }
-    if (!search->found && search->rule_violations > 0) {
+    if (!search->found && search->n_rule_broken > 0) {
         sim_text_add(text, " %" PRIu64 " of them broke the rule %s.",
-                     search->rule_violations, artifact->root_cause.rule);
+                     search->n_rule_broken, artifact->root_cause.rule);
     }
 }
 
@@ -133,14 +133,15 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
     if (needed > 0) {
         sim_text_add(text, "so %s rule out chance, and %" PRIu64 " passed.",
                      sim_count(needed, "passing run").text,
-                     replay->search.passed);
+                     replay->search.n_passed);
     } else if (replay->rate.runs > 0) {
         sim_text_put(text, "which is too few to rule out chance.");
     } else {
         sim_text_put(text,
                      "but with other timeouts or rules, so that is ignored.");
     }
-    return needed > replay->search.passed && replay->search.others == 0;
+    return needed > replay->search.n_passed &&
+           replay->search.n_other_failures == 0;
 }
 
 /* Prints the evidence for the replay's state, and advice if it is undecided. */
@@ -187,9 +188,9 @@ static void print_evidence(const struct artifact *artifact,
         terminal_wrap(out, text.bytes + 1, 2, terminal_width(out));
     }
     free(text.bytes);
-    if (search->saved != NULL) {
+    if (search->saved_path != NULL) {
         fprintf(out, "  Saved as %s; you can delete the old file.\n",
-                search->saved);
+                search->saved_path);
     }
 }
 

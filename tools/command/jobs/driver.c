@@ -487,7 +487,7 @@ static void take_end(struct pool_client *self, uint32_t number,
 static void take_turn(struct pool_client *self)
 {
     struct driver *driver = (struct driver *)self;
-    driver->turn(driver);
+    driver->on_tick(driver);
 }
 
 enum driver_end driver_run(struct driver *driver)

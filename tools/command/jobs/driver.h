@@ -76,7 +76,7 @@ struct driver {
     /* Returns a job for an idle worker, or NULL if there is none now. */
     struct job *(*next)(struct driver *self);
     /* The timer callback, called several times a second to draw `bar`. */
-    void (*turn)(struct driver *self);
+    void (*on_tick)(struct driver *self);
 
     struct progress_bar bar;   /* to be cleared before anything is printed */
     uint64_t n_runs, n_failed; /* in all jobs */

@@ -22,7 +22,7 @@ enum failure_type outcome_type(const struct outcome *outcome)
     return outcome->failure != NULL ? outcome->failure->id.type : FAILURE_NONE;
 }
 
-struct failed_run outcome_record(const struct outcome *outcome)
+struct failed_run outcome_summary(const struct outcome *outcome)
 {
     struct failed_run run = failed_run_new();
     run.seed = outcome->seed;
@@ -60,7 +60,7 @@ static const struct field outcome_fields[] = {
     {"struck_steps", FIELD_HASH, AT(struck.steps)},
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
-    {"is_without", FIELD_FEATURES, AT(is_without)},
+    {"is_without", FIELD_FEATURES, AT(lacks_optional)},
     {"guesses", FIELD_STRINGS, AT(guesses)},
     {0},
 };
@@ -223,7 +223,7 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         return OUTCOME_RESULT;
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);
-    *outcome->failure = outcome_record(outcome);
+    *outcome->failure = outcome_summary(outcome);
     return read_failure(line, verdict, outcome->failure) ? OUTCOME_RESULT
                                                          : OUTCOME_GARBAGE;
 }

@@ -37,8 +37,9 @@ struct outcome {
     char hash[RUN_HASH_SIZE];   /* Hash of all steps; "" after a death. */
     uint64_t cpu_us;            /* Worker's processor time at the run's end. */
     /* Masks of the SIM_FEATURE_... that the node does not have. */
-    uint32_t lacks;      /* Those that the scenario requires. */
-    uint32_t is_without; /* Those that the scenario uses if they are there. */
+    uint32_t lacks; /* Those that the scenario requires. */
+    uint32_t
+        lacks_optional; /* Those that the scenario uses if they are there. */
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;
@@ -87,7 +88,7 @@ void outcome_add_last_steps(struct failed_run *death,
 enum failure_type outcome_type(const struct outcome *outcome);
 
 /* Returns a new failed_run into which only seed, steps and hash are copied. */
-struct failed_run outcome_record(const struct outcome *outcome);
+struct failed_run outcome_summary(const struct outcome *outcome);
 
 /* Frees what the outcome owns. */
 void outcome_clear(struct outcome *outcome);

@@ -205,8 +205,8 @@ static void take_turn(struct driver *self)
     if (planner->plan->progress != PLAN_QUIET) {
         progress_show(&planner->progress, &self->bar);
     }
-    if (planner->plan->turn != NULL) {
-        planner->plan->turn(planner->plan, self);
+    if (planner->plan->on_tick != NULL) {
+        planner->plan->on_tick(planner->plan, self);
     }
 }
 
@@ -216,7 +216,7 @@ enum driver_end plan_run(struct plan *plan)
     struct planner planner = {
         .driver = {.n_workers = plan->n_workers,
                    .next = next_batch,
-                   .turn = take_turn},
+                   .on_tick = take_turn},
         .plan = plan,
         .shard = plan->shards > 0 ? plan->shard : 1,
         .shards = shards,

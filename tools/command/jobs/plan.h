@@ -54,7 +54,7 @@ struct plan {
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
     /* A timer callback (several a second), or NULL. It may stop the driver. */
-    void (*turn)(struct plan *self, struct driver *driver);
+    void (*on_tick)(struct plan *self, struct driver *driver);
     /* All batches of an item come before those of the next. A worker is shared
      * only by items with the same request, so fewer are started. */
     bool is_item_by_item;

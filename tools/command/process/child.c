@@ -62,7 +62,7 @@ static void confine(const struct child_options *options)
 #ifdef __linux__
     prctl(PR_SET_PDEATHSIG, SIGKILL);
 #endif
-    if (!options->takes_turns) {
+    if (!options->shares_cpu) {
         affinity_unpin();
     }
     if (options->own_group) {
@@ -71,7 +71,7 @@ static void confine(const struct child_options *options)
     if (options->variable != NULL) { /* Memory is not limited yet. */
         setenv(options->variable, "1", 1);
     }
-    if (options->no_core) {
+    if (options->no_core_dump) {
         set_limit(RLIMIT_CORE, 0);
     }
     if (options->cpu_us > 0) {
@@ -205,7 +205,7 @@ bool child_start(struct child *child, const struct child_options *options)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
     uint64_t core =
-        options->takes_turns ? affinity_pin_self(wall_clock_us()) : 0;
+        options->shares_cpu ? affinity_pin_self(wall_clock_us()) : 0;
     fflush(NULL); /* Otherwise a copy would print it again. */
     pid_t pid = open_streams(options, pipes) ? fork() : -1;
     if (pid == 0) {

@@ -43,8 +43,8 @@ struct child_options {
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
      * ends with this process, as every child does on Linux. */
     bool own_group;
-    bool takes_turns;      /* Whether to pin it to this process's CPU. */
-    bool no_core;          /* Whether to suppress core dumps. */
+    bool shares_cpu;       /* Whether to pin it to this process's CPU. */
+    bool no_core_dump;     /* Whether to suppress core dumps. */
     uint64_t cpu_us;       /* CPU limit, enforced 1 to 2 s late; 0: none. */
     uint64_t memory_bytes; /* Limit on its address space; 0 to inherit. */
 };

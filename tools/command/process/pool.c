@@ -328,7 +328,7 @@ static void start_job(struct pool *pool, struct job *job)
         .out = CHILD_PIPE,
         .err = CHILD_PIPE,
         .own_group = true,
-        .no_core = true,
+        .no_core_dump = true,
         .cpu_us = job->limits.cpu_us,
         .memory_bytes = job->limits.memory_bytes};
     if (job->stopped || !child_start(&worker->child, &options)) {

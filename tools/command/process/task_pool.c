@@ -105,7 +105,7 @@ static void begin_task(struct task_pool *pool, struct worker *worker)
                                           .out = CHILD_NOWHERE,
                                           .err = CHILD_NOWHERE,
                                           .own_group = true,
-                                          .no_core = true,
+                                          .no_core_dump = true,
                                           .memory_bytes = WORKERS_MEMORY_BYTES};
     struct worker_task *task = worker->task = pool->waiting;
     pool->waiting = task->next;

@@ -71,7 +71,7 @@ bool program_child_start(struct program_child *child, char *const *argv)
                                           .out = CHILD_PIPE,
                                           .err = CHILD_PIPE,
                                           .own_group = true,
-                                          .takes_turns = !child->is_first,
+                                          .shares_cpu = !child->is_first,
                                           .memory_bytes = CHILD_ALL_MEMORY};
     child->started = true;
     return child_start(&child->process, &options) ||

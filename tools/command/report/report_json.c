@@ -253,16 +253,16 @@ static void put_search(struct sim_json_writer *json,
     sim_json_open_object(json, "search");
     sim_json_put_number(json, "runs", search->runs);
     sim_json_put_bool(json, "found", search->found);
-    if (search->others > 0) {
-        sim_json_put_number(json, "failed_otherwise", search->others);
+    if (search->n_other_failures > 0) {
+        sim_json_put_number(json, "failed_otherwise", search->n_other_failures);
     }
-    if (search->rule_violations > 0) {
-        sim_json_put_number(json, "broke_rule", search->rule_violations);
+    if (search->n_rule_broken > 0) {
+        sim_json_put_number(json, "broke_rule", search->n_rule_broken);
     }
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
     }
-    json_put_if_any(json, "saved", search->saved);
+    json_put_if_any(json, "saved", search->saved_path);
     sim_json_close_object(json);
 }
 

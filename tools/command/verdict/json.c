@@ -59,7 +59,7 @@ static const struct field finding_fields[] = {
     {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},
     {"text", FIELD_LINE, FINDING_AT(example.text), FIELD_REQUIRED},
     {"faults", FIELD_LINE, FINDING_AT(example.faults), FIELD_IF_SET},
-    {"saved", FIELD_LINE, FINDING_AT(example.run.saved), FIELD_IF_SET},
+    {"saved", FIELD_LINE, FINDING_AT(example.run.saved_path), FIELD_IF_SET},
     {"shrunk", FIELD_LINE, FINDING_AT(example.shrunk), FIELD_IF_SET},
     {"page", FIELD_LINE, FINDING_AT(example.page), FIELD_IF_SET},
     {0},

@@ -295,7 +295,7 @@ struct test_stage test_stage_new(struct test *test, bool is_required)
                                .is_required = is_required,
                                .can_pause = true};
     stage.plan.take = take_batch;
-    stage.plan.turn = take_turn;
+    stage.plan.on_tick = take_turn;
     stage.plan.hang_ends_batch = true;
     stage.plan.progress = PLAN_QUIET;
     stage.plan.shards = 0;

@@ -88,9 +88,9 @@ static void add_worst_result(struct sim_text *text,
             sim_text_add(text, "misses %s",
                          failure_pointer(&id->unmet[0]).text);
         }
-        if (cell->first.is_without != 0) {
+        if (cell->first.lacks_optional != 0) {
             sim_text_put(text, " (lacks ");
-            add_features(text, cell->first.is_without);
+            add_features(text, cell->first.lacks_optional);
             sim_text_put(text, ")");
         }
         break;

@@ -178,7 +178,7 @@ void hunt_run(struct hunt *hunt)
     uint32_t at_once = hunt->options.once ? 1 : hunt->options.starts;
     struct hunter hunter = {.driver = {.n_workers = hunt->options.workers,
                                        .next = next_start,
-                                       .turn = show_progress},
+                                       .on_tick = show_progress},
                             .hunt = hunt,
                             .n_first = at_once * hunt->corpus->count};
     hunt->end = driver_run(&hunter.driver);

@@ -268,6 +268,6 @@ void mechanical_run(struct mechanical *hunt)
 {
     hunt->driver = (struct driver){.n_workers = hunt->options.common->workers,
                                    .next = next_job,
-                                   .turn = draw_bar};
+                                   .on_tick = draw_bar};
     hunt->end = driver_run(&hunt->driver);
 }

@@ -73,7 +73,7 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_put_text(json, "problem", failure->first.problem);
     put_and_free(json, "repeat",
                  measure_command(measurement, row, failure->first.seed, false));
-    json_put_if_any(json, "saved", failure->first.saved);
+    json_put_if_any(json, "saved", failure->first.saved_path);
     sim_json_close_object(json);
 }
 

@@ -113,7 +113,7 @@ static void save(const struct measurement *measurement, const struct row *row,
     struct run_request request = row->request;
     char *folder = folder_of(measurement, row);
     request.failures = folder;
-    run->saved = failed_run_save(run, &request, measurement->path, &text);
+    run->saved_path = failed_run_save(run, &request, measurement->path, &text);
     free(folder);
 }
 
@@ -193,7 +193,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         const struct outcome *outcome = &batch->outcomes[i];
         const struct sample_origin origin = {
             (uint32_t)(row->n_runs++ / group_size), outcome->seed};
-        row->lacks |= outcome->lacks | outcome->is_without;
+        row->lacks |= outcome->lacks | outcome->lacks_optional;
         if (outcome->failure != NULL) {
             take_failure(measurement, row, outcome);
         }

@@ -199,8 +199,9 @@ static void print_failure(const struct measurement *measurement,
     fputs("  To reproduce it: ", out);
     print_and_free(
         measure_command(measurement, row, failure->first.seed, false), out);
-    if (failure->first.saved != NULL) {
-        print_and_free(sim_format("  Saved in: %s", failure->first.saved), out);
+    if (failure->first.saved_path != NULL) {
+        print_and_free(sim_format("  Saved in: %s", failure->first.saved_path),
+                       out);
     }
     free(label);
 }

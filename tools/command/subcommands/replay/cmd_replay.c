@@ -159,7 +159,7 @@ static enum exit_code replay_artifact(struct replayer *replaying,
             runner_last_steps(artifact->scenario, &replaying->runner, &outcome,
                               REPORT_LAST_STEPS, &report.differs);
         if (report.differs) {
-            replay_differs(artifact, &outcome.result, &replay);
+            replay_set_differs(artifact, &outcome.result, &replay);
         }
     }
     report.last_steps = last_steps;

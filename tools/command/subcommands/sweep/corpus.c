@@ -138,9 +138,10 @@ static void report_replay(struct plan *self, const struct plan_batch *batch,
                               .replay = outcome->replay,
                               .run = outcome->failure != NULL
                                          ? failed_run_copy(outcome->failure)
-                                         : outcome_record(outcome)};
-    failed_run_set(&kept.run.repeat, quoting_command(sweep->options.program,
-                                                     "replay", old->path));
+                                         : outcome_summary(outcome)};
+    failed_run_set(
+        &kept.run.repro_command,
+        quoting_command(sweep->options.program, "replay", old->path));
     if (outcome_type(outcome) == FAILURE_DIED) {
         kept.replay.end = replay_end_of(&kept.run.id, &old->failure);
     }

@@ -15,7 +15,8 @@ static void annotate_corpus_failure(const struct sweep_kept *kept, FILE *out)
 {
     char *text = sweep_kept_text(kept);
     char *title = sim_format("raftsim: corpus, %s", kept->file);
-    github_annotate("error", NULL, 0, title, text, kept->run.repeat, out);
+    github_annotate("error", NULL, 0, title, text, kept->run.repro_command,
+                    out);
     free(title);
     free(text);
 }
@@ -49,7 +50,7 @@ static void print_failure_table(const struct sweep_report *report, FILE *out)
             print_cell(out, scenario->path);
             fprintf(out, "| %" PRIu64 " ", scenario->failures[k].seed);
             print_cell(out, scenario->failures[k].problem);
-            print_cell(out, scenario->failures[k].repeat);
+            print_cell(out, scenario->failures[k].repro_command);
             fputs("|\n", out);
             rows++;
         }
@@ -76,7 +77,7 @@ static void print_corpus_table(const struct sweep_report *report, FILE *out)
         char *text = sweep_kept_text(kept);
         print_cell(out, kept->file);
         print_cell(out, text);
-        print_cell(out, kept->run.repeat);
+        print_cell(out, kept->run.repro_command);
         fputs("|\n", out);
         free(text);
         rows++;
@@ -121,7 +122,7 @@ void sweep_report_to_github(const struct sweep_report *report, FILE *out)
             github_annotate(
                 "error", scenario->path, 0,
                 sim_phrase("raftsim: seed %" PRIu64, failure->seed).text,
-                failure->problem, failure->repeat, out);
+                failure->problem, failure->repro_command, out);
         }
     }
     if (github_summary_path() != NULL) {

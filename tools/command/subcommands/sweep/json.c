@@ -115,7 +115,7 @@ static void put_run(struct sim_json_writer *writer,
         sim_json_put_number(writer, "steps", failure->steps);
     }
     json_put_if_any(writer, "last_steps", failure->last_steps);
-    sim_json_put_text(writer, "repeat", failure->repeat);
+    sim_json_put_text(writer, "repeat", failure->repro_command);
 }
 
 static void put_replayed(struct sim_json_writer *writer,
@@ -301,7 +301,7 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
     snprintf(read.hash, sizeof read.hash, "%s", hash != NULL ? hash : "");
     read.problem = cJSON_GetStringValue(json_member(item, "problem"));
     read.detail = cJSON_GetStringValue(json_member(item, "detail"));
-    read.repeat = cJSON_GetStringValue(json_member(item, "repeat"));
+    read.repro_command = cJSON_GetStringValue(json_member(item, "repeat"));
     read.last_steps = cJSON_GetStringValue(json_member(item, "last_steps"));
     *run = failed_run_copy(&read);
     return true;

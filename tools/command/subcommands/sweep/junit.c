@@ -25,7 +25,7 @@ static void add_failure(struct sim_text *text, const struct failed_run *failure)
         sim_text_add(text, "The last steps that led there:\n%s",
                      failure->last_steps);
     }
-    sim_text_add(text, "To reproduce it: %s\n", failure->repeat);
+    sim_text_add(text, "To reproduce it: %s\n", failure->repro_command);
 }
 
 static void add_untested_parts(struct sim_text *text,
@@ -79,7 +79,8 @@ static struct junit_case case_of_corpus_entry(const struct sweep_kept *kept)
     sim_text_put(sweep_kept_fails(kept) ? &one.message : &one.text, what);
     if (kept->replay.end == REPLAY_OUTDATED) {
         one.failure = "outdated";
-        sim_text_add(&one.text, "To search for it: %s", kept->run.repeat);
+        sim_text_add(&one.text, "To search for it: %s",
+                     kept->run.repro_command);
     } else if (sweep_kept_fails(kept)) {
         one.failure = failure_name(&kept->run.id);
         add_failure(&one.text, &kept->run);

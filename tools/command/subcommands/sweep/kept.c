@@ -159,7 +159,7 @@ void sweep_corpus_print(const struct sweep_corpus *corpus, FILE *out)
         const struct sweep_kept *kept = &corpus->items[i];
         counts[sweep_kept_state(kept)]++;
         if (sweep_kept_fails(kept) && failing++ == 0) {
-            repeat = kept->run.repeat;
+            repeat = kept->run.repro_command;
         }
     }
     fprintf(out, "corpus: %s replayed",

@@ -7,7 +7,7 @@
 /* Returns whether the failure has a file from which it can be replayed. */
 static bool is_drawable(const struct failed_run *failure)
 {
-    return failure->saved != NULL && failure->id.type != FAILURE_DIED &&
+    return failure->saved_path != NULL && failure->id.type != FAILURE_DIED &&
            failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
@@ -28,7 +28,7 @@ bool sweep_make_pages(const struct sweep *sweep, const char *folder)
             if (is_drawable(failure)) {
                 char *page = failed_run_path_in(failure, folder, ".html");
                 const char *argv_start[] = {"view", "--output", page, NULL};
-                subcommand_add(&view, argv_start, failure->saved);
+                subcommand_add(&view, argv_start, failure->saved_path);
                 free(page);
             }
         }

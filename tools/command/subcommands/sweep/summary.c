@@ -165,7 +165,8 @@ void sweep_print_first(const struct sweep_report *report, FILE *out)
         }
     }
     if (first != NULL) {
-        fprintf(out, "To reproduce the first failure: %s\n", first->repeat);
+        fprintf(out, "To reproduce the first failure: %s\n",
+                first->repro_command);
     }
 }
 

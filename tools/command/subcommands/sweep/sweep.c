@@ -97,7 +97,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     const struct sweep_options *options = &sweeper->sweep->options;
     struct sweep_scenario *scenario = &sweeper->sweep->report.scenarios[item];
     struct failed_run failure = failed_run_copy(outcome->failure);
-    failed_run_set(&failure.repeat,
+    failed_run_set(&failure.repro_command,
                    repeat_of(options, scenario->path, outcome));
     uint64_t count = duplicates_add(&sweeper->duplicates, scenario->path,
                                     &failure.id, failure.seed);
@@ -109,7 +109,8 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     if (!is_surplus) {
         progress_bar_clear(&driver->bar);
     }
-    failure.saved = keep_or_remove_file(sweeper, item, outcome, is_surplus);
+    failure.saved_path =
+        keep_or_remove_file(sweeper, item, outcome, is_surplus);
     if (!is_surplus) {
         sweep_print_failure(scenario, &failure, options->out);
     }
@@ -144,7 +145,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         batch_seeds(batch->number, sweep_report_batch(&sweep->report));
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         scenario->lacks |=
-            batch->outcomes[i].lacks | batch->outcomes[i].is_without;
+            batch->outcomes[i].lacks | batch->outcomes[i].lacks_optional;
         implementation_join_guesses(&sweep->report.guesses,
                                     &batch->outcomes[i].guesses);
         if (batch->outcomes[i].failure != NULL) {
@@ -208,8 +209,8 @@ const char *sweep_first_saved(const struct sweep *sweep,
         const struct sweep_scenario *scenario = &sweep->report.scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
             const struct failed_run *failure = &scenario->failures[k];
-            if (failure->saved != NULL && fits(failure)) {
-                return failure->saved;
+            if (failure->saved_path != NULL && fits(failure)) {
+                return failure->saved_path;
             }
         }
     }

@@ -71,7 +71,7 @@ static void run_item(struct evidence_runs *runs, const struct plan_item *item)
 {
     runs->plan.items = item;
     runs->plan.n_items = 1;
-    runs->plan.turn = show_runs;
+    runs->plan.on_tick = show_runs;
     runs->plan.shards = 0;
     runs->plan.progress = PLAN_QUIET;
     plan_run(&runs->plan);
@@ -113,17 +113,19 @@ static bool save(struct test *test, struct test_finding *finding,
         if (!failure_is_hang(&finding->id)) {
             run_item(&saver, &item);
         }
-        run->saved =
+        run->saved_path =
             artifact_path(directory, item.path, &text, run->seed, run->id.what);
-        if (finding->id.type == FAILURE_DIED || access(run->saved, F_OK) != 0) {
+        if (finding->id.type == FAILURE_DIED ||
+            access(run->saved_path, F_OK) != 0) {
             failed_run_set(&run->problem, sim_strdup(example->text));
-            free(run->saved);
-            run->saved = failed_run_save(run, &item.request, item.path, &text);
+            free(run->saved_path);
+            run->saved_path =
+                failed_run_save(run, &item.request, item.path, &text);
         }
     }
     free((char *)text.bytes);
     free((char *)item.path);
-    return run->saved != NULL;
+    return run->saved_path != NULL;
 }
 
 /* --- rates ---------------------------------------------------------------- */
@@ -194,7 +196,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
 static bool is_saved_cause(const struct test *test,
                            const struct test_finding *finding)
 {
-    return finding->example.run.saved != NULL &&
+    return finding->example.run.saved_path != NULL &&
            test_is_cause(&test->verdict, finding);
 }
 
@@ -211,12 +213,13 @@ static void measure_rates(struct test *test)
     for (size_t i = 0; i < verdict->n_findings && runs >= RATE_MIN_FAILED;
          i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (finding->example.run.saved != NULL && !runner_is_interrupted() &&
+        if (finding->example.run.saved_path != NULL &&
+            !runner_is_interrupted() &&
             (test->budget.runs == 0 || is_saved_cause(test, finding)) &&
             verdict->election_timeout_us == 0 &&
             !failure_is_hang(&finding->id) &&
             finding->id.type != FAILURE_NOT_REPEATABLE) {
-            measure_rate(test, finding->example.run.saved, runs,
+            measure_rate(test, finding->example.run.saved_path, runs,
                          test->has_budget ? all_us / verdict->n_findings
                                           : USUAL_RATE_US);
         }
@@ -315,7 +318,7 @@ static void explain(struct test *test, struct test_finding *finding)
     struct test_example *example = &finding->example;
     bool deviates = finding->result == TEST_DEVIATES;
     static const char *const argv_start[] = {"explain", "--json", NULL};
-    char *output = run_subcommand(test, argv_start, example->run.saved,
+    char *output = run_subcommand(test, argv_start, example->run.saved_path,
                                   deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
                                   UINT64_MAX, "explaining failures");
     cJSON *explanation = cJSON_Parse(output);
@@ -371,7 +374,7 @@ static void shrink(struct test *test, struct test_example *example,
                                     by_runs,  NULL};
         uint64_t began_us = wall_clock_us();
         char *output =
-            run_subcommand(test, argv_start, example->run.saved,
+            run_subcommand(test, argv_start, example->run.saved_path,
                            EXIT_AS_EXPECTED, time_us + GRACE_US, "shrinking");
         cJSON *result = parse_last_line(output);
         /* This stays if the command gave no result. */
@@ -396,7 +399,7 @@ static void draw(struct test *test, struct test_example *example)
     char *path = failed_run_path_in(&example->run, test->pages, ".html");
     const char *argv_start[] = {"view", "--output", path, NULL};
     const char *file =
-        example->shrunk != NULL ? example->shrunk : example->run.saved;
+        example->shrunk != NULL ? example->shrunk : example->run.saved_path;
     char *output = run_subcommand(test, argv_start, file, EXIT_AS_EXPECTED,
                                   UINT64_MAX, "drawing failures");
     example->page = output != NULL ? sim_strdup(path) : NULL;
@@ -446,7 +449,7 @@ void test_preview(struct test *test, bool may_explain)
     /* A later run may become the example, so this file is not kept. */
     if (may_explain && needs_explanation(test, &copy) &&
         test_scratch_folder(test) != NULL && save(test, &copy, test->scratch)) {
-        strvec_add(&test->scratch_files, "%s", example->run.saved);
+        strvec_add(&test->scratch_files, "%s", example->run.saved_path);
         explain(test, &copy);
     }
     progress_bar_clear(&test->bar);

@@ -132,12 +132,12 @@ static void add_commands(struct sim_text *html,
     if (example->page != NULL) {
         add_viewer_link(html, example->page);
     }
-    if (example->run.saved != NULL) {
+    if (example->run.saved_path != NULL) {
         char *command = test_next_command(verdict, cause, program);
         char *repeat = test_repeat_command(verdict, cause, program);
         html_add_text(html, "<dl><dt>Repeat<dd><code>", repeat, "</code>\n");
         free(repeat);
-        html_add_text(html, "<dt>Saved<dd><code>", example->run.saved,
+        html_add_text(html, "<dt>Saved<dd><code>", example->run.saved_path,
                       "</code>\n");
         html_add_text(html, "<dt>Next<dd><code>", command, "</code></dl>\n");
         free(command);

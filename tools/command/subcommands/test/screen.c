@@ -45,7 +45,7 @@ static void print_replay(const struct test_verdict *verdict,
 {
     const struct run_request request = {.node = verdict->node};
     for (size_t i = 0; i < verdict->n_findings; i++) {
-        const char *saved = verdict->findings[i].example.run.saved;
+        const char *saved = verdict->findings[i].example.run.saved_path;
         if (saved != NULL) {
             char *copy = sim_strdup(saved);
             char *line =

@@ -41,9 +41,9 @@ char *test_command_for(const struct test_verdict *verdict,
                        const char *command)
 {
     const struct run_request request = {.node = verdict->node};
-    return run_request_command(&request, program, command,
-                               example->shrunk != NULL ? example->shrunk
-                                                       : example->run.saved);
+    return run_request_command(
+        &request, program, command,
+        example->shrunk != NULL ? example->shrunk : example->run.saved_path);
 }
 
 char *test_repeat_command(const struct test_verdict *verdict,
@@ -55,9 +55,9 @@ char *test_repeat_command(const struct test_verdict *verdict,
     uint32_t topic = example->topic;
     if (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
         !example->is_on_new_cluster) {
-        return example->run.saved != NULL
+        return example->run.saved_path != NULL
                    ? run_request_command(&request, program, "replay",
-                                         example->run.saved)
+                                         example->run.saved_path)
                    : NULL;
     }
     request = run_request_single(&request, example->run.seed,
@@ -124,13 +124,13 @@ static void print_files(const struct test_verdict *verdict,
 {
     const struct test_example *example = &cause->example;
     print_labeled("faults", example->faults, out);
-    if (example->run.saved == NULL) {
+    if (example->run.saved_path == NULL) {
         return;
     }
     char *repeat = test_repeat_command(verdict, cause, program);
     print_labeled("repeat", repeat, out);
     free(repeat);
-    print_labeled("saved", example->run.saved, out);
+    print_labeled("saved", example->run.saved_path, out);
     print_labeled("shrunk", example->shrunk, out);
     print_size(example, out);
     print_labeled("page", example->page, out);

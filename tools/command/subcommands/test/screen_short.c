@@ -97,12 +97,12 @@ static void print_briefly(const struct screen *screen,
         print_faults(cause, INDENT, out);
         print_repeat(screen, cause, INDENT, out);
     }
-    if (example->run.saved != NULL) {
+    if (example->run.saved_path != NULL) {
         /* A test that fails prints its causes before it shrinks them. */
         bool is_shrunk = example->shrunk != NULL &&
                          test_verdict_failures(screen->verdict) == 0;
         fprintf(out, "%*sSaved in %s\n", INDENT, "",
-                is_shrunk ? example->shrunk : example->run.saved);
+                is_shrunk ? example->shrunk : example->run.saved_path);
     }
 }
 
@@ -151,14 +151,14 @@ static void print_next_steps(const struct screen *screen,
     if (example->page != NULL) {
         fprintf(out, "Drawn in %s\n", example->page);
     }
-    if (example->run.saved != NULL && example->shrinking.is_out_of_time) {
+    if (example->run.saved_path != NULL && example->shrinking.is_out_of_time) {
         char *command = test_command_for(screen->verdict, example,
                                          screen->program, "shrink");
         fprintf(out, "Shrinking was cut short. To go on: %s -o smaller.json\n",
                 command);
         free(command);
     }
-    if (example->run.saved != NULL) {
+    if (example->run.saved_path != NULL) {
         char *command =
             test_next_command(screen->verdict, cause, screen->program);
         fprintf(out, "Next: %s\n", command);
@@ -180,8 +180,8 @@ static void print_fully(const struct screen *screen,
     fputc('\n', out);
     print_faults(cause, 0, out);
     print_repeat(screen, cause, 0, out);
-    if (cause->example.run.saved != NULL) {
-        fprintf(out, "Saved in %s\n", cause->example.run.saved);
+    if (cause->example.run.saved_path != NULL) {
+        fprintf(out, "Saved in %s\n", cause->example.run.saved_path);
     }
 }
 
@@ -197,8 +197,8 @@ static size_t source_rows_for(const struct screen *screen,
         failure_unshrinkable(&cause->id, false) == NULL;
     /* This is as long as the path of a shrunk file. */
     plain.example.shrunk =
-        cause->example.run.saved != NULL
-            ? sim_format("shrunk/%s", cause->example.run.saved)
+        cause->example.run.saved_path != NULL
+            ? sim_format("shrunk/%s", cause->example.run.saved_path)
             : NULL;
     output_capture_begin(&capture);
     print_fully(screen, &plain, 0, capture.file);
@@ -215,7 +215,7 @@ void test_print_preview(const struct test_verdict *verdict,
 {
     const struct screen screen = {.verdict = verdict, .program = program};
     struct test_finding unsaved = *cause;
-    unsaved.example.run.saved = NULL;
+    unsaved.example.run.saved_path = NULL;
     print_fully(&screen, &unsaved, PREVIEW_SOURCE_ROWS, out);
 }
 
