@@ -16,7 +16,7 @@ struct diagnosis_frame {
     uint64_t line;
     const char **source; /* Lines around `line`, if they were read. */
     size_t n_source;
-    uint64_t source_from; /* Number of the first of those lines. */
+    uint64_t source_from; /* Line number of `source[0]`. */
 };
 
 /* What happened, and where in the source. All zero if it was not found. */
@@ -32,7 +32,7 @@ struct diagnosis_statement {
     enum sim_state_change_kind kind; /* Which state it changed. */
     uint64_t step;                   /* Number of the step in which it ran. */
     bool was_lost; /* Its change was right, but a restart lost it. */
-    /* Where the last predicate that its function had called returned. */
+    /* The `return` of the last boolean function that its function called. */
     struct diagnosis_location decision;
     /* If it applies an entry: where the node applied the one before. If it
      * answers a client: where its thread had returned just before. */
@@ -84,7 +84,7 @@ struct diagnosis {
      * keeps failing, such as "append_request rejected". Each may be NULL. */
     const char *clue, *exchange;
     struct diagnosis_statement statement;
-    struct diagnosis_thread *threads; /* Most suspect first. */
+    struct diagnosis_thread *threads; /* Waiting or failing; worst first. */
     size_t n_threads;
     struct diagnosis_printed *printed; /* After a crash, only that node's. */
     size_t n_printed;
@@ -97,8 +97,7 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);
 
-/* Reads the member "diagnosis" of a report's object. It leaves out anything
- * that is missing or of another type. */
+/* Reads the member "diagnosis" of a JSON report. It skips invalid parts. */
 struct diagnosis diagnosis_read(const struct cJSON *object);
 
 /* Writes that member, unless the diagnosis is empty. */

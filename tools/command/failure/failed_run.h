@@ -1,6 +1,5 @@
-/* The summary of a run that was not as expected, which outlives the run. Worker
- * processes send it, and reports hold it. A death is a run whose process ended
- * early. A step is a node's handling of one input. */
+/* The summary of a failed run, which workers send and reports hold. A death is
+ * a run whose process ended early. A step is a node's handling of one input. */
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
@@ -19,12 +18,12 @@ struct rule_violation {
     uint32_t node;
 };
 
-/* The texts are owned. All but `saved` are empty if they are not known. */
+/* The texts are owned. All but `saved_path` are "" if they are not known. */
 struct failed_run {
     struct failure id;        /* What went wrong. A hang counts as a death. */
     uint64_t seed, steps;     /* The run's seed, and its number of steps. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
-    char draws[DRAWS_SIZE];   /* Value of --draws ("17,4,..."), or "". */
+    char draws[DRAWS_SIZE];   /* Random numbers for --draws: "17,4", or "". */
     int exit_code;            /* Exit code of the worker, after DEATH_EXIT. */
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
@@ -41,10 +40,10 @@ struct failed_run {
 /* Returns a summary in which nothing is known. */
 struct failed_run failed_run_new(void);
 
-/* Returns a copy without `saved`. */
+/* Returns a copy without `saved_path`. */
 struct failed_run failed_run_copy(const struct failed_run *run);
 
-/* Frees `*field`, and sets it to `text`, now owned. NULL changes nothing. */
+/* Frees a run's text `*field`, which then owns `text`. NULL changes nothing. */
 void failed_run_set(char **field, char *text);
 
 /* Returns whether two runs have the same `id.what`, `hash` and `steps`. */
@@ -63,7 +62,7 @@ char *failed_run_save(const struct failed_run *run,
                       const struct input_text *text);
 
 /* Returns FOLDER/NAME + `ending`, to be freed. NAME is the base name of
- * `run->saved`, which must be set. */
+ * `run->saved_path`, which must be set. */
 char *failed_run_path_in(const struct failed_run *run, const char *folder,
                          const char *ending);
 

@@ -14,8 +14,7 @@ struct replay_search {
     uint64_t runs;             /* 0 if there was no search. */
     uint64_t n_other_failures; /* Runs that failed another check. */
     uint64_t n_rule_broken;    /* Runs that broke the root cause's rule. */
-    /* Runs that passed although they had the faults in the rate's masks. */
-    uint64_t n_passed;
+    uint64_t n_passed;      /* Runs that passed despite the failure's faults. */
     bool found;             /* A run had the same failure. */
     uint64_t seed;          /* Seed of the last run. */
     enum failure_type type; /* Type of the failure that was found. */
@@ -32,10 +31,10 @@ struct replay {
     uint64_t violation_step; /* First step to break that rule now, or 0. */
     struct rate rate;        /* The saved rate; zero if it no longer applies. */
     bool same_hash;          /* The replay is identical to the saved run. */
-    /* machine_has_changed() holds, and the replay passed or differs. */
+    /* The simulated OS has another version, and the run passed or differs. */
     bool raftsim_changed;
     bool is_check_off;   /* The check that failed is off for this node. */
-    bool binary_changed; /* The node names another build than the file. */
+    bool binary_changed; /* The Raft is another build than the saved one. */
     struct replay_search search;
     bool is_strict; /* --strict: replay_is_undecided() counts as failing. */
     bool twice;     /* Run twice, because it was saved as not repeatable. */
@@ -62,10 +61,10 @@ uint64_t replay_diverged_at(const struct replay *replay);
 
 enum replay_state replay_state(const struct replay *replay);
 
-/* Returns whether the failure is fixed, and only its rate shows that. */
+/* Returns whether it counts as fixed only because enough other seeds passed. */
 bool replay_rests_on_rate(const struct replay *replay);
 
-/* The labels of `raftsim replay`, by state. */
+/* The words in which `raftsim replay` reports each state. */
 extern const struct replay_labels replay_labels[REPLAY_STATES];
 
 /* Returns the exit code of the replay: `code`, which is that of its own run, or

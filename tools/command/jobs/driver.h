@@ -52,11 +52,11 @@ struct job {
 
     /* The rest belongs to the driver, and is zero at first. */
     uint64_t n_done;        /* outcomes so far */
-    bool has_begun;         /* set at the end of a worker that did start */
+    bool has_begun;         /* a worker has started it, and has ended */
     bool is_over;           /* no further outcome is to come */
     bool was_terminated;    /* the present run is a retry after a signal */
     uint32_t n_workers;     /* workers that run it now */
-    char draws[DRAWS_SIZE]; /* the present run's value of --draws, or "" */
+    char draws[DRAWS_SIZE]; /* this run's random numbers (--draws), or "" */
 };
 
 enum driver_end {
@@ -68,18 +68,18 @@ enum driver_end {
 
 struct driver_worker;
 
-/* The caller sets `n_workers`, `next` and `turn`, and leaves the rest zero.
+/* The caller sets `n_workers`, `next` and `on_tick`, and leaves the rest zero.
  * Derive from it to add context. */
 struct driver {
     struct pool_client client; /* the callbacks that `pool` calls */
     uint32_t n_workers;        /* the most that run at the same time */
     /* Returns a job for an idle worker, or NULL if there is none now. */
     struct job *(*next)(struct driver *self);
-    /* The timer callback, called several times a second to draw `bar`. */
+    /* Called several times a second, to draw `bar`. */
     void (*on_tick)(struct driver *self);
 
     struct progress_bar bar;   /* to be cleared before anything is printed */
-    uint64_t n_runs, n_failed; /* in all jobs */
+    uint64_t n_runs, n_failed; /* runs so far, in all jobs */
     enum driver_end end;
 
     bool has_printed_problem;      /* driver_give_up() has printed its line */

@@ -37,13 +37,12 @@ struct outcome {
     char hash[RUN_HASH_SIZE];   /* Hash of all steps; "" after a death. */
     uint64_t cpu_us;            /* Worker's processor time at the run's end. */
     /* Masks of the SIM_FEATURE_... that the node does not have. */
-    uint32_t lacks; /* Those that the scenario requires. */
-    uint32_t
-        lacks_optional; /* Those that the scenario uses if they are there. */
+    uint32_t lacks;          /* Those that the scenario requires. */
+    uint32_t lacks_optional; /* Those that it can do without. */
     /* Mask of SIM_OFF_...: why checks of Raft's rules were off. It may be 0 if
      * the reasons are those of every run of this node type. */
     uint32_t rules_off;
-    /* Folder where an unsynced file name survived a power failure, or "". */
+    /* An unsynced folder whose new file survived a power failure, or "". */
     char unsynced_folder[64];
     /* Whether the nodes report no commit index and acknowledged no write. */
     bool was_idle;
@@ -51,7 +50,7 @@ struct outcome {
     uint64_t counts[RUN_COUNTS];       /* By RUN_COUNT_... */
     struct property_counts properties; /* Evaluations of each property. */
     struct outcome_metrics metrics;
-    /* How a saved failure's replay ended; otherwise REPLAY_INTERRUPTED. */
+    /* How the replay ended; REPLAY_INTERRUPTED if the run was no replay. */
     struct replay_facts replay;
     struct sim_samples *samples; /* Measured waits. Owned; may be NULL. */
     struct lines lines;          /* Line coverage of the node's source. */
@@ -62,7 +61,7 @@ struct outcome {
 enum outcome_line {
     OUTCOME_GARBAGE,   /* It is not a valid report. */
     OUTCOME_UNDECIDED, /* The run was interrupted. */
-    OUTCOME_DRAWS,     /* It has the --draws of the run that begins now. */
+    OUTCOME_DRAWS,     /* It has the next run's random numbers (--draws). */
     OUTCOME_RESULT,    /* It has the result of a finished run. */
 };
 

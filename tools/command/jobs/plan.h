@@ -53,14 +53,14 @@ struct plan {
      * because a batch of runs that hang takes minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
-    /* A timer callback (several a second), or NULL. It may stop the driver. */
+    /* Called several times a second, or NULL. It may stop the driver. */
     void (*on_tick)(struct plan *self, struct driver *driver);
     /* All batches of an item come before those of the next. A worker is shared
      * only by items with the same request, so fewer are started. */
     bool is_item_by_item;
     bool hang_ends_batch;     /* a hung run skips the rest of its batch */
     bool is_foreign;          /* `executable` is the user's: reuse no worker */
-    uint32_t shard, shards;   /* part `shard`, from 1, of `shards`; 0: all */
+    uint32_t shard, shards;   /* 2, 3: run only part 2 of 3; 0: all */
     uint64_t time_us;         /* start batches for this long; 0: no limit */
     uint64_t silence_us;      /* longest wait for a run's result; 0: default */
     uint64_t memory_bytes;    /* for each worker; 0: WORKERS_MEMORY_BYTES */
@@ -84,7 +84,7 @@ uint64_t plan_turns(struct plan_turns turns, uint64_t rounds);
 /* Returns the limit on the address space of each worker. */
 uint64_t plan_memory_bytes(const struct plan *plan);
 
-/* The options for a struct plan: its shard, and the limits of its workers. */
+/* The command-line options that set a plan's shard and its workers' limits. */
 extern const struct option_row plan_rows[];
 
 #endif

@@ -77,14 +77,14 @@ struct child {
     bool own_group;       /* Whether it has a process group of its own. */
     bool was_killed;      /* Whether child_kill() has killed it. */
     uint64_t started_us;  /* Wall clock at its start. */
-    uint64_t core;        /* affinity_pin_self() when it was last pinned. */
+    uint64_t core;        /* Its last CPU pinning: affinity_pin_self(). */
     struct child_end end; /* Final once `pid` is 0. */
 };
 
 /* Starts the child. Returns false if it cannot; `child->end` says why. */
 bool child_start(struct child *child, const struct child_options *options);
 
-/* Keeps a child with `takes_turns` on this process's core. Call it before each
+/* Keeps a child with `shares_cpu` on this process's core. Call it before each
  * input to the child, with the time of the wall clock. */
 void child_pin_to_core(struct child *child, uint64_t now_us);
 
@@ -93,9 +93,8 @@ void child_pin_to_core(struct child *child, uint64_t now_us);
 size_t child_write(const struct child *child, const char *bytes, size_t size,
                    bool waits);
 
-/* Reads from `&child->out` or `&child->err` without waiting, up to `room`
- * bytes. Returns their number: 0 if there are none now, or at EOF, which closes
- * it. */
+/* Reads up to `room` bytes from `&child->out` or `&child->err` without waiting.
+ * Returns their number: 0 if there are none now, or at EOF, which closes it. */
 size_t child_read(int *pipe, char *bytes, size_t room);
 
 /* Closes one of its pipes, unless it is closed. */

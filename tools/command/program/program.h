@@ -51,14 +51,14 @@ struct program_declared program_declared(const struct sim_node_type *type);
 struct program_limits {
     uint64_t min_nodes, max_nodes;          /* Size of the cluster. */
     uint64_t max_commands, max_value_bytes; /* Per run, and per value. */
-    uint64_t max_command_bytes; /* A longer one is sent as a short stand-in. */
+    uint64_t max_command_bytes; /* A longer one is replaced by a short id. */
     /* Like the `max_` limits, but only to save time: size tests exceed them. */
     uint64_t usual_commands, usual_value_bytes;
 };
 
 struct program_limits program_limits(const struct sim_node_type *type);
 
-/* Least `max_command_bytes`: the size of the shortest stand-in. */
+/* Least `max_command_bytes`: the size of the shortest such id. */
 #define PROGRAM_MIN_COMMAND_BYTES 5u
 
 /* Returns the libraries that its build used in place of those that its sources
@@ -80,7 +80,7 @@ struct lines program_take_lines(const struct sim_node_type *type);
  * those of the protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
-/* Whether the Go kit had a single random stream in this simulator version. */
+/* Whether the Go kit has only one random generator in this MACHINE_VERSION. */
 #define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
 
 /* Ends the processes that wait for another run. exit() does that, too. */
@@ -114,8 +114,8 @@ extern struct program_settings {
     bool shows_errors;  /* Whether their standard error is passed on. */
     bool reports_hangs; /* Whether a hung step only fails its run. */
     uint64_t timeout_s; /* A lower time limit for each step, or 0. */
-    struct program_tracer *tracer; /* For a program that "watches", or NULL. */
-    /* For a program that "debugs", or NULL. The debugger uses standard input
+    struct program_tracer *tracer; /* Used if it `watches`; or NULL. */
+    /* Used if it `debugs`; or NULL. The debugger uses standard input
      * and output, and if the user quits, this process ends. */
     struct program_breakpoint *breakpoint;
 } program_settings;

@@ -35,9 +35,9 @@ struct program_history {
     char leader_name[PROGRAM_ROLE_NAME_SIZE];
     bool has_candidates; /* Whether a role name was read as candidate. */
     uint32_t admin_done; /* A bit for each sim_admin_request that worked. */
-    struct program_failures failures[2]; /* [0]: writes; [1]: reads. */
-    struct program_suspicion *suspicions;
-    size_t n_suspicions, n_taken; /* All, and those the runner took. */
+    struct program_failures failures[2];  /* [0]: writes; [1]: reads. */
+    struct program_suspicion *suspicions; /* Suspected parts of the file. */
+    size_t n_suspicions, n_taken;         /* All; those handed to the runner. */
 };
 
 /* State of a smoke run. It is zero in any other process. */
@@ -45,7 +45,7 @@ struct program_smoke_run {
     bool is_on;                /* Whether this process makes one. */
     enum program_part part;    /* The part under test. */
     bool has_passed;           /* Whether it has worked. */
-    bool tries_length;         /* Whether it sets `max_command_bytes`. */
+    bool tries_length;         /* Whether it tries shortened commands. */
     uint64_t first_failure_us; /* When its admin request first failed, or 0. */
     uint64_t n_ambiguous;      /* Reads that returned several values. */
 };
@@ -65,7 +65,7 @@ struct program {
     bool has_declaration;
     struct program_declared declared;
     bool shows_variables;      /* Outputs copy the Raft's raw variables. */
-    bool foresees;             /* Inputs predict results of system calls. */
+    bool foresees;             /* It can be sent syscall results ahead. */
     struct strvec substituted; /* Libraries that its build replaced. */
     struct program_limits limits;
     uint32_t not_offered; /* SIM_FEATURE_... that its kit lacks. */
@@ -132,7 +132,7 @@ struct program_log {
     bool is_out_of_order; /* Whether it has applied or restored out of order. */
     bool is_wrong_restore; /* Whether the first such mistake was a restore. */
     uint64_t wrong_index;  /* Index of that mistake. */
-    struct sim_state_machine *machine; /* Source of the snapshots' images. */
+    struct sim_state_machine *machine; /* Makes the snapshots' contents. */
     uint64_t machine_index;            /* Last entry applied to `machine`. */
 };
 
@@ -146,7 +146,7 @@ struct program_repeats {
     uint64_t n_waiting; /* Number of these commands, retries included. */
     struct program_command {
         uint64_t hash;
-        uint64_t n_repeats; /* Retries during a backlog. */
+        uint64_t n_repeats; /* Retries while many commands were waiting. */
     } commands[PROGRAM_COMMAND_SLOTS];
 };
 
@@ -166,7 +166,7 @@ struct program_view {
     bool has_old_role, has_old_vote;
     bool has_same_vote;       /* Whether the vote is as before the term rose. */
     uint64_t last_old_sync;   /* The node's `last_sync` when the term rose. */
-    uint64_t last_old_ticket; /* The node's `n_tickets` at that time. */
+    uint64_t last_old_ticket; /* Async syscalls begun by that time. */
     /* Whether, in this term, it messaged the candidate of a half-made vote. */
     bool has_sent_vote;
     bool has_sent_last_vote;          /* The same, for the vote in `last`. */
@@ -190,7 +190,7 @@ struct program_node {
     struct sim_service_counts *served; /* The run's counts of calls. */
     const struct sim_node_exemptions *exempt; /* Checks that it is spared. */
     uint64_t *longest_wait_us; /* The run's longest sleep or timeout. */
-    uint32_t *threads;         /* Gets its number of threads. */
+    uint32_t *threads;         /* Where to store its thread count. */
     struct sim_kernel *kernel; /* Simulates its system calls, or NULL. */
 
     struct program_child child;
@@ -208,9 +208,8 @@ struct program_node {
     struct program_view view;
     struct program_log log;
     uint64_t commit;
-    /* The simulator sees the commit index `shown_commit`. That becomes
-     * `due_commit` once the disk write with the number `due_write` is
-     * durable. */
+    /* The commit index that the simulator sees, the next one that it will see,
+     * and the number of the disk write that must be durable before that. */
     uint64_t shown_commit, due_commit, due_write;
 
     struct program_request *requests;
@@ -229,7 +228,7 @@ struct program_node {
     uint64_t unclaimed_since_us; /* Since when no node claims to lead. */
 
     uint64_t now_us;     /* The program's clock at this input. */
-    uint64_t day_us;     /* Time of day minus its clock, as last sent. */
+    uint64_t day_us;     /* Wall time minus `now_us`, as last sent. */
     uint8_t *call_bytes; /* Strings of the current system call. */
     size_t call_bytes_capacity;
     uint64_t n_tickets, n_tickets_done; /* Async syscalls begun, and ended. */
