@@ -15,7 +15,7 @@ static void show(void *argument, uint64_t from, struct raftsim_view *out)
     /* After a disk error, the node restarts within this process. Its state may
      * then go back, which raftsim accepts only from a new process. A server
      * whose state is not shown never gets here, and continues. */
-    if (server->retry_us != 0) {
+    if (server->disk_retry_us != 0) {
         _exit(EXIT_FAILURE);
     }
     if (raft == NULL) {

@@ -177,8 +177,8 @@ void server_step(struct server *server, struct raft_input *input)
         carry_out(server, &outputs.items[i]);
     }
     raft_inspect(server->raft, &server->view);
-    if (server->n_changes != server->machine.n_changes) {
-        server->n_changes = server->machine.n_changes;
+    if (server->peers_version != server->machine.n_changes) {
+        server->peers_version = server->machine.n_changes;
         peers_learn(server);
     }
 }
@@ -269,7 +269,7 @@ bool node_start(struct server *server)
     machine_free(&server->machine);
     begin_log(server, 0);
     server->disk = (struct store_status){0};
-    server->store = store_start(folder, &server->progress);
+    server->store = store_start(folder, &server->disk_wakeup);
     struct raft_input input = {.kind = RAFT_INPUT_START};
     server_step(server, &input);
     return true;
@@ -308,7 +308,7 @@ void node_poll_disk(struct server *server)
         server_log(server, "the disk has failed: %s", server->disk.problem);
         server_step(server, &input);
         node_stop(server);
-        server->retry_us = server_now_us();
+        server->disk_retry_us = server_now_us();
     }
 }
 
@@ -316,8 +316,8 @@ void node_tick(struct server *server)
 {
     uint64_t now_us = server_now_us();
     node_poll_disk(server); /* a disk that hangs sends no signal */
-    if (server->raft == NULL && now_us >= server->retry_us) {
-        server->retry_us = now_us + RETRY_US;
+    if (server->raft == NULL && now_us >= server->disk_retry_us) {
+        server->disk_retry_us = now_us + RETRY_US;
         if (node_start(server)) {
             server_log(server, "goes on with a copy of what the disk held");
         }

@@ -143,11 +143,11 @@ static void open_loop(struct server *server)
     uv_loop_init(&server->loop);
     uv_timer_init(&server->loop, &server->deadline);
     uv_timer_init(&server->loop, &server->tick);
-    uv_async_init(&server->loop, &server->progress, on_disk_progress);
+    uv_async_init(&server->loop, &server->disk_wakeup, on_disk_progress);
     uv_prepare_init(&server->loop, &server->flush);
     server->deadline.data = server;
     server->tick.data = server;
-    server->progress.data = server;
+    server->disk_wakeup.data = server;
     server->flush.data = server;
     uv_timer_start(&server->tick, on_tick, 0, TICK_MS);
     uv_prepare_start(&server->flush, on_flush);

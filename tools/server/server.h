@@ -53,11 +53,11 @@ struct server {
     struct store *store;        /* the disk thread */
     struct raft_view view;      /* the node's state after its latest input */
     struct store_status disk;   /* the disk thread's status, as last polled */
-    uint64_t retry_us;          /* when the disk is tried again */
+    uint64_t disk_retry_us;     /* when the disk is tried again */
     bool has_logged_corruption; /* a damaged Raft message was logged */
 
     struct machine machine;  /* the replicated state machine */
-    uint64_t n_changes;      /* machine.n_changes when `peers` was updated */
+    uint64_t peers_version;  /* machine.n_changes when `peers` was updated */
     uint64_t log_bytes;      /* log bytes applied since the last snapshot */
     uint64_t keep_from;      /* first log index that compaction will keep */
     uint64_t next_keep_from; /* its successor, once `recent_bytes` is large */
@@ -74,7 +74,7 @@ struct server {
     uv_timer_t deadline;       /* the node's timer */
     uint64_t deadline_us;      /* when that is due */
     uv_timer_t tick;           /* drives the periodic ..._tick() functions */
-    uv_async_t progress;       /* the disk has finished a commit, or failed */
+    uv_async_t disk_wakeup;    /* the disk has finished a commit, or failed */
     uv_prepare_t flush;        /* calls server_flush() */
     uv_signal_t signals[2];    /* SIGTERM and SIGINT */
 };

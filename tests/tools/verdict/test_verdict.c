@@ -129,7 +129,7 @@ Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
     expect_undecided(TEST_FOLLOW_UP_UNFINISHED);
     cr_expect_eq(test_why_undecided(read_back()), TEST_FOLLOW_UP_UNFINISHED);
     verdict->rules = true;
-    cr_expect_eq(test_verdict_failures(verdict), 1);
+    cr_expect_eq(test_n_failing_causes(verdict), 1);
     cr_expect_eq(test_verdict_exit_code(verdict), EXIT_UNEXPECTED);
 }
 

@@ -164,7 +164,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_put_text(json, "format", FORMAT);
     sim_json_put_number(json, "version", FORMAT_VERSION);
     sim_json_put_text(json, "raftsim", RAFTSIM_VERSION);
-    const char *word = test_verdict_failures(verdict) > 0 ? "failed" : "passed";
+    const char *word = test_n_failing_causes(verdict) > 0 ? "failed" : "passed";
     sim_json_put_text(json, "verdict",
                       test_verdict_is_undecided(verdict) ? "undecided" : word);
     sim_json_put_number(json, "exit_code", test_verdict_exit_code(verdict));

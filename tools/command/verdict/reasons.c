@@ -118,7 +118,7 @@ void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
     uint64_t all = pairs->n_kinds * pairs->n_kinds;
     uint64_t reached = test_pairs_reached(pairs);
     /* A failure cuts runs short, and a shard has only a part of the seeds. */
-    if (all == 0 || test_verdict_failures(verdict) > 0 ||
+    if (all == 0 || test_n_failing_causes(verdict) > 0 ||
         verdict->shards.count > 1) {
         return;
     }

@@ -205,7 +205,7 @@ bool test_awaits_follow_up(const struct test_finding *finding)
     return finding->result == TEST_DEVIATES && !finding->follow_up.is_over;
 }
 
-size_t test_verdict_failures(const struct test_verdict *verdict)
+size_t test_n_failing_causes(const struct test_verdict *verdict)
 {
     size_t count = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
@@ -219,7 +219,7 @@ size_t test_verdict_failures(const struct test_verdict *verdict)
 enum test_undecided_reason
 test_why_undecided(const struct test_verdict *verdict)
 {
-    if (test_verdict_failures(verdict) > 0) {
+    if (test_n_failing_causes(verdict) > 0) {
         return TEST_DECIDED;
     }
     if (verdict->is_cut_short) {

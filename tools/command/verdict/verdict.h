@@ -243,7 +243,7 @@ uint64_t test_required_of_shards(const struct test_verdict *verdict);
 bool test_awaits_follow_up(const struct test_finding *finding);
 
 /* Returns how many causes there are for which the test fails. */
-size_t test_verdict_failures(const struct test_verdict *verdict);
+size_t test_n_failing_causes(const struct test_verdict *verdict);
 
 /* Why a test in which nothing failed is not a pass, but undecided. */
 enum test_undecided_reason {

@@ -148,7 +148,7 @@ static char *repeat_command(const struct measure_state *command)
     struct sim_text line = {0};
     char *start =
         run_request_command(&measurement->request, measurement->program,
-                            "measure", measurement->operand);
+                            "measure", measurement->scenario_name);
     sim_text_put(&line, start);
     free(start);
     for (size_t i = 0; i < measurement->axes.count; i++) {
@@ -201,8 +201,8 @@ static enum exit_code cmd_measure(const struct command_line *line)
     struct measurement *measurement = &command->measurement;
     char *self = self_path(line->program);
     measurement->program = line->program;
-    measurement->operand = line->operands[0];
-    measurement->path = shipped_find(measurement->operand);
+    measurement->scenario_name = line->operands[0];
+    measurement->path = shipped_find(measurement->scenario_name);
     measurement->plan.executable = self;
     measurement->command = repeat_command(command);
     enum exit_code code = !check_options(command) ? EXIT_BAD_INPUT

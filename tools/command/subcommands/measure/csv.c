@@ -100,7 +100,7 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
                     const struct row *row)
 {
     size_t main_quantity = measure_main_quantity(row);
-    add_cell(csv, measurement->operand);
+    add_cell(csv, measurement->scenario_name);
     add_cell(csv, row->request.node);
     for (size_t i = 0; i < measurement->axes.count; i++) {
         add_cell(csv, axes_value(&measurement->axes, row->grid_index, i));

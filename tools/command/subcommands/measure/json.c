@@ -113,7 +113,7 @@ char *measure_json(const struct measurement *measurement)
     sim_json_put_text(json, "format", "raftsim measure");
     sim_json_put_number(json, "version", 1);
     sim_json_put_text(json, "command", measurement->command);
-    sim_json_put_text(json, "scenario", measurement->operand);
+    sim_json_put_text(json, "scenario", measurement->scenario_name);
     sim_json_put_text(json, "description", measurement->description);
     sim_json_put_seed(json, "first_seed", measurement->seeds.range.first);
     sim_json_put_seed(json, "last_seed", measurement->seeds.range.last);

@@ -58,11 +58,11 @@ char *measure_command(const struct measurement *measurement,
     return run_request_command(&single, measurement->program,
                                prefers_viewer && cmd_view_lacks == NULL ? "view"
                                                                         : "run",
-                               measurement->operand);
+                               measurement->scenario_name);
 }
 
-struct strvec measure_keys(const struct measurement *measurement,
-                           const struct row *row, bool all_columns)
+struct strvec measure_label_cells(const struct measurement *measurement,
+                                  const struct row *row, bool all_columns)
 {
     const struct axes *axes = &measurement->axes;
     struct strvec keys = {0};
@@ -82,7 +82,7 @@ struct strvec measure_keys(const struct measurement *measurement,
 char *measure_label(const struct measurement *measurement,
                     const struct row *row)
 {
-    struct strvec keys = measure_keys(measurement, row, false);
+    struct strvec keys = measure_label_cells(measurement, row, false);
     struct sim_text label = {0};
     for (size_t i = 0; i < keys.count; i++) {
         sim_text_add(&label, "%s%s", i > 0 ? ", " : "", keys.items[i]);

@@ -63,10 +63,10 @@ struct measurement {
     struct axes axes;           /* The settings that are varied. */
     struct strvec nodes; /* Values of --node; empty for the built-in Raft. */
     struct option_seeds seeds;
-    const char *failures; /* Directory for saved failures. */
-    const char *program;  /* Name of raftsim, as typed. */
-    const char *operand;  /* Name of the scenario, as typed. */
-    char *command;        /* Command line that repeats the measurement. */
+    const char *failures;      /* Directory for saved failures. */
+    const char *program;       /* Name of raftsim, as typed. */
+    const char *scenario_name; /* Name of the scenario, as typed. */
+    char *command;             /* Command line that repeats the measurement. */
 
     char *path, *description; /* Path and description of the scenario. */
     char *baseline_name;      /* Label of the --beside figures, or NULL. */
@@ -104,10 +104,11 @@ char *measure_command(const struct measurement *measurement,
 /* Returns the cells that label a row, to be freed: the values of the keys that
  * tell rows apart (of all varied keys, with `all_columns`), and its node if
  * needed. For a NULL `row`, it returns the headings, which are the keys. */
-struct strvec measure_keys(const struct measurement *measurement,
-                           const struct row *row, bool all_columns);
+struct strvec measure_label_cells(const struct measurement *measurement,
+                                  const struct row *row, bool all_columns);
 
-/* Returns the row's measure_keys() as one text, to be freed: "300ms, 5". */
+/* Returns the row's measure_label_cells() as one text, to be freed: "300ms, 5".
+ */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 

@@ -69,7 +69,7 @@ static void put_head(struct page *page)
 {
     const struct measurement *measurement = page->measurement;
     html_add_start(&page->html, "measure");
-    put_text(page, "<title>", measurement->operand,
+    put_text(page, "<title>", measurement->scenario_name,
              ": raftsim measure</title>");
     sim_text_add(&page->html, "\n<style>\n%s", measure_page_style);
     for (unsigned i = 0; i < PLOT_COLOURS; i++) {
@@ -79,7 +79,7 @@ static void put_head(struct page *page)
                      i, i);
     }
     put(page, "</style>\n<header>\n");
-    put_text(page, "<h1>", measurement->operand, "</h1>\n");
+    put_text(page, "<h1>", measurement->scenario_name, "</h1>\n");
     put_text(page, "<p>", measurement->description, "</p>\n");
     put_and_free(page, "<p>Measured with ",
                  measure_implementations(measurement), ".</p>\n");

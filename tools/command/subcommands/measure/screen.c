@@ -33,7 +33,7 @@ static void add_key_cells(struct grid *grid,
                           const struct measurement *measurement,
                           const struct row *row, bool all_columns)
 {
-    struct strvec keys = measure_keys(measurement, row, all_columns);
+    struct strvec keys = measure_label_cells(measurement, row, all_columns);
     for (size_t i = 0; i < keys.count; i++) {
         terminal_make_plain((char *)keys.items[i], TERMINAL_ONE_LINE);
         grid_add(grid, "%s", keys.items[i]);
@@ -44,7 +44,7 @@ static void add_key_cells(struct grid *grid,
 static struct grid *new_table(const struct measurement *measurement,
                               size_t quantity)
 {
-    struct strvec heads = measure_keys(measurement, NULL, false);
+    struct strvec heads = measure_label_cells(measurement, NULL, false);
     for (size_t i = 0; i < N_COLUMNS; i++) {
         strvec_add(&heads, ">%s", columns[i].heading);
         if (columns[i].statistic == STATISTIC_MEDIAN) {
@@ -104,7 +104,7 @@ static void print_quantity(const struct measurement *measurement,
 
 static void print_run_counts(const struct measurement *measurement, FILE *out)
 {
-    struct strvec heads = measure_keys(measurement, NULL, true);
+    struct strvec heads = measure_label_cells(measurement, NULL, true);
     strvec_add(&heads, ">runs");
     strvec_add(&heads, ">not recovered");
     strvec_add(&heads, ">failed");
@@ -266,7 +266,8 @@ void measure_print(const struct measurement *measurement, FILE *out)
 {
     const struct seeds *seeds = &measurement->seeds.range;
     print_and_free(sim_format("%s, seeds %" PRIu64 "..%" PRIu64,
-                              measurement->operand, seeds->first, seeds->last),
+                              measurement->scenario_name, seeds->first,
+                              seeds->last),
                    out);
     terminal_wrap(out, measurement->description, 2, terminal_width(out));
     fputc('\n', out);

@@ -83,11 +83,11 @@ static const char *option_conflict(const struct run *run)
     if (guide_conflict(request) != NULL) {
         return guide_conflict(request);
     }
-    if (request->draws[0] != '\0' && run->many) {
+    if (request->draws[0] != '\0' && run->many_seeds) {
         return "--draws is for a single run; give one --seed, without --seeds "
                "and --until-failure";
     }
-    if (run->junit != NULL && run->many) {
+    if (run->junit != NULL && run->many_seeds) {
         return "--junit takes one seed for each scenario; for many seeds, use "
                "'raftsim sweep --junit'";
     }
@@ -115,7 +115,8 @@ static bool check_files(const struct run *run, int n_files)
         return options_usage_error(
             "run", "run needs a scenario file, or a folder of them");
     }
-    if (run->trace_format == SIM_TRACE_ETCD_TLA && (run->many || n_files > 1)) {
+    if (run->trace_format == SIM_TRACE_ETCD_TLA &&
+        (run->many_seeds || n_files > 1)) {
         return options_usage_error(
             "run", "--trace-format etcd-tla is for a single run; give one "
                    "FILE, without --seeds and --until-failure");
@@ -273,12 +274,12 @@ static enum exit_code load_node_and_run(struct run *run,
         setvbuf(stdout, room, _IOFBF, sizeof room);
     }
     /* With many seeds, the first failures are enough. */
-    run->failures =
-        failure_list_new(run->many ? GITHUB_MAX_ANNOTATIONS : (size_t)count);
+    run->failures = failure_list_new(run->many_seeds ? GITHUB_MAX_ANNOTATIONS
+                                                     : (size_t)count);
     run->state = child_share(sizeof *run->state);
     code = run_finish(run, run->request.seeds.from_input ? run_batches(run)
-                           : run->many ? run_seeds(run, files, count)
-                                       : run_files(run, files, count));
+                           : run->many_seeds ? run_seeds(run, files, count)
+                                             : run_files(run, files, count));
     child_unshare(run->state, sizeof *run->state);
     failure_list_free(run->failures);
     return code;
@@ -289,7 +290,7 @@ static enum exit_code cmd_run(const struct command_line *line)
     struct run *run = line->values;
     struct strvec files = {0};
     run->program = line->program;
-    run->many = run->request.seeds.given || run->request.until_failure;
+    run->many_seeds = run->request.seeds.given || run->request.until_failure;
     if (option_conflict(run) != NULL) {
         options_usage_error("run", option_conflict(run));
         return EXIT_BAD_INPUT;
@@ -299,7 +300,7 @@ static enum exit_code cmd_run(const struct command_line *line)
             ? load_node_and_run(run, files.items, (int)files.count)
             : EXIT_BAD_INPUT;
     duplicates_clear(&run->duplicates);
-    free(run->origins.bytes);
+    free(run->origin_warnings.bytes);
     strvec_free(&run->guesses);
     strvec_free(&files);
     return code;

@@ -32,19 +32,20 @@ struct run {
     struct run_request request; /* The current run's command-line options. */
     enum sim_trace_format trace_format;
     const char *junit;   /* Path of --junit, or NULL. */
-    bool many;           /* Whether --seeds or --until-failure was given. */
+    bool many_seeds;     /* Whether --seeds or --until-failure was given. */
     struct guide *guide; /* State of --guided search, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
     struct remark_counts *remarks; /* Scenario's untested parts, or NULL. */
     struct duplicates duplicates;  /* Counts of equal failures. */
     struct failure_list *failures; /* Failures to list at the end. */
     struct run_state *state;       /* The run in progress. */
-    struct progress_bar bar;  /* Progress of all runs, or of the current one. */
-    char *first_repeat;       /* With `many`: the first failure's command. */
-    char *first_explain;      /* Command that explains it, or NULL. */
-    bool repeat_reads_stream; /* Whether those two need the same piped input. */
-    struct sim_text origins;  /* Warnings that run_add_origin() collected. */
-    struct strvec guesses;    /* Assumptions about the Raft, as sentences. */
+    struct progress_bar bar; /* Progress of all runs, or of the current one. */
+    char *first_repro;     /* With `many_seeds`: the first failure's command. */
+    char *first_explain;   /* Command that explains it, or NULL. */
+    bool needs_same_input; /* Whether those two need the same piped input. */
+    struct sim_text
+        origin_warnings;   /* Warnings that run_add_origin() collected. */
+    struct strvec guesses; /* Assumptions about the Raft, as sentences. */
     struct runner_options runner; /* Options of the simulation itself. */
 };
 

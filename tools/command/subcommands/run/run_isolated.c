@@ -75,8 +75,9 @@ bool run_isolated(struct run *run, struct isolated_work *work,
         *code = work->run(work);
     } else if (!isolation_run(work, code, &death)) {
         /* Later seeds are not run, and must not seem to have passed. */
-        bool is_allowed = !run->many && failure_is_allowed(&death.failure,
-                                                           &run->request.allow);
+        bool is_allowed =
+            !run->many_seeds &&
+            failure_is_allowed(&death.failure, &run->request.allow);
         save_and_report_death(run, &death, is_allowed);
         *code = is_allowed ? EXIT_AS_EXPECTED : EXIT_BROKEN;
         return false;

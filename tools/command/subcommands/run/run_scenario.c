@@ -57,15 +57,15 @@ void run_add_origin(struct run *run, const char *path,
     char *note =
         origin_of_scenario(&run->request, run->program, "run", path, scenario);
     if (note != NULL) {
-        sim_text_put(&run->origins, note);
+        sim_text_put(&run->origin_warnings, note);
     }
     free(note);
 }
 
 void run_print_origins(const struct run *run)
 {
-    if (run->origins.size > 0) {
-        terminal_print(stdout, TERMINAL_CAUTION, run->origins.bytes);
+    if (run->origin_warnings.size > 0) {
+        terminal_print(stdout, TERMINAL_CAUTION, run->origin_warnings.bytes);
     }
 }
 
@@ -77,17 +77,18 @@ static void print_report(struct run *run, const struct report *report,
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
     bool is_quiet = run->request.quiet && !report->is_allowed;
-    if (!run->request.json && (surplus || (good && (run->many || is_quiet)))) {
+    if (!run->request.json &&
+        (surplus || (good && (run->many_seeds || is_quiet)))) {
         return; /* The progress bar stays. */
     }
     progress_bar_clear(&run->bar);
-    if (run->request.quiet && !run->request.json && !run->many &&
+    if (run->request.quiet && !run->request.json && !run->many_seeds &&
         run->failures->count > 0) {
         putchar('\n');
     }
     if (run->request.json) {
         report_print_json(report, stdout);
-    } else if (run->many) {
+    } else if (run->many_seeds) {
         run_print_short(run, report);
     } else {
         struct report noted = *report;
@@ -114,8 +115,8 @@ static bool is_surplus(struct run *run, const char *path,
     }
     uint64_t count = duplicates_add(&run->duplicates, path, &failure,
                                     report->outcome->result.seed);
-    return run->many && (count > run->request.max_alike ||
-                         duplicates_are_enough(path, &failure));
+    return run->many_seeds && (count > run->request.max_alike ||
+                               duplicates_are_enough(path, &failure));
 }
 
 /* Saves a failure, before it is printed. Returns its path, or NULL. */
@@ -209,7 +210,7 @@ static bool waive_if_allowed(const struct run *run, const struct report *report,
 
 bool run_is_brief(const struct run *run)
 {
-    return run->request.json ? run->request.brief : run->many;
+    return run->request.json ? run->request.brief : run->many_seeds;
 }
 
 /* Repeats a failed run, to check that it is reproducible and to diagnose it.
@@ -221,7 +222,7 @@ static char *rerun_failure(const struct run *run, struct report *report,
     const struct sim_result *result = &outcome->result;
     enum exit_code code = report_exit_code(report);
     char *last_steps = NULL;
-    if ((run->many && !run->request.json) || report->differs) {
+    if ((run->many_seeds && !run->request.json) || report->differs) {
         return NULL;
     }
     if (!report_fails_strict(report) &&
@@ -263,7 +264,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
         report_trace_drawn(scenario, run->trace);
     }
     runner_catch_interrupt();
-    bool bar = !run->many && !run->runner.verbose && !run->request.quiet;
+    bool bar = !run->many_seeds && !run->runner.verbose && !run->request.quiet;
     if (bar) {
         progress_bar_start(&run->bar);
     }
@@ -272,7 +273,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
                             .options = &run->runner,
                             .outcome = &outcome,
                             .remarks = &remarks,
-                            .strict = run->request.strict && !run->many};
+                            .strict = run->request.strict && !run->many_seeds};
     run->runner.samples = run->request.samples ? &samples : NULL;
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
     report.samples = run->runner.samples;

@@ -37,12 +37,12 @@ void run_print_short(struct run *run, const struct report *report)
         return;
     }
     report_print_short(report, stdout);
-    if (run->first_repeat == NULL && code != EXIT_INTERRUPTED) {
-        run->first_repeat = sim_strdup(report->repro_command);
+    if (run->first_repro == NULL && code != EXIT_INTERRUPTED) {
+        run->first_repro = sim_strdup(report->repro_command);
         run->first_explain = report_can_be_explained(report)
                                  ? sim_strdup(report->explain_command)
                                  : NULL;
-        run->repeat_reads_stream = report->reads_stream;
+        run->needs_same_input = report->reads_stream;
     }
 }
 
@@ -241,14 +241,14 @@ static void print_total(const struct seed_loop *loop)
         duplicates_print_hint(&run->duplicates, loop->files[i].path,
                               count_runs(loop, i), stdout);
     }
-    if (run->first_repeat != NULL) {
+    if (run->first_repro != NULL) {
         printf("To reproduce the first failure%s: %s\n",
-               run->repeat_reads_stream ? " with the same input" : "",
-               run->first_repeat);
+               run->needs_same_input ? " with the same input" : "",
+               run->first_repro);
     }
     if (run->first_explain != NULL) {
         printf("To explain the first failure%s: %s\n",
-               run->repeat_reads_stream ? " with the same input" : "",
+               run->needs_same_input ? " with the same input" : "",
                run->first_explain);
     }
 }
@@ -344,7 +344,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
         free(loop.files[i].guide);
     }
     free(loop.files);
-    free(run->first_repeat);
+    free(run->first_repro);
     free(run->first_explain);
     return code;
 }
@@ -370,7 +370,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
     }
     enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
     duplicates_clear(&run.duplicates);
-    free(run.origins.bytes);
+    free(run.origin_warnings.bytes);
     return run.state->io_failed ? EXIT_BAD_INPUT : code;
 }
 

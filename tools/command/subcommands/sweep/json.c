@@ -92,7 +92,7 @@ static void put_finished_shards(struct sim_json_writer *writer,
 {
     struct shards whole = report->shards;
     for (uint32_t shard = 1; shard <= whole.count; shard++) {
-        whole.has[shard] = sweep_report_has(report, shard);
+        whole.has[shard] = sweep_report_has_shard(report, shard);
     }
     shards_put(writer, &whole);
 }
@@ -178,9 +178,9 @@ static void put_scenario(struct sim_json_writer *writer,
     sim_json_open_object(writer, NULL);
     const struct field *rest =
         field_rows_put(writer, sweep_scenario_fields, scenario, "lacks");
-    sim_json_put_number(writer, "runs", ranges_size(&scenario->done));
+    sim_json_put_number(writer, "runs", ranges_size(&scenario->seeds_run));
     sim_json_put_number(writer, "failed", scenario->n_failures);
-    put_ranges(writer, "done", &scenario->done);
+    put_ranges(writer, "done", &scenario->seeds_run);
     field_rows_put(writer, rest, scenario, NULL);
     sim_json_open_list(writer, "failures");
     for (size_t i = 0; i < scenario->n_failures; i++) {
@@ -221,8 +221,7 @@ char *sweep_report_json(const struct sweep_report *report)
     put_corpus(&writer, &report->corpus);
     sim_json_open_list(&writer, "scenarios");
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        put_scenario(&writer, &report->scenarios[i],
-                     sweep_report_batch(report));
+        put_scenario(&writer, &report->scenarios[i], sweep_batch_size(report));
     }
     sim_json_close_list(&writer);
     return json_finish(&writer);
@@ -313,7 +312,7 @@ static bool read_failure(struct sweep_scenario *scenario, const cJSON *item)
     if (!read_run(&failure, item, true)) {
         return false;
     }
-    if (!ranges_hold(&scenario->done, failure.seed) ||
+    if (!ranges_hold(&scenario->seeds_run, failure.seed) ||
         sweep_scenario_failure(scenario, failure.seed) != NULL) {
         failed_run_free(&failure);
         return false;
@@ -376,7 +375,7 @@ static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
             return false;
         }
         digest.batch = batch_of(seed, size);
-        sweep_scenario_digest(scenario, digest);
+        sweep_scenario_add_digest(scenario, digest);
     }
     return cJSON_IsArray(list);
 }
@@ -412,7 +411,7 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
     const cJSON *failures = json_member(item, "failures");
     const cJSON *failure;
     if (!field_rows_read(item, sweep_scenario_fields, scenario) ||
-        !read_ranges(json_member(item, "done"), &scenario->done) ||
+        !read_ranges(json_member(item, "done"), &scenario->seeds_run) ||
         !cJSON_IsArray(failures)) {
         return false;
     }
@@ -447,7 +446,7 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
     cJSON_ArrayForEach(item, scenarios)
     {
         if (!read_scenario(&report->scenarios[report->n_scenarios++], item,
-                           sweep_report_batch(report))) {
+                           sweep_batch_size(report))) {
             return false;
         }
     }

@@ -31,7 +31,7 @@ static void add_failure(struct sim_text *text, const struct failed_run *failure)
 static void add_untested_parts(struct sim_text *text,
                                const struct sweep_scenario *scenario)
 {
-    uint64_t runs = ranges_size(&scenario->done);
+    uint64_t runs = ranges_size(&scenario->seeds_run);
     struct output_capture capture;
     output_capture_begin(&capture);
     remark_counts_print(&scenario->remarks, runs, capture.file);
@@ -53,7 +53,7 @@ static struct junit_case case_of_scenario(const struct sweep_scenario *scenario,
     } else if (is_untested) {
         one.failure = "tested_nothing";
         sim_text_put(&one.message, UNTESTED_MESSAGE);
-    } else if (scenario->done.count == 0) {
+    } else if (scenario->seeds_run.count == 0) {
         sim_text_put(&one.message, "no seed was run");
     }
     if (scenario->n_failures > 1) {

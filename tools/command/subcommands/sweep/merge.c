@@ -76,7 +76,7 @@ static bool contradicts(const struct sweep_scenario *a,
     for (size_t i = 0; i < a->n_failures; i++) {
         const struct failed_run *one = &a->failures[i];
         const struct failed_run *two = sweep_scenario_failure(b, one->seed);
-        if (!ranges_hold(&b->done, one->seed) ||
+        if (!ranges_hold(&b->seeds_run, one->seed) ||
             (two != NULL && failed_run_same_end(one, two))) {
             continue;
         }
@@ -126,7 +126,7 @@ static bool contradict(const struct sweep_report *report,
         const struct sweep_scenario *b = &other->scenarios[i];
         if (contradicts(a, b, others, path) ||
             contradicts(b, a, path, others) ||
-            digests_contradict(a, b, sweep_report_batch(report), path)) {
+            digests_contradict(a, b, sweep_batch_size(report), path)) {
             return true;
         }
     }
@@ -192,10 +192,10 @@ static void join_remarks(struct sweep_scenario *scenario,
                          const struct sweep_scenario *other)
 {
     struct ranges both = {0};
-    ranges_join(&both, &scenario->done);
-    ranges_join(&both, &other->done);
-    uint64_t shared = ranges_size(&scenario->done) + ranges_size(&other->done) -
-                      ranges_size(&both);
+    ranges_join(&both, &scenario->seeds_run);
+    ranges_join(&both, &other->seeds_run);
+    uint64_t shared = ranges_size(&scenario->seeds_run) +
+                      ranges_size(&other->seeds_run) - ranges_size(&both);
     ranges_clear(&both);
     remark_counts_join(&scenario->remarks, &other->remarks, shared);
 }
@@ -237,7 +237,7 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
         struct sweep_scenario *scenario = &report->scenarios[i];
         field_rows_merge(sweep_scenario_fields, scenario, &other->scenarios[i]);
         join_remarks(scenario, &other->scenarios[i]);
-        ranges_join(&scenario->done, &other->scenarios[i].done);
+        ranges_join(&scenario->seeds_run, &other->scenarios[i].seeds_run);
         join_failures(scenario, &other->scenarios[i]);
         join_digests(scenario, &other->scenarios[i]);
     }

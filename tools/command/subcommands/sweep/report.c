@@ -40,8 +40,8 @@ sweep_scenario_failure(const struct sweep_scenario *scenario, uint64_t seed)
                : NULL;
 }
 
-void sweep_scenario_digest(struct sweep_scenario *scenario,
-                           struct sweep_digest digest)
+void sweep_scenario_add_digest(struct sweep_scenario *scenario,
+                               struct sweep_digest digest)
 {
     size_t at = scenario->n_digests;
     while (at > 0 && scenario->digests[at - 1].batch >= digest.batch) {
@@ -62,7 +62,7 @@ void sweep_scenario_digest(struct sweep_scenario *scenario,
 
 /* --- questions ------------------------------------------------------------ */
 
-uint32_t sweep_report_batch(const struct sweep_report *report)
+uint32_t sweep_batch_size(const struct sweep_report *report)
 {
     const struct run_request request = {.guided = report->guided};
     return guide_batch_size(&request, report->single);
@@ -72,18 +72,18 @@ uint64_t sweep_report_runs(const struct sweep_report *report)
 {
     uint64_t runs = 0;
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        runs += ranges_size(&report->scenarios[i].done);
+        runs += ranges_size(&report->scenarios[i].seeds_run);
     }
     return runs;
 }
 
-uint64_t sweep_report_twice(const struct sweep_report *report)
+uint64_t sweep_report_reruns(const struct sweep_report *report)
 {
     uint64_t runs = 0;
     for (uint32_t i = 0; i < report->n_scenarios && report->double_check > 0;
          i++) {
-        runs +=
-            ranges_multiples(&report->scenarios[i].done, report->double_check);
+        runs += ranges_multiples(&report->scenarios[i].seeds_run,
+                                 report->double_check);
     }
     return runs;
 }
@@ -102,7 +102,7 @@ void sweep_report_missing(const struct sweep_report *report,
                           struct ranges *missing)
 {
     if (!report->by_time) {
-        ranges_missing(&report->seeds, &scenario->done, missing);
+        ranges_missing(&report->seeds, &scenario->seeds_run, missing);
     }
 }
 
@@ -110,7 +110,7 @@ void sweep_report_missing(const struct sweep_report *report,
 static bool has_some(const struct sweep_report *report, struct seeds seeds,
                      uint32_t shard)
 {
-    uint32_t size = sweep_report_batch(report);
+    uint32_t size = sweep_batch_size(report);
     uint64_t first = batch_of(seeds.first, size);
     uint64_t last = batch_of(seeds.last, size);
     return last - first >= batch_ahead(first, shard, report->shards.count);
@@ -129,7 +129,7 @@ static bool has_seeds(const struct sweep_report *report,
     return has;
 }
 
-bool sweep_report_has(const struct sweep_report *report, uint32_t shard)
+bool sweep_report_has_shard(const struct sweep_report *report, uint32_t shard)
 {
     bool has = true;
     if (report->by_time) {
@@ -144,7 +144,7 @@ bool sweep_report_has(const struct sweep_report *report, uint32_t shard)
 bool sweep_report_is_complete(const struct sweep_report *report)
 {
     for (uint32_t shard = 1; shard <= report->shards.count; shard++) {
-        if (!sweep_report_has(report, shard)) {
+        if (!sweep_report_has_shard(report, shard)) {
             return false;
         }
     }
@@ -183,7 +183,7 @@ static void clear_scenario(struct sweep_scenario *scenario)
     free(scenario->digests);
     free(scenario->path);
     free(scenario->shrunk_with);
-    ranges_clear(&scenario->done);
+    ranges_clear(&scenario->seeds_run);
 }
 
 void sweep_report_clear(struct sweep_report *report)

@@ -35,7 +35,7 @@ struct sweep_scenario {
     /* Version of the simulated machine when shrunk, or 0; not in JSON. */
     uint32_t machine_version;
     bool preempts;               /* Whether it preempts threads; not in JSON. */
-    struct ranges done;          /* Seeds that were run. */
+    struct ranges seeds_run;     /* Seeds that were run. */
     uint32_t lacks;              /* SIM_FEATURE_... bits wanted, but missing. */
     struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
@@ -64,7 +64,7 @@ struct sweep_report {
 };
 
 /* Returns the number of seeds in a batch, which is a worker's unit of work. */
-uint32_t sweep_report_batch(const struct sweep_report *report);
+uint32_t sweep_batch_size(const struct sweep_report *report);
 
 /* Inserts a failure in the order of seeds, and takes ownership of it. */
 void sweep_scenario_add(struct sweep_scenario *scenario,
@@ -75,21 +75,21 @@ const struct failed_run *
 sweep_scenario_failure(const struct sweep_scenario *scenario, uint64_t seed);
 
 /* Inserts a digest in the order of batches, unless its batch has one. */
-void sweep_scenario_digest(struct sweep_scenario *scenario,
-                           struct sweep_digest digest);
+void sweep_scenario_add_digest(struct sweep_scenario *scenario,
+                               struct sweep_digest digest);
 
 /* --- questions ------------------------------------------------------------ */
 
 /* These count all runs, those repeated for `double_check`, and the failed. */
 uint64_t sweep_report_runs(const struct sweep_report *report);
-uint64_t sweep_report_twice(const struct sweep_report *report);
+uint64_t sweep_report_reruns(const struct sweep_report *report);
 uint64_t sweep_report_failed(const struct sweep_report *report);
 
 /* Returns whether the report has all requested shards and seeds. */
 bool sweep_report_is_complete(const struct sweep_report *report);
 
 /* Returns whether the report covers all of this shard, counted from 1. */
-bool sweep_report_has(const struct sweep_report *report, uint32_t shard);
+bool sweep_report_has_shard(const struct sweep_report *report, uint32_t shard);
 
 /* Adds to `missing` the seeds that were requested and not run. A report by time
  * has none. */

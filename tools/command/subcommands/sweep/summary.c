@@ -60,8 +60,8 @@ static void print_missing_features(uint32_t lacks, FILE *out)
 static void print_scenario(const struct sweep_scenario *scenario, bool guided,
                            bool strict, FILE *out)
 {
-    uint64_t runs = ranges_size(&scenario->done);
-    char *seeds = ranges_text(&scenario->done, MAX_SEED_RANGES);
+    uint64_t runs = ranges_size(&scenario->seeds_run);
+    char *seeds = ranges_text(&scenario->seeds_run, MAX_SEED_RANGES);
     fprintf(out, "%s: ", scenario->path);
     if (runs == 0) {
         fputs("no seed was run\n", out);
@@ -144,11 +144,12 @@ void sweep_print_summary(const struct sweep_report *report,
     if (report->double_check > 0) {
         fprintf(out,
                 "%" PRIu64 " of them run twice and compared step by step\n",
-                sweep_report_twice(report));
+                sweep_report_reruns(report));
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         duplicates_print_hint(&duplicates, report->scenarios[i].path,
-                              ranges_size(&report->scenarios[i].done), out);
+                              ranges_size(&report->scenarios[i].seeds_run),
+                              out);
     }
     duplicates_clear(&duplicates);
 }
@@ -174,7 +175,7 @@ static void print_missing_shards(const struct sweep_report *report, FILE *out)
 {
     struct ranges missing = {0};
     for (uint32_t shard = 1; shard <= report->shards.count; shard++) {
-        if (!sweep_report_has(report, shard)) {
+        if (!sweep_report_has_shard(report, shard)) {
             ranges_add(&missing, (struct seeds){shard, shard});
         }
     }

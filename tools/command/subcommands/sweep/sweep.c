@@ -142,7 +142,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     struct sweep *sweep = sweeper->sweep;
     struct sweep_scenario *scenario = &sweep->report.scenarios[batch->item];
     struct seeds all =
-        batch_seeds(batch->number, sweep_report_batch(&sweep->report));
+        batch_seeds(batch->number, sweep_batch_size(&sweep->report));
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         scenario->lacks |=
             batch->outcomes[i].lacks | batch->outcomes[i].lacks_optional;
@@ -154,13 +154,13 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     }
     fflush(sweep->options.out);
     if (batch->n_outcomes > 0) {
-        ranges_add(&scenario->done,
+        ranges_add(&scenario->seeds_run,
                    (struct seeds){batch->seeds.first,
                                   batch->seeds.first + batch->n_outcomes - 1});
     }
     remark_counts_join(&scenario->remarks, &batch->remarks, 0);
     if (batch->n_outcomes == all.last - all.first + 1) {
-        sweep_scenario_digest(scenario, digest_of(batch));
+        sweep_scenario_add_digest(scenario, digest_of(batch));
     }
     if (sweeper->cannot_save) {
         driver_give_up(driver, NULL, NULL);

@@ -42,7 +42,7 @@ static void add_deviations(struct test_last_line *end,
             rule = verdict->findings[i].id.rule;
         }
     }
-    if (test_verdict_failures(verdict) > 0) {
+    if (test_n_failing_causes(verdict) > 0) {
         note_count(end, count, "deviation", "from the paper");
     } else if (count > 0) {
         sim_text_add(&end->line, "; %s %s broken, which fails with --rules",
@@ -101,7 +101,7 @@ static void add_untested_notes(struct test_last_line *end,
 struct test_last_line test_last_line_of(const struct test_verdict *verdict,
                                         size_t width)
 {
-    size_t failures = test_verdict_failures(verdict);
+    size_t failures = test_n_failing_causes(verdict);
     struct test_last_line end = {.width = width};
     sim_text_put(&end.line, ": ");
     if (failures > 0) {

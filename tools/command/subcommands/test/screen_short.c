@@ -100,7 +100,7 @@ static void print_briefly(const struct screen *screen,
     if (example->run.saved_path != NULL) {
         /* A test that fails prints its causes before it shrinks them. */
         bool is_shrunk = example->shrunk != NULL &&
-                         test_verdict_failures(screen->verdict) == 0;
+                         test_n_failing_causes(screen->verdict) == 0;
         fprintf(out, "%*sSaved in %s\n", INDENT, "",
                 is_shrunk ? example->shrunk : example->run.saved_path);
     }
@@ -204,7 +204,7 @@ static size_t source_rows_for(const struct screen *screen,
     print_fully(screen, &plain, 0, capture.file);
     print_next_steps(screen, &plain, capture.file);
     size_t rows = test_count_rows(&capture);
-    rows += test_verdict_failures(screen->verdict) > 1; /* for the others */
+    rows += test_n_failing_causes(screen->verdict) > 1; /* for the others */
     free(plain.example.shrunk);
     return rows < MAX_FAILURE_ROWS ? MAX_FAILURE_ROWS - rows : 1;
 }
@@ -355,7 +355,7 @@ void test_print_short_causes(const struct test_verdict *verdict,
 {
     struct screen screen = {verdict, program, is_quiet,
                             test_last_line_of(verdict, terminal_width(out))};
-    if (test_verdict_failures(verdict) > 0) {
+    if (test_n_failing_causes(verdict) > 0) {
         print_failed_test(&screen, out);
     }
     test_last_line_clear(&screen.end);
@@ -366,7 +366,7 @@ void test_print_short_rest(const struct test_verdict *verdict,
 {
     struct screen screen = {verdict, program, is_quiet,
                             test_last_line_of(verdict, terminal_width(out))};
-    if (test_verdict_failures(verdict) > 0) {
+    if (test_n_failing_causes(verdict) > 0) {
         print_others_shrunk(verdict, worst_cause(verdict), out);
         print_next_steps(&screen, worst_cause(verdict), out);
     } else {
