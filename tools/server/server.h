@@ -53,14 +53,14 @@ struct server {
     struct store *store;        /* the disk thread */
     struct raft_view view;      /* the node's state after its latest input */
     struct store_status disk;   /* the disk thread's status, as last polled */
-    uint64_t disk_retry_us;     /* when the disk is tried again */
+    uint64_t disk_retry_us;     /* when to reopen a failed disk */
     bool has_logged_corruption; /* a damaged Raft message was logged */
 
     struct machine machine;  /* the replicated state machine */
     uint64_t peers_version;  /* machine.n_changes when `peers` was updated */
     uint64_t log_bytes;      /* log bytes applied since the last snapshot */
     uint64_t keep_from;      /* first log index that compaction will keep */
-    uint64_t next_keep_from; /* its successor, once `recent_bytes` is large */
+    uint64_t next_keep_from; /* its value once `recent_bytes` is large */
     uint64_t recent_bytes;   /* log bytes applied from `next_keep_from` on */
 
     struct clients clients; /* incoming connections */
@@ -72,10 +72,10 @@ struct server {
 
     uint64_t leaving_since_us; /* when a signal asked it to stop, or 0 */
     uv_timer_t deadline;       /* the node's timer */
-    uint64_t deadline_us;      /* when that is due */
+    uint64_t deadline_us;      /* when that timer is due */
     uv_timer_t tick;           /* drives the periodic ..._tick() functions */
-    uv_async_t disk_wakeup;    /* the disk has finished a commit, or failed */
-    uv_prepare_t flush;        /* calls server_flush() */
+    uv_async_t disk_wakeup;    /* wakes the loop on a commit or disk failure */
+    uv_prepare_t flush;        /* calls server_flush() in each round */
     uv_signal_t signals[2];    /* SIGTERM and SIGINT */
 };
 
@@ -90,7 +90,7 @@ enum server_tag {
 
 /* Returns the tag that matches a Raft input to its reply. `from` is the server
  * that asks, or 0 for a read. `slot` (< 256) is its lane (writes.h) for a
- * proposal or session, else 0. A read's number is ORed into the result. */
+ * proposal or session, else 0. The caller ORs a read's number into the tag. */
 uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t slot);
 
 uint64_t server_now_us(void); /* monotonic; the clock of all _us instants */

@@ -19,13 +19,13 @@
 /* The bytes of `others`: room for eight addresses with their servers' ids. */
 #define TABLE_MAX_OTHERS 1024u
 
-/* A function that fails returns false, and leaves a `problem` of this size. */
+/* A function that fails returns false, with a message in `table->problem`. */
 #define PROBLEM_SIZE 512u
 
 struct table_metadata {
     uint64_t cluster;  /* random id of the cluster */
-    uint64_t identity; /* random id of the data directory */
-    raft_id id;        /* RAFT_NONE: it has not joined yet */
+    uint64_t identity; /* random id of the folder; reveals a repeated join */
+    raft_id id;        /* its Raft id; RAFT_NONE until it has joined */
     char listen[64];   /* where it accepts connections */
     char address[64];  /* the address that it advertises */
 
@@ -38,7 +38,7 @@ struct table_metadata {
 /* The row that is rewritten with each commit. */
 struct table_state {
     struct raft_hard_state hard_state;
-    uint64_t first_index; /* above last_index if there are no entries */
+    uint64_t first_index; /* the log's first; above last_index if none */
     uint64_t last_index;
     uint64_t commits; /* the count of SQLite commits, not a Raft index */
 };
@@ -57,7 +57,7 @@ enum table_statement {
 };
 
 struct table {
-    sqlite3 *file;
+    sqlite3 *file; /* the connection to the database */
     sqlite3_stmt *statements[TABLE_N_STATEMENTS];
     struct table_state state;
     int log_pages; /* pages in SQLite's write-ahead log at the last commit */

@@ -1,5 +1,6 @@
-/* The state of `raftsim test` while it runs. It searches for failures. It also
- * attacks each run that broke a rule of Raft: adds faults to provoke harm. */
+/* The state of `raftsim test` while it runs. It searches for failures. If a run
+ * breaks a rule of Raft (such as "sync before replying") without harm, it is
+ * attacked: repeated with more faults, to provoke a violation of safety. */
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
@@ -28,14 +29,14 @@ struct test_unsynced_run {
 
 struct test {
     struct run_request request; /* Options of each run, such as --node. */
-    struct plan workers;        /* Worker count, limits and shard. */
+    struct plan workers;        /* Settings of the worker processes. */
     struct test_budget budget;  /* Number of runs, and this machine's share. */
     uint64_t time_us;           /* Longest wall-clock duration, or 0. */
-    struct option_number start; /* --start-from, for `budget.first_seed`. */
+    struct option_number start; /* First seed, if --start-from gives one. */
     uint64_t stop_after;        /* Failed runs that end the search, or 0. */
-    bool no_shrink, verbose;    /* --no-shrink and --verbose. */
+    bool no_shrink, verbose;    /* Whether to skip minimizing; to say more. */
     struct report_files files;  /* Paths of the JSON and JUnit reports. */
-    const char *pages;          /* Folder of --html, or NULL. */
+    const char *pages;          /* Folder for the HTML pages, or NULL. */
     char *index_page;           /* Path of the verdict's page in it. */
 
     const char *program; /* Name of this command, as it was typed. */

@@ -6,9 +6,10 @@
  * give the same verdict, in one test or in shards that were merged. Only the
  * attacks differ, because each shard makes its own.
  *
- * A pass needs all required runs, and attacks on each deviation. A deviation is
- * a broken rule of Raft that did no harm in its run, and an attack adds faults
- * to provoke harm. A composed run has a scenario generated from its seed. */
+ * A pass needs the required runs (a set number of seeds of each scenario), and
+ * attacks on each deviation. A deviation is a broken rule of Raft, such as
+ * "sync before replying", that did no harm in its run; an attack adds faults to
+ * provoke harm. A composed run has a scenario generated from its seed. */
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
 
@@ -52,7 +53,7 @@ enum test_property_result {
 
 /* How far a failure was made smaller, in steps (inputs to nodes) of its run. */
 struct test_shrinking {
-    uint64_t steps_before, steps; /* Zero if shrinking gave no result. */
+    uint64_t steps_before, steps; /* Before and after; 0 without a result. */
     bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
 };
 
@@ -69,8 +70,8 @@ struct test_example {
     char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
     struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
     struct test_shrinking shrinking;
-    const char *file;       /* Borrowed path of a changed scenario, or NULL. */
-    bool is_on_new_cluster; /* Whether it is an attack on a new cluster. */
+    const char *file;       /* Borrowed path, if a changed scenario was run. */
+    bool is_on_new_cluster; /* Whether it is an attack that starts afresh. */
 };
 
 /* A follow-up is the series of attacks on one deviation. */
@@ -119,18 +120,18 @@ struct test_omitted {
 
 /* A verdict that is all zero is empty. */
 struct test_verdict {
-    char *node;                   /* Value of --node. */
-    struct strvec substituted;    /* Stand-in libraries in its build. */
-    struct strvec guesses;        /* What raftsim assumed about the node. */
-    struct strvec set;            /* KEY=VALUE overrides (--set). */
-    struct strvec left_out;       /* Scenarios that --set does not fit. */
+    char *node;                /* The Raft under test (--node). */
+    struct strvec substituted; /* Stand-in libraries in its build. */
+    struct strvec guesses;     /* What raftsim assumed about the node. */
+    struct strvec set;         /* KEY=VALUE overrides (--set). */
+    struct strvec left_out;    /* Names of scenarios that `set` cannot fit. */
     struct test_omitted *omitted; /* Each scenario that is not run. */
     size_t n_omitted, omitted_capacity;
     /* For each topic, why none of its scenarios is run, if that is so. */
     enum test_omission skipped[TEST_MAX_TOPICS];
     struct scope scope; /* What no run can test with this node. */
     uint32_t lacks; /* SIM_FEATURE_... bits that topics need, but it lacks. */
-    uint32_t unchecked; /* property_bit() of each that the node hides. */
+    uint32_t unchecked; /* property_bit() of each uncheckable property. */
     /* The Raft's own timeout, if scenarios' times were scaled to it; or 0. */
     uint64_t election_timeout_us;
     bool cuts_commands;     /* Whether its adapter truncates large values. */
@@ -140,7 +141,7 @@ struct test_verdict {
     struct shards shards;   /* The shards that it covers. */
     bool is_missing_shards; /* Whether `merge` lacks some. Not in reports. */
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
-    bool has_error;    /* Whether an error, such as a bad file, ended it. */
+    bool has_error;    /* Whether that was an error, such as a bad file. */
     uint64_t runs[TEST_MAX_TOPICS];    /* Runs made, by topic. */
     struct property_counts properties; /* Times checked, without attacks. */
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS]; /* By RUN_COUNT_ and topic. */
@@ -153,7 +154,7 @@ struct test_verdict {
     size_t n_findings, capacity;   /* Used and allocated `findings`. */
 };
 
-/* Each result has a name in reports, and a word and a style on the screen. */
+/* Each result has a `name` in JSON, and a `word` in `style` on the screen. */
 extern const struct test_label {
     const char *name, *word;
     enum terminal_style style;

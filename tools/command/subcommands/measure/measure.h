@@ -15,7 +15,7 @@
  * that to the next response, and client latency. */
 enum quantity {
     QUANTITY_COMMITS = SIM_SAMPLED_COUNT, /* Commits per second. */
-    QUANTITY_NEEDLESS, /* Healthy leaders replaced per run. */
+    QUANTITY_NEEDLESS, /* Elections per run that replaced a healthy leader. */
     QUANTITY_COUNT,
 };
 
@@ -24,7 +24,7 @@ struct quantity_text {
     const char *title;   /* Heading for people. */
     const char *brief;   /* Short title for the head of a column. */
     const char *meaning; /* Definition of the quantity. */
-    const char *if_none; /* Why there may be no samples. */
+    const char *if_none; /* Reason to print if it has no samples. */
     enum plot_unit unit;
 };
 
@@ -44,10 +44,10 @@ struct row_failure {
 struct row {
     size_t grid_index;          /* Index of its settings in the grid. */
     struct run_request request; /* Options; the row owns `request.set`. */
-    char *text;                 /* The scenario as it is run. */
+    char *text;                 /* Scenario's JSON, as it is run. */
     uint64_t n_runs, n_failed;
-    uint64_t n_unrecovered; /* Runs that ended unrecovered from a fault. */
-    uint32_t lacks; /* SIM_FEATURE_... bits wanted, but not in the node. */
+    uint64_t n_unrecovered; /* Runs with a fault that they never got over. */
+    uint32_t lacks;         /* SIM_FEATURE_... bits that its node is missing. */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
     struct estimate baseline[QUANTITY_COUNT][STATISTIC_COUNT];
@@ -65,7 +65,7 @@ struct measurement {
     struct option_seeds seeds;
     const char *failures;      /* Directory for saved failures. */
     const char *program;       /* Name of raftsim, as typed. */
-    const char *scenario_name; /* Name of the scenario, as typed. */
+    const char *scenario_name; /* Scenario's name or path, as typed. */
     char *command;             /* Command line that repeats the measurement. */
 
     char *path, *description; /* Path and description of the scenario. */
@@ -86,6 +86,7 @@ enum exit_code measure_prepare(struct measurement *measurement);
 enum exit_code baseline_prepare(struct measurement *measurement,
                                 const char *operand);
 
+/* Runs each row with each seed, and stores the results in the rows. */
 void measure_run(struct measurement *measurement);
 
 /* Returns the worst exit code of all runs. */
@@ -107,8 +108,7 @@ char *measure_command(const struct measurement *measurement,
 struct strvec measure_label_cells(const struct measurement *measurement,
                                   const struct row *row, bool all_columns);
 
-/* Returns the row's measure_label_cells() as one text, to be freed: "300ms, 5".
- */
+/* Returns those cells joined into one text, to be freed: "300ms, 5". */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 

@@ -22,7 +22,7 @@ struct run_state {
     const char *path;              /* Path of its scenario. */
     const struct input_text *text; /* Text of its scenario. */
     uint64_t seed;
-    char draws[DRAWS_SIZE]; /* Seeds of its setup: "17,4" (--draws), or "". */
+    char draws[DRAWS_SIZE]; /* Seeds that chose its settings: "17,4", or "". */
     uint64_t n_done, n_passed; /* Counts of the earlier runs. */
     bool io_failed;            /* Whether some output could not be written. */
 };
@@ -31,22 +31,21 @@ struct run {
     const char *program;        /* raftsim's name, as typed. */
     struct run_request request; /* The current run's command-line options. */
     enum sim_trace_format trace_format;
-    const char *junit;   /* Path of --junit, or NULL. */
+    const char *junit;   /* Path of the JUnit report to write, or NULL. */
     bool many_seeds;     /* Whether --seeds or --until-failure was given. */
-    struct guide *guide; /* State of --guided search, or NULL. */
+    struct guide *guide; /* State of a coverage-guided search, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */
     struct remark_counts *remarks; /* Scenario's untested parts, or NULL. */
     struct duplicates duplicates;  /* Counts of equal failures. */
     struct failure_list *failures; /* Failures to list at the end. */
     struct run_state *state;       /* The run in progress. */
     struct progress_bar bar; /* Progress of all runs, or of the current one. */
-    char *first_repro;     /* With `many_seeds`: the first failure's command. */
-    char *first_explain;   /* Command that explains it, or NULL. */
-    bool needs_same_input; /* Whether those two need the same piped input. */
-    struct sim_text
-        origin_warnings;   /* Warnings that run_add_origin() collected. */
-    struct strvec guesses; /* Assumptions about the Raft, as sentences. */
-    struct runner_options runner; /* Options of the simulation itself. */
+    char *first_repro;       /* Command to rerun the first failed seed. */
+    char *first_explain;     /* Command that explains it, or NULL. */
+    bool needs_same_input; /* Whether both need the scenario piped in again. */
+    struct sim_text origin_warnings; /* Text from run_add_origin(). */
+    struct strvec guesses;           /* What raftsim assumed about the Raft. */
+    struct runner_options runner;    /* Options of the simulation itself. */
 };
 
 /* --- run_scenario.c ------------------------------------------------------- */
@@ -59,13 +58,13 @@ bool run_open_trace(struct run *run);
  * worst result was `code`. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
-/* Collects a warning if the scenario was shrunk with another Raft or raftsim
- * version. run_print_origins() prints these warnings before the totals. */
+/* Collects a warning if the scenario was minimized (shrunk) with another Raft
+ * or raftsim version. run_print_origins() prints them before the totals. */
 void run_add_origin(struct run *run, const char *path,
                     const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
 
-/* Returns whether reports are short: with `many`, or for JSON with --brief. */
+/* Returns whether to be short: JSON with --brief, or text with many seeds. */
 bool run_is_brief(const struct run *run);
 
 /* Runs and reports a scenario, which was parsed from `text` with `seed`.

@@ -32,11 +32,12 @@ struct sweep_scenario {
     char *path;        /* Path as the user gave it. */
     uint64_t hash;     /* Hash of the file's bytes. */
     char *shrunk_with; /* The --node that it was shrunk with, or NULL. */
-    /* Version of the simulated machine when shrunk, or 0; not in JSON. */
+    /* Version of the simulated machine when shrunk, or 0. It and `preempts`
+     * serve to warn that the failure may not repeat; neither is in JSON. */
     uint32_t machine_version;
-    bool preempts;               /* Whether it preempts threads; not in JSON. */
+    bool preempts;               /* Whether it preempts threads. */
     struct ranges seeds_run;     /* Seeds that were run. */
-    uint32_t lacks;              /* SIM_FEATURE_... bits wanted, but missing. */
+    uint32_t lacks;              /* Wanted SIM_FEATURE_ bits the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* Ordered by batch. */
@@ -46,14 +47,14 @@ struct sweep_scenario {
 
 struct sweep_report {
     struct ranges seeds;       /* Requested seeds; without end if `by_time`. */
-    bool by_time;              /* Whether only --time limited the seeds. */
-    struct shards shards;      /* Shards; `.has` is only for `by_time`. */
+    bool by_time;              /* Whether only a duration limited the seeds. */
+    struct shards shards;      /* Shards; see sweep_report_has_shard(). */
     uint64_t max_steps;        /* Most inputs per run, or SIM_UNLIMITED. */
     uint64_t max_time_us;      /* Limit on a run's virtual time, or 0. */
     uint64_t double_check;     /* Seeds divisible by this ran twice; 0: none. */
     bool guided;               /* Whether coverage guided the runs. */
     bool single;               /* Whether an unguided batch is one seed. */
-    char *node;                /* Value of --node; never NULL. */
+    char *node;                /* The Raft under test (--node); never NULL. */
     struct strvec substituted; /* Libraries that the node's build replaced. */
     struct strvec guesses;     /* Sentences on what was assumed about it. */
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
@@ -80,7 +81,7 @@ void sweep_scenario_add_digest(struct sweep_scenario *scenario,
 
 /* --- questions ------------------------------------------------------------ */
 
-/* These count all runs, those repeated for `double_check`, and the failed. */
+/* These count all runs, those rerun to check determinism, and the failed. */
 uint64_t sweep_report_runs(const struct sweep_report *report);
 uint64_t sweep_report_reruns(const struct sweep_report *report);
 uint64_t sweep_report_failed(const struct sweep_report *report);
@@ -141,7 +142,7 @@ struct sweep_summary {
     const char *program;              /* raftsim's name, as typed. */
     const struct sim_node_type *type; /* Type of the nodes, or NULL. */
     uint64_t max_alike; /* Most failures of one kind that were listed. */
-    bool saved;         /* Whether the listed failures were saved too. */
+    bool saved;         /* Whether those were also saved as files. */
     bool strict;        /* Whether to name each fault that never took place. */
     bool quiet;         /* Whether to leave out all that went well. */
 };
