@@ -52,7 +52,7 @@ struct sim_phrase clients__new_key(const struct sim_clients *clients,
 {
     client->writes_once = true;
     return sim_phrase("c%un%u", clients__number_of(clients, client),
-                      ++client->n_named);
+                      ++client->n_new_keys);
 }
 
 void clients__keep_key(struct client *client, uint64_t key)

@@ -30,8 +30,8 @@ bool sim_clients_is_list(const struct sim_clients *clients, uint64_t key)
     return false;
 }
 
-uint32_t clients__find_part(const struct sim_clients *clients, uint64_t list,
-                            uint64_t part)
+uint32_t clients__count_part(const struct sim_clients *clients, uint64_t list,
+                             uint64_t part)
 {
     uint32_t size;
     uint32_t part_size;
@@ -97,7 +97,7 @@ struct sim_misread sim_misread_of(const struct sim_clients *clients,
             }
             continue;
         }
-        uint32_t count = clients__find_part(clients, seen, value);
+        uint32_t count = clients__count_part(clients, seen, value);
         if (count > 1) {
             return (struct sim_misread){SIM_MISREAD_TWICE, value, id - 1};
         }

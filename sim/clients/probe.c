@@ -24,7 +24,7 @@ static void ask(struct sim_clients *clients, uint64_t now_us,
     uint32_t number = clients->workload.clients;
     clients__no_action(clients, number, action);
     if (request == SIM_PROBE_SESSION) {
-        probe_of(clients)->request = SIM_REQUEST_SESSION;
+        probe_of(clients)->request_kind = SIM_REQUEST_SESSION;
     } else {
         clients__begin(clients, number, now_us, operations[request],
                        SIM_PROBE_KEY, "");

@@ -41,10 +41,11 @@ static bool calls_service(const struct sim_clients *clients,
     if (client->kind == CLIENT_PROBE) {
         return false;
     }
-    return client->request == SIM_REQUEST_COMMAND
+    return client->request_kind == SIM_REQUEST_COMMAND
                ? clients->service_writes &&
-                     client->asked.kind == SIM_HISTORY_WRITE
-               : clients->service_reads && client->request == SIM_REQUEST_READ;
+                     client->recorded.kind == SIM_HISTORY_WRITE
+               : clients->service_reads &&
+                     client->request_kind == SIM_REQUEST_READ;
 }
 
 void clients__open_call(const struct sim_clients *clients,
@@ -54,17 +55,17 @@ void clients__open_call(const struct sim_clients *clients,
         return;
     }
     if (client->write_way == SIM_WRITE_DELETE) {
-        *sim_intern_note(clients->keys, client->asked.key) = MAY_BE_EMPTY;
+        *sim_intern_note(clients->keys, client->recorded.key) = MAY_BE_EMPTY;
     }
     client->may_reuse_key = false;
     SIM_PUSH(client->calls, client->n_calls, client->calls_capacity,
              (struct client_call){.attempt = client->attempt,
                                   .operation = client->operation,
-                                  .key = client->asked.key,
+                                  .key = client->recorded.key,
                                   .asked_us = now_us,
                                   .writes_once = client->writes_once,
-                                  .is_write =
-                                      client->asked.kind == SIM_HISTORY_WRITE});
+                                  .is_write = client->recorded.kind ==
+                                              SIM_HISTORY_WRITE});
     client->operation = SIM_NO_OPERATION;
 }
 
@@ -95,8 +96,8 @@ static void renew_write(struct sim_clients *clients, struct client *client,
     } else if (last.value_size > 0) {
         memcpy(value, last.value, last.value_size);
     }
-    clients__set(clients, clients__number_of(clients, client), now_us, key,
-                 value, last.value_size);
+    clients__begin_write(clients, clients__number_of(clients, client), now_us,
+                         key, value, last.value_size);
     free(value);
     free(key);
 }
@@ -107,12 +108,12 @@ void clients__renew_call(struct sim_clients *clients, struct client *client,
     if (!calls_service(clients, client)) {
         return;
     }
-    if (client->asked.kind == SIM_HISTORY_WRITE) {
+    if (client->recorded.kind == SIM_HISTORY_WRITE) {
         renew_write(clients, client, now_us);
     } else if (clients->history != NULL) {
         client->operation = sim_history_invoke(
             clients->history, clients__number_of(clients, client), now_us,
-            &client->asked);
+            &client->recorded);
     }
     action->begun = client->operation;
 }
@@ -195,7 +196,7 @@ void sim_clients_note_response(struct sim_clients *clients,
     case SIM_ANSWER_LATER:
         sim_history_fail(clients->history, call.operation);
         if (call.is_write && clients->has_stale_reads) {
-            clients__review_reads(clients, call.operation);
+            clients__revoke_exemptions(clients, call.operation);
         }
         break;
     case SIM_ANSWER_UNKNOWN:
@@ -220,7 +221,7 @@ bool sim_clients_read_next(struct sim_clients *clients, uint64_t now_us,
     char *name = sim_format("%.*s", (int)size, (const char *)bytes);
     request.key = name;
     sim_clients_order(clients, now_us, &request, action);
-    clients->items[action->client].may_fail =
+    clients->items[action->client].key_may_be_absent =
         *sim_intern_note(clients->keys, *key) == MAY_BE_EMPTY;
     free(name);
     return true;
@@ -239,7 +240,7 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
 
 bool sim_clients_may_fail(const struct sim_clients *clients, uint32_t client)
 {
-    return clients->items[client].may_fail;
+    return clients->items[client].key_may_be_absent;
 }
 
 bool sim_clients_is_done(const struct sim_clients *clients, uint32_t client)

@@ -48,12 +48,13 @@ static bool was_written(const struct sim_clients *clients, uint64_t key,
     const uint8_t *bytes = sim_clients_value(clients, value, &size);
     *first = 0;
     for (bool has_more = value != 0; has_more; has_more = size > 0) {
-        uint64_t part = clients__take_part(clients, bytes, &size);
+        uint64_t part = clients__pop_last_part(clients, bytes, &size);
         const struct sim_history_operation *write =
             find_write(clients->history, key, part);
-        if (write == NULL || (write->request.appends
-                                  ? clients__find_part(clients, value, part) > 1
-                                  : size > 0)) {
+        if (write == NULL ||
+            (write->request.appends
+                 ? clients__count_part(clients, value, part) > 1
+                 : size > 0)) {
             return false;
         }
         *first = write->request.appends ? 0 : part;
@@ -79,7 +80,7 @@ static bool was_replaced(const struct sim_clients *clients,
             continue;
         }
         if (write->request.appends &&
-            clients__find_part(clients, value, write->request.value) > 0) {
+            clients__count_part(clients, value, write->request.value) > 0) {
             continue;
         }
         if (write->request.value == first) {
@@ -110,7 +111,7 @@ bool clients__exempt_read(struct sim_clients *clients, struct client *client,
     return client->reads_again;
 }
 
-void clients__review_reads(struct sim_clients *clients, uint32_t write)
+void clients__revoke_exemptions(struct sim_clients *clients, uint32_t write)
 {
     struct sim_history *history = clients->history;
     const struct sim_history_operation *refused =

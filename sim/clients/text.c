@@ -52,8 +52,8 @@ static bool has_known_writer(const struct sim_clients *clients, uint64_t value)
     return value != 0 && *sim_intern_note(clients->values, value) != NO_WRITER;
 }
 
-uint64_t clients__take_part(const struct sim_clients *clients,
-                            const uint8_t *bytes, uint32_t *size)
+uint64_t clients__pop_last_part(const struct sim_clients *clients,
+                                const uint8_t *bytes, uint32_t *size)
 {
     uint32_t from = 0;
     uint64_t part = sim_intern_find(clients->values, bytes, *size);
@@ -75,7 +75,7 @@ static struct sim_phrase list_text(const struct sim_clients *clients,
     uint32_t size;
     const uint8_t *bytes = sim_clients_value(clients, value, &size);
     while (size > 0 && !has_known_writer(clients, value)) {
-        uint64_t part = clients__take_part(clients, bytes, &size);
+        uint64_t part = clients__pop_last_part(clients, bytes, &size);
         if (part == 0) {
             return (struct sim_phrase){""};
         }

@@ -80,8 +80,8 @@ void clients__waits_free(struct client_waits *waits)
 
 static uint32_t kind_of(const struct client *client)
 {
-    return client->request == SIM_REQUEST_SESSION ? SIM_WAITS_FOR_SESSION
-                                                  : client->wants;
+    return client->request_kind == SIM_REQUEST_SESSION ? SIM_WAITS_FOR_SESSION
+                                                       : client->op_kind;
 }
 
 static struct sim_wait describe(const struct sim_clients *clients,
@@ -108,7 +108,8 @@ static struct sim_wait describe(const struct sim_clients *clients,
     }
     if (wait.asks_for != SIM_WAITS_FOR_SESSION) {
         uint32_t size;
-        const uint8_t *key = sim_clients_key(clients, client->asked.key, &size);
+        const uint8_t *key =
+            sim_clients_key(clients, client->recorded.key, &size);
         memcpy(wait.key, key,
                size < SIM_WAIT_KEY_SIZE ? size : SIM_WAIT_KEY_SIZE - 1);
     }
