@@ -10,7 +10,8 @@
 struct settings_peer {
     uint64_t sent_us;  /* time of the last message to it, or of its joining */
     uint64_t heard_us; /* time of its last response; 0: none */
-    uint64_t asked_us; /* `sent_us` when its last message arrived */
+    uint64_t asked_us; /* latest start of a read lease that it backs:
+                          `sent_us` when its last message arrived */
     bool is_opaque;    /* it has sent a message that cannot be read */
     bool has_acknowledged;    /* it has acknowledged entries since it joined */
     uint64_t acknowledged_us; /* when it last did so */
@@ -46,18 +47,18 @@ struct settings_node {
     uint64_t written_id;    /* the id of the latest durable one */
     uint64_t disk_us;       /* since when it has waited for a write to finish */
 
-    uint32_t leader;               /* the leader that it knows, or SIM_NONE */
-    uint64_t heard_leader_us;      /* when it last heard from a leader */
-    struct sim_set pre_votes;      /* pre-votes got since its last campaign */
-    bool may_campaign;             /* it may have got a TimeoutNow message */
-    uint64_t campaign_term;        /* its term at its last campaign or boot */
+    uint32_t leader;          /* the leader that it knows, or SIM_NONE */
+    uint64_t heard_leader_us; /* when it last heard from a leader */
+    struct sim_set pre_votes; /* pre-votes got since its last campaign */
+    bool may_campaign;        /* a TimeoutNow may have waived the pre-vote */
+    uint64_t campaign_term;   /* its term at its last campaign or boot */
     struct settings_asker *askers; /* indexed by node */
 
     /* As a leader: */
     uint64_t timer_us;    /* when its timer last fired */
     uint64_t beat_us;     /* when a timer last made it send something */
-    struct sim_set heard; /* senders; emptied once they are a quorum */
-    uint64_t unheard_us;  /* the time since `heard` was last emptied */
+    struct sim_set heard; /* nodes heard from; emptied once they are a quorum */
+    uint64_t unheard_us;  /* time since then, for the CheckQuorum check */
     uint32_t transfer_to; /* target of this step's transfer, or SIM_NONE */
     struct settings_peer *peers; /* indexed by node */
 };
@@ -85,7 +86,7 @@ static inline bool has_feature(const struct sim_settings *settings,
     return (settings->type->features & feature) != 0;
 }
 
-/* Counts a check as made. Returns `is_wrong`, or false after a violation. */
+/* Counts a check. Returns `is_wrong`, unless a violation was already found. */
 static inline bool is_first_violation(struct sim_settings *settings,
                                       bool is_wrong)
 {
