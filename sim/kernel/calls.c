@@ -74,7 +74,8 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
     int64_t result =
         check_descriptor(kernel__file(kernel, first), type->arguments[0]);
     kernel->n_values = 0;
-    kernel->call_us = now_us + sim_kernel_day_us(kernel) + kernel->skipped_us;
+    kernel->call_us =
+        now_us + sim_kernel_day_offset_us(kernel) + kernel->skipped_us;
     if (result == 0) {
         result = type->make(kernel, arguments);
         packets__flush(kernel, true);

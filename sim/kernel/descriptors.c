@@ -153,8 +153,8 @@ bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
     return false;
 }
 
-bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
-                          int64_t *result)
+bool sim_kernel_next_synced(struct sim_kernel *kernel, int64_t *ticket,
+                            int64_t *result)
 {
     assert(kernel->n_done <= kernel->n_syncs);
     if (kernel->n_done == 0) {

@@ -51,19 +51,19 @@ int64_t kernel__hold(struct sim_kernel *kernel,
     return 0;
 }
 
-uint64_t sim_kernel_day_us(const struct sim_kernel *kernel)
+uint64_t sim_kernel_day_offset_us(const struct sim_kernel *kernel)
 {
     return kernel->day_us + (uint64_t)kernel->moved_us;
 }
 
-void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us)
+void sim_kernel_set_day_shift(struct sim_kernel *kernel, int64_t moved_us)
 {
     int64_t most_us = (int64_t)EPOCH_US / 2;
     moved_us = moved_us > -most_us ? moved_us : -most_us;
     kernel->moved_us = moved_us < most_us ? moved_us : most_us;
 }
 
-bool sim_kernel_has_failed(const struct sim_kernel *kernel)
+bool sim_kernel_had_disk_error(const struct sim_kernel *kernel)
 {
     return kernel->has_failed;
 }

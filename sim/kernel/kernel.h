@@ -70,17 +70,17 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
 bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
                            int64_t *events);
 /* Takes the ticket and result of the next finished sync; false if none. */
-bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
-                          int64_t *result);
+bool sim_kernel_next_synced(struct sim_kernel *kernel, int64_t *ticket,
+                            int64_t *result);
 
 /* Returns whether either function above may have an event to give. */
 bool sim_kernel_has_events(const struct sim_kernel *kernel);
 
 /* Returns by how much the time of day is ahead of the program's clock. */
-uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
+uint64_t sim_kernel_day_offset_us(const struct sim_kernel *kernel);
 
 /* Returns whether the disk has let a call fail in this incarnation. */
-bool sim_kernel_has_failed(const struct sim_kernel *kernel);
+bool sim_kernel_had_disk_error(const struct sim_kernel *kernel);
 
 /* The most data on one disk. It is far less than the size that programs see,
  * because the simulator's memory holds a live and a durable copy. */
@@ -102,9 +102,9 @@ struct sim_kernel_packet {
     uint32_t from, to;
     const uint8_t *bytes;
     size_t size;
-    bool is_new;     /* Has data that the current step has written. */
-    bool is_resent;  /* Repeats data of an earlier packet. */
-    uint32_t number; /* post()'s result for the stream's last new data. */
+    bool is_new;          /* Has data that the current step has written. */
+    bool is_resent;       /* Repeats data of an earlier packet. */
+    uint32_t last_posted; /* post()'s result for the stream's last new data. */
 };
 
 /* The cluster's network, disks and timers, for the kernels. Times are
@@ -148,7 +148,7 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed);
 void sim_kernel_begin_step(struct sim_kernel *kernel);
 
 /* Sets the total by which faults have shifted the program's time of day. */
-void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us);
+void sim_kernel_set_day_shift(struct sim_kernel *kernel, int64_t moved_us);
 
 /* Ends the step, and returns whether it sent anything. `is_seen` means that it
  * had another visible effect, so a crash cannot undo its changes of files. Nor

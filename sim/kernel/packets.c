@@ -522,7 +522,7 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
                                              .size = sizeof header + size,
                                              .is_new = last > end->posted,
                                              .is_resent = end->arrived < last,
-                                             .number = end->last_posted};
+                                             .last_posted = end->last_posted};
     end->posted = end->written;
     uint32_t number = post(kernel->all, &packet);
     end->last_posted = packet.is_new ? number : end->last_posted;

@@ -72,7 +72,7 @@ static void go_on(struct sim_audit *audit)
         check = &audit__checks[++audit->row];
     }
     audit->goes_on = check->state != NULL;
-    audit->due_us = cluster->now_us;
+    audit->check_began_us = cluster->now_us;
     audit->began_us = cluster->now_us;
     audit->attempt_us = cluster->now_us;
     audit->attempts = 0;
@@ -145,7 +145,8 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
     sim_text_put(&text, ".");
     struct sim_symptom symptom = {.kind = check->symptom,
                                   .time.from_us = audit->began_us,
-                                  .waited_us = audit->began_us - audit->due_us};
+                                  .waited_us =
+                                      audit->began_us - audit->check_began_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_text(evidence,
                   audit->progress->tolerance.is_demanded
@@ -201,7 +202,7 @@ static void close_attempt(struct sim_audit *audit,
 static void pass_deadline(struct sim_audit *audit,
                           const struct liveness_check *check)
 {
-    assert(audit->due_us <= audit->began_us);
+    assert(audit->check_began_us <= audit->began_us);
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->counts.elections != audit->seen_elections ||
         sim_backlog_is_draining(&audit->queued_behind, cluster) ||

@@ -32,9 +32,10 @@ struct sim_audit {
     bool is_whole; /* No fault stays, and all nodes are in `reliable`. */
     bool goes_on;  /* The audit has begun and is not over. */
 
-    size_t row;      /* The current check's row in audit__checks. */
-    uint32_t node;   /* The node that the check is about. */
-    uint64_t due_us; /* When the check began, before any renewed time limit. */
+    size_t row;              /* The current check's row in audit__checks. */
+    uint32_t node;           /* The node that the check is about. */
+    uint64_t check_began_us; /* When the check began, before any renewed time
+                                limit. */
     uint64_t began_us, deadline_us;   /* Bounds of its current time limit. */
     struct sim_backlog queued_behind; /* The logs' backlog at `began_us`. */
     /* Attempts of this check; at most its max_attempts, unless that is 0. */
@@ -51,20 +52,21 @@ struct sim_audit {
     uint64_t mark;
     uint64_t read_us; /* When the read after a write was sent, or SIM_NEVER. */
     bool was_taken;   /* `node` has had a read pending in this attempt. */
-    struct sim_action request; /* The last request to the operator. */
-    uint64_t refusals;         /* Requests of `op` refused before `request`. */
+    struct sim_action change; /* The last request to the operator. */
+    uint64_t refusals;        /* Requests of `op` refused before `change`. */
 
     /* The last reads and requests use the time limit of the current check. */
     bool has_read_back; /* sim_audit_reads_back() has finished. */
     uint64_t key;       /* Number of the key that is being read back, or 0. */
     uint32_t reader;    /* The client that reads it. */
-    enum sim_probe_request asked; /* Which of the "last requests" is pending. */
+    enum sim_probe_request
+        probe_request; /* Which of the "last requests" is pending. */
 
-    uint32_t subject;  /* The voter that is removed and added again. */
-    uint32_t paced_by; /* The leader when `healed_us` was measured. */
+    uint32_t spare_voter;  /* The voter that is removed and added again. */
+    uint32_t burst_leader; /* The leader when `burst_took_us` was measured. */
     /* The least time that the healed cluster took for a burst of commands, to
      * compare with that after a restart of all nodes; 0 if quick enough. */
-    uint64_t healed_us;
+    uint64_t burst_took_us;
 };
 
 /* Reads back the written keys to find lost writes, and returns whether that

@@ -367,20 +367,21 @@ static bool can_change(struct sim_audit *audit)
         cluster->n_refused == 0 &&
         (sim_set_is_empty(&cluster->witnesses) ||
          sim_cluster_can(cluster, SIM_FEATURE_WITNESSES))) {
-        audit->subject = find_spare_voter(audit);
+        audit->spare_voter = find_spare_voter(audit);
     }
-    return audit->subject != SIM_NONE;
+    return audit->spare_voter != SIM_NONE;
 }
 
 static bool has_subject(struct sim_audit *audit)
 {
-    return audit->subject != SIM_NONE;
+    return audit->spare_voter != SIM_NONE;
 }
 
 /* Returns whether the removed node can catch up, as a new voter has to. */
 static bool can_add_subject(struct sim_audit *audit)
 {
-    return has_subject(audit) && sim_set_has(&audit->reliable, audit->subject);
+    return has_subject(audit) &&
+           sim_set_has(&audit->reliable, audit->spare_voter);
 }
 
 static void request(struct sim_audit *audit, enum sim_action_kind kind)
@@ -388,12 +389,12 @@ static void request(struct sim_audit *audit, enum sim_action_kind kind)
     /* Half of all runs try each way. */
     bool joint = sim_cluster_can(audit->cluster, SIM_FEATURE_JOINT) &&
                  audit->began_us % 2 == 0;
-    struct sim_reach reach = {.nodes = {{audit->subject}, 1}};
-    audit->request = (struct sim_action){
+    struct sim_reach reach = {.nodes = {{audit->spare_voter}, 1}};
+    audit->change = (struct sim_action){
         .kind = kind, .joint = joint ? SIM_JOINT_ALWAYS : SIM_JOINT_NEVER};
     audit->refusals = sim_operator_count(audit->op).refused;
     audit->mark =
-        sim_operator_request(audit->op, &audit->request, &reach, false);
+        sim_operator_request(audit->op, &audit->change, &reach, false);
 }
 
 static void demote(struct sim_audit *audit)
@@ -487,12 +488,12 @@ static enum liveness_state measure_healed(struct sim_audit *audit)
         return CHECK_WAITS;
     }
     if (took_us <= 2 * quick_us(audit)) {
-        audit->healed_us = 0;
+        audit->burst_took_us = 0;
         return CHECK_PASSED;
     }
-    if (audit->healed_us == 0 || took_us < audit->healed_us) {
-        audit->healed_us = took_us;
-        audit->paced_by = audit->node;
+    if (audit->burst_took_us == 0 || took_us < audit->burst_took_us) {
+        audit->burst_took_us = took_us;
+        audit->burst_leader = audit->node;
     }
     return CHECK_AGAIN;
 }
@@ -501,7 +502,7 @@ static void restart_all(struct sim_audit *audit)
 {
     struct sim_cluster *cluster = audit->cluster;
     uint32_t n_refused = cluster->n_refused;
-    for (uint32_t node = 1; node <= cluster->n && audit->healed_us > 0;
+    for (uint32_t node = 1; node <= cluster->n && audit->burst_took_us > 0;
          node++) {
         /* A stop that was called off may have left other settings. */
         sim_cluster_set_next_options(cluster, node,
@@ -512,16 +513,17 @@ static void restart_all(struct sim_audit *audit)
     }
     /* A start has found a corrupted disk, and fewer members may be quicker. */
     if (cluster->n_refused > n_refused) {
-        audit->healed_us = 0;
+        audit->burst_took_us = 0;
     }
-    if (audit->healed_us > 0 && sim_cluster_runs(cluster, audit->paced_by)) {
-        sim_cluster_expire_timer(cluster, audit->paced_by);
+    if (audit->burst_took_us > 0 &&
+        sim_cluster_runs(cluster, audit->burst_leader)) {
+        sim_cluster_expire_timer(cluster, audit->burst_leader);
     }
 }
 
 static bool was_slow(struct sim_audit *audit)
 {
-    return audit->healed_us > 0;
+    return audit->burst_took_us > 0;
 }
 
 /* Passes unless the restarted cluster is twice as fast. The first burst does
@@ -532,9 +534,9 @@ static enum liveness_state measure_fresh(struct sim_audit *audit)
     if (took_us == 0) {
         return CHECK_WAITS;
     }
-    bool is_alike = audit->attempts > 1 && 2 * took_us >= audit->healed_us;
-    return is_alike || audit->node != audit->paced_by ? CHECK_PASSED
-                                                      : CHECK_AGAIN;
+    bool is_alike = audit->attempts > 1 && 2 * took_us >= audit->burst_took_us;
+    return is_alike || audit->node != audit->burst_leader ? CHECK_PASSED
+                                                          : CHECK_AGAIN;
 }
 
 /* -------------------------------------------------------------------------- */

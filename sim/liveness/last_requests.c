@@ -130,7 +130,7 @@ static void ask(struct sim_audit *audit, enum sim_probe_request request)
     while (!is_offered(cluster, request)) {
         request++;
     }
-    audit->asked = request;
+    audit->probe_request = request;
     audit->began_us = cluster->now_us;
     audit->queued_behind = sim_backlog_mark(cluster);
     if (request == SIM_PROBE_REQUEST_COUNT) {
@@ -158,15 +158,16 @@ enum liveness_state audit__last_requests_state(struct sim_audit *audit)
         /* Sessions that clients had asked for can close the probe's. */
         bool lost = sim_cluster_can(cluster, SIM_FEATURE_SESSIONS) &&
                     !sim_clients_probe_has_session(audit->clients);
-        ask(audit, lost ? SIM_PROBE_SESSION : audit->asked + 1);
+        ask(audit, lost ? SIM_PROBE_SESSION : audit->probe_request + 1);
     } else if (cluster->now_us >= audit->deadline_us) {
         if (!sim_backlog_is_draining(&audit->queued_behind, cluster)) {
-            report_unanswered(audit, audit->asked, NULL, 0);
+            report_unanswered(audit, audit->probe_request, NULL, 0);
             return CHECK_PASSED; /* A violation ends the audit anyway. */
         }
         sim_backlog_update(&audit->queued_behind, cluster);
         set_deadline(audit);
         audit__wake(audit, audit->deadline_us);
     }
-    return audit->asked < SIM_PROBE_REQUEST_COUNT ? CHECK_WAITS : CHECK_PASSED;
+    return audit->probe_request < SIM_PROBE_REQUEST_COUNT ? CHECK_WAITS
+                                                          : CHECK_PASSED;
 }

@@ -47,7 +47,7 @@ static void begin(struct sim_progress *progress)
     progress->laggard.node = SIM_NONE;
     progress->livelocked = SIM_LIVELOCK_NONE;
     progress->is_late = false;
-    progress->number++;
+    progress->wait_id++;
     progress->committed = false;
     progress->queued_behind = sim_backlog_mark(cluster);
     sim_cluster_forget_exits(cluster);
@@ -56,10 +56,10 @@ static void begin(struct sim_progress *progress)
     sim_cluster_carry_out(cluster, &action);
     uint64_t deadline_us =
         cluster->now_us + cluster->scenario->expect.progress_within_us;
-    sim_trace_wait(cluster->trace, now(progress), progress->number, action.data,
-                   action.size, deadline_us);
+    sim_trace_wait(cluster->trace, now(progress), progress->wait_id,
+                   action.data, action.size, deadline_us);
     sim_event_queue_push(cluster->queue, deadline_us, SIM_QUEUE_DEADLINE, 0,
-                         progress->number);
+                         progress->wait_id);
 }
 
 static void reach(struct sim_progress *progress)
@@ -77,7 +77,7 @@ static void call_off(struct sim_progress *progress)
     assert(progress->waits);
     stop_waiting(progress);
     sim_trace_wait_off(progress->cluster->trace, now(progress),
-                       progress->number);
+                       progress->wait_id);
 }
 
 static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
@@ -233,7 +233,7 @@ static void look_for_livelock(struct sim_progress *progress)
     if (progress->livelocked != SIM_LIVELOCK_NONE) {
         progress->next_look_us = UINT64_MAX;
         sim_event_queue_push(cluster->queue, cluster->now_us,
-                             SIM_QUEUE_DEADLINE, 0, progress->number);
+                             SIM_QUEUE_DEADLINE, 0, progress->wait_id);
     } else if (soon_us < progress->next_look_us) {
         progress->next_look_us = soon_us;
     }
@@ -354,7 +354,7 @@ static void end_for_overload(struct sim_progress *progress)
         reach(progress);
         return;
     }
-    progress->overloaded++;
+    progress->n_overloaded++;
     progress->backlog = sim_backlog_size(cluster);
     SIM_REPORT(cluster, SIM_WORLD_OVERLOAD, .number = progress->backlog);
 }
@@ -533,12 +533,12 @@ static bool has_to_begin_anew(struct sim_progress *progress)
 
 static bool is_waiting(const struct sim_progress *progress, uint64_t number)
 {
-    return progress->waits && progress->number == number;
+    return progress->waits && progress->wait_id == number;
 }
 
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
 {
-    assert(number <= progress->number);
+    assert(number <= progress->wait_id);
     assert(progress->repeats <= MAX_REPEATS);
     if (is_waiting(progress, number) && has_to_begin_anew(progress)) {
         call_off(progress);

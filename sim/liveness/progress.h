@@ -40,7 +40,7 @@ struct sim_progress {
     struct sim_faults *faults;
     struct sim_tolerance tolerance; /* The faults that have to be tolerated. */
     bool waits;                     /* A wait is under way. */
-    uint64_t number;                /* Number of the latest wait, from 1. */
+    uint64_t wait_id;               /* Number of the latest wait, from 1. */
     bool committed;                 /* The probe's command is committed. */
     uint64_t needs_index;    /* The index that every member has to apply. */
     uint64_t seen_elections; /* Number of elections at that commit. */
@@ -65,7 +65,7 @@ struct sim_progress {
     uint64_t seen_changes;     /* Changes of members until that call. */
     bool was_calm;             /* sim_progress_is_due() at that call. */
     bool is_last_due;          /* The next call has to begin the last wait. */
-    uint64_t overloaded;       /* Count of waits that the load cut short. */
+    uint64_t n_overloaded;     /* Count of waits that the load cut short. */
     uint64_t backlog;          /* Uncommitted entries at the last of them. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };

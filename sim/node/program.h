@@ -112,7 +112,8 @@ enum sim_admin_request {
 struct sim_claim {
     bool leads, follows; /* Both false if it said nothing of that. */
     uint64_t term;       /* The term that it leads, or 0 if it does not say. */
-    uint32_t done; /* A bit for each sim_admin_request that it carried out. */
+    uint32_t
+        admin_done; /* A bit for each sim_admin_request that it carried out. */
     /* The node whose addition or removal ended, or SIM_NONE. */
     uint32_t changed;
     enum sim_outcome outcome; /* How the change of `changed` ended. */
@@ -128,7 +129,7 @@ struct sim_service_counts {
      * said so, each within an election timeout of the one before. */
     struct sim_set leaders;
     uint64_t term;          /* The term of the latest claim to lead, or 0. */
-    uint32_t done;          /* Union of `done` of all claims. */
+    uint32_t admin_done;    /* Union of `admin_done` of all claims. */
     struct sim_set removed; /* Nodes whose removal was requested. */
     uint32_t changing;      /* The node being added or removed, or SIM_NONE. */
 };

@@ -154,12 +154,12 @@ void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
 {
     struct admin *admin = world_of(cluster)->admin;
     struct sim_service_counts *served = &cluster->counts.served;
-    served->done |= claim.done;
-    if ((claim.done >> SIM_ADMIN_SNAPSHOT & 1u) != 0) {
+    served->admin_done |= claim.admin_done;
+    if ((claim.admin_done >> SIM_ADMIN_SNAPSHOT & 1u) != 0) {
         SIM_REPORT(cluster, SIM_WORLD_ADMIN_DONE, .node = node,
                    .text = "has taken a snapshot");
     }
-    if ((claim.done >> SIM_ADMIN_TRANSFER & 1u) != 0) {
+    if ((claim.admin_done >> SIM_ADMIN_TRANSFER & 1u) != 0) {
         SIM_REPORT(cluster, SIM_WORLD_ADMIN_DONE, .node = node,
                    .text = "transfers its leadership");
     }

@@ -27,7 +27,7 @@ static uint32_t post_packet(void *context, const struct sim_kernel_packet *sent)
                         sim_packets_put(cluster->packets, sent->from, sent->to,
                                         sent->bytes, sent->size, 1));
     packet->given_term = cluster->machines[sent->from].view.hard_state.term;
-    packet->recorded = sent->is_resent ? sent->number : REC_NONE;
+    packet->recorded = sent->is_resent ? sent->last_posted : REC_NONE;
     if (sent->is_new) {
         cluster->machines[sent->from].starting_until_us = 0;
         observers__send(cluster, packet);
@@ -117,10 +117,10 @@ void cluster__update_day(struct sim_cluster *cluster, uint32_t node)
 {
     const struct sim_machine *machine = &cluster->machines[node];
     int64_t second = (int64_t)sim_cluster_second_us(cluster);
-    sim_kernel_move_day(machine->kernel,
-                        machine->day_us / second * (int64_t)SECOND_US +
-                            machine->day_us % second * (int64_t)SECOND_US /
-                                second);
+    sim_kernel_set_day_shift(machine->kernel,
+                             machine->day_us / second * (int64_t)SECOND_US +
+                                 machine->day_us % second * (int64_t)SECOND_US /
+                                     second);
 }
 
 /* Ends the kernel's part of a node's step, and returns whether it sent. */

@@ -213,7 +213,7 @@ int64_t sync_file(struct pair *pair, int fd, bool fails)
     cr_assert_eq(call(pair, 1, "fsync", fd), IN_PROGRESS);
     int64_t given = pair->reply.values[0].number;
     sim_kernel_end_sync(kernel_of(pair, 1), fails);
-    cr_assert(sim_kernel_next_done(kernel_of(pair, 1), &ticket, &result));
+    cr_assert(sim_kernel_next_synced(kernel_of(pair, 1), &ticket, &result));
     cr_assert_eq(ticket, given);
     return result;
 }

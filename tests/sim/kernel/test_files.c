@@ -294,13 +294,13 @@ Test(kernel_files, a_sync_after_a_failed_one_succeeds_without_its_data)
     call(pair, 1, "write", log, "b");
     cr_expect_eq(sync_file(pair, log, true), IO_ERROR);
     cr_expect_str_eq(pair->reported, "1: the fsync of log fails with EIO");
-    cr_expect(sim_kernel_has_failed(sim_kernel_of(pair->kernels, 1)));
+    cr_expect(sim_kernel_had_disk_error(sim_kernel_of(pair->kernels, 1)));
     cr_expect_eq(sync_file(pair, log, false), 0);
     cr_expect(file_equals(pair, "log", "ab"));
     crash(pair, 1, false, SIM_UNFINISHED_KEPT);
     restart(pair, 1);
     cr_expect(file_equals(pair, "log", "a"));
-    cr_expect(!sim_kernel_has_failed(sim_kernel_of(pair->kernels, 1)));
+    cr_expect(!sim_kernel_had_disk_error(sim_kernel_of(pair->kernels, 1)));
     pair_free(pair);
 }
 

@@ -334,7 +334,7 @@ static void call_anything(struct pair *pair, uint32_t node)
     }
     if (reply.result == IN_PROGRESS && reply.n_values == 1) {
         sim_kernel_end_sync(kernel, sim_prng_chance(&pair->prng, 200000));
-        cr_assert(sim_kernel_next_done(kernel, &number, &number));
+        cr_assert(sim_kernel_next_synced(kernel, &number, &number));
     }
     while (sim_kernel_next_ready(kernel, &number, &number)) {
     }

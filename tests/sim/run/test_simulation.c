@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/run/history.h"
 #include "sim/liveness/progress.h"
+#include "sim/run/history.h"
 #include "tests/support/ruler_node.h"
 #include "tests/support/sim_harness.h"
 
@@ -737,15 +737,15 @@ Test(simulation, a_change_of_the_members_begins_the_wait_anew)
                                     .faults = rig->faults,
                                     .tolerance.cluster = rig->cluster};
     sim_progress_look(&progress, false);
-    cr_expect_eq(progress.number, 1);
+    cr_expect_eq(progress.wait_id, 1);
     sim_progress_look(&progress, false);
     cr_assert(rig_do(rig, 1));
     sim_progress_look(&progress, false);
-    cr_expect_eq(progress.number, 1);
+    cr_expect_eq(progress.wait_id, 1);
     cr_assert(rig_do(rig, 0));
     sim_progress_look(&progress, false);
-    cr_expect_eq(progress.number, 2);
+    cr_expect_eq(progress.wait_id, 2);
     sim_progress_look(&progress, false);
-    cr_expect_eq(progress.number, 2);
+    cr_expect_eq(progress.wait_id, 2);
     rig_free(rig);
 }

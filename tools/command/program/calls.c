@@ -148,7 +148,7 @@ void program__put_events(struct program_node *node)
     int64_t descriptors[MAX_STREAMS];
     size_t count = put_ready(node, "ready", descriptors);
     sim_json_open_list(&node->line, "done");
-    while (sim_kernel_next_done(node->kernel, &ticket, &result)) {
+    while (sim_kernel_next_synced(node->kernel, &ticket, &result)) {
         put_signed(&node->line, ticket);
         put_signed(&node->line, result);
         node->n_tickets_done++;

@@ -130,7 +130,7 @@ static void take_admin_result(const struct program_output *output,
         node->claim.outcome = outcome;
     }
     if (outcome == SIM_OUTCOME_OK) {
-        node->claim.done |= 1u << admin_request;
+        node->claim.admin_done |= 1u << admin_request;
         node->program->history.admin_done |= 1u << admin_request;
         return;
     }

@@ -32,8 +32,8 @@ static void put_common_keys(struct program_node *node, uint64_t us)
     program__put_debug(node);
     node->now_us = put_time(node, "now_us", us);
     if (node->program->traits.makes_calls &&
-        node->day_us != sim_kernel_day_us(node->kernel)) {
-        node->day_us = sim_kernel_day_us(node->kernel);
+        node->day_us != sim_kernel_day_offset_us(node->kernel)) {
+        node->day_us = sim_kernel_day_offset_us(node->kernel);
         sim_json_put_number(&node->line, "day_us", node->day_us);
     }
 }

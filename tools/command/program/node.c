@@ -207,7 +207,7 @@ static enum sim_node_status step_node(struct sim_node *base,
              (input->kind == SIM_INPUT_START && !node->child.end.is_silent));
         bool has_disk_error = node->child.end.has_ended &&
                               node->kernel != NULL &&
-                              sim_kernel_has_failed(node->kernel);
+                              sim_kernel_had_disk_error(node->kernel);
         if ((has_disk_error || has_read_damage) &&
             program_settings.shows_errors) {
             fprintf(stderr,

@@ -27,7 +27,7 @@ static bool has_worked_in_run(const struct program_node *node,
                               enum program_part part)
 {
     const struct program *program = node->program;
-    uint32_t done = program->traits.hides_role ? node->served->done
+    uint32_t done = program->traits.hides_role ? node->served->admin_done
                                                : program->history.admin_done;
     switch (part) {
     case PROGRAM_PROPOSALS:
