@@ -6,9 +6,9 @@
  * waits for the disk gives a ticket, a number by which its result is delivered
  * later. The caller wakes the program for such pending events.
  *
- * A stream's packet says how far its sender has written, and so stands for all
- * earlier ones too. A packet that is lost is sent again after a while. There
- * are no packets that only acknowledge.
+ * A packet of a stream (a TCP connection) says how far its sender has written,
+ * and so stands for all earlier ones too. A lost packet is sent again after a
+ * while. There are no packets that only acknowledge.
  *
  * A step is a program's reaction to one input. A crash at the very time of a
  * step may fall between two of its calls, unless others have seen an effect of
@@ -76,7 +76,7 @@ bool sim_kernel_next_synced(struct sim_kernel *kernel, int64_t *ticket,
 /* Returns whether either function above may have an event to give. */
 bool sim_kernel_has_events(const struct sim_kernel *kernel);
 
-/* Returns by how much the time of day is ahead of the program's clock. */
+/* Returns the wall-clock time minus the program's monotonic clock. */
 uint64_t sim_kernel_day_offset_us(const struct sim_kernel *kernel);
 
 /* Returns whether the disk has let a call fail in this incarnation. */
@@ -102,13 +102,14 @@ struct sim_kernel_packet {
     uint32_t from, to;
     const uint8_t *bytes;
     size_t size;
-    bool is_new;          /* Has data that the current step has written. */
-    bool is_resent;       /* Repeats data of an earlier packet. */
-    uint32_t last_posted; /* post()'s result for the stream's last new data. */
+    bool is_new;    /* Has data that is sent for the first time. */
+    bool is_resent; /* Has data that has not arrived, perhaps sent before. */
+    /* The id that post() gave the stream's previous packet with new data. It
+     * lets a trace show a retransmission as the same message. */
+    uint32_t last_posted;
 };
 
-/* The cluster's network, disks and timers, for the kernels. Times are
- * virtual. */
+/* The cluster's network, disks and timers. All times are virtual. */
 struct sim_kernel_world {
     void *context;
     uint64_t retry_us;      /* First timeout for a retransmission. */
@@ -117,7 +118,7 @@ struct sim_kernel_world {
     bool fsync_keeps_names; /* A file's fsync also saves its name. */
 
     uint64_t (*now_us)(void *context);
-    /* Sends a packet, and returns any number for it. Later, the packet is given
+    /* Sends a packet, and returns an id of its choice. The packet later goes
      * to sim_kernels_deliver() or sim_kernels_lose(). */
     uint32_t (*post)(void *context, const struct sim_kernel_packet *packet);
     /* Returns whether packets can pass between two machines, in both ways. */
@@ -144,15 +145,14 @@ struct sim_kernel *sim_kernel_of(struct sim_kernels *kernels, uint32_t node);
  * decides short reads, /dev/urandom, and the order of names in folders. */
 void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed);
 
-/* Begins a later step. */
-void sim_kernel_begin_step(struct sim_kernel *kernel);
+void sim_kernel_begin_step(struct sim_kernel *kernel); /* After the first. */
 
-/* Sets the total by which faults have shifted the program's time of day. */
+/* Sets the total by which faults have shifted the program's wall clock. */
 void sim_kernel_set_day_shift(struct sim_kernel *kernel, int64_t moved_us);
 
 /* Ends the step, and returns whether it sent anything. `is_seen` means that it
- * had another visible effect, so a crash cannot undo its changes of files. Nor
- * can a crash undo the machine's first start, which may set it up. */
+ * had another visible effect, such as an answer to a client. A crash then
+ * cannot undo its file changes. Nor can it undo the machine's first start. */
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen);
 
 /* Kills the process, and undoes a step under way. One that has just ended may
@@ -168,25 +168,25 @@ const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels);
 
 bool sim_kernel_has_power(const struct sim_kernel *kernel);
 
-/* Flips a durable bit in a file that probably holds the kind of data `record`,
- * and reports that. Returns false if there is none to flip. */
+/* Flips a durable bit in a file that probably holds what `record` names, such
+ * as the log, and calls report(). Returns false if there is none to flip. */
 bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
                         struct sim_prng *prng);
 
-/* The counts of a process's open descriptors, for the check of leaks. The
- * "last" stream or file is the one with the highest descriptor. */
+/* The counts of a process's open descriptors, for the check of leaks. The peer
+ * and the file, those with the highest descriptor, are examples for reports. */
 struct sim_census {
-    uint32_t all;
+    uint32_t all;   /* Open descriptors of any kind. */
     uint32_t ended; /* Streams that have failed, or that the peer closed. */
     uint32_t live;  /* Other streams that have a peer. */
-    uint32_t peer_node, peer_port; /* The last stream's peer, or 0. */
-    const char *file;              /* The last file's name, or NULL. */
-    uint32_t files;                /* Files and folders. */
+    uint32_t peer_node, peer_port; /* One stream's other end, or 0. */
+    const char *file;              /* One open file's name, or NULL. */
+    uint32_t files;                /* Number of open files and folders. */
 };
 
 struct sim_census sim_kernel_census(const struct sim_kernel *kernel);
 
-/* Returns whether these bytes are a packet of a kernel. */
+/* Returns whether a message's bytes are a packet that a kernel has posted. */
 bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
 
 /* Describes a packet, with the beginning of its data. */

@@ -3,7 +3,7 @@
  *
  * Every run has the "last requests": a client asks for a session, a write and
  * reads. With the scenario's "keeps_promises" there are more checks:
- *   - each request that a node has taken is answered, with no other to push it;
+ *   - each request that a node has taken is answered, even if no more follow;
  *   - each feature that the nodes declare works, at every node that offers it;
  *   - the cluster is as fast as after a restart of all nodes, which leaves
  *     nothing of any fault in their memories.
@@ -26,46 +26,44 @@
 struct sim_audit {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    struct sim_operator *op; /* Changes members, and transfers leadership. */
+    struct sim_operator *op; /* The simulated admin, who changes members. */
     struct sim_progress *progress; /* The waits for a new commit. */
     struct sim_set reliable;       /* The nodes that the checks may count on. */
     bool is_whole; /* No fault stays, and all nodes are in `reliable`. */
     bool goes_on;  /* The audit has begun and is not over. */
 
-    size_t row;              /* The current check's row in audit__checks. */
+    size_t row;              /* The current check's index in audit__checks. */
     uint32_t node;           /* The node that the check is about. */
-    uint64_t check_began_us; /* When the check began, before any renewed time
-                                limit. */
-    uint64_t began_us, deadline_us;   /* Bounds of its current time limit. */
-    struct sim_backlog queued_behind; /* The logs' backlog at `began_us`. */
-    /* Attempts of this check; at most its max_attempts, unless that is 0. */
-    uint32_t attempts;
-    uint64_t elections;      /* Number of elections when the audit began. */
-    uint64_t seen_elections; /* Elections when the deadline was set. */
+    uint64_t check_began_us; /* Start of the check's first time limit. */
+    /* Its current limit, which a new leader or a draining backlog renews. */
+    uint64_t began_us, deadline_us;
+    struct sim_backlog queued_behind; /* The entries already in the logs. */
+    uint32_t attempts;       /* Number of attempts at this check of `node`. */
+    uint64_t elections;      /* Election count after the last requests. */
+    uint64_t seen_elections; /* Election count when the deadline was set. */
 
     bool is_open;               /* An attempt is under way. */
     uint64_t attempt_us;        /* Start of this attempt, or of the next. */
-    uint64_t attempt_elections; /* Number of elections at that start. */
-    /* A value by which the attempt's result is judged. For a read by lease, it
-     * is the count of such reads before; for a transfer, the target (SIM_NONE:
-     * any node); for a change of members, the number that `op` gave it. */
+    uint64_t attempt_elections; /* Election count at that start. */
+    /* A note by which to recognize success. A read by lease notes the count of
+     * such reads, which must grow; a transfer, its target (SIM_NONE: any node);
+     * a change of members, the id by which to ask `op` about it. */
     uint64_t mark;
-    uint64_t read_us; /* When the read after a write was sent, or SIM_NEVER. */
-    bool was_taken;   /* `node` has had a read pending in this attempt. */
-    struct sim_action change; /* The last request to the operator. */
-    uint64_t refusals;        /* Requests of `op` refused before `change`. */
+    uint64_t read_us; /* Start of a timed read after a write, or SIM_NEVER. */
+    bool was_taken;   /* `node` accepted the read, and so must serve it. */
+    struct sim_action change; /* The change of members last asked of `op`. */
+    uint64_t refusals;        /* Count of refused changes before that one. */
 
-    /* The last reads and requests use the time limit of the current check. */
+    /* The last reads and requests also use `began_us` and `deadline_us`. */
     bool has_read_back; /* sim_audit_reads_back() has finished. */
-    uint64_t key;       /* Number of the key that is being read back, or 0. */
+    uint64_t key;       /* The key being read back, from 1; 0 before any. */
     uint32_t reader;    /* The client that reads it. */
-    enum sim_probe_request
-        probe_request; /* Which of the "last requests" is pending. */
+    enum sim_probe_request probe_request; /* The pending "last request". */
 
     uint32_t spare_voter;  /* The voter that is removed and added again. */
     uint32_t burst_leader; /* The leader when `burst_took_us` was measured. */
-    /* The least time that the healed cluster took for a burst of commands, to
-     * compare with that after a restart of all nodes; 0 if quick enough. */
+    /* The best time for a burst of commands after the faults, to compare with
+     * that after a restart of all nodes; 0 if too quick to be suspect. */
     uint64_t burst_took_us;
 };
 

@@ -40,12 +40,12 @@ struct sim_progress {
     struct sim_faults *faults;
     struct sim_tolerance tolerance; /* The faults that have to be tolerated. */
     bool waits;                     /* A wait is under way. */
-    uint64_t wait_id;               /* Number of the latest wait, from 1. */
+    uint64_t wait_id;               /* The latest wait's serial, from 1. */
     bool committed;                 /* The probe's command is committed. */
     uint64_t needs_index;    /* The index that every member has to apply. */
-    uint64_t seen_elections; /* Number of elections at that commit. */
-    /* Retries of the wait, at most 10: its command was committed, but at the
-     * deadline a member lagged, and a new leader may need a command. */
+    uint64_t seen_elections; /* Election count when `committed` was set. */
+    /* Count of retries, at most 10. A wait is retried if a member still lags at
+     * the deadline under a new leader, which may need a command to commit. */
     uint32_t repeats;
     uint64_t since_us;     /* Start of the wait. Invariant: since_us <= now. */
     uint64_t waited_us;    /* Total time of the earlier waits. */
@@ -53,20 +53,22 @@ struct sim_progress {
     struct sim_livelock livelock; /* The state at the last commit or apply. */
     struct sim_laggard laggard;   /* The follower that is furthest behind. */
     enum sim_livelock_kind livelocked; /* The livelock found, if any. */
-    uint64_t repeated_last; /* The slowest member's last index at a retry. */
-    /* By node: its traffic when it last advanced; kept between the waits. */
+    uint64_t repeated_last; /* A lagging log's end at the latest retry. */
+    /* By node: its traffic at its last advance, for sim_livelock_exhausts(). */
     struct sim_laggard nodes[SIM_MAX_NODES + 1];
-    bool is_late;           /* The last quarter of the wait has begun. */
-    uint64_t seen_answered; /* Responses to other clients until then. */
+    bool is_late; /* The last quarter of the wait has begun. */
+    /* Samples from when it began, to tell a slow cluster from a stuck one: */
+    uint64_t seen_answered;           /* Count of other clients' answers. */
     struct sim_backlog queued_behind; /* The entries before the probe's. */
-    uint32_t seen_straggler;          /* The first member that lagged then. */
-    uint64_t seen_applied;     /* That member's last applied index then. */
-    uint64_t seen_faults;      /* Faults until the last sim_progress_look(). */
-    uint64_t seen_changes;     /* Changes of members until that call. */
-    bool was_calm;             /* sim_progress_is_due() at that call. */
-    bool is_last_due;          /* The next call has to begin the last wait. */
-    uint64_t n_overloaded;     /* Count of waits that the load cut short. */
-    uint64_t backlog;          /* Uncommitted entries at the last of them. */
+    uint32_t seen_straggler;          /* A member that lagged, or SIM_NONE. */
+    uint64_t seen_applied;            /* That member's last applied index. */
+    /* The counts of faults and of changes of members, and the result of
+     * sim_progress_is_due(), at the last sim_progress_look(). */
+    uint64_t seen_faults, seen_changes;
+    bool was_calm;
+    bool is_last_due;      /* sim_progress_end() has asked for the last wait. */
+    uint64_t n_overloaded; /* Waits without a result because of the load. */
+    uint64_t backlog;      /* Count of uncommitted entries after the latest. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };
 
@@ -79,8 +81,7 @@ void sim_progress_end(struct sim_progress *progress);
  * `fault_ended` says that the event ended a fault, which restarts the wait. */
 void sim_progress_look(struct sim_progress *progress, bool fault_ended);
 
-/* Handles the deadline of wait `number`. If that still goes on, it fails,
- * begins anew, or ends without a result, as described above. */
+/* Handles the deadline of the wait with the id `number`, unless it is over. */
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number);
 
 /* Returns how long all waits have taken so far. */

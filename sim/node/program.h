@@ -112,17 +112,15 @@ enum sim_admin_request {
 struct sim_claim {
     bool leads, follows; /* Both false if it said nothing of that. */
     uint64_t term;       /* The term that it leads, or 0 if it does not say. */
-    uint32_t
-        admin_done; /* A bit for each sim_admin_request that it carried out. */
-    /* The node whose addition or removal ended, or SIM_NONE. */
-    uint32_t changed;
+    uint32_t admin_done; /* Bit i: it carried out sim_admin_request i. */
+    uint32_t changed;    /* Whose addition or removal ended, or SIM_NONE. */
     enum sim_outcome outcome; /* How the change of `changed` ended. */
 };
 
 /* What the nodes' own service has done in a run. */
 struct sim_service_counts {
     uint64_t writes;              /* Writes that were answered with OK. */
-    uint64_t values;              /* Reads that returned a value. */
+    uint64_t values;              /* Count of reads that returned a value. */
     uint64_t empty_reads;         /* Reads of a key without a value. */
     uint64_t uninterpreted_reads; /* Reads whose reply fits no pattern. */
     /* The nodes that said that they lead `term`. Without terms, the latest that
@@ -141,14 +139,13 @@ struct sim_program_start {
     uint32_t generation;  /* How often it was removed and added again. */
     bool is_upgraded;     /* The node has to run its new version. */
     const struct sim_configuration *first_members; /* At the run's start. */
-    /* The scenario's /raft options, without overrides for single nodes. */
+    /* The options common to all nodes, by which the clock's rate is set. */
     const struct sim_node_options *usual;
     uint64_t snapshot_every; /* Entries between snapshots; 0: no snapshots. */
     uint64_t snapshot_keep;  /* Entries to keep before a snapshot. */
     /* When preemption of threads ends, by the node's clock, or 0. */
     uint64_t preempts_until_us;
-    /* The version of the simulated machine on which the scenario was shrunk, or
-     * 0 if that is not known. */
+    /* The simulated machine's version in a saved failure, to imitate; or 0. */
     uint32_t machine_version;
     const struct sim_image *image; /* The stored Raft state to start from. */
     struct sim_kernel *kernel;     /* NULL if the node makes no system calls. */
@@ -175,9 +172,9 @@ struct sim_program_end {
     /* The cause of a crash, such as "KeyError at raft.py:120", or empty. */
     char crash[SIM_CAUSE_SIZE];
     bool has_ended;  /* It has crashed, or its process ended unexpectedly. */
-    bool is_silent;  /* The program did not answer in time. */
-    bool is_invalid; /* The protocol cannot express its Raft's state. */
-    struct sim_position snapshot; /* A snapshot that fits no log, or zero. */
+    bool is_silent;  /* It hung: it did not answer raftsim in time. */
+    bool is_invalid; /* Its state is impossible, such as a log with a gap. */
+    struct sim_position snapshot; /* One it showed that fits no log, or zero. */
     uint64_t term; /* The node's term when it showed that snapshot. */
     /* It has exited on purpose, with this code. It still takes steps, in which
      * it does nothing, until the simulator restarts it. */
@@ -198,7 +195,8 @@ struct sim_program {
      * means that it declares that a read may return an old value. */
     bool serves_writes, serves_reads, has_stale_reads;
     bool serves_appends, serves_deletes;
-    /* Its own shortest plus longest election timeout; 0: the scenario's. */
+    /* Its built-in shortest plus longest election timeout (twice the mean). Its
+     * clock is scaled to match the scenario's mean. 0: it uses the latter. */
     uint64_t timeouts_us;
     bool takes_initial; /* It accepts the scenario's /initial state. */
 
@@ -206,7 +204,7 @@ struct sim_program {
      * has recovered its own data; `*found` then has it, from index 1 on. */
     bool (*begin)(struct sim_node *node, const struct sim_program_start *start,
                   struct sim_image *found);
-    /* These four describe the last step; a result is valid until the next. */
+    /* Getters for what the last step did; a result is valid until the next. */
     struct sim_data_changes (*changes)(const struct sim_node *node);
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_claim (*claim)(const struct sim_node *node);
