@@ -15,7 +15,7 @@ void expect__note(struct sim_expect_tracker *tracker,
                   struct sim_symptom symptom, const struct late *late,
                   const char *format, ...)
 {
-    assert(tracker->n_awaited <= tracker->n_missed);
+    assert(tracker->n_watched <= tracker->n_missed);
     if (tracker->n_missed == SIM_EXPECT_MAX_MISSES) {
         return;
     }
@@ -34,7 +34,7 @@ void expect__note(struct sim_expect_tracker *tracker,
     va_end(list);
     if (late != NULL) {
         missed->late = *late;
-        tracker->n_awaited += late->came ? 0 : 1;
+        tracker->n_watched += late->came ? 0 : 1;
     }
 }
 
@@ -76,10 +76,10 @@ static void check_count(struct sim_expect_tracker *tracker,
     uint64_t seen = after > before ? after - before : 0;
     if (seen < count->at_least) {
         struct late late = {.kind = LATE_COUNT,
-                            .what = count->what,
-                            .field = count->field,
-                            .needs = before + count->at_least,
-                            .number = count->at_least,
+                            .count_name = count->what,
+                            .count_offset = count->field,
+                            .target = before + count->at_least,
+                            .min_rise = count->at_least,
                             .due_us = end_us};
         struct sim_symptom symptom = {.kind = count->too_few,
                                       .count = count->at_least};
@@ -152,10 +152,10 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
     uint64_t within_us = sim_expect_new_leader_us(state->window);
     struct late late = {
         .kind = LATE_COUNT,
-        .what = "election",
-        .field = offsetof(struct sim_expect_sample, elections),
-        .needs = state->start.elections + 1,
-        .number = 1,
+        .count_name = "election",
+        .count_offset = offsetof(struct sim_expect_sample, elections),
+        .target = state->start.elections + 1,
+        .min_rise = 1,
         .due_us = from_us + within_us < end_us ? from_us + within_us : end_us};
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS,
                                   .time.until_us = late.due_us};

@@ -16,7 +16,7 @@ static struct window_state *begun(const struct sim_expect_tracker *tracker,
 /* Returns when the next sample is needed: at once, while a miss is watched. */
 static uint64_t next_edge(const struct sim_expect_tracker *tracker)
 {
-    uint64_t next_us = tracker->n_awaited > 0 ? 0 : tracker->opens_us;
+    uint64_t next_us = tracker->n_watched > 0 ? 0 : tracker->opens_us;
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
         const struct window_state *state = begun(tracker, i);
         if (state->phase == OPEN && state->window->until_us < next_us) {
@@ -159,7 +159,7 @@ static void look_for_late(struct sim_expect_tracker *tracker,
             late->leader = sample->leader;
             late->healed = tracker->healed;
             late->after_end = tracker->ended;
-            tracker->n_awaited--;
+            tracker->n_watched--;
         }
     }
 }
@@ -167,7 +167,7 @@ static void look_for_late(struct sim_expect_tracker *tracker,
 void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
                         const struct sim_expect_sample *sample)
 {
-    if (tracker->n_awaited > 0) {
+    if (tracker->n_watched > 0) {
         look_for_late(tracker, sample);
     }
     if (now_us >= tracker->next_us) {
@@ -190,7 +190,7 @@ void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
     sim_expect_advance(tracker, now_us, sample);
     tracker->ended = true;
     tracker->ended_us = now_us;
-    tracker->n_before = tracker->n_missed;
+    tracker->n_missed_by_end = tracker->n_missed;
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
         struct window_state *state = begun(tracker, i);
         if (state->phase == OPEN && state->window->until_us == SIM_UNLIMITED) {
@@ -260,7 +260,7 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
         check_cut_short(tracker, now_us);
     }
     if (is_cut_short(tracker, violation)) {
-        tracker->n_missed = tracker->n_before;
+        tracker->n_missed = tracker->n_missed_by_end;
     }
     check_violation(tracker, violation);
     for (uint32_t i = 0; i < tracker->n_missed; i++) {

@@ -23,14 +23,14 @@ enum late_kind {
 struct late {
     enum late_kind kind;
     const struct sim_expect_window *window; /* The one that was missed. */
-    const char *what;      /* LATE_COUNT: the count's name: "write_error". */
-    size_t field;          /* The count's offset in a sample. */
-    uint64_t needs;        /* The count at the window's start + `number`. */
-    uint64_t number;       /* The expected rise of the count in the window. */
-    uint32_t node, log;    /* See LATE_LEADER and LATE_LOG, in this order. */
-    uint64_t led_until_us; /* End of the leadership of `node`, or 0. */
-    uint64_t due_us;       /* When it had to be true. */
-    bool came;             /* It came true later, at `came_us`. */
+    const char *count_name; /* LATE_COUNT: the count's name: "write_error". */
+    size_t count_offset;    /* The count's offset in a sample. */
+    uint64_t target;        /* The count at the window's start + `min_rise`. */
+    uint64_t min_rise;      /* The expected rise of the count in the window. */
+    uint32_t node, log;     /* See LATE_LEADER and LATE_LOG, in this order. */
+    uint64_t led_until_us;  /* End of the leadership of `node`, or 0. */
+    uint64_t due_us;        /* When it had to be true. */
+    bool came;              /* It came true later, at `came_us`. */
     uint64_t came_us;
     uint32_t leader; /* The leader at `came_us`, or SIM_NONE. */
     bool healed;     /* It came after all faults had ended. */
@@ -79,14 +79,14 @@ struct sim_expect_tracker {
     struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
     /* The number of misses that may still come true; at most `n_missed`. */
-    uint32_t n_awaited;
-    uint64_t seen_us;  /* The time of the last sample. */
-    uint32_t leader;   /* The leader in that sample. */
-    bool hides_state;  /* Nodes hide leaders, terms, logs and members. */
-    bool ended;        /* The scenario's duration is over. */
-    uint64_t ended_us; /* When it was over. */
-    uint32_t n_before; /* Misses noted before `ended_us`. */
-    bool healed;       /* All faults were ended at `ended_us`. */
+    uint32_t n_watched;
+    uint64_t seen_us;         /* The time of the last sample. */
+    uint32_t leader;          /* The leader in that sample. */
+    bool hides_state;         /* Nodes hide leaders, terms, logs and members. */
+    bool ended;               /* The scenario's duration is over. */
+    uint64_t ended_us;        /* When it was over. */
+    uint32_t n_missed_by_end; /* Misses noted before `ended_us`. */
+    bool healed;              /* All faults were ended at `ended_us`. */
 };
 
 /* --- checks.c: the check of each key -------------------------------------- */

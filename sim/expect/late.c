@@ -47,7 +47,7 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
     case LATE_NOT:
         break;
     case LATE_COUNT:
-        return expect__count(sample, late->field) >= late->needs;
+        return expect__count(sample, late->count_offset) >= late->target;
     case LATE_LEADER:
         return sample->leader == late->node;
     case LATE_ANY_LEADER:
@@ -76,10 +76,11 @@ static struct sim_phrase describe_late_event(const struct late *late)
 {
     switch (late->kind) {
     case LATE_COUNT:
-        return late->number == 1 ? sim_phrase("it came")
-                                 : sim_phrase("%s %" PRIu64 " came",
-                                              expect__key_text(late->what).text,
-                                              late->number);
+        return late->min_rise == 1
+                   ? sim_phrase("it came")
+                   : sim_phrase("%s %" PRIu64 " came",
+                                expect__key_text(late->count_name).text,
+                                late->min_rise);
     case LATE_LEADER:
     case LATE_ANY_LEADER:
         return late->leader == SIM_NONE

@@ -527,7 +527,7 @@ static void add_last_steps(const struct sim_recorder *rec,
         if (latest != REC_NONE && sim_rec_get(rec, latest)->kind != REC_CRASH) {
             uint64_t step =
                 step_before(rec, latest, most, blame->stuck_since_us);
-            blame->last_steps[node] = step > 0 ? step : 1;
+            blame->trace_from[node] = step > 0 ? step : 1;
         }
     }
 }
@@ -630,7 +630,7 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
         blame_change(rec, rec->failed,
                      (struct sim_state_change){SIM_STATE_CHANGE_APPLY, index},
                      blame);
-        blame->is_early = index > evidence->items[1].position.index;
+        blame->applied_early = index > evidence->items[1].position.index;
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_NO_VALID_ORDER) {
         const struct rec_result *result =

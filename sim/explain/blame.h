@@ -62,7 +62,7 @@ struct sim_blame {
     bool kept_files; /* With `was_lost`: no fault harmed the node's files. */
     /* The node applied an index too early, so the first statement that applied
      * it is blamed, and not the last. */
-    bool is_early;
+    bool applied_early;
     uint32_t client; /* For a RESPONSE change: the client that got it. */
     bool is_read;    /* Whether that response was to a read. */
 
@@ -84,7 +84,7 @@ struct sim_blame {
 
     /* By node, the step from which to trace it to the run's end, after a stall
      * or a node's exit. It is 0 otherwise, and for a node that is down. */
-    uint64_t last_steps[SIM_MAX_NODES + 1];
+    uint64_t trace_from[SIM_MAX_NODES + 1];
     uint64_t stuck_since_us; /* A lock held from then to the end is stuck. */
 
     struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */

@@ -146,7 +146,8 @@ static struct fault_note *note_of(const struct sim_injector *injector,
                : NULL;
 }
 
-void injector__note(struct sim_injector *injector, struct active_fault *fault)
+void injector__note_effect(struct sim_injector *injector,
+                           struct active_fault *fault)
 {
     struct fault_note *note = note_of(injector, fault->action);
     fault->idle = sim_action_is_on_links(fault->action)

@@ -291,7 +291,7 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
     };
     uint32_t reached = is_on_links(&fault) ? event.n_links : event.n_nodes;
     bool is_longer = prolongs(injector, &fault);
-    injector__note(injector, &fault);
+    injector__note_effect(injector, &fault);
     if (reached > 0 && sim_action_lasts(action)) {
         remember(injector, &fault);
     }

@@ -72,7 +72,7 @@ struct sim_injector {
     uint64_t last_serial;                /* that of the newest fault */
     struct sim_reach reach; /* the targets of the fault being applied */
     /* by node: when it stops even if it has not handed over leadership, or 0 */
-    uint64_t leaving[SIM_MAX_NODES + 1];
+    uint64_t stop_by_us[SIM_MAX_NODES + 1];
     uint32_t n_leaving; /* nodes with a pending stop */
     /* one per action in the scenario's `faults`, then in its `nemeses` */
     struct fault_note *notes;
@@ -121,7 +121,8 @@ void injector__cancel_stop(struct sim_injector *injector, uint32_t node);
 
 /* Records in `notes` whether a fault affects a node at once. Call it before
  * the fault is applied. */
-void injector__note(struct sim_injector *injector, struct active_fault *fault);
+void injector__note_effect(struct sim_injector *injector,
+                           struct active_fault *fault);
 
 /* Records in `notes` if an `awaited` node started or wrote. Call it before the
  * fault is undone. */

@@ -23,7 +23,7 @@ bool injector__stop(struct sim_injector *injector,
 {
     (void)action;
     struct sim_cluster *cluster = injector->cluster;
-    if (injector->leaving[node] > 0) {
+    if (injector->stop_by_us[node] > 0) {
         return false;
     }
     if (!try_transfer(cluster, node)) {
@@ -31,10 +31,10 @@ bool injector__stop(struct sim_injector *injector,
     }
     uint64_t limit_us =
         cluster->machines[node].options->election_timeout_max_us;
-    injector->leaving[node] = cluster->now_us + limit_us;
+    injector->stop_by_us[node] = cluster->now_us + limit_us;
     injector->n_leaving++;
     /* An event of its own, so that the limit is kept to the microsecond. */
-    sim_event_queue_push(cluster->queue, injector->leaving[node],
+    sim_event_queue_push(cluster->queue, injector->stop_by_us[node],
                          SIM_QUEUE_STOP, node, 0);
     sim_cluster_report_node(cluster, SIM_WORLD_STOP_PUT_OFF, node);
     return true;
@@ -42,14 +42,14 @@ bool injector__stop(struct sim_injector *injector,
 
 void injector__cancel_stop(struct sim_injector *injector, uint32_t node)
 {
-    injector->n_leaving -= injector->leaving[node] > 0 ? 1 : 0;
-    injector->leaving[node] = 0;
+    injector->n_leaving -= injector->stop_by_us[node] > 0 ? 1 : 0;
+    injector->stop_by_us[node] = 0;
 }
 
 bool sim_injector_is_stopping(const struct sim_injector *injector,
                               uint32_t node)
 {
-    return injector->leaving[node] > 0;
+    return injector->stop_by_us[node] > 0;
 }
 
 void sim_injector_look(struct sim_injector *injector)
@@ -57,7 +57,7 @@ void sim_injector_look(struct sim_injector *injector)
     struct sim_cluster *cluster = injector->cluster;
     for (uint32_t node = 1; injector->n_leaving > 0 && node <= cluster->n;
          node++) {
-        uint64_t limit_us = injector->leaving[node];
+        uint64_t limit_us = injector->stop_by_us[node];
         if (limit_us > 0 &&
             (cluster->now_us >= limit_us || !sim_cluster_runs(cluster, node) ||
              !sim_seems_to_lead(cluster, node))) {

@@ -41,7 +41,7 @@ bool events_is_fault(const struct event *event)
 static bool begin(struct operations *operations, const struct event *event,
                   uint64_t client)
 {
-    uint32_t open = *operations_note(operations, client);
+    uint32_t open = *operations_scratch(operations, client);
     if (open != SIM_INTERN_NO_NOTE) {
         return operations_refuse(
             operations, event->at,
@@ -61,7 +61,7 @@ static bool begin(struct operations *operations, const struct event *event,
         return false;
     }
     uint32_t number = operations_add(operations, &added);
-    *operations_note(operations, client) = number;
+    *operations_scratch(operations, client) = number;
     operations->values =
         sim_grow(operations->values, &operations->values_capacity,
                  operations->count, sizeof *operations->values);
@@ -89,7 +89,7 @@ static bool is_about(struct operations *operations, const struct event *event,
 static bool end(struct operations *operations, const struct event *event,
                 enum event_type type, uint64_t client)
 {
-    uint32_t open = *operations_note(operations, client);
+    uint32_t open = *operations_scratch(operations, client);
     if (open == SIM_INTERN_NO_NOTE && type == EVENT_INFO) {
         notes_skip(&operations->notes, SKIP_INFO, event->at);
         return true;
@@ -108,7 +108,7 @@ static bool end(struct operations *operations, const struct event *event,
             DATA_SHOWN(event->client),
             operations_line(operations, operation->began_at));
     }
-    *operations_note(operations, client) = SIM_INTERN_NO_NOTE;
+    *operations_scratch(operations, client) = SIM_INTERN_NO_NOTE;
     if (type == EVENT_FAIL) {
         operation->outcome = SIM_HISTORY_FAILED;
     } else if (type == EVENT_OK) {

@@ -27,13 +27,13 @@ uint64_t normalize_id(struct operations *operations,
         return id;
     }
     if (value->kind == DATA_STRING) {
-        *operations_note(operations, id) &= ~(uint32_t)NOT_A_STRING;
+        *operations_scratch(operations, id) &= ~(uint32_t)NOT_A_STRING;
     } else if (value->kind == DATA_WORD) {
         size_t size = (size_t)(value->end - value->begin);
         if (size != ids->size || memcmp(ids->bytes, value->begin, size) != 0) {
             id = ids_add_bytes(ids, value->begin, size);
         }
-        *operations_note(operations, id) &= ~(uint32_t)NOT_A_NUMBER;
+        *operations_scratch(operations, id) &= ~(uint32_t)NOT_A_NUMBER;
     }
     return id;
 }
@@ -70,11 +70,11 @@ static uint64_t *find_meanings(struct operations *operations, bool has_appends)
     uint64_t *meanings = sim_calloc(n, sizeof *meanings);
     uint64_t both = 0;
     for (size_t id = 1; id < n; id++) {
-        uint32_t note = *operations_note(operations, id);
+        uint32_t note = *operations_scratch(operations, id);
         bool is_number = is_lines && (note & NOT_A_NUMBER) == 0;
         meanings[id] = is_number ? as_number(operations, id) : id;
         if (is_number && both == 0 &&
-            (note & *operations_note(operations, meanings[id]) &
+            (note & *operations_scratch(operations, meanings[id]) &
              NOT_A_STRING) == 0) {
             both = id;
         }

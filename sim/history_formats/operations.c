@@ -90,7 +90,7 @@ uint64_t operations_id(struct operations *operations,
     return id;
 }
 
-uint32_t *operations_note(struct operations *operations, uint64_t id)
+uint32_t *operations_scratch(struct operations *operations, uint64_t id)
 {
     return sim_intern_note(operations->ids.table, id);
 }

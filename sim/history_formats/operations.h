@@ -87,7 +87,7 @@ uint64_t operations_id(struct operations *operations,
 /* Returns an id's scratch number, unrelated to `notes`. For a client, or an
  * operation's number in a trace, readers keep in it the index in `items` of the
  * unfinished operation, or SIM_INTERN_NO_NOTE. normalize.c reuses it later. */
-uint32_t *operations_note(struct operations *operations, uint64_t id);
+uint32_t *operations_scratch(struct operations *operations, uint64_t id);
 
 /* Sets the request's kind from "read", "cas" and so on; false if unknown. */
 bool operations_parse_kind(const struct data_value *word,

@@ -13,7 +13,7 @@ static bool take_call(struct operations *operations,
         .began_at = (size_t)(fields->map.begin - operations->text),
     };
     struct sim_history_request *request = &added.request;
-    if (*operations_note(operations, number) != SIM_INTERN_NO_NOTE) {
+    if (*operations_scratch(operations, number) != SIM_INTERN_NO_NOTE) {
         return operations_refuse(operations, fields->map.begin,
                                  "operation %.*s has begun already",
                                  DATA_SHOWN(fields->of[FIELD_OPERATION]));
@@ -30,14 +30,15 @@ static bool take_call(struct operations *operations,
     request->key = operations_id(operations, &fields->of[FIELD_KEY]);
     request->value = operations_id(operations, &fields->of[FIELD_VALUE]);
     request->expected = operations_id(operations, &fields->of[FIELD_EXPECTED]);
-    *operations_note(operations, number) = operations_add(operations, &added);
+    *operations_scratch(operations, number) =
+        operations_add(operations, &added);
     return operations->problem == NULL;
 }
 
 static bool take_response(struct operations *operations,
                           const struct fields *fields, uint64_t number)
 {
-    uint32_t open = *operations_note(operations, number);
+    uint32_t open = *operations_scratch(operations, number);
     if (open == SIM_INTERN_NO_NOTE) {
         return operations_refuse(operations, fields->map.begin,
                                  "operation %.*s has an answer, but is not "
@@ -46,7 +47,7 @@ static bool take_response(struct operations *operations,
     }
     struct operation *operation = &operations->items[open];
     enum sim_history_kind kind = operation->request.kind;
-    *operations_note(operations, number) = SIM_INTERN_NO_NOTE;
+    *operations_scratch(operations, number) = SIM_INTERN_NO_NOTE;
     operation->outcome = SIM_HISTORY_RETURNED;
     operation->ended = operations->n_events++;
     operation->ended_at = (size_t)(fields->map.begin - operations->text);

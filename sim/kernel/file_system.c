@@ -372,10 +372,10 @@ static void write_back(struct sim_fs *fs, struct sim_inode *inode,
 void sim_fs_confirm(struct sim_fs *fs)
 {
     size_t i = fs->n_changes;
-    while (i > 0 && fs->changes[i - 1].sequence >= fs->n_confirmed) {
+    while (i > 0 && fs->changes[i - 1].sequence >= fs->first_undoable) {
         i--;
     }
-    fs->n_confirmed = fs->sequence;
+    fs->first_undoable = fs->sequence;
     while (i < fs->n_changes) {
         struct fs_change change = fs->changes[i];
         size_t n_after = fs->n_changes - i - 1;

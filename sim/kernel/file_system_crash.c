@@ -51,7 +51,7 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
                  struct sim_text *text)
 {
     size_t first = fs->n_changes;
-    while (first > 0 && fs->changes[first - 1].sequence >= fs->n_confirmed) {
+    while (first > 0 && fs->changes[first - 1].sequence >= fs->first_undoable) {
         first--;
     }
     size_t cut = first;

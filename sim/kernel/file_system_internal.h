@@ -42,11 +42,11 @@ struct sim_fs {
     size_t n_bytes; /* Bytes in all changes. */
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
-    uint64_t sequence;    /* Number of the next change. */
-    uint64_t n_confirmed; /* Changes below this number cannot be undone. */
-    bool keeps_names;     /* A sync also covers the inode's own name. */
-    uint64_t n_syncs;     /* Syncs so far. */
-    uint64_t n_batches;   /* Times that changes have become durable. */
+    uint64_t sequence;       /* Number of the next change. */
+    uint64_t first_undoable; /* Changes below this number cannot be undone. */
+    bool keeps_names;        /* A sync also covers the inode's own name. */
+    uint64_t n_syncs;        /* Syncs so far. */
+    uint64_t n_batches;      /* Times that changes have become durable. */
 };
 
 void fs__resize(struct sim_fs_content *content, size_t size);

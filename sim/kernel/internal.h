@@ -212,7 +212,8 @@ struct sim_kernel {
     bool defers_sends;    /* The call "hold" keeps packets from leaving. */
     struct sim_prng prng; /* For /dev/urandom and short reads of streams. */
     uint64_t salt;        /* Seed for the order of a folder's names. */
-    uint64_t day_us; /* Time of day minus program's clock, without faults. */
+    uint64_t
+        day_offset_us; /* Time of day minus program's clock, without faults. */
     uint64_t skipped_us; /* Time that the start took, as told by "skip". */
     uint64_t call_us;    /* Time of day of the current call. */
     int64_t moved_us;    /* Shift of the time of day by faults. */

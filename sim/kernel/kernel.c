@@ -53,7 +53,7 @@ int64_t kernel__hold(struct sim_kernel *kernel,
 
 uint64_t sim_kernel_day_offset_us(const struct sim_kernel *kernel)
 {
-    return kernel->day_us + (uint64_t)kernel->moved_us;
+    return kernel->day_offset_us + (uint64_t)kernel->moved_us;
 }
 
 void sim_kernel_set_day_shift(struct sim_kernel *kernel, int64_t moved_us)
@@ -89,13 +89,13 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed)
     kernel->prng = sim_prng_stream(seed, SIM_STREAM_NODE, kernel->node, 1);
     if (kernel->incarnation++ == 0) {
         kernel->salt = sim_prng_next(&kernel->prng);
-        kernel->day_us = EPOCH_US + kernel->node * SKEW_US +
-                         sim_prng_below(&kernel->prng, SKEW_US / 2);
+        kernel->day_offset_us = EPOCH_US + kernel->node * SKEW_US +
+                                sim_prng_below(&kernel->prng, SKEW_US / 2);
     }
     if (kernel->fs == NULL || kernel->all->world.has_scratch_files) {
         files__format(kernel);
     }
-    kernel->day_us += kernel->skipped_us;
+    kernel->day_offset_us += kernel->skipped_us;
     kernel->skipped_us = kernel->segment_size = 0;
     kernel->has_power = kernel->is_starting = true;
     sim_kernel_begin_step(kernel);

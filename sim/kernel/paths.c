@@ -260,9 +260,9 @@ int64_t files__stat(struct sim_kernel *kernel,
     kernel__give_number(kernel, inode->number);
     kernel__give_number(kernel, inode->is_folder ? BLOCK_SIZE
                                                  : (int64_t)inode->live.size);
-    kernel__give_number(kernel,
-                        (int64_t)(inode->modified_us != 0 ? inode->modified_us
-                                                          : kernel->day_us));
+    kernel__give_number(kernel, (int64_t)(inode->modified_us != 0
+                                              ? inode->modified_us
+                                              : kernel->day_offset_us));
     kernel__give_number(kernel, inode->n_links);
     return 0;
 }

@@ -132,7 +132,7 @@ static void play(struct stage *stage, const char *event)
 static void describe(const struct sim_blame *blame, struct sim_text *text)
 {
     if (!blame->led_there) {
-        sim_text_put(text, blame->last_steps[1] > 0 ? "threads" : "nothing");
+        sim_text_put(text, blame->trace_from[1] > 0 ? "threads" : "nothing");
         return;
     }
     sim_text_add(text, "%s, node %" PRIu32 ":",

@@ -233,7 +233,7 @@ Test(diagnosis, an_apply_out_of_order)
     static const struct sim_blame late = {
         BLAMES(1, {SIM_STATE_CHANGE_APPLY, 5})};
     static const struct sim_blame early = {
-        BLAMES(1, {SIM_STATE_CHANGE_APPLY, 5}), .is_early = true};
+        BLAMES(1, {SIM_STATE_CHANGE_APPLY, 5}), .applied_early = true};
     static const struct row rows[] = {
         {"another line has overtaken it",
          &late,
@@ -499,7 +499,7 @@ Test(diagnosis, a_vote_that_was_cleared)
 
 Test(diagnosis, the_threads_at_the_end)
 {
-#define AT_END .last_steps = {0, 2, 2}, .stuck_since_us = 3
+#define AT_END .trace_from = {0, 2, 2}, .stuck_since_us = 3
 #define LOCKS REPORTS("wait", "waits for a lock", 1, 10)
 #define SLEEPS REPORTS("wait", "sleeps", 0, 11)
 #define HOLDS(line) REPORTS("holds", "", 0, line)

@@ -466,7 +466,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     for (size_t i = 0; i < blame->n_changes; i++) {
         const struct sim_state_change *change = &blame->changes[i];
         found = find_change(trace, blame->node, blame->from_step,
-                            blame->change_step, change, blame->is_early);
+                            blame->change_step, change, blame->applied_early);
         if (found != NULL && change->kind == SIM_STATE_CHANGE_RESPONSE) {
             set_response(&search, found);
             return;

@@ -102,7 +102,7 @@ static struct groups find_groups(const struct sim_blame *blame,
         }
     }
     for (at = trace->items; at != trace->end; at++) {
-        uint64_t from_step = blame->last_steps[at->step.node];
+        uint64_t from_step = blame->trace_from[at->step.node];
         if (from_step == 0 || at->step.number < from_step ||
             at->location.n_frames == 0) {
             continue;

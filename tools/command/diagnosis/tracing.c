@@ -33,7 +33,7 @@ static bool wants(struct program_tracer *self, uint32_t node)
     const struct sim_blame *blame = replay->blame;
     uint64_t step = now_of(replay).step;
     return step + ENDING_STEPS >= replay->last_step ||
-           (blame->last_steps[node] > 0 && step >= blame->last_steps[node]) ||
+           (blame->trace_from[node] > 0 && step >= blame->trace_from[node]) ||
            (blame->n_changes > 0 && node == blame->node &&
             step >= blame->from_step && step <= blame->until_step) ||
            (blame->voted.vote != SIM_NONE && node == blame->node &&
@@ -122,7 +122,7 @@ static bool has_steps_to_trace(const struct sim_blame *blame)
 {
     bool has = blame->n_changes > 0 || blame->voted.vote != SIM_NONE;
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        has = has || blame->last_steps[node] > 0;
+        has = has || blame->trace_from[node] > 0;
     }
     return has;
 }
