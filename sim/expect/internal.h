@@ -9,28 +9,28 @@
 #include "sim/base/timetable.h"
 #include "sim/expect/expect.h"
 
-/* How a missed expectation may still come true. It is compared with the run
- * until it does or the run is over, so only runs with a miss pay for it. */
+/* What would make a miss come true late. The tracker watches for it until then
+ * or until the run is over, so only runs with a miss pay for it. */
 enum late_kind {
     LATE_NOT,    /* It is not watched any further. */
     LATE_COUNT,  /* A count, such as of commits, is reached. */
     LATE_LEADER, /* `node` leads, or with SIM_NONE no node does. */
     LATE_ANY_LEADER,
     LATE_VOTERS, /* The voters are those of the window. */
-    LATE_LOG,    /* The window's expected log number `log` appears. */
+    LATE_LOG,    /* The log at index `log` of the window's list appears. */
 };
 
 struct late {
     enum late_kind kind;
     const struct sim_expect_window *window; /* The one that was missed. */
-    const char *count_name; /* LATE_COUNT: the count's name: "write_error". */
+    const char *count_name; /* LATE_COUNT: such as "write_error". */
     size_t count_offset;    /* The count's offset in a sample. */
     uint64_t target;        /* The count at the window's start + `min_rise`. */
     uint64_t min_rise;      /* The expected rise of the count in the window. */
-    uint32_t node, log;     /* See LATE_LEADER and LATE_LOG, in this order. */
-    uint64_t led_until_us;  /* End of the leadership of `node`, or 0. */
-    uint64_t due_us;        /* When it had to be true. */
-    bool came;              /* It came true later, at `came_us`. */
+    uint32_t node, log;    /* For LATE_LEADER and for LATE_LOG, respectively. */
+    uint64_t led_until_us; /* End of the leadership of `node`, or 0. */
+    uint64_t due_us;       /* When it had to be true. */
+    bool came;             /* It came true later, at `came_us`. */
     uint64_t came_us;
     uint32_t leader; /* The leader at `came_us`, or SIM_NONE. */
     bool healed;     /* It came after all faults had ended. */
@@ -44,7 +44,7 @@ struct window_state {
     const struct sim_expect_window *window;
     /* The limits on clients' waits in this window, or NULL. */
     const struct sim_expect_answers *answers;
-    char pointer[32]; /* Such as "/expect" or "/expect/during/1". */
+    char pointer[32]; /* Its JSON Pointer, such as "/expect/during/1". */
     enum phase phase;
     struct sim_expect_sample start; /* The counts at its start. */
     bool had_leader;           /* There has been a leader since it began. */
@@ -54,7 +54,7 @@ struct window_state {
     uint64_t elected_after_us; /* From its start until `elected` won. */
     uint32_t elected;          /* The first leader elected within it. */
     uint64_t led_until_us;     /* When the expected leader last led, or 0. */
-    uint32_t wait_window;      /* Its id from sim_clients_watch(), or 0. */
+    uint32_t wait_window;      /* Id from sim_clients_watch(), or 0. */
 };
 
 /* A miss, and what is needed to complete its text. */
@@ -72,7 +72,7 @@ struct sim_expect_tracker {
     uint32_t count;                /* The number of `windows`. */
     struct sim_timetable by_start; /* The windows, by their start times. */
     struct sim_timetable_cursor cursor; /* The open windows. */
-    uint64_t opens_us;                  /* Start of the next window. */
+    uint64_t opens_us;                  /* When the next window begins. */
     uint64_t next_us;                   /* When a window next begins or ends. */
     /* The number of first leaders and elections that open windows await. */
     uint32_t n_awaiting;
@@ -120,7 +120,7 @@ void expect__add_wait(struct missed *missed);
 
 /* --- late.c: misses that come true later ---------------------------------- */
 
-/* Returns the count at this offset of the sample. */
+/* Returns the count at the byte offset `field` of the sample. */
 uint64_t expect__count(const struct sim_expect_sample *sample, size_t field);
 
 /* Returns whether the voters by the leader's log are those of the window. */

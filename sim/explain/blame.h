@@ -20,7 +20,7 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_APPLY,
     SIM_STATE_CHANGE_SEND,
     SIM_STATE_CHANGE_RAISE,    /* The node's code raised an exception. */
-    SIM_STATE_CHANGE_RESPONSE, /* An answer to a client; maybe no cause. */
+    SIM_STATE_CHANGE_RESPONSE, /* A wrong answer; may be only a symptom. */
     SIM_STATE_CHANGE_KINDS
 };
 
@@ -66,10 +66,10 @@ struct sim_blame {
     uint32_t client; /* For a RESPONSE change: the client that got it. */
     bool is_read;    /* Whether that response was to a read. */
 
-    /* The `reply_` fields identify one message that may share the blame. It is
-     * a reply in a format unknown to raftsim that `node` wrongly counted to a
-     * majority, a leader's message with a wrong snapshot, or the reply that
-     * `node` sent before the lost change was durable. */
+    /* A related message, so that the statement that sent it is shown too.
+     * With `was_lost`, `node` sent it before the change was durable. With a
+     * SNAPSHOT change, it brought the wrong snapshot. Otherwise it is a reply,
+     * in a format unknown to raftsim, that `node` wrongly counted. */
     uint32_t reply_node; /* Its sender; SIM_NONE without such a message. */
     uint32_t reply_to;   /* Its receiver. */
     uint64_t reply_step; /* The step that made it. */
@@ -85,7 +85,7 @@ struct sim_blame {
     /* By node, the step from which to trace it to the run's end, after a stall
      * or a node's exit. It is 0 otherwise, and for a node that is down. */
     uint64_t trace_from[SIM_MAX_NODES + 1];
-    uint64_t stuck_since_us; /* A lock held from then to the end is stuck. */
+    uint64_t stuck_since_us; /* A lock held since then counts as stuck. */
 
     struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */
 };

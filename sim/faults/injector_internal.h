@@ -9,12 +9,13 @@
 #include "sim/faults/injector.h"
 #include "sim/faults/reach.h"
 
-/* A set of nodes' total boots, and disk writes since each one's last boot. */
+/* The boots of some nodes, and their disk writes since their last boots, both
+ * summed. A change during a fault shows that the fault affected one of them. */
 struct fault_use {
     uint64_t starts, writes;
 };
 
-/* The effect of all faults of one action. */
+/* Whether an action's faults had an effect, to report those without one. */
 struct fault_note {
     bool had_effect;  /* one of them affected a node */
     const char *idle; /* why the latest one affected no node, or NULL */
@@ -28,7 +29,7 @@ struct active_fault {
     uint64_t until_us;      /* its end; SIM_UNLIMITED: when it is healed */
     const char *idle;       /* why it has affected no node so far, or NULL */
     struct sim_set awaited; /* nodes that it affects if they start or write */
-    struct fault_use used;  /* `awaited`'s totals when the fault began */
+    struct fault_use used;  /* the sums for `awaited` at the fault's start */
 };
 
 /* What a lasting fault can set at a node. If several do, the latest wins. */
@@ -36,7 +37,7 @@ enum node_setting {
     SETS_DOWN,
     SETS_PAUSED,
     SETS_CLOCK,
-    SETS_DISK, /* Any disk fault; it may also have those below. */
+    SETS_DISK, /* Set by every disk fault, besides any of the five below. */
     SETS_WRITE_LATENCY,
     SETS_FSYNC_LATENCY,
     SETS_FSYNC_ERRORS,
@@ -124,8 +125,8 @@ void injector__cancel_stop(struct sim_injector *injector, uint32_t node);
 void injector__note_effect(struct sim_injector *injector,
                            struct active_fault *fault);
 
-/* Records in `notes` if an `awaited` node started or wrote. Call it before the
- * fault is undone. */
+/* Records in `notes` whether the fault has affected a node since it began: an
+ * `awaited` node started or wrote. Call it before the fault is undone. */
 void injector__judge_effect(const struct sim_injector *injector,
                             struct active_fault *fault);
 

@@ -1,10 +1,9 @@
 /* Holds the operations of a history of clients, from whatever format.
  *
  * Readers of formats add operations here; the checker in sim/history/ gets them
- * from here. A reader has three choices for each map or line: it becomes part
- * of an operation, it is skipped with notes_skip(), or the file is refused with
- * operations_refuse().
- */
+ * from here. A reader has three choices for each record of the file: it becomes
+ * part of an operation, it is skipped with notes_skip(), or the file is refused
+ * with operations_refuse(). */
 #ifndef SIM_HISTORY_FORMATS_OPERATIONS_H
 #define SIM_HISTORY_FORMATS_OPERATIONS_H
 
@@ -38,7 +37,7 @@ struct operation {
     struct sim_history_request request;
     struct sim_history_result result; /* Set if the operation returned. */
     enum sim_history_outcome outcome;
-    uint64_t began, ended;     /* Sequence numbers of its events, from 0. */
+    uint64_t began, ended;     /* Its start's and end's numbers among events. */
     size_t began_at, ended_at; /* Offsets of those events in the file. */
 };
 
@@ -56,11 +55,11 @@ struct operations {
     uint64_t n_events; /* Beginnings and ends so far. */
     uint64_t initial;  /* Id of the value that each key starts with. */
     bool has_keys;     /* Whether operations have a field for the key. */
-    bool has_gets;     /* Whether any read is called "get". */
+    bool has_gets;     /* A read is called "get", so "" and [] mean nil. */
 
-    struct operation_time *times; /* FORMAT_LINES: start, end, start, ... */
+    struct operation_time *times; /* FORMAT_LINES: each item's start and end. */
     size_t times_capacity;
-    struct operation_values *values; /* One each, in Jepsen's formats. */
+    struct operation_values *values; /* One per item, in Jepsen's formats. */
     size_t values_capacity;
 
     const char *problem;    /* Why the file is refused, or NULL. */
@@ -84,9 +83,9 @@ bool operations_refuse(struct operations *operations, const char *at,
 uint64_t operations_id(struct operations *operations,
                        const struct data_value *value);
 
-/* Returns an id's scratch number, unrelated to `notes`. For a client, or an
- * operation's number in a trace, readers keep in it the index in `items` of the
- * unfinished operation, or SIM_INTERN_NO_NOTE. normalize.c reuses it later. */
+/* Returns the id's slot for the caller's use; at first SIM_INTERN_NO_NOTE. For
+ * a client, or an operation's number in a trace, it holds the unfinished
+ * operation's index in `items`. For a value, it holds flags of normalize.c. */
 uint32_t *operations_scratch(struct operations *operations, uint64_t id);
 
 /* Sets the request's kind from "read", "cas" and so on; false if unknown. */

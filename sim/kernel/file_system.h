@@ -51,7 +51,8 @@ struct sim_fs_content {
     size_t n_names, names_capacity;
 };
 
-/* A byte range of a file. Ranges of one `batch` became durable together. */
+/* A byte range of a file. A batch is the changes that became durable together,
+ * as by one sync; `batch` is its number. */
 struct sim_fs_extent {
     size_t offset, end;
     uint64_t batch;
@@ -65,13 +66,15 @@ struct sim_inode {
     uint32_t n_links;           /* Number of its live names. */
     struct sim_inode *parent;   /* Folder that has named it last. */
     uint64_t modified_us;       /* Time of day, which the caller sets. */
-    char *label;                /* Its path in reports, or NULL. */
+    char *label;                /* Its path for reports, or NULL. */
     struct sim_fs_content live; /* What the process sees. */
     /* The caller sets these at a rename. A complete file was renamed, alone or
      * with its folder, while not open for writing, so no crash has torn it. */
     bool is_complete;
-    bool replaces_log; /* Replaces a file with batches: not complete. */
-    /* The byte that corruption has left at the offset `damaged_at`, or 0. */
+    /* It was renamed over a log: a file that sim_fs_has_batches() or has this
+     * flag. So it counts as a log too, and not as complete. */
+    bool replaces_log;
+    /* The value of the corrupted byte at the offset `damaged_at`; 0 if none. */
     uint8_t damaged_byte;
     size_t damaged_at;
 
@@ -80,9 +83,8 @@ struct sim_inode {
     struct sim_fs_extent *extents; /* Durable writes, oldest first. */
     size_t n_extents, extents_capacity;
     uint32_t n_references; /* By names, changes and descriptors. */
-    /* `live` has something that neither `durable` nor a change has. */
-    bool is_stale;
-    bool is_marked;     /* Scratch flag of a sync or a power failure. */
+    bool is_stale;         /* sim_fs_restart() has to rebuild `live`. */
+    bool is_marked;        /* Scratch flag of a sync or a power failure. */
     uint32_t n_waiting; /* In a power failure: count of its waiting changes. */
     uint32_t n_seen;    /* How many of those the failure has handled. */
     /* The first sync, counted from 1, that made a name in this folder durable

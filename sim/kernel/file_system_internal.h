@@ -21,8 +21,8 @@ enum fs_change_kind {
 /* A change that is not durable yet. It retains its inodes. */
 struct fs_change {
     enum fs_change_kind kind;
-    bool begins_rename;      /* First of the two FS_NAMEs of a rename. */
-    bool is_own_name;        /* Names `target` by creation or rename. */
+    bool begins_rename; /* First of the two FS_NAMEs of a rename. */
+    bool is_own_name;   /* An FS_NAME of a creation or rename, not a link. */
     bool follows_atomically; /* No kill parts it from the previous change. */
     bool is_chosen;          /* Selected to be made durable or dropped. */
     uint64_t sequence;       /* Its number among all changes. */
@@ -43,7 +43,7 @@ struct sim_fs {
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
     uint64_t sequence;       /* Number of the next change. */
-    uint64_t first_undoable; /* Changes below this number cannot be undone. */
+    uint64_t first_undoable; /* sim_fs_undo() spares lower numbers. */
     bool keeps_names;        /* A sync also covers the inode's own name. */
     uint64_t n_syncs;        /* Syncs so far. */
     uint64_t n_batches;      /* Times that changes have become durable. */

@@ -11,7 +11,8 @@
  *   packets.c      what happens between the two ends of a stream; datagrams
  *
  * A step is a process's reaction to one input. An incarnation lasts from one
- * start of the process to its end. Calls in quotes are those of calls.def. */
+ * start of the process to its end. Calls in quotes are those of calls.def. A
+ * call gives (outputs) values besides its result. `world` is the simulation. */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 
@@ -70,7 +71,7 @@ enum linux_open_flag {
 
 #define BLOCK_SIZE 4096u /* Bytes in a block of the disk. */
 
-/* An option of a socket is its level times this, plus its name. */
+/* An enum linux_option is setsockopt()'s level times this, plus optname. */
 #define OPTION_LEVEL 1000
 
 enum linux_option {
@@ -119,8 +120,8 @@ struct stream_end {
     bool has_ended;       /* The peer has received its end of file. */
     bool is_full;         /* Filled its buffer; waits for the peer to read. */
     bool lingers;         /* Was closed before its peer (TIME_WAIT). */
-    uint64_t posted;      /* Highest value that `sent` has had. */
-    uint32_t last_posted; /* post()'s result for its last new data. */
+    uint64_t posted;      /* Bytes sent at least once; `sent` can fall back. */
+    uint32_t last_posted; /* Id from world.post() of its last new data. */
 
     bool is_abandoned;   /* Ended by a crash; undelivered data is lost. */
     bool has_packet_due; /* It sends in the next packets__flush(). */
@@ -212,11 +213,10 @@ struct sim_kernel {
     bool defers_sends;    /* The call "hold" keeps packets from leaving. */
     struct sim_prng prng; /* For /dev/urandom and short reads of streams. */
     uint64_t salt;        /* Seed for the order of a folder's names. */
-    uint64_t
-        day_offset_us; /* Time of day minus program's clock, without faults. */
-    uint64_t skipped_us; /* Time that the start took, as told by "skip". */
+    uint64_t day_offset_us; /* Time of day minus the program's clock. */
+    uint64_t skipped_us; /* Time added to the day by "skip" since the start. */
     uint64_t call_us;    /* Time of day of the current call. */
-    int64_t moved_us;    /* Shift of the time of day by faults. */
+    int64_t moved_us;    /* Further shift of the time of day by faults. */
 
     struct open_file **files; /* Open files, by descriptor. */
     size_t n_files, files_capacity;
@@ -225,19 +225,19 @@ struct sim_kernel {
     uint32_t n_ports;      /* Count of ephemeral ports tried so far. */
 
     struct sim_fs *fs;
-    char *damage_read;         /* First corrupted byte read, or NULL. */
+    char *damage_read;         /* Text on the first corrupt read, or NULL. */
     struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;  /* The ticket of the latest sync. */
-    int64_t last_written; /* Descriptor of the file that was written last. */
+    int64_t last_written; /* Descriptor last written, for foresight.h. */
 
     struct kernel_numbers ready;    /* Descriptors with pending events. */
-    struct kernel_numbers due_ends; /* Ends that have a packet due. */
+    struct kernel_numbers due_ends; /* Numbers of ends with a packet due. */
     size_t n_deferred; /* How many of `due_ends` wait for the step's end. */
     struct datagram *outgoing, *last_outgoing; /* Sent at the step's end. */
     uint32_t step;    /* Count of steps, across incarnations. */
     uint64_t step_us; /* Virtual time of the latest step. */
-    struct kernel_numbers undone_steps; /* Steps whose packets never arrive. */
+    struct kernel_numbers undone_steps; /* A crash cancelled their packets. */
 
     struct sim_call_value *values; /* Values that the current call gives. */
     size_t n_values, values_capacity;
@@ -252,7 +252,7 @@ struct sim_kernels {
     size_t n_ends, ends_capacity;
     uint8_t *buffer; /* Data that the current call gives. */
     size_t buffer_capacity;
-    struct sim_text unsynced_folder; /* First one found at a power failure. */
+    struct sim_text unsynced_folder; /* First sim_fs_unsynced_folder() found. */
 };
 
 /* Every call has this C type. sim_kernel_call() has checked a descriptor
