@@ -596,8 +596,8 @@ static void add_sender(const struct sim_recorder *rec,
                        const struct sim_evidence *evidence,
                        struct sim_blame *blame)
 {
-    SIM_REC_FOR_EACH_BACK (at, rec,
-                           evidence->count > 2 ? rec->failed : REC_NONE) {
+    SIM_REC_FOR_EACH_BACK (
+        at, rec, evidence->count > 2 ? rec->failed_record : REC_NONE) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL &&
             sim_set_has(&evidence->items[2].nodes, sent->from) &&
@@ -617,17 +617,17 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
 {
     if (rec->check == SIM_CHECK_SNAPSHOT_HAS_WRONG_TERM) {
         blame_change(
-            rec, rec->failed,
+            rec, rec->failed_record,
             (struct sim_state_change){SIM_STATE_CHANGE_SNAPSHOT,
                                       evidence->items[0].position.index},
             blame);
         add_sender(rec, evidence, blame);
-    } else if (!blame->led_there && rec->failed != REC_NONE &&
+    } else if (!blame->led_there && rec->failed_record != REC_NONE &&
                (rec->check == SIM_CHECK_APPLIED_OUT_OF_ORDER ||
                 rec->check == SIM_CHECK_RESTORED_OUT_OF_RANGE)) {
         /* Both checks show the wrong index, and then the last right one. */
         uint64_t index = evidence->items[0].position.index;
-        blame_change(rec, rec->failed,
+        blame_change(rec, rec->failed_record,
                      (struct sim_state_change){SIM_STATE_CHANGE_APPLY, index},
                      blame);
         blame->applied_early = index > evidence->items[1].position.index;

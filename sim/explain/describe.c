@@ -271,8 +271,8 @@ static void describe_apply(const struct sim_recorder *rec, uint32_t record,
     sim_text_add(text, "applies ");
     sim_rec_add_indexes(text, r->applied_from,
                         r->applied_from + r->n_applied - 1);
-    if (r->rare->change_index > 0) {
-        sim_text_add(text, ", %" PRIu64 " as %s", r->rare->change_index,
+    if (r->rare->filtered_index > 0) {
+        sim_text_add(text, ", %" PRIu64 " as %s", r->rare->filtered_index,
                      r->rare->verdict == SIM_COMMAND_REPEATED
                          ? "a duplicate"
                          : "a command of a closed session");

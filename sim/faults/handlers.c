@@ -147,7 +147,7 @@ static void restore_disk(struct sim_injector *injector, uint32_t node)
     const struct sim_machine *machine = &injector->cluster->machines[node];
     update_disk(injector, node);
     sim_cluster_stop_if_disk_failed(injector->cluster, node);
-    if (machine->node == NULL && machine->stopped &&
+    if (machine->node == NULL && machine->stopped_by_disk &&
         !sim_disk_is_full(machine->disk) &&
         injector__latest(injector, SETS_DOWN, node) == NULL) {
         sim_cluster_start(injector->cluster, node);

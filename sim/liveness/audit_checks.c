@@ -364,7 +364,7 @@ static bool can_change(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (sim_cluster_can(cluster, SIM_FEATURE_MEMBERS) &&
-        cluster->n_refused == 0 &&
+        cluster->n_down_for_good == 0 &&
         (sim_set_is_empty(&cluster->witnesses) ||
          sim_cluster_can(cluster, SIM_FEATURE_WITNESSES))) {
         audit->spare_voter = find_spare_voter(audit);
@@ -501,7 +501,7 @@ static enum liveness_state measure_healed(struct sim_audit *audit)
 static void restart_all(struct sim_audit *audit)
 {
     struct sim_cluster *cluster = audit->cluster;
-    uint32_t n_refused = cluster->n_refused;
+    uint32_t n_refused = cluster->n_down_for_good;
     for (uint32_t node = 1; node <= cluster->n && audit->burst_took_us > 0;
          node++) {
         /* A stop that was called off may have left other settings. */
@@ -512,7 +512,7 @@ static void restart_all(struct sim_audit *audit)
         }
     }
     /* A start has found a corrupted disk, and fewer members may be quicker. */
-    if (cluster->n_refused > n_refused) {
+    if (cluster->n_down_for_good > n_refused) {
         audit->burst_took_us = 0;
     }
     if (audit->burst_took_us > 0 &&

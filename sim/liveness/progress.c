@@ -85,7 +85,8 @@ static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
     const struct sim_cluster *cluster = progress->cluster;
     struct sim_set members = sim_configuration_members(cluster->members);
     const struct sim_tolerance *tolerance = &progress->tolerance;
-    return sim_set_has(&members, node) && !cluster->machines[node].refused &&
+    return sim_set_has(&members, node) &&
+           !cluster->machines[node].down_for_good &&
            !cluster->machines[node].exempt.damaged_file &&
            (!tolerance->is_demanded ||
             sim_set_has(&tolerance->following, node));

@@ -126,7 +126,7 @@ uint64_t sim_rec_lowest_term(const struct sim_recorder *rec, uint32_t record)
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
     if (rec->check != SIM_CHECK_DURABLE_TERM_WENT_BACK ||
-        record != rec->failed) {
+        record != rec->failed_record) {
         return term;
     }
     const struct rec_record *disk = sim_rec_disk(rec, r->node, record);

@@ -90,8 +90,8 @@ static void note_end(struct sim_recorder *rec,
     operation->text = keep_text(rec, text, strlen(text));
 }
 
-void sim_recorder_ask(struct sim_recorder *rec,
-                      const struct sim_client_action *action)
+void sim_recorder_operation(struct sim_recorder *rec,
+                            const struct sim_client_action *action)
 {
     if (action->clients == NULL) {
         return;
@@ -125,7 +125,7 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
     rec->timeline = sim_timeline_new(n_nodes, false);
     rec->leases = leases;
     rec->check = SIM_CHECK_COUNT;
-    rec->failed = REC_NONE;
+    rec->failed_record = REC_NONE;
     rec->records = sim_grow(NULL, &rec->records_capacity, FIRST_ROOM,
                             sizeof *rec->records);
     rec->messages = sim_grow(NULL, &rec->messages_capacity, FIRST_ROOM,
@@ -188,15 +188,16 @@ void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
                       const struct sim_violation *violation)
 {
     rec->check = check;
-    rec->refused = violation == NULL;
-    rec->failed = REC_NONE;
-    for (size_t at = rec->n_records; at > 0 && rec->failed == REC_NONE; at--) {
+    rec->outputs_refused = violation == NULL;
+    rec->failed_record = REC_NONE;
+    for (size_t at = rec->n_records; at > 0 && rec->failed_record == REC_NONE;
+         at--) {
         const struct rec_record *r = &rec->records[at - 1];
         if (r->kind == REC_STEP &&
             (violation == NULL ||
              (violation->n_nodes > 0 && violation->nodes[0] == r->node &&
               violation->step == r->step))) {
-            rec->failed = (uint32_t)at - 1;
+            rec->failed_record = (uint32_t)at - 1;
         }
     }
 }
@@ -290,8 +291,9 @@ static void note_apply(struct sim_recorder *rec, struct rec_record *record,
             rare_of(rec, record)->closed = entry->session;
         }
         if (entry->verdict != SIM_COMMAND_FRESH &&
-            record->rare->change_index == 0) {
-            rare_of(rec, record)->change_index = output->apply.first_index + i;
+            record->rare->filtered_index == 0) {
+            rare_of(rec, record)->filtered_index =
+                output->apply.first_index + i;
             rare_of(rec, record)->verdict = entry->verdict;
         }
     }

@@ -42,7 +42,7 @@ struct rec_rare {
     struct sim_position restored; /* The snapshot that it restored. */
     /* The index of the first applied command that its client's session filters
      * out, and the reason: it is a repetition, or the session has expired. */
-    uint64_t change_index;
+    uint64_t filtered_index;
     enum sim_verdict_of_session verdict;
     uint32_t transfer_to; /* A TRANSFER's target; SIM_NONE: any. */
     uint64_t closed;      /* The session that an applied entry closed. */
@@ -169,11 +169,11 @@ struct sim_recorder {
     char *texts; /* The operations' descriptions, each with its NUL. */
     size_t n_texts, texts_capacity;
     enum sim_check check;         /* The failed check, or SIM_CHECK_COUNT. */
-    uint32_t failed;              /* The record that failed it, or REC_NONE. */
+    uint32_t failed_record;       /* The record that failed it, or REC_NONE. */
     struct sim_timeline timeline; /* Faults and leaders over time. */
     /* The last step broke the node interface, so its outputs were refused and
      * the node's log may differ from what it wrote. */
-    bool refused;
+    bool outputs_refused;
 };
 
 /* Returns a recorder. `tree` holds the logs; it and the memberships must
@@ -228,8 +228,8 @@ void sim_recorder_event(struct sim_recorder *rec,
                         const struct sim_world_event *event);
 
 /* Records the operation that a client's action begins or ends, if any. */
-void sim_recorder_ask(struct sim_recorder *rec,
-                      const struct sim_client_action *action);
+void sim_recorder_operation(struct sim_recorder *rec,
+                            const struct sim_client_action *action);
 
 /* Records that `check` ended the run. `violation` is NULL if the last step
  * broke the rules of the node interface. */

@@ -180,7 +180,8 @@ static bool report_lost_quorum(const struct rule_step *s,
         sim_rec_add_set(s->how, &others);
     }
     sim_show_tally(s->evidence, "answered it", &heard, members);
-    if (s->record != s->rec->failed) { /* A violation shows its own duration. */
+    if (s->record !=
+        s->rec->failed_record) { /* A violation shows its own duration. */
         sim_show_duration(s->evidence, "no majority for",
                           s->r->local_us - since->local_us);
     }

@@ -55,7 +55,7 @@ static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
     if (s->r->kind == REC_START) {
         return rule->start != NULL && rule->start(s);
     }
-    if (s->record == s->rec->failed && s->rec->refused) {
+    if (s->record == s->rec->failed_record && s->rec->outputs_refused) {
         /* Its writes are not in the node's log. */
         return rule->refused != NULL && rule->refused(s);
     }
@@ -177,7 +177,7 @@ static const struct sim_rule *check_record(const struct sim_recorder *rec,
     char buffer[HOW_SIZE];
     struct sim_text phrase = sim_text_in(buffer, sizeof buffer);
     const struct sim_rule *rule = check_step(rec, record, &phrase, evidence);
-    if (rule == NULL && record == rec->failed) {
+    if (rule == NULL && record == rec->failed_record) {
         rule = rule_of_check(rec->check, &phrase);
         if (rule != NULL && rule->show != NULL && evidence != NULL) {
             struct rule_step s = step_of(rec, record, &phrase);
@@ -304,7 +304,7 @@ static bool record_passes(const struct sim_recorder *rec, uint32_t record,
                           struct safety_filter *filter)
 {
     enum rec_kind kind = sim_rec_get(rec, record)->kind;
-    if (kind != REC_STEP || record == rec->failed) {
+    if (kind != REC_STEP || record == rec->failed_record) {
         return kind != REC_STEP && kind != REC_START;
     }
     struct rule_step s = step_of(rec, record, &filter->how);

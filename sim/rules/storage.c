@@ -12,7 +12,7 @@ static bool shows_other_log(const struct rule_step *s)
     bool collects =
         s->after->role == SIM_LEADER && s->after->last.index > end.index;
     if (collects || sim_position_compare(s->after->last, end) == 0 ||
-        (s->rec->refused && s->r->step == s->rec->step)) {
+        (s->rec->outputs_refused && s->r->step == s->rec->step)) {
         return false;
     }
     return rules__report(

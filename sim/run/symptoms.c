@@ -39,8 +39,8 @@ static enum sim_symptom_kind symptom_of_event(const struct sim_trigger *trigger)
 }
 
 struct sim_symptom
-simulation__symptom_of_step(const struct sim_simulation *simulation,
-                            uint32_t number)
+simulation__symptom_of_fault(const struct sim_simulation *simulation,
+                             uint32_t number)
 {
     const struct sim_fault *step = &simulation->scenario->faults[number];
     uint64_t since_us = sim_faults_waits_since(simulation->faults, number);

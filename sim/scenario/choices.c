@@ -170,8 +170,8 @@ void scenario__read_value(struct scenario_reader *reader,
                           const struct sim_key *key, void *out)
 {
     const struct sim_key_type *type = key->type;
-    bool above = reader->choices;
-    reader->choices = sim_key_is_open(key, above);
+    bool above = reader->allows_one_of;
+    reader->allows_one_of = sim_key_draws_within(key, above);
     if (reader->format != NULL || !scenario__has(reader, value, "one_of")) {
         scenario__read(reader, value, key, out);
     } else if (sim_key_draws(key, above)) {
@@ -179,7 +179,7 @@ void scenario__read_value(struct scenario_reader *reader,
     } else {
         refuse_misplaced_one_of(reader, value);
     }
-    reader->choices = above;
+    reader->allows_one_of = above;
     if (type->check != NULL && type->form < SIM_FORM_LIST) {
         type->check(reader, value, out);
     }

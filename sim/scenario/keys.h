@@ -200,7 +200,7 @@ static inline struct sim_key sim_key_item(const struct sim_key *key)
 
 /* Returns whether "one_of" may stand within the value of `key`. `above` is the
  * result for the enclosing value, and false at the top level. */
-static inline bool sim_key_is_open(const struct sim_key *key, bool above)
+static inline bool sim_key_draws_within(const struct sim_key *key, bool above)
 {
     return key->drawn || (above && !key->fixed);
 }
@@ -208,7 +208,7 @@ static inline bool sim_key_is_open(const struct sim_key *key, bool above)
 /* Returns whether "one_of" may stand in place of the value itself. */
 static inline bool sim_key_draws(const struct sim_key *key, bool above)
 {
-    return sim_key_is_open(key, above) && key->type->form < SIM_FORM_LIST;
+    return sim_key_draws_within(key, above) && key->type->form < SIM_FORM_LIST;
 }
 
 #endif

@@ -169,8 +169,8 @@ static void add_example(struct sim_text *text, const struct location *location,
     sim_text_put(text, is_list ? ", ...}]" : "}");
 }
 
-char *scenario__where(const struct scenario_reader *reader,
-                      const struct sim_json_value *member)
+char *scenario__placement_hint(const struct scenario_reader *reader,
+                               const struct sim_json_value *member)
 {
     const struct location first = find_key(reader, member, NULL).best;
     if (first.count == 0) {

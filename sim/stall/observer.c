@@ -22,7 +22,7 @@ static void note_machines(const struct sim_stall_observer *observer,
         epoch->of[node].rate_ppm = sim_clock_rate_ppm(&machine->clock);
         epoch->of[node].states =
             state_if(!up, SIM_STATE_DOWN) |
-            state_if(machine->refused, SIM_STATE_REFUSING) |
+            state_if(machine->down_for_good, SIM_STATE_REFUSING) |
             state_if(up && (machine->paused || busy), SIM_STATE_PAUSED) |
             state_if(busy, SIM_STATE_BUSY) |
             state_if(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |

@@ -283,7 +283,8 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
         break;
     case SIM_SYMPTOM_FEW_REFUSED_STARTS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_REFUSED_STARTS,
-                  .restarts = cluster->counts.restarts + cluster->n_refused);
+                  .restarts =
+                      cluster->counts.restarts + cluster->n_down_for_good);
         break;
     case SIM_SYMPTOM_NO_VIOLATION:
         no_violation(&stall);

@@ -293,7 +293,7 @@ static void check_keys(struct survey *survey, const struct sim_key *key,
         char below[128];
         snprintf(below, sizeof below, "%s%s%s", path, *path != '\0' ? "." : "",
                  keys.names[i]);
-        bool is_open = sim_key_is_open(row, is_parent_open);
+        bool is_open = sim_key_draws_within(row, is_parent_open);
         expect_exemption(survey, use, below, lack_of(row, use, is_open));
         if (use->is_drawn) { /* else an excuse would cover shared tables */
             check_keywords(survey, leaf_of(row->type), below);

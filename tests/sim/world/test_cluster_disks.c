@@ -54,7 +54,7 @@ Test(cluster_disks, a_failed_write_takes_the_machine_down)
         uint64_t crashes = rig->cluster->counts.crashes;
         cr_assert(rig_do(rig, 0));
         run_until_down(rig, leader);
-        cr_assert(machine(rig, leader)->stopped);
+        cr_assert(machine(rig, leader)->stopped_by_disk);
         cr_assert_eq(rig->cluster->counts.write_errors, 1);
         cr_assert_eq(rig->cluster->counts.crashes, crashes);
         cr_assert_eq(machine(rig, leader)->sends_count, 0);
@@ -65,7 +65,7 @@ Test(cluster_disks, a_failed_write_takes_the_machine_down)
         cr_assert_neq(rig->cluster->leader, leader);
         rig_run_until(rig, until_us);
         cr_assert(is_up(rig, leader), "with the end of the damage");
-        cr_assert_not(machine(rig, leader)->stopped);
+        cr_assert_not(machine(rig, leader)->stopped_by_disk);
         rig_run_until(rig, until_us + 1000 * MS);
         cr_assert_eq(rig->cluster->counts.write_errors, 1);
         rig_free(rig);
@@ -293,17 +293,17 @@ Test(cluster_disks, who_finds_rot_stays_down_for_good)
     cr_assert(is_up(rig, 2), "nobody has read it back");
     cr_assert(rig_do(rig, 1));
     cr_assert_not(sim_cluster_is_whole(rig->cluster));
-    cr_assert_eq(rig->cluster->n_refused, 0);
+    cr_assert_eq(rig->cluster->n_down_for_good, 0);
     for (int i = 0; i < 2; i++) {
         cr_assert_not(sim_cluster_start(rig->cluster, 2));
-        cr_assert_eq(rig->cluster->n_refused, 1);
-        cr_assert(machine(rig, 2)->refused);
+        cr_assert_eq(rig->cluster->n_down_for_good, 1);
+        cr_assert(machine(rig, 2)->down_for_good);
         cr_assert_not(is_up(rig, 2));
         cr_assert(sim_cluster_is_whole(rig->cluster));
     }
     rig_do(rig, 3);
     cr_assert_not(is_up(rig, 2));
-    cr_assert_eq(rig->cluster->n_refused, 1);
+    cr_assert_eq(rig->cluster->n_down_for_good, 1);
     rig_free(rig);
 }
 
@@ -325,13 +325,13 @@ Test(cluster_disks, without_a_majority_all_is_never_well)
     for (uint32_t step = 0; step < 5; step++) {
         cr_assert(rig_do(rig, step));
     }
-    cr_assert_eq(rig->cluster->n_refused, 1);
+    cr_assert_eq(rig->cluster->n_down_for_good, 1);
     cr_assert_not(sim_cluster_is_whole(rig->cluster), "two are just down");
     rig_do(rig, 5);
-    cr_assert_eq(rig->cluster->n_refused, 2);
+    cr_assert_eq(rig->cluster->n_down_for_good, 2);
     cr_assert_not(sim_cluster_is_whole(rig->cluster), "one is just down");
     rig_do(rig, 6);
-    cr_assert_eq(rig->cluster->n_refused, 3);
+    cr_assert_eq(rig->cluster->n_down_for_good, 3);
     cr_assert_eq(rig->cluster->n_running, 2);
     cr_assert_not(sim_cluster_is_whole(rig->cluster), "three are gone");
     rig_free(rig);

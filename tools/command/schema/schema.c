@@ -133,7 +133,7 @@ static cJSON *or_choice(cJSON *definitions, cJSON *schema)
 static cJSON *of_value(cJSON *definitions, const struct sim_key *key,
                        bool above)
 {
-    cJSON *schema = of_type(definitions, key, sim_key_is_open(key, above));
+    cJSON *schema = of_type(definitions, key, sim_key_draws_within(key, above));
     return sim_key_draws(key, above) ? or_choice(definitions, schema) : schema;
 }
 
