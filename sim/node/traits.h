@@ -1,5 +1,6 @@
 /* Traits say what a type of node hides from the simulator, and how the
- * simulator has to treat it.
+ * simulator has to treat it. To "show" state is to report it to the simulator.
+ * A fault that "aims" at a node takes it for the leader that it is to hit.
  *
  * The simulator reads these traits, and never asks whether a node is a child
  * process. All fields are false for the strictest case: a pure state machine
@@ -11,7 +12,7 @@
 #include "sim/node.h"
 #include "sim/node/exemptions.h"
 
-/* The term in text, and the JSON key, for a node that hides its Raft state. */
+/* What reports, in text and in JSON, call a node that hides its Raft state. */
 #define SIM_OPAQUE_NOUN "black box"
 #define SIM_OPAQUE_KEY "black_box"
 
@@ -28,12 +29,11 @@ struct sim_traits {
     bool hides_commits;
     /* It hides its role and term too. Faults aim at a guessed leader. */
     bool hides_role;
-    /* Despite `hides_role`, it says when it leads (perhaps late), and with
-     * `claims_term` in which term. Faults aim at it; a term has one leader. */
-    bool claims_lead, claims_term;
+    bool claims_lead; /* Yet it says (maybe late) that it leads, to aim at. */
+    bool claims_term; /* It adds the term, so Election Safety is checked. */
 
     /* How it stores its state: */
-    bool borrows_storage; /* The simulator stores what the node shows. */
+    bool borrows_storage; /* The simulator persists the shown state for it. */
     /* The node keeps its own data on the simulated disk. Its writes only show
      * its memory, and a restart must recover what it has promised. */
     bool owns_storage;
@@ -41,7 +41,7 @@ struct sim_traits {
     bool has_files;
     bool has_scratch_files;    /* Each incarnation begins without files. */
     bool refuses_initial_logs; /* It takes no scenario's /initial logs. */
-    bool needs_old_logs; /* It may name any log of the run, so none is freed. */
+    bool needs_old_logs; /* It may refer to any earlier log; none is freed. */
 
     /* How it runs: */
     bool has_threads;      /* One input may run several threads. */
@@ -59,8 +59,8 @@ struct sim_traits {
      * sessions, so a write that is sent twice may take effect twice. */
     bool serves_writes, serves_reads, serves_appends, serves_deletes;
 
-    /* Sum of its own shortest and longest election timeouts, or 0 if it obeys
-     * the scenario. */
+    /* Its own shortest plus longest election timeout (450000 for 150..300ms),
+     * by which its clock is scaled to the scenario's; 0 if it uses those. */
     uint64_t timeouts_us;
 };
 

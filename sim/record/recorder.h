@@ -21,7 +21,7 @@
 #include "sim/record/timeline.h"
 #include "sim/trace/event.h"
 
-/* This number stands for no record, or no message. */
+/* Records and messages are numbered by their array index; this is none. */
 #define REC_NONE UINT32_MAX
 
 enum rec_kind {
@@ -32,20 +32,19 @@ enum rec_kind {
     REC_EVENT,   /* An event outside the nodes, such as a fault. */
 };
 
-/* The fields that few records need, kept apart because a long run has millions
- * of records. */
+/* The fields that few records need, kept apart because runs have millions. */
 struct rec_rare {
     uint64_t first_index;          /* START: the first entry on the disk. */
     struct sim_world_event *event; /* EVENT: the event, owned. Else NULL. */
     /* The rest is for a STEP. Each field is zero if the step did not do it. */
     struct sim_position snapshot; /* The snapshot that it wrote. */
     struct sim_position restored; /* The snapshot that it restored. */
-    /* The index of the first applied command that its client's session filters
-     * out, and the reason: it is a repetition, or the session has expired. */
+    /* The log index of the first applied command that had no effect, and in
+     * `verdict` why: it is a duplicate, or its client's session has expired. */
     uint64_t filtered_index;
     enum sim_verdict_of_session verdict;
     uint32_t transfer_to; /* A TRANSFER's target; SIM_NONE: any. */
-    uint64_t closed;      /* The session that an applied entry closed. */
+    uint64_t closed;      /* The client session that an entry closed. */
     char *warning;        /* The node's warning, owned. */
     char *preempted_at;   /* Where a thread was preempted, owned. */
 };
@@ -59,15 +58,15 @@ struct rec_record {
     /* The fields from here to `exempt` are for a STEP. */
     bool lease : 1;      /* The READ may be answered by lease. */
     bool accepted : 1;   /* The node accepted the input's request. */
-    bool put_off : 1;    /* It rejected a request with SIM_LATER. */
-    bool answered : 1;   /* The READ needs no more answer by now. */
+    bool put_off : 1;    /* It rejected a request for now (SIM_LATER). */
+    bool answered : 1;   /* The READ is answered by now, or needs no answer. */
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
     /* The node has not heard yet that its term and vote are durable. */
     bool is_unreported : 1;
     struct sim_node_exemptions exempt; /* The checks relaxed for the node. */
 
-    uint32_t before;  /* The node's previous START, CRASH or STEP. */
-    uint32_t stored;  /* Its previous START or DURABLE. Both may be REC_NONE. */
+    uint32_t before;  /* The node's prior START, CRASH or STEP, or REC_NONE. */
+    uint32_t stored;  /* Its previous START or DURABLE, or REC_NONE. */
     sim_tip tip;      /* The node's log; see enum rec_kind. */
     uint64_t step;    /* The run's count of steps at this record. */
     uint64_t time_us; /* When it happened, in virtual time. */
@@ -77,7 +76,7 @@ struct rec_record {
     /* The fields from here to `deadline_us` are for a STEP. */
     uint32_t received;  /* The input message's number, or REC_NONE. */
     uint32_t n_applied; /* The number of entries applied. */
-    /* The reads that it may now answer: `n_ready` of `tags`, from `ready`. */
+    /* The reads it may now answer: `n_ready` from rec->tags[ready] on. */
     uint32_t ready, n_ready;
     uint64_t tag;         /* The identifier of the input's request, or 0. */
     uint64_t local_us;    /* The time on the node's clock. */
@@ -127,7 +126,7 @@ struct rec_message {
     uint32_t arrived;   /* The record that first got it, or REC_NONE. */
     uint64_t left_us;   /* When it left the machine, or SIM_NEVER. */
     uint64_t left_step; /* The run's count of steps when it left. */
-    uint32_t left;      /* The number of records when it left. */
+    uint32_t left;      /* `n_records` when it left, to look up states. */
     enum rec_outcome outcome;
     uint64_t lost_us; /* When it was lost, or SIM_NEVER. */
     struct sim_message message;
@@ -169,7 +168,7 @@ struct sim_recorder {
     char *texts; /* The operations' descriptions, each with its NUL. */
     size_t n_texts, texts_capacity;
     enum sim_check check;         /* The failed check, or SIM_CHECK_COUNT. */
-    uint32_t failed_record;       /* The record that failed it, or REC_NONE. */
+    uint32_t failed_record;       /* The STEP that failed it, or REC_NONE. */
     struct sim_timeline timeline; /* Faults and leaders over time. */
     /* The last step broke the node interface, so its outputs were refused and
      * the node's log may differ from what it wrote. */
@@ -192,8 +191,7 @@ void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
                            uint64_t time_us);
 
-/* Records a node's start. Its log on disk, `durable`, begins at
- * `first_index`. */
+/* Records a start. The log on disk, `durable`, begins at `first_index`. */
 void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
                        const struct sim_view *view, uint64_t first_index);
@@ -214,7 +212,7 @@ void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
 
 /* Records a message of the last step of `node`, which may have to wait for a
- * write. Returns its number for the two functions below. */
+ * write. Returns the message's `number` for the two functions below. */
 uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
 /* Records that the message leaves its machine. */

@@ -62,7 +62,7 @@ struct sim_array {
 struct sim_key {
     const char *name;
     const struct sim_key_type *type;
-    struct sim_field at;    /* Its field; if none, the whole struct. */
+    struct sim_field at;    /* Where it is stored; none: the whole struct. */
     struct sim_field given; /* A bool that is set if the key is present. */
     /* Bounds in the form's unit. A `max` of 0 is no bound; sizes need one. */
     uint64_t min, max;
@@ -71,12 +71,12 @@ struct sim_key {
     /* The default in words, for help; "" for none, NULL for `default_value`. */
     const char *default_text;
     bool required;
-    bool is_upper_bound; /* The key is an "expect" like "terms_at_most". */
-    bool changes;        /* A setting; its object needs at least one such. */
-    bool drawn;          /* "one_of" (a random choice) is allowed within. */
+    bool is_upper_bound; /* An expected maximum, such as "terms_at_most". */
+    bool changes; /* Its object must have at least one key with this flag. */
+    bool drawn;   /* "one_of" (a random choice) is allowed within. */
     /* "one_of" is forbidden. With neither flag, the parent key decides. */
     bool fixed;
-    const struct sim_key *with; /* Keys beside a variant, or to include. */
+    const struct sim_key *with; /* A variant's siblings, or keys to include. */
     const char *example;        /* A variant's value, as JSON. */
     /* Its description: Markdown, with links as from tools/manual/format.md. */
     const char *text;
@@ -108,12 +108,12 @@ struct sim_key_type {
 
     /* Returns the keyword that is stored as `value`, or NULL after the last. */
     const char *(*name_of)(size_t value);
-    const struct sim_keyword *keywords; /* More; an empty one ends them. */
+    const struct sim_keyword *keywords; /* More keywords, ended by {0}. */
     struct sim_keyword extra;           /* One more keyword, such as "never". */
-    bool is_single; /* Only keywords that select one node are allowed. */
+    bool is_single; /* It selects one node: "leader", but not "all". */
 
     const struct sim_key *keys; /* The table of an object's keys. */
-    bool is_whole; /* A given object has 0, not defaults, for absent keys. */
+    bool is_whole; /* If the object is given, its absent keys are 0. */
     bool inherits; /* Absent keys have the enclosing object's values. */
     /* Returns the row of the variant `index`, or NULL after the last. */
     const struct sim_key *(*variant)(size_t index);
@@ -170,7 +170,7 @@ void sim_keys_below(const struct sim_key *key, struct sim_keys *keys);
 const struct sim_key *sim_key_below(const struct sim_key *key,
                                     const char *name);
 
-/* Lists the variants of a type that take `key` beside them. */
+/* Lists the variants of a type that have `key` among their `with`. */
 void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
                      struct sim_keys *keys);
 

@@ -45,8 +45,8 @@ enum sim_server_protocol {
 
 struct sim_server_frame {
     const char *length; /* The format of a frame's length, such as "be32". */
-    uint32_t before;    /* Bytes before the length. */
-    int32_t extra;      /* Bytes that the length omits; < 0: overcounts. */
+    uint32_t before;    /* The offset of the length in the frame, in bytes. */
+    int32_t extra;      /* Bytes to add to the stated length; may be < 0. */
     bool counts_itself; /* The length includes its own bytes. */
 };
 
@@ -61,7 +61,8 @@ struct sim_server_client {
     const char *encoding; /* "base64" or "hex" for read values, or NULL. */
     struct sim_server_strings until; /* Patterns of a complete raw reply. */
     struct sim_server_frame frame;   /* For raw replies with a length prefix. */
-    /* "until", "frame" or "protocol", and that key's JSON, for error texts. */
+    /* For errors: the key that says where replies end ("until", "frame" or
+     * "protocol"), and its value as JSON. */
     const char *framing_key, *framing_json;
 };
 
@@ -81,14 +82,14 @@ struct sim_server_turn {
 
 struct sim_server_file {
     const char *command; /* The command line that starts a node. */
-    const char *upgrade; /* The command line of a new version. */
+    const char *upgrade; /* The one that starts it after an upgrade. */
     const char *package; /* What to install if the program is not found. */
     uint64_t election_timeout_ms[2];     /* Minimum and maximum. */
     uint64_t nodes[2];                   /* Smallest and largest cluster. */
     struct sim_server_strings addresses; /* A node's HOST:PORT for its peers. */
     struct sim_server_pairs environment, files; /* Files: on each new disk. */
-    bool state;                 /* The server has glue that shows its state. */
-    bool shows_vote, snapshots; /* The glue also shows these. */
+    bool state;                 /* Glue reports its role, term and log. */
+    bool shows_vote, snapshots; /* The glue also reports votes; snapshots. */
     bool leases;                /* The server reads by lease. */
     bool detects_damage;        /* It notices a flipped bit in its files. */
     struct {
@@ -111,7 +112,7 @@ struct sim_server_file {
         bool is_given;                        /* The file has the key "form". */
         struct sim_server_turn first, others; /* `first` is for node 1. */
         uint32_t turn_ms;                     /* How long one turn lasts. */
-    } form; /* How the cluster is formed before the runs. */
+    } form; /* How nodes join one by one, once, to make the first disks. */
     struct {
         const char *first, *others; /* `first` is for node 1. */
     } setup; /* Commands that prepare a node's disk before its first start. */
