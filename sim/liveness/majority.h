@@ -19,18 +19,17 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster);
 /* Returns whether the core is a majority that no other node can disturb now.
  * A node that is connected to a part of it cannot, if all nodes have pre-vote
  * and check quorum; but its disk has to work, because a leader with a disk that
- * hangs keeps its followers. With `leader_stays` the question is whether
- * nothing makes correct nodes elect another leader once they have one. */
+ * hangs keeps its followers. `leader_stays` also requires that no active fault
+ * can cause a new election once there is a leader. */
 bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
                                  const struct sim_injector *injector,
                                  bool leader_stays);
 
-/* The faults that the cluster must tolerate. With "despite_faults", those that
- * are active at the end of the duration stay, and the last wait for progress
- * and the audit hold the serving nodes to what a whole cluster has to do. The
- * faults heal as usual unless the scenario is timely, has no witnesses, and a
- * quorum of every configuration in use serves. Besides absent nodes, there may
- * then be:
+/* Which nodes must work while faults stay. With "despite_faults", the faults
+ * that are active at the scenario's end stay, and the serving nodes must pass
+ * the final checks of liveness as a healthy cluster would. The faults stay only
+ * if the scenario is timely, has no witnesses, and a quorum of every
+ * configuration in use serves. Besides absent nodes, there may then be:
  *
  *   - slow nodes, which serve like the core if a heartbeat and a round trip fit
  *     into the shortest election timeout. A Raft with threads or timeouts of
@@ -46,7 +45,7 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
 struct sim_tolerance {
     const struct sim_cluster *cluster;
     const struct sim_injector *injector; /* knows the active faults */
-    bool is_demanded;         /* the duration is over, and the faults stay */
+    bool is_demanded;         /* the faults stay, and progress is required */
     struct sim_set serving;   /* nodes that have to answer clients */
     struct sim_set following; /* nodes that have to apply entries */
 };

@@ -5,6 +5,7 @@
 
 #include "tools/nodes/libraft.h"
 
+/* Returns the kind of entry for one of libraft's types of entry. */
 enum sim_entry_kind libraft_kind(unsigned short type)
 {
     return type == RAFT_COMMAND  ? SIM_ENTRY_COMMAND
@@ -12,6 +13,7 @@ enum sim_entry_kind libraft_kind(unsigned short type)
                                  : SIM_ENTRY_INTERNAL;
 }
 
+/* Appends a deep copy to `tail`; libraft's own log is not touched. */
 void libraft_log_append(struct libraft *self, const struct sim_entry *entry)
 {
     self->tail = sim_answers_grow(self->tail, &self->tail_capacity,
@@ -28,6 +30,8 @@ void libraft_log_truncate(struct libraft *self, uint64_t from)
     }
 }
 
+/* Applies the copied entries through index `until` to the state machine, and
+ * reports each to raftsim as an output of this step. */
 void libraft_log_apply(struct libraft *self, uint64_t until)
 {
     size_t n = 0;

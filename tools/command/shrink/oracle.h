@@ -29,10 +29,10 @@ struct candidate {
     uint64_t next_seed; /* Second seed; the others count up from it. */
     uint32_t n_seeds;
     uint64_t budget;   /* Cost after which no seed begins, or SIM_UNLIMITED. */
-    uint64_t run_cost; /* Expected cost, to divide the work; 0: unknown. */
+    uint64_t run_cost; /* Expected cost of one seed's run; 0: unknown. */
     uint64_t max_failing_step; /* Last step at which a failure counts. */
     uint64_t max_steps;        /* Step at which a run is stopped. */
-    uint64_t wait_us;          /* Cap on "expect.progress_within"; 0: none. */
+    uint64_t wait_us;          /* Cap on the wait for progress; 0: none. */
 };
 
 /* The seed, size and outcome of a run that failed. Times are virtual. */
@@ -43,7 +43,10 @@ struct failing_run {
     uint64_t total_steps, end_us; /* Step and time at which the run ended. */
     uint64_t actions; /* Faults, and requests of clients and the operator. */
     uint64_t cost;    /* Estimated processor time, in steps. */
-    uint64_t events;  /* Events that are safe to rerun if the node dies. */
+    /* Number of events of the simulator's queue (inputs, faults, disk writes)
+     * that were handled. If the node died in the next one, a rerun stops
+     * here. */
+    uint64_t events;
     char message[SIM_VIOLATION_TEXT_SIZE]; /* Says what failed. */
     enum sim_stall_kind stall; /* What did not happen, if `stalls`. */
 };
@@ -61,7 +64,8 @@ struct oracle {
     struct failure wanted; /* The failure that a candidate has to reproduce. */
     bool match_stall;      /* Whether a stall counts only if of kind `stall`. */
     enum sim_stall_kind stall; /* The kind of stall to reproduce. */
-    uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */
+    /* Processor time after which a run counts as hung; 0 if unknown. */
+    uint64_t hang_us;
     uint64_t n_runs, spent; /* Runs so far, and the sum of their costs. */
     int error;              /* errno if no process could be started, or 0. */
     struct task_pool *pool; /* The workers; NULL before the first candidate. */

@@ -14,8 +14,9 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-/* Rows for the keys of the whole file, of a request to the server, and of a
- * node's turn to join the cluster. make_rows() fills them. */
+/* Rows of help for the keys of the whole file, of a request to the server, and
+ * of a "turn": what one node does when raftsim first forms the cluster, node by
+ * node. make_rows() fills them. */
 static struct help_line file_keys[SIM_MAX_KEYS], request_keys[SIM_MAX_KEYS],
     turn_keys[SIM_MAX_KEYS];
 

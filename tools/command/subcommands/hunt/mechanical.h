@@ -15,8 +15,9 @@
 struct mechanical_options {
     const struct hunt_options *common; /* Scenarios, workers and so on. */
     const char *build;                 /* Directory for the shared objects. */
-    const char *node;                  /* Value of --node, or NULL for raft/. */
-    struct strvec sources;             /* That Raft's files to mutate. */
+    /* The Raft to mutate: a Python file or a Go folder, or NULL for raft/. */
+    const char *node;
+    struct strvec sources;     /* That Raft's files to mutate. */
     uint64_t count;            /* Mutants to draw; 0: just those in `only`. */
     struct option_number seed; /* Seed that draws them. */
     const char *only; /* Mutants to keep, "NAME,NAME"; NULL keeps all. */
@@ -34,10 +35,10 @@ enum mechanical_result {
 };
 
 struct mechanical_mutant {
-    struct job job; /* Its runs, in a worker process. */
-    struct mechanical *hunt;
+    struct job job;          /* Its runs, in a worker process. */
+    struct mechanical *hunt; /* The session that it belongs to. */
     const cJSON *change; /* Its entry in `manifest`; NULL for the control. */
-    char *path;          /* The built mutant, as a value for --node. */
+    char *path;          /* The built mutant's library or program. */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE]; /* Failed check, "crash", ..., or "". */
     uint64_t n_changed;                /* Runs that passed with another hash. */
@@ -52,7 +53,7 @@ struct mechanical {
     cJSON *manifest;     /* build.py's list of the mutants that it built. */
     uint64_t n_possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
-    size_t n_mutants, n_begun, n_ended;
+    size_t n_mutants, n_begun, n_ended; /* Only `n_ended` counts the control. */
     char (*hashes)[RUN_HASH_SIZE]; /* The control's trace hashes, by run. */
     /* Wall clock: when the control's latest run ended, and the duration of its
      * longest run. A mutant whose run takes far longer counts as hung. */
