@@ -39,7 +39,7 @@ void store_metadata(struct store *store, const struct table_metadata *metadata)
     (void)metadata;
 }
 
-void store_look(struct store *store, struct store_status *progress)
+void store_poll(struct store *store, struct store_status *progress)
 {
     *progress = (struct store_status){.durable = store->durable};
 }
