@@ -141,7 +141,7 @@ last_returned(const struct sim_history *history,
 size_t sim_linearizability_possible(const struct sim_history *history,
                                     const struct sim_linearizability *verdict,
                                     uint64_t max_work, uint64_t *values,
-                                    size_t max_values)
+                                    size_t most)
 {
     assert(verdict->verdict == SIM_NOT_LINEARIZABLE);
     uint32_t n;
@@ -175,12 +175,12 @@ size_t sim_linearizability_possible(const struct sim_history *history,
     }
     size_t n_values = 0;
     for (size_t i = 0; i < candidates.n_tried; i++) {
-        if (candidates.tried[i].possible && n_values++ < max_values) {
+        if (candidates.tried[i].possible && n_values++ < most) {
             values[n_values - 1] = candidates.tried[i].value;
         }
     }
     bool is_known = !candidates.window.undecided &&
-                    candidates.n_tried <= MAX_TRIED && n_values <= max_values;
+                    candidates.n_tried <= MAX_TRIED && n_values <= most;
     linear__window_free(&candidates.window);
     linear__key_free(key);
     return is_known ? n_values : 0;

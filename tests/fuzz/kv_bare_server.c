@@ -39,9 +39,9 @@ void store_metadata(struct store *store, const struct table_metadata *metadata)
     (void)metadata;
 }
 
-void store_poll(struct store *store, struct store_status *progress)
+void store_poll(struct store *store, struct store_status *status)
 {
-    *progress = (struct store_status){.durable = store->durable};
+    *status = (struct store_status){.durable = store->durable};
 }
 
 void store_stop(struct store *store)

@@ -23,6 +23,13 @@
 #define EXPORT(name) name
 #endif
 
+char *play_input(size_t size);
+const char *play_output(void);
+size_t play_open(size_t size);
+void play_run(double until_us);
+size_t play_data(void);
+size_t play_pretty(size_t size);
+
 /* The events that play_run() simulates between two checks of the time. */
 #define EVENTS_PER_SLICE 64u
 
