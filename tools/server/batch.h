@@ -36,8 +36,8 @@ enum batch_kind {
 };
 
 enum batch_flag {
-    BATCH_IF_ABSENT = 1,  /* SET NX */
-    BATCH_IF_PRESENT = 2, /* SET XX */
+    BATCH_IF_ABSENT = 1,  /* SET NX: only if the key does not exist */
+    BATCH_IF_PRESENT = 2, /* SET XX: only if the key exists */
     BATCH_GIVE_OLD = 4,   /* the reply is the old value */
     BATCH_BOOTSTRAP = 8,  /* on the JOIN that founds the cluster */
 };

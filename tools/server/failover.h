@@ -24,7 +24,7 @@ struct server;
 struct failover {
     raft_id dead;      /* the leader that refuses connections */
     uint64_t term;     /* the term that it led */
-    uint64_t since_us; /* server_now_us() at the first report */
+    uint64_t since_us; /* monotonic time of the first report */
     uint64_t due_us;   /* when to campaign; 0: too few reports */
     bool has_reported[RAFT_MAX_MEMBERS]; /* by index in the configuration */
 };

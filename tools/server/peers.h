@@ -38,7 +38,7 @@ struct peer { /* another server, in a list that is sorted by id */
     struct peers_link *link; /* the outgoing connection, or NULL */
     bool is_up;              /* the greeting was accepted */
     struct buffer queue;     /* frames that are not yet written */
-    uint64_t retry_us;       /* server_now_us() of the next attempt */
+    uint64_t retry_us;       /* monotonic time at which to connect again */
     uint64_t lost_us;        /* when its last accepted link was lost */
     char problem[200];       /* the error that was printed last */
 };

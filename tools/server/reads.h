@@ -19,9 +19,9 @@ struct reads {
     struct queue waiting; /* clients, sorted by the query they need */
     uint64_t asked;       /* the number of the latest query */
     bool was_rejected;    /* query `asked` has failed */
-    uint64_t retry_us;    /* server_now_us() for a retry after a failure */
+    uint64_t retry_us;    /* monotonic time at which to retry that query */
     uint64_t permitted;   /* the highest query that succeeded */
-    uint64_t forgotten;   /* `asked` at the last disk failure; 0: none */
+    uint64_t forgotten;   /* last query voided by a disk failure; 0: none */
     uint32_t n_open;      /* queries without a reply */
 };
 

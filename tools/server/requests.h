@@ -29,10 +29,10 @@ struct requests {
     struct context context; /* its protocol version and open transaction */
     struct resp_rest rest;  /* unread rest of an oversized request */
     struct queue_link in_waiting; /* its link in a read or write queue */
-    uint64_t since_us;            /* server_now_us() when its wait began */
+    uint64_t since_us;            /* monotonic time when its wait began */
     uint32_t lane;                /* which Raft client session its writes use */
-    struct writes_run run; /* without commands if no write is in flight */
-    uint64_t query;        /* number of the ReadIndex query it waits for */
+    struct writes_run run;        /* its consecutive writes in flight, if any */
+    uint64_t query; /* number of the ReadIndex query it waits for */
 
     /* The two limits are offsets in all the bytes that the client has sent. */
     uint64_t readable_until; /* GETs up to here are covered by `query` */

@@ -60,7 +60,7 @@ struct server {
     uint64_t peers_version;  /* machine.n_changes when `peers` was updated */
     uint64_t log_bytes;      /* log bytes applied since the last snapshot */
     uint64_t keep_from;      /* first log index that compaction will keep */
-    uint64_t next_keep_from; /* its value once `recent_bytes` is large */
+    uint64_t next_keep_from; /* the next `keep_from`, after 4 MiB of log */
     uint64_t recent_bytes;   /* log bytes applied from `next_keep_from` on */
 
     struct clients clients; /* incoming connections */

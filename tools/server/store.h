@@ -28,7 +28,7 @@ struct store_status {
     uint64_t durable; /* the id of the latest durable write; 0: none */
     bool has_failed;  /* later writes may not be durable */
     char problem[PROBLEM_SIZE]; /* the error message, if it has failed */
-    uint64_t busy_since_us;     /* server_now_us() at commit start; 0: idle */
+    uint64_t busy_since_us;     /* when the current commit began; 0: idle */
 };
 
 /* Copies the thread's current status, without waiting for the disk. */

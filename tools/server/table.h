@@ -19,7 +19,7 @@
 /* The bytes of `others`: room for eight addresses with their servers' ids. */
 #define TABLE_MAX_OTHERS 1024u
 
-/* A function that fails returns false, with a message in `table->problem`. */
+/* Bytes of `problem`: the error message of a function that returns false. */
 #define PROBLEM_SIZE 512u
 
 struct table_metadata {
@@ -47,13 +47,13 @@ struct table_state {
 enum table_statement {
     TABLE_BEGIN,
     TABLE_COMMIT,
-    TABLE_METADATA, /* stores the metadata row */
-    TABLE_STATE,    /* stores the state row */
-    TABLE_SNAPSHOT, /* stores the snapshot */
-    TABLE_TRUNCATE, /* deletes the entries from an index on */
-    TABLE_DROP,     /* deletes the entries before an index */
-    TABLE_ENTRY,    /* stores one log entry */
-    TABLE_N_STATEMENTS,
+    TABLE_METADATA,     /* stores the metadata row */
+    TABLE_STATE,        /* stores the state row */
+    TABLE_SNAPSHOT,     /* stores the snapshot */
+    TABLE_TRUNCATE,     /* deletes the entries from an index on */
+    TABLE_DROP,         /* deletes the entries before an index */
+    TABLE_ENTRY,        /* stores one log entry */
+    TABLE_N_STATEMENTS, /* the number of statements */
 };
 
 struct table {

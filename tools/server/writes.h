@@ -34,8 +34,8 @@ struct writes_lane {
     uint64_t sequence;    /* the number of `batch` in that session */
     raft_id leader;       /* the server that got the last request */
     uint64_t term;        /* the term in which it was sent last */
-    uint64_t retry_us;    /* server_now_us() at which to resend */
-    uint64_t moved_us;    /* server_now_us() when a batch was last applied */
+    uint64_t retry_us;    /* monotonic time at which to resend */
+    uint64_t moved_us;    /* monotonic time when a batch was last applied */
     bool skipped_entries; /* a snapshot was installed since the batch began,
                              and may hide that the batch was applied */
 };

@@ -15,7 +15,7 @@ struct edit_site {
     struct sim_key key;          /* Definition of the value's key. */
     const char *section;         /* Top-level key at or above the value. */
     unsigned depth;              /* Nesting depth; 1 for a top-level key. */
-    bool is_in_raft;             /* Whether it is within any key "raft". */
+    bool is_in_raft;             /* Whether a key "raft" encloses `item`. */
 };
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is

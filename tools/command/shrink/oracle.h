@@ -43,9 +43,8 @@ struct failing_run {
     uint64_t total_steps, end_us; /* Step and time at which the run ended. */
     uint64_t actions; /* Faults, and requests of clients and the operator. */
     uint64_t cost;    /* Estimated processor time, in steps. */
-    /* Number of events of the simulator's queue (inputs, faults, disk writes)
-     * that were handled. If the node died in the next one, a rerun stops
-     * here. */
+    /* Number of events (inputs, faults, disk writes) that were handled. If a
+     * node died in the next event, a rerun stops after this many. */
     uint64_t events;
     char message[SIM_VIOLATION_TEXT_SIZE]; /* Says what failed. */
     enum sim_stall_kind stall; /* What did not happen, if `stalls`. */
@@ -58,7 +57,7 @@ struct oracle {
     /* The caller sets the fields from `node_type` to `max_runs`. */
     const struct sim_node_type *node_type; /* The Raft under test. */
     uint32_t workers;     /* Parallel processes; 0 runs in this process. */
-    uint64_t deadline_us; /* The wall_clock_us() at which work stops. */
+    uint64_t deadline_us; /* Wall-clock time at which work stops. */
     uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
 
     struct failure wanted; /* The failure that a candidate has to reproduce. */

@@ -5,9 +5,9 @@
 
 #include "tools/command/shrink/edits.h"
 
-/* Gives as many of these settings as keep the scenario failing their simplest
- * value (`choice` 0: no clients, say) or second simplest (1: one client).
- * Returns whether it changed any. */
+/* Sets these settings to their simplest value (`choice` 0: no clients, say) or
+ * second simplest (1: one client), and keeps each change with which the
+ * scenario still fails. Returns whether any change was kept. */
 bool settings_simplify(struct shrink *shrink, uint64_t choice);
 
 /* Takes over the scenario, and returns it with each of these settings at its

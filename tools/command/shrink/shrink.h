@@ -63,7 +63,7 @@ struct shrink {
     void (*on_progress)(struct shrink *self); /* Optional; after each change. */
     bool needs_control; /* Whether to give up if the control fails the input. */
 
-    enum control_result control_result; /* Its result on the input scenario. */
+    enum control_result control_result; /* Control's result on the input. */
     struct failing_run original; /* The input's run; no result is larger. */
     uint64_t n_original_values;  /* JSON values in the input's scenario. */
     uint64_t max_actions;        /* Limit on the actions of a result. */
@@ -108,14 +108,14 @@ void shrink_free(struct shrink *shrink);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* What a change has to achieve besides failing. Lighter and heavier refer to
- * repro_weight(). A change of form is always a gain. */
+/* What a change has to achieve besides failing. A run's weight is its steps,
+ * plus ten for each action. A change of form is always a gain. */
 enum shrink_gain {
     /* No demand: the run may be heavier, except in SHRINK_ANY_SEED. */
     SHRINK_SIMPLER,
-    SHRINK_NO_HEAVIER,
-    SHRINK_LIGHTER,
-    SHRINK_ROUNDER, /* At most 4 heavier, as the price of round numbers. */
+    SHRINK_NO_HEAVIER, /* The weight must not grow. */
+    SHRINK_LIGHTER,    /* The weight has to fall. */
+    SHRINK_ROUNDER,    /* The weight may grow by 4, to get round numbers. */
 };
 
 /* Returns whether the scenario has neither random faults nor a workload. */
@@ -252,7 +252,8 @@ bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
  * form SHRINK_ANY_SEED. Returns whether that became the best. */
 bool shrink_rewrite_script(struct shrink *shrink);
 
-/* Fixes who times out when in `best`, and returns true, if that is lighter. */
+/* Scripts which node times out when in `best`, and returns true, if that makes
+ * the run lighter. */
 bool shrink_write_elections(struct shrink *shrink);
 
 /* Returns whether the best is a script that fails with each of many seeds, if

@@ -33,9 +33,9 @@ struct estimate {
 
 enum statistic {
     STATISTIC_MEDIAN,
-    STATISTIC_MEDIAN_LOW, /* Ends of its 95% confidence interval. */
-    STATISTIC_MEDIAN_HIGH,
-    STATISTIC_P99,
+    STATISTIC_MEDIAN_LOW,  /* Lower end of the median's 95% interval. */
+    STATISTIC_MEDIAN_HIGH, /* Upper end of that confidence interval. */
+    STATISTIC_P99,         /* The 99th percentile. */
     STATISTIC_WORST, /* The largest sample, or least with `lower_is_worse`. */
     STATISTIC_MEAN,
     STATISTIC_COUNT, /* The number of statistics above. */
@@ -63,11 +63,12 @@ struct sample_entry;
 /* A collection of samples. A point counts equal samples, and an entry those of
  * one point in one group. Callers zero it, and set only `lower_is_worse`. */
 struct sample_set {
-    bool lower_is_worse; /* If true, no sample may be censored. */
-    struct sample_point *points;
+    /* Whether small values are the bad ones. If so, none may be censored. */
+    bool lower_is_worse;
+    struct sample_point *points; /* One for each distinct sample. */
     size_t n_points, points_capacity;
     struct sim_intern *keys; /* Maps a sample to its point's number, from 1. */
-    struct sample_entry *entries;
+    struct sample_entry *entries; /* Counts by point and group of runs. */
     size_t n_entries, entries_capacity;
     uint32_t n_groups; /* Groups of runs (sample_origin) so far. */
 };

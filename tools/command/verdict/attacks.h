@@ -15,9 +15,9 @@
 #define TEST_MAX_ATTACKED_RULES 6u /* Most rules that one attack names. */
 
 struct test_attack {
-    const char *name;
+    const char *name;           /* The NAME in test/NAME.json. */
     uint32_t new_cluster_nodes; /* Least cluster size; 0 if it is appended. */
-    uint32_t needs;             /* SIM_FEATURE_... bits for a new cluster. */
+    uint32_t needs;             /* SIM_FEATURE_ bits its new cluster needs. */
     /* Broken rules that it is for, like "durable_first"; none means all. */
     const char *rules[TEST_MAX_ATTACKED_RULES];
 };

@@ -11,7 +11,7 @@ struct test_target {
     uint32_t features;             /* SIM_FEATURE_... bits that it supports. */
     uint64_t min_nodes, max_nodes; /* Its cluster sizes; 0 means any. */
     struct scope scope;            /* What it hides from the checks. */
-    uint64_t compose_support;      /* Its `support` mask (see compose.h). */
+    uint64_t compose_support;      /* Abilities for generated runs (mask). */
     bool is_program;               /* Whether its nodes are processes. */
     bool cuts_large_values; /* Whether its adapter truncates large values. */
     bool permits_wipes;     /* Whether a node may return with an empty disk. */
@@ -24,7 +24,7 @@ struct test_entry {
     uint32_t topic;                /* Index into test_topics. */
     enum test_omission omission;   /* Why it is not run, if it is not. */
     uint32_t required_seeds;       /* A pass needs the seeds from 1 to this. */
-    /* Number of its latest consecutive runs that failed in a known way. */
+    /* Number of its latest consecutive runs that repeated an old failure. */
     uint32_t repeats;
 };
 

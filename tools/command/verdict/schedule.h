@@ -9,8 +9,8 @@
 #include "tools/command/verdict/plan.h"
 
 struct test_budget {
-    uint64_t runs;          /* For all shards together; 0 means no limit. */
-    uint64_t first_seed;    /* --start-from, or 1; only for rounds. */
+    uint64_t runs;          /* Most runs of all shards together; 0: no limit. */
+    uint64_t first_seed;    /* Seed at which the rounds begin; 1 by default. */
     uint32_t shard, shards; /* This shard, counted from 1, and their number. */
 };
 

@@ -16,7 +16,7 @@ struct test_stage {
     bool is_required;
     bool is_late; /* Whether the time limit has ended it. */
     /* Callback for each outcome, which returns false to end the stage. The
-     * default is test_take_run(). */
+     * default counts the run in the verdict. */
     bool (*take)(struct test_stage *self, const struct test_source *source,
                  const struct outcome *outcome);
 
@@ -24,9 +24,9 @@ struct test_stage {
     struct test_source *sources; /* The scenario of each item. */
     uint64_t *n_seeds_done; /* For each item, the number of seeds dealt with. */
     size_t items_capacity, sources_capacity;
-    /* Whether each item has one seed, so that a pause keeps the runs' order. */
+    /* Whether stopping and resuming keeps the runs' order: one seed an item. */
     bool can_pause;
-    bool is_paused; /* Whether it stopped for `test->preview`, to resume. */
+    bool is_paused; /* Whether it stopped briefly to show the first failure. */
 };
 
 /* Returns a stage without runs. Its runs are not divided among machines. */
@@ -56,7 +56,8 @@ void test_take_run(struct test *test, const struct test_source *source,
 void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome);
 
-/* Notes a passed run that left a folder unsynced, to retry on a POSIX disk. */
+/* Notes a run that passed although a node did not fsync a folder. The run is
+ * later repeated on a disk that keeps only what POSIX guarantees. */
 void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 

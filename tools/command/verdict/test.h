@@ -7,7 +7,7 @@
 #include "tools/command/jobs/progress.h"
 #include "tools/command/verdict/schedule.h"
 
-#define TEST_MAX_UNSYNCED_RUNS 12u /* Most runs for test_try_posix(). */
+#define TEST_MAX_UNSYNCED_RUNS 12u /* Most `unsynced_runs` that are kept. */
 
 /* Value of `budget.runs` that stands for the plan's number of required runs. */
 #define TEST_REQUIRED_RUNS UINT64_MAX
@@ -20,7 +20,7 @@ struct test_source {
     const char *file; /* Path of a changed copy that is run instead, or NULL. */
 };
 
-/* A run that passed while a file's folder was not synced (posix.c). */
+/* A run that passed although a node did not fsync a file's folder. */
 struct test_unsynced_run {
     struct test_source source;
     uint64_t seed;
@@ -37,7 +37,7 @@ struct test {
     bool no_shrink, verbose;    /* Whether to skip minimizing; to say more. */
     struct report_files files;  /* Paths of the JSON and JUnit reports. */
     const char *pages;          /* Folder for the HTML pages, or NULL. */
-    char *index_page;           /* Path of the verdict's page in it. */
+    char *index_page;           /* Path of the verdict's page in `pages`. */
 
     const char *program; /* Name of this command, as it was typed. */
     const struct sim_node_type *type; /* The Raft under test. */
@@ -52,10 +52,10 @@ struct test {
     struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];
-    /* Number of `unsynced_runs`, and of those that test_try_posix() reran. */
+    /* Number of `unsynced_runs`, and of those rerun on a strict POSIX disk. */
     uint32_t n_unsynced_runs, n_unsynced_retried;
     struct progress progress; /* Counts of runs and failures so far. */
-    struct progress_bar bar;  /* Its start time is also the test's. */
+    struct progress_bar bar;  /* Progress bar; has the test's start time. */
     enum driver_end end;      /* Why runs ended; DRIVER_DONE lets it go on. */
     struct test_verdict verdict; /* The results so far. */
 };

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define TEST_MAX_TOPICS 40u
+#define TEST_MAX_TOPICS 40u           /* Upper bound on test_n_topics. */
 #define TEST_MAX_OWNED_CHECKS 4u      /* Most `owned_checks` of a topic. */
 #define TEST_LARGE_VALUE_BYTES 40960u /* Size of a client's large value. */
 
@@ -17,7 +17,7 @@ enum test_rank {
     TEST_COMPOSED, /* Generated from the seed: a "composed" run. */
     TEST_EARLY,    /* Short, and covers what no TEST_DENSE one does. */
     TEST_DENSE,    /* Finds most defects for its cost; gets most seeds. */
-    TEST_RANKS
+    TEST_RANKS     /* The number of ranks. */
 };
 
 /* The nodes that a scenario is for: some show their role, term and log, and
@@ -42,7 +42,7 @@ struct test_scenario {
     /* The most of those seeds that composed runs replace, because they find the
      * same defects. A test without composed runs replaces none. */
     uint32_t replaced_seeds;
-    bool is_unlimited;     /* Whether a long test has no last seed for it. */
+    bool is_unlimited;     /* Whether a long test runs ever more seeds of it. */
     bool has_large_values; /* Whether values have TEST_LARGE_VALUE_BYTES. */
     enum test_rank rank;
     enum test_visibility visibility;
@@ -67,7 +67,7 @@ struct test_topic {
      * failures count here even if they occur in a topic on another feature. */
     const char *owned_checks[TEST_MAX_OWNED_CHECKS];
     bool runs_twice; /* Whether each run is repeated and compared. */
-    /* Whether "fault tolerance was not tested" is noted if it is untested. */
+    /* Whether it tests that the cluster works with a minority of nodes down. */
     bool proves_tolerance;
     const char *note; /* Text that is added to its failures, or NULL. */
 };

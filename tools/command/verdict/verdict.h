@@ -39,16 +39,16 @@ enum test_result {
     TEST_DISOBEYS, /* The node ignored a setting, such as pre-vote. */
     TEST_STALLS,   /* The cluster made no progress. */
     TEST_UNSAFE,   /* A safety property was violated. */
-    TEST_RESULTS,
+    TEST_RESULTS,  /* The number of results. */
 };
 
-/* The result for one enum sim_property, which is what a `property` is below. */
+/* The result for one `property`: a guarantee of Raft (an enum sim_property). */
 enum test_property_result {
     TEST_NOT_EVALUATED,
     TEST_HELD,
     TEST_HELD_PARTLY, /* It held, but raftsim itself ensured a part of it. */
     TEST_VIOLATED,    /* Even if --allow waives the violation. */
-    TEST_PROPERTY_RESULTS,
+    TEST_PROPERTY_RESULTS, /* The number of results. */
 };
 
 /* How far a failure was made smaller, in steps (inputs to nodes) of its run. */
@@ -104,12 +104,12 @@ enum test_omission {
     OMITTED_FOR_WIPES,        /* The node must not lose its disk. */
     OMITTED_FOR_VALUE_SIZE,   /* The node cannot take its large values. */
     OMITTED_FOR_FEATURE,      /* The node lacks a feature that it needs. */
-    OMITTED_FOR_OWN_LEASES,   /* Scenarios cannot control its lease reads. */
-    OMITTED_FOR_CLUSTER_SIZE,
-    OMITTED_FOR_UPGRADE,    /* The node has no version to upgrade to. */
-    OMITTED_FOR_CORRUPTION, /* The node does not detect corruption. */
-    OMITTED_FOR_SET,        /* --set does not fit it. */
-    TEST_OMISSIONS
+    OMITTED_FOR_OWN_LEASES,   /* It cannot control the node's lease reads. */
+    OMITTED_FOR_CLUSTER_SIZE, /* The Raft cannot run with that many nodes. */
+    OMITTED_FOR_UPGRADE,      /* The node has no version to upgrade to. */
+    OMITTED_FOR_CORRUPTION,   /* The node does not detect corruption. */
+    OMITTED_FOR_SET,          /* --set does not fit it. */
+    TEST_OMISSIONS            /* The number of values above. */
 };
 
 struct test_omitted {
@@ -131,7 +131,7 @@ struct test_verdict {
     enum test_omission skipped[TEST_MAX_TOPICS];
     struct scope scope; /* What no run can test with this node. */
     uint32_t lacks; /* SIM_FEATURE_... bits that topics need, but it lacks. */
-    uint32_t unchecked; /* property_bit() of each uncheckable property. */
+    uint32_t unchecked; /* Bit mask of the properties that cannot be checked. */
     /* The Raft's own timeout, if scenarios' times were scaled to it; or 0. */
     uint64_t election_timeout_us;
     bool cuts_commands;     /* Whether its adapter truncates large values. */
@@ -143,8 +143,9 @@ struct test_verdict {
     bool is_cut_short; /* Whether an interrupt or an error ended the test. */
     bool has_error;    /* Whether that was an error, such as a bad file. */
     uint64_t runs[TEST_MAX_TOPICS];    /* Runs made, by topic. */
-    struct property_counts properties; /* Times checked, without attacks. */
-    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS]; /* By RUN_COUNT_ and topic. */
+    struct property_counts properties; /* Checks per property; no attacks. */
+    /* Counts of unusual events, like unreadable replies, by kind and topic. */
+    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     uint64_t required[TEST_MAX_TOPICS]; /* Required runs, of all shards. */
     uint64_t required_made;             /* Required runs that were made. */
     uint64_t digest;               /* Sum of the hashes of non-attack runs. */
@@ -179,9 +180,8 @@ void test_verdict_sort(struct test_verdict *verdict);
  * explained (causes.c). */
 void test_find_causes(struct test_verdict *verdict);
 
-/* Adds the shards of `other`, which was read from `path`, and empties it of its
- * findings. Returns false, after printing why, if they do not belong
- * together. */
+/* Adds the shards of `other`, read from `path`, and takes its findings. Returns
+ * false, after printing why, if the two verdicts do not belong together. */
 bool test_verdict_merge(struct test_verdict *verdict,
                         struct test_verdict *other, const char *path);
 
@@ -248,13 +248,13 @@ size_t test_n_failing_causes(const struct test_verdict *verdict);
 
 /* Why a test in which nothing failed is not a pass, but undecided. */
 enum test_undecided_reason {
-    TEST_DECIDED,   /* The test has passed or failed. */
-    TEST_CUT_SHORT, /* An interrupt or an error ended it. */
-    TEST_SHARDS_MISSING,
-    TEST_OLD_REPORT, /* Its raftsim version had no required runs. */
-    TEST_REQUIRED_UNFINISHED,
-    TEST_FOLLOW_UP_UNFINISHED,
-    TEST_RUN_UNDECIDED,   /* A finding has the result TEST_UNDECIDED. */
+    TEST_DECIDED,              /* The test has passed or failed. */
+    TEST_CUT_SHORT,            /* An interrupt or an error ended the test. */
+    TEST_SHARDS_MISSING,       /* The merged reports lack some shards. */
+    TEST_OLD_REPORT,           /* A report predates required runs. */
+    TEST_REQUIRED_UNFINISHED,  /* Some required runs were not made. */
+    TEST_FOLLOW_UP_UNFINISHED, /* Some attacks were not made. */
+    TEST_RUN_UNDECIDED,        /* A flood of messages ended a run. */
     TEST_SERVED_TOO_LATE, /* Most runs served no write before faults ended. */
     TEST_EMPTY_SHARD,     /* No run was made. */
 };

@@ -23,7 +23,7 @@ struct etcd_adapter {
     struct sim_view view;             /* role, term and indexes, set by Go */
     struct sim_configuration members; /* the current members, set by Go */
     uint64_t number;                  /* the node's handle in the Go half */
-    const struct sim_state_machine_functions *functions; /* for `machine` */
+    const struct sim_state_machine_functions *functions; /* machine's methods */
     struct sim_state_machine *machine; /* applied state, for snapshots */
 };
 

@@ -111,7 +111,7 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
 /* A configuration. Each set has the bit 1u << node for each of its nodes. */
 struct raftsim_members {
     uint32_t voters, learners;
-    uint32_t old_voters; /* in joint consensus */
+    uint32_t old_voters; /* the outgoing voters in joint consensus, or 0 */
 };
 
 /* Callbacks for the settings' "features", passed to raftsim_serve_with().

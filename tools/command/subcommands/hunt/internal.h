@@ -9,14 +9,14 @@
 #include "sim/base/text.h"
 #include "tools/command/subcommands/hunt/hunt.h"
 
-#define ALL_NEMESES UINT32_MAX
-#define NO_MUTANT UINT32_MAX
+#define ALL_NEMESES UINT32_MAX /* As a task's `nemesis`: none is left out. */
+#define NO_MUTANT UINT32_MAX   /* As a task's `mutant`: the control runs. */
 
 /* The state of a running hunt. */
 struct hunter {
     struct driver driver;        /* Runs the jobs in worker processes. */
     struct hunt *hunt;           /* Options and results. */
-    size_t n_first;              /* Starts to begin unconditionally. */
+    size_t n_first;              /* Number of starts planned at the outset. */
     size_t next;                 /* Index of the next of them to begin. */
     uint32_t n_found, n_escaped; /* Counts of starts, by their result. */
     uint32_t n_tasks, n_done;    /* Tasks made so far, and those that ended. */
@@ -99,7 +99,7 @@ void hunt__free_scenario(struct hunt_scenario *scenario);
 /* Buffer size, in bytes, for the text of a table cell or a metric. */
 #define HUNT_CELL_SIZE 256u
 
-/* Measures of what a start cost. */
+/* What a start cost: runs, steps (inputs to nodes), or processor time. */
 enum hunt_metric { METRIC_RUNS, METRIC_STEPS, METRIC_TIME };
 
 /* Returns whether the start found its mutant, as confirmed by the control. */

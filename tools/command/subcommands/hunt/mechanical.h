@@ -44,16 +44,17 @@ struct mechanical_mutant {
     uint64_t n_changed;                /* Runs that passed with another hash. */
     /* The run that failed, or else the first with another hash. */
     const char *scenario; /* NULL if there is no such run. */
-    uint64_t seed;
+    uint64_t seed;        /* Seed of that run. */
 };
 
 struct mechanical {
     struct driver driver; /* Runs the jobs in worker processes. */
     struct mechanical_options options;
-    cJSON *manifest;     /* build.py's list of the mutants that it built. */
+    cJSON *manifest;     /* JSON list of the mutants that were built. */
     uint64_t n_possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
-    size_t n_mutants, n_begun, n_ended; /* Only `n_ended` counts the control. */
+    /* Counts of all mutants, those begun, and those ended plus the control. */
+    size_t n_mutants, n_begun, n_ended;
     char (*hashes)[RUN_HASH_SIZE]; /* The control's trace hashes, by run. */
     /* Wall clock: when the control's latest run ended, and the duration of its
      * longest run. A mutant whose run takes far longer counts as hung. */

@@ -16,7 +16,7 @@
 enum quantity {
     QUANTITY_COMMITS = SIM_SAMPLED_COUNT, /* Commits per second. */
     QUANTITY_NEEDLESS, /* Elections per run that replaced a healthy leader. */
-    QUANTITY_COUNT,
+    QUANTITY_COUNT,    /* The number of quantities. */
 };
 
 struct quantity_text {
@@ -45,7 +45,7 @@ struct row {
     size_t grid_index;          /* Index of its settings in the grid. */
     struct run_request request; /* Options; the row owns `request.set`. */
     char *text;                 /* Scenario's JSON, as it is run. */
-    uint64_t n_runs, n_failed;
+    uint64_t n_runs, n_failed;  /* Counts of all runs, and the failed. */
     uint64_t n_unrecovered; /* Runs with a fault that they never got over. */
     uint32_t lacks;         /* SIM_FEATURE_... bits that its node is missing. */
     struct sample_set sample_sets[QUANTITY_COUNT];
@@ -62,7 +62,7 @@ struct measurement {
     struct run_request request; /* Options that all rows share. */
     struct axes axes;           /* The settings that are varied. */
     struct strvec nodes; /* Values of --node; empty for the built-in Raft. */
-    struct option_seeds seeds;
+    struct option_seeds seeds; /* Seeds that each row runs. */
     const char *failures;      /* Directory for saved failures. */
     const char *program;       /* Name of raftsim, as typed. */
     const char *scenario_name; /* Scenario's name or path, as typed. */

@@ -42,8 +42,8 @@ struct run {
     struct progress_bar bar; /* Progress of all runs, or of the current one. */
     char *first_repro;       /* Command to rerun the first failed seed. */
     char *first_explain;     /* Command that explains it, or NULL. */
-    bool needs_same_input; /* Whether both need the scenario piped in again. */
-    struct sim_text origin_warnings; /* Text from run_add_origin(). */
+    bool needs_same_input;   /* Whether those commands read a piped scenario. */
+    struct sim_text origin_warnings; /* Warnings on shrunk scenarios. */
     struct strvec guesses;           /* What raftsim assumed about the Raft. */
     struct runner_options runner;    /* Options of the simulation itself. */
 };

@@ -32,10 +32,10 @@ struct sweep_scenario {
     char *path;        /* Path as the user gave it. */
     uint64_t hash;     /* Hash of the file's bytes. */
     char *shrunk_with; /* The --node that it was shrunk with, or NULL. */
-    /* Version of the simulated machine when shrunk, or 0. It and `preempts`
-     * serve to warn that the failure may not repeat; neither is in JSON. */
+    /* Version of the simulated machine that it was shrunk on, or 0. This and
+     * `preempts` warn that its failure may not repeat; neither is in JSON. */
     uint32_t machine_version;
-    bool preempts;               /* Whether it preempts threads. */
+    bool preempts;               /* Whether the scenario preempts threads. */
     struct ranges seeds_run;     /* Seeds that were run. */
     uint32_t lacks;              /* Wanted SIM_FEATURE_ bits the node lacks. */
     struct failed_run *failures; /* Ordered by seed. */
@@ -48,7 +48,7 @@ struct sweep_scenario {
 struct sweep_report {
     struct ranges seeds;       /* Requested seeds; without end if `by_time`. */
     bool by_time;              /* Whether only a duration limited the seeds. */
-    struct shards shards;      /* Shards; see sweep_report_has_shard(). */
+    struct shards shards;      /* The shards that the report covers. */
     uint64_t max_steps;        /* Most inputs per run, or SIM_UNLIMITED. */
     uint64_t max_time_us;      /* Limit on a run's virtual time, or 0. */
     uint64_t double_check;     /* Seeds divisible by this ran twice; 0: none. */
@@ -56,7 +56,7 @@ struct sweep_report {
     bool single;               /* Whether an unguided batch is one seed. */
     char *node;                /* The Raft under test (--node); never NULL. */
     struct strvec substituted; /* Libraries that the node's build replaced. */
-    struct strvec guesses;     /* Sentences on what was assumed about it. */
+    struct strvec guesses;     /* raftsim's assumptions about the node. */
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
     struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;

@@ -144,7 +144,7 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
 struct strvec test_caveats(const struct test_verdict *verdict,
                            bool lists_rules_off);
 
-/* Prints test_caveats() in a few lines, with counts in place of names. */
+/* Prints in a few lines what could not be checked, with counts for names. */
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);
 
 /* Appends which shards (shares of the runs) the verdict covers, if not all. */

@@ -27,8 +27,9 @@ void clients_report(void);
 
 /* Sends the request template `form` to node `to`, waits, and adds the reply or
  * an error to `reply`. `admin_values` is NULL unless the request is from the
- * "admin" settings (member changes, leadership transfers). It then fills in
- * {node} and {found}, and enables {id} and the "refused" patterns. */
+ * "admin" settings (member changes, leadership transfers). It then has the
+ * template's {node} (the member concerned) and {found} (text from an earlier
+ * lookup), and enables {id} (a unique number) and the "refused" patterns. */
 enum sim_outcome clients_ask(uint32_t to, const struct sim_server_request *form,
                              const struct placeholders *admin_values,
                              struct sim_text *reply);

@@ -18,7 +18,7 @@ struct protocol {
     /* Defaults for what the settings leave out; NULL if there is none. */
     const char *port;    /* Port for clients, as a template. */
     const char *refused; /* Pattern of a reply that means "no effect". */
-    const char *requests[SIM_SERVER_CALLS]; /* Template, by kind of call. */
+    const char *requests[SIM_SERVER_CALLS]; /* Templates: write, read, etc. */
     const char *oks[SIM_SERVER_CALLS];      /* Pattern of success, likewise. */
     const char *missing[4]; /* Patterns for "no such key", ended by NULL. */
 

@@ -9,7 +9,7 @@
 
 struct glue_state {
     const char *role; /* Its name in the protocol, such as "leader". */
-    uint64_t term, vote, commit; /* `vote` is a node, or 0 for none. */
+    uint64_t term, vote, commit; /* Term, node voted for or 0, commit index. */
 };
 
 /* Indexes into `sets`. A membership entry has a whole configuration (with
@@ -23,7 +23,7 @@ struct entry {
 };
 
 struct log {
-    uint64_t snapshot, snapshot_term; /* Last entry in the snapshot, or 0. */
+    uint64_t snapshot, snapshot_term; /* Snapshot's last index, term; or 0. */
     uint64_t first;                   /* Log index of entries[0]. */
     struct entry *entries;
     size_t count, capacity;
