@@ -35,8 +35,9 @@ enum sim_check sim_check_named(const char *name);
 /* Returns the property that the check belongs to, or SIM_CONTRACT. */
 enum sim_property sim_check_property(enum sim_check check);
 
-/* Returns a second key by which saved failures match the check: a fixed pattern
- * of its message, which checks can share, or else sim_check_name(). */
+/* Returns a pattern of the check's message, such as "node _: READY _, which
+ * nobody waits for", by which saved failures can also identify the check.
+ * Checks can share a pattern. For a check with none, returns its identifier. */
 const char *sim_check_kind(enum sim_check check);
 
 /* Returns the headline, such as "Leader {a} overwrote its own entry {entry}",
@@ -52,8 +53,7 @@ struct sim_evidence *sim_checker_evidence(struct sim_checker *checker);
 struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
 
 /* Reports a violation of Progress because clients got no answers, or bad ones.
- * `check` is one of that property's checks, and `text` is the whole
- * sentence. */
+ * `check` is a check of Progress, and `text` is the whole sentence. */
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
 

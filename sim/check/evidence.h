@@ -17,15 +17,15 @@
 #include "sim/node.h"
 
 enum sim_evidence_kind {
-    SIM_EVIDENCE_ENTRY,      /* `position`; term 0: only the index is known */
+    SIM_EVIDENCE_ENTRY,      /* a log entry at `position`; term 0: unknown */
     SIM_EVIDENCE_NO_ENTRY,   /* a log has none at the index of `position` */
-    SIM_EVIDENCE_TERM,       /* `number` */
-    SIM_EVIDENCE_NUMBER,     /* `number` */
+    SIM_EVIDENCE_TERM,       /* a Raft term, in `number` */
+    SIM_EVIDENCE_NUMBER,     /* any other number, in `number` */
     SIM_EVIDENCE_DURATION,   /* `number`, in microseconds */
     SIM_EVIDENCE_TEXT,       /* `text`, a literal */
-    SIM_EVIDENCE_HARD_STATE, /* `hard_state` */
-    SIM_EVIDENCE_NODES,      /* `nodes` */
-    SIM_EVIDENCE_MEMBERS,    /* `members` */
+    SIM_EVIDENCE_HARD_STATE, /* a term and a vote, in `hard_state` */
+    SIM_EVIDENCE_NODES,      /* a set of nodes, in `nodes` */
+    SIM_EVIDENCE_MEMBERS,    /* a cluster's configuration, in `members` */
     SIM_EVIDENCE_TALLY,      /* the `nodes` counted for a quorum of `members` */
     SIM_EVIDENCE_OPERATION,  /* `operation` of a client */
 };

@@ -10,8 +10,8 @@
 struct settings_peer {
     uint64_t sent_us;  /* time of the last message to it, or of its joining */
     uint64_t heard_us; /* time of its last response; 0: none */
-    uint64_t asked_us; /* latest start of a read lease that it backs:
-                          `sent_us` when its last message arrived */
+    uint64_t asked_us; /* `sent_us` when its last message arrived: the latest
+                          time at which it can have granted a read lease */
     bool is_opaque;    /* it has sent a message that cannot be read */
     bool has_acknowledged;    /* it has acknowledged entries since it joined */
     uint64_t acknowledged_us; /* when it last did so */
@@ -58,7 +58,7 @@ struct settings_node {
     uint64_t timer_us;    /* when its timer last fired */
     uint64_t beat_us;     /* when a timer last made it send something */
     struct sim_set heard; /* nodes heard from; emptied once they are a quorum */
-    uint64_t unheard_us;  /* time since then, for the CheckQuorum check */
+    uint64_t unheard_us;  /* time since `heard` was last a quorum */
     uint32_t transfer_to; /* target of this step's transfer, or SIM_NONE */
     struct settings_peer *peers; /* indexed by node */
 };

@@ -16,8 +16,8 @@ enum sim_misread_kind {
 
 struct sim_misread {
     enum sim_misread_kind kind;
-    uint64_t value; /* The number of the value set, appended or deleted. */
-    uint32_t write; /* The operation of the history that did so. */
+    uint64_t value; /* The id of the value wrongly read or missed. */
+    uint32_t write; /* The history's id of the set, append or delete. */
 };
 
 /* Classifies an answered operation. For a non-read, the kind is ..._NONE. */

@@ -61,7 +61,7 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason);
 
 #define SIM_WAIT_KEY_SIZE 24u /* the size of `sim_wait.key`, with its NUL */
 
-/* A report mentions "max_pending_reads" only if it is at most this number. */
+/* The highest limit on a server's pending reads that a report mentions. */
 #define SIM_FEW_READS 64u
 
 /* One client's wait. */
@@ -95,7 +95,7 @@ struct sim_wait {
     uint32_t max_sessions;   /* SESSION_CLOSED: the cluster's limit */
     /* the clients' timeout, if the longest attempt lasted so long; else 0 */
     uint64_t timeout_us;
-    /* NO_ANSWER, to a read: "max_pending_reads" if it is small; else 0 */
+    /* NO_ANSWER, to a read: a server's limit on pending reads if low; else 0 */
     uint32_t max_reads;
     /* DISK, LINKS: the longest time that the scenario's settings give a disk
      * write or a message; 0 if an injected fault was the reason */
@@ -148,7 +148,7 @@ void sim_clients_watch_requests(struct sim_clients *clients,
 /* Reports the open requests to the watcher as unanswered, and then no more. */
 void sim_clients_unwatch_requests(struct sim_clients *clients);
 
-/* Stops measuring and returns true, unless sim_clients_watch() was called. */
+/* Stops measuring waits and returns true, unless a window has been added. */
 bool sim_clients_ignore_waits(struct sim_clients *clients);
 
 /* Adds the window from `from_us` until `until_us`, and returns its number. A

@@ -12,12 +12,12 @@
 /* What would make a miss come true late. The tracker watches for it until then
  * or until the run is over, so only runs with a miss pay for it. */
 enum late_kind {
-    LATE_NOT,    /* It is not watched any further. */
-    LATE_COUNT,  /* A count, such as of commits, is reached. */
-    LATE_LEADER, /* `node` leads, or with SIM_NONE no node does. */
-    LATE_ANY_LEADER,
-    LATE_VOTERS, /* The voters are those of the window. */
-    LATE_LOG,    /* The log at index `log` of the window's list appears. */
+    LATE_NOT,        /* It is not watched any further. */
+    LATE_COUNT,      /* A count, such as of commits, is reached. */
+    LATE_LEADER,     /* `node` leads, or with SIM_NONE no node does. */
+    LATE_ANY_LEADER, /* Some node leads. */
+    LATE_VOTERS,     /* The voters are those of the window. */
+    LATE_LOG,        /* A node gets the expected log `window->logs[log]`. */
 };
 
 struct late {
@@ -54,14 +54,14 @@ struct window_state {
     uint64_t elected_after_us; /* From its start until `elected` won. */
     uint32_t elected;          /* The first leader elected within it. */
     uint64_t led_until_us;     /* When the expected leader last led, or 0. */
-    uint32_t wait_window;      /* Id from sim_clients_watch(), or 0. */
+    uint32_t wait_window;      /* Its id in `clients`, for waits; or 0. */
 };
 
 /* A miss, and what is needed to complete its text. */
 struct missed {
     struct sim_expect_miss miss;
     struct late late;     /* How it may still come true. */
-    uint32_t wait_window; /* The `wait_window` of its window_state. */
+    uint32_t wait_window; /* Its window's id in `clients`, for waits; or 0. */
 };
 
 struct sim_expect_tracker {

@@ -13,12 +13,12 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_TERM,
     SIM_STATE_CHANGE_VOTE,
     SIM_STATE_CHANGE_ROLE,
-    SIM_STATE_CHANGE_APPEND,
-    SIM_STATE_CHANGE_TRUNCATE,
+    SIM_STATE_CHANGE_APPEND,   /* It appended entries to its log. */
+    SIM_STATE_CHANGE_TRUNCATE, /* It deleted entries from its log's end. */
     SIM_STATE_CHANGE_COMMIT,
     SIM_STATE_CHANGE_SNAPSHOT,
-    SIM_STATE_CHANGE_APPLY,
-    SIM_STATE_CHANGE_SEND,
+    SIM_STATE_CHANGE_APPLY,    /* It applied entries to its state machine. */
+    SIM_STATE_CHANGE_SEND,     /* It sent a message to another node. */
     SIM_STATE_CHANGE_RAISE,    /* The node's code raised an exception. */
     SIM_STATE_CHANGE_RESPONSE, /* A wrong answer; may be only a symptom. */
     SIM_STATE_CHANGE_KINDS
@@ -85,9 +85,9 @@ struct sim_blame {
     /* By node, the step from which to trace it to the run's end, after a stall
      * or a node's exit. It is 0 otherwise, and for a node that is down. */
     uint64_t trace_from[SIM_MAX_NODES + 1];
-    uint64_t stuck_since_us; /* A lock held since then counts as stuck. */
+    uint64_t stuck_since_us; /* A lock held since this instant is stuck. */
 
-    struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */
+    struct sim_stall_summary summary; /* The main cause, if it is a stall. */
 };
 
 /* Returns the kind's name in messages to child processes: "truncate". */

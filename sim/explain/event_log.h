@@ -13,7 +13,7 @@ enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
 struct why_event_line {
     struct sim_why_line line;
     enum why_weight weight;
-    uint32_t record; /* sorts by this record; REC_NONE: last of its time */
+    uint32_t record; /* its record, to sort by; REC_NONE: last of its time */
     uint32_t number; /* the order of adding, which breaks ties */
 };
 
@@ -22,7 +22,7 @@ struct why_event_log {
     const struct sim_stall_observer *observer; /* knows the run's campaigns */
     struct sim_interval time;                  /* the time window to explain */
     bool brief;        /* whether to omit faults that ended before `time` */
-    uint64_t began_us; /* start of `time`; unless `brief`, of its faults */
+    uint64_t began_us; /* start of `time`, or of its faults unless `brief` */
     struct why_event_line *lines; /* the `n` lines so far */
     size_t n, capacity;
 };

@@ -20,7 +20,8 @@ struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);
 
-/* Returns what the cluster reads: the current action, and awaited events. */
+/* Returns the state shared with the cluster: the action being applied or
+ * undone, and the events, such as elections, that faults wait for. */
 struct sim_fault_context *sim_injector_context(struct sim_injector *injector);
 
 enum sim_fault_outcome {

@@ -34,15 +34,15 @@ struct active_fault {
 
 /* What a lasting fault can set at a node. If several do, the latest wins. */
 enum node_setting {
-    SETS_DOWN,
+    SETS_DOWN, /* The machine is down. */
     SETS_PAUSED,
-    SETS_CLOCK,
-    SETS_DISK, /* Set by every disk fault, besides any of the five below. */
+    SETS_CLOCK, /* The clock runs at another rate. */
+    SETS_DISK,  /* Set by every disk fault, besides any of the five below. */
     SETS_WRITE_LATENCY,
     SETS_FSYNC_LATENCY,
-    SETS_FSYNC_ERRORS,
-    SETS_FULL, /* The disk is full. */
-    SETS_HUNG, /* The disk does not complete writes. */
+    SETS_FSYNC_ERRORS, /* The chance that an fsync fails. */
+    SETS_FULL,         /* The disk is full. */
+    SETS_HUNG,         /* The disk does not complete writes. */
     NODE_SETTINGS
 };
 
@@ -61,7 +61,7 @@ struct fault_stack {
 struct sim_injector {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    struct sim_fault_context context; /* what the cluster reads */
+    struct sim_fault_context context; /* the current action, awaited events */
     struct active_fault *items;       /* slots for the faults that last */
     size_t capacity;
     uint32_t n_items;    /* slots, free ones included */

@@ -1,30 +1,31 @@
-/* Finds the known fields in one map of a history's file, and reports those that
- * are missing or misspelt. */
+/* Finds the known fields in one map (a JSON or EDN object) of a file of
+ * clients' operations, and reports those that are missing or misspelt. */
 #ifndef SIM_HISTORY_FORMATS_FIELDS_H
 #define SIM_HISTORY_FORMATS_FIELDS_H
 
 #include "sim/history_formats/operations.h"
 
-/* FIELD_X is the field called "x". TYPE to ERROR are Jepsen's, CLIENT to
- * SUCCEEDED are in JSON Lines (most also in traces), the rest in traces. */
+/* FIELD_X is the field called "x". All formats have KEY and VALUE. Jepsen's
+ * have TYPE to ERROR, and JSON Lines has CLIENT to SUCCEEDED. raftsim's traces
+ * have CLIENT, KIND, and EXPECTED to TIME_US. */
 enum field {
-    FIELD_KEY,
-    FIELD_VALUE,
-    FIELD_TYPE,    /* invoke, ok, fail or info */
-    FIELD_PROCESS, /* the client */
-    FIELD_F,       /* the function, such as :read */
-    FIELD_TIME,    /* accepted but not read, like the next two */
-    FIELD_INDEX,
-    FIELD_ERROR,
-    FIELD_CLIENT,
-    FIELD_KIND,  /* the kind of operation, such as "read" */
-    FIELD_START, /* the time at which the operation began */
-    FIELD_END,
+    FIELD_KEY,       /* the key that the operation reads or writes */
+    FIELD_VALUE,     /* the value that the operation writes or has read */
+    FIELD_TYPE,      /* the event's type: invoke, ok, fail or info */
+    FIELD_PROCESS,   /* the client that makes the operation, in Jepsen */
+    FIELD_F,         /* the function, such as :read */
+    FIELD_TIME,      /* the time of the event; ignored */
+    FIELD_INDEX,     /* the event's position in the history; ignored */
+    FIELD_ERROR,     /* the error that the operation met; ignored */
+    FIELD_CLIENT,    /* the client that makes the operation */
+    FIELD_KIND,      /* the kind of operation, such as "read" */
+    FIELD_START,     /* the time at which the operation began */
+    FIELD_END,       /* the time at which the operation ended */
     FIELD_EXPECTED,  /* the value that a compare-and-set expects */
     FIELD_SUCCEEDED, /* whether it found that value */
     FIELD_RECORD,    /* the kind of record, such as "call" */
     FIELD_OPERATION, /* the number that pairs a call with its answer */
-    FIELD_TIME_US,
+    FIELD_TIME_US,   /* the virtual time of the call or answer; ignored */
     FIELD_COUNT
 };
 

@@ -37,8 +37,8 @@ struct notes {
     struct ignored {
         struct data_value name; /* Name of a field that is not used. */
         bool is_guessed;        /* Whether `similar_field` is set yet. */
-        int similar_field;      /* Likely meant `enum field`, or FIELD_COUNT. */
-        bool is_misspelt; /* Whether a map has `name` but lacks that field. */
+        int similar_field;      /* The known field meant, or FIELD_COUNT. */
+        bool is_misspelt; /* A map has `name` but lacks `similar_field`. */
     } ignored[NOTES_MAX_IGNORED];
     size_t n_ignored;
     bool ignores_more; /* Whether `ignored` has overflowed. */

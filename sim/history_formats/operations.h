@@ -85,7 +85,8 @@ uint64_t operations_id(struct operations *operations,
 
 /* Returns the id's slot for the caller's use; at first SIM_INTERN_NO_NOTE. For
  * a client, or an operation's number in a trace, it holds the unfinished
- * operation's index in `items`. For a value, it holds flags of normalize.c. */
+ * operation's index in `items`. For a value, it says whether the file spelt it
+ * as a number or as a string. */
 uint32_t *operations_scratch(struct operations *operations, uint64_t id);
 
 /* Sets the request's kind from "read", "cas" and so on; false if unknown. */

@@ -38,7 +38,7 @@
 struct sim_inode;
 
 struct sim_fs_name {
-    char *text;
+    char *text; /* One name in a folder, such as "raft.log". */
     struct sim_inode *inode;
 };
 
@@ -83,7 +83,7 @@ struct sim_inode {
     struct sim_fs_extent *extents; /* Durable writes, oldest first. */
     size_t n_extents, extents_capacity;
     uint32_t n_references; /* By names, changes and descriptors. */
-    bool is_stale;         /* sim_fs_restart() has to rebuild `live`. */
+    bool is_stale;         /* `live` must be rebuilt at the next restart. */
     bool is_marked;        /* Scratch flag of a sync or a power failure. */
     uint32_t n_waiting; /* In a power failure: count of its waiting changes. */
     uint32_t n_seen;    /* How many of those the failure has handled. */

@@ -15,7 +15,7 @@ enum fs_change_kind {
     FS_WRITE,
     FS_RESIZE,
     FS_NAME, /* Sets or removes a name in a folder. */
-    FS_SYNC, /* Takes effect in sim_fs_confirm(). */
+    FS_SYNC, /* An instant sync, effective once no kill can undo it. */
 };
 
 /* A change that is not durable yet. It retains its inodes. */
@@ -43,7 +43,7 @@ struct sim_fs {
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
     uint64_t sequence;       /* Number of the next change. */
-    uint64_t first_undoable; /* sim_fs_undo() spares lower numbers. */
+    uint64_t first_undoable; /* Number of the first change a kill can undo. */
     bool keeps_names;        /* A sync also covers the inode's own name. */
     uint64_t n_syncs;        /* Syncs so far. */
     uint64_t n_batches;      /* Times that changes have become durable. */

@@ -121,7 +121,7 @@ struct stream_end {
     bool is_full;         /* Filled its buffer; waits for the peer to read. */
     bool lingers;         /* Was closed before its peer (TIME_WAIT). */
     uint64_t posted;      /* Bytes sent at least once; `sent` can fall back. */
-    uint32_t last_posted; /* Id from world.post() of its last new data. */
+    uint32_t last_posted; /* The id of its last packet with new data. */
 
     bool is_abandoned;   /* Ended by a crash; undelivered data is lost. */
     bool has_packet_due; /* It sends in the next packets__flush(). */
@@ -229,7 +229,7 @@ struct sim_kernel {
     struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;  /* The ticket of the latest sync. */
-    int64_t last_written; /* Descriptor last written, for foresight.h. */
+    int64_t last_written; /* The descriptor of the file last written. */
 
     struct kernel_numbers ready;    /* Descriptors with pending events. */
     struct kernel_numbers due_ends; /* Numbers of ends with a packet due. */
@@ -237,7 +237,7 @@ struct sim_kernel {
     struct datagram *outgoing, *last_outgoing; /* Sent at the step's end. */
     uint32_t step;    /* Count of steps, across incarnations. */
     uint64_t step_us; /* Virtual time of the latest step. */
-    struct kernel_numbers undone_steps; /* A crash cancelled their packets. */
+    struct kernel_numbers undone_steps; /* The steps that crashes undid. */
 
     struct sim_call_value *values; /* Values that the current call gives. */
     size_t n_values, values_capacity;
@@ -252,7 +252,8 @@ struct sim_kernels {
     size_t n_ends, ends_capacity;
     uint8_t *buffer; /* Data that the current call gives. */
     size_t buffer_capacity;
-    struct sim_text unsynced_folder; /* First sim_fs_unsynced_folder() found. */
+    /* The path of the first folder that was not synced at a power failure. */
+    struct sim_text unsynced_folder;
 };
 
 /* Every call has this C type. sim_kernel_call() has checked a descriptor

@@ -32,7 +32,7 @@ struct sim_audit {
     bool is_whole; /* No fault stays, and all nodes are in `reliable`. */
     bool goes_on;  /* The audit has begun and is not over. */
 
-    size_t row;              /* The current check's index in audit__checks. */
+    size_t row;              /* The current check's index among all checks. */
     uint32_t node;           /* The node that the check is about. */
     uint64_t check_began_us; /* Start of the check's first time limit. */
     /* Its current limit, which a new leader or a draining backlog renews. */

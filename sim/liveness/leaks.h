@@ -32,7 +32,7 @@ struct sim_leaks {
     bool has_begun, is_over;
     uint64_t began_us, period_from_us; /* Starts of search and period. */
     uint64_t next_look_us;             /* When to count again. */
-    uint64_t last_step; /* Its limit on the run's number of inputs to nodes. */
+    uint64_t last_step; /* The run's count of node inputs at which it stops. */
     struct sim_growth of[SIM_MAX_NODES + 1][SIM_RESOURCES]; /* By node. */
     char remark[256]; /* Empty if nothing has piled up. */
 };

@@ -38,7 +38,7 @@ struct sim_livelock {
 struct sim_laggard {
     uint32_t node;
     uint64_t since_us;
-    uint64_t position;        /* its sim_laggard_position() */
+    uint64_t position;        /* its last + commit + applied index */
     uint64_t messages, bytes; /* that it has received so far */
 };
 

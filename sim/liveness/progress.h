@@ -54,7 +54,7 @@ struct sim_progress {
     struct sim_laggard laggard;   /* The follower that is furthest behind. */
     enum sim_livelock_kind livelocked; /* The livelock found, if any. */
     uint64_t repeated_last; /* A lagging log's end at the latest retry. */
-    /* By node: its traffic at its last advance, for sim_livelock_exhausts(). */
+    /* By node: the messages and bytes it had received when it last advanced. */
     struct sim_laggard nodes[SIM_MAX_NODES + 1];
     bool is_late; /* The last quarter of the wait has begun. */
     /* Samples from when it began, to tell a slow cluster from a stuck one: */
@@ -62,13 +62,13 @@ struct sim_progress {
     struct sim_backlog queued_behind; /* The entries before the probe's. */
     uint32_t seen_straggler;          /* A member that lagged, or SIM_NONE. */
     uint64_t seen_applied;            /* That member's last applied index. */
-    /* The counts of faults and of changes of members, and the result of
-     * sim_progress_is_due(), at the last sim_progress_look(). */
+    /* The counts of faults and of changes of members, and whether the cluster
+     * had to work (`was_calm`), at the last sim_progress_look(). */
     uint64_t seen_faults, seen_changes;
     bool was_calm;
     bool is_last_due;      /* sim_progress_end() has asked for the last wait. */
     uint64_t n_overloaded; /* Waits without a result because of the load. */
-    uint64_t backlog;      /* Count of uncommitted entries after the latest. */
+    uint64_t backlog;      /* Uncommitted entries after the last such wait. */
     struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };
 

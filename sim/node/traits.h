@@ -29,8 +29,8 @@ struct sim_traits {
     bool hides_commits;
     /* It hides its role and term too. Faults aim at a guessed leader. */
     bool hides_role;
-    bool claims_lead; /* Yet it says (maybe late) that it leads, to aim at. */
-    bool claims_term; /* It adds the term, so Election Safety is checked. */
+    bool claims_lead; /* It claims to lead, maybe late; faults aim by that. */
+    bool claims_term; /* Claims have terms, so Election Safety is checked. */
 
     /* How it stores its state: */
     bool borrows_storage; /* The simulator persists the shown state for it. */

@@ -1,6 +1,5 @@
 /* Phrases about a recorded run, for explanations of failures. `record` is the
- * number of a recorded start, crash or step (a node's handling of one
- * input). */
+ * number of a recorded start, crash or step (one input of a node). */
 #ifndef SIM_RECORD_PHRASES_H
 #define SIM_RECORD_PHRASES_H
 

@@ -10,13 +10,13 @@
 /* The kinds of fact about a record that a line of an explanation can state.
  * `entry` and `number` are fields of the fact (sim/explain/internal.h). */
 enum rec_fact_kind {
-    REC_FACT_START,
+    REC_FACT_START, /* The node starts or restarts. */
     REC_FACT_CRASH,
     REC_FACT_ROLE, /* The node's role or term changes. */
     REC_FACT_VOTE, /* The node votes for another node. */
     REC_FACT_LOG, /* Entries such as `entry` are appended, stored or cut off. */
-    REC_FACT_COMMIT,
-    REC_FACT_APPLY,
+    REC_FACT_COMMIT,     /* The node's commit index rises. */
+    REC_FACT_APPLY,      /* The node applies entries to its state machine. */
     REC_FACT_SNAPSHOT,   /* A snapshot is made, received or restored. */
     REC_FACT_READ,       /* A read is asked for. */
     REC_FACT_READ_READY, /* Reads may be answered. */

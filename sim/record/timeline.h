@@ -49,7 +49,7 @@ enum sim_state {
 
     /* These are for SIM_NONE, which stands for the cluster: */
     SIM_STATE_NO_MAJORITY = 1 << 12,    /* no node can lead */
-    SIM_STATE_ONLY_WITNESSES = 1 << 13, /* and yet a witness has a majority */
+    SIM_STATE_ONLY_WITNESSES = 1 << 13, /* only witnesses reach a majority */
     /* a node can lead, but clients reach no node that is connected to a
      * majority */
     SIM_STATE_OUT_OF_REACH = 1 << 14,

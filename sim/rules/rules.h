@@ -57,10 +57,10 @@ struct sim_rule {
         const char *how; /* Text like ", though ..."; NULL if unused. */
     } checks[SIM_RULE_MAX_CHECKS];
 
-    /* Adds evidence if one of `checks` failed without any. It may be NULL. */
+    /* Adds evidence if only `checks` found the violation. It may be NULL. */
     void (*show)(const struct rule_step *);
 
-    uint32_t off_with; /* The SIM_OFF_... bits that turn the rule off. */
+    uint32_t off_with; /* SIM_OFF_... bits: what makes the rule uncheckable. */
     /* Whether the rule is about counting a majority, so that the blame for a
      * violation may lie with a node that sent the leader a wrong response. */
     bool counts_majority;

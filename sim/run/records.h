@@ -14,8 +14,7 @@ void sim_simulation_put_records(const struct sim_simulation *simulation,
                                 struct sim_json_writer *json, const char *name);
 
 /* Writes the same object, but only for the virtual instants `from_us` to
- * `to_us`, which become "from_us" and "end_us". "whole_us" is the run's
- * time. */
+ * `to_us`, its "from_us" and "end_us". "whole_us" is the run's whole time. */
 void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name);

@@ -18,17 +18,17 @@ enum sim_form {
     SIM_FORM_TEXT,         /* A string of `min` to `max` bytes. */
     SIM_FORM_KEYWORD,      /* One of the type's keywords. */
     SIM_FORM_NODE,         /* A node's number. */
-    SIM_FORM_DURATION,     /* The unit is a microsecond. */
+    SIM_FORM_DURATION,     /* A duration, such as "150ms", in microseconds. */
     SIM_FORM_SHIFT,        /* A duration with a sign. */
-    SIM_FORM_CHANCE,       /* The unit is a part per million. */
+    SIM_FORM_CHANCE,       /* A probability, such as "5%", in ppm. */
     SIM_FORM_DRIFT,        /* A clock's error in ppm, below 100%. */
     SIM_FORM_RATE,         /* A clock's speed in parts per million. */
-    SIM_FORM_SIZE,         /* The unit is a byte. */
-    SIM_FORM_BANDWIDTH,    /* The unit is a byte a second. */
-    SIM_FORM_FREQUENCY,    /* The unit is once in 1000 seconds. */
+    SIM_FORM_SIZE,         /* A size, such as "4KiB", in bytes. */
+    SIM_FORM_BANDWIDTH,    /* A bandwidth, "10MB/s", in bytes a second. */
+    SIM_FORM_FREQUENCY,    /* A frequency, "100/s", in times per 1000 s. */
     SIM_FORM_PERCENTILES,  /* An object with a duration per percentile. */
     SIM_FORM_DISTRIBUTION, /* A duration, or an object of `keys`. */
-    SIM_FORM_RANGE,        /* Its two `item`s fill two uint64_t in a row. */
+    SIM_FORM_RANGE,        /* A range, "1s..2s", in two adjacent uint64_t. */
     SIM_FORM_SELECTION,    /* An `item`, or a list of them. */
 
     /* "one_of" never stands in place of the following forms. */

@@ -17,7 +17,7 @@ struct stall {
     struct sim_diagnosis *diagnosis;
     uint64_t until_us;         /* the end of the symptom's `time` */
     bool stalls;               /* the symptom is a lack of progress */
-    struct sim_set exchangers; /* the nodes that stall__exchange() found */
+    struct sim_set exchangers; /* nodes that repeat an exchange in vain */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -56,8 +56,7 @@ const struct sim_epoch *stall__at_end(const struct stall *stall,
 uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
                             struct sim_extent *led);
 
-/* Returns the settings of a node at `until_us`, or the scenario's for
- * SIM_NONE. */
+/* Returns the settings of a node at `until_us`; SIM_NONE: the scenario's. */
 const struct sim_node_options *stall__options(const struct stall *stall,
                                               uint32_t node);
 

@@ -42,8 +42,8 @@ struct sim_symptom {
     const struct sim_trigger *trigger; /* an event awaited in vain, or NULL */
     const struct sim_wait *wait;       /* the longest wait of a client */
     struct sim_wait_counts waits;      /* too long waits, counted by reason */
-    bool stalls;        /* Set by the progress check: faults are no excuse. */
-    uint64_t waited_us; /* how long a final check was put off before `time` */
+    bool stalls;        /* whether it is a failure of a liveness check */
+    uint64_t waited_us; /* how long that check had run before `time` */
 };
 
 /* Finds the causes, if any, in a run with a recorder. They point into the

@@ -14,11 +14,11 @@ enum sim_world_event_kind {
     SIM_WORLD_FAULT,
     SIM_WORLD_FAULT_END, /* A fault ends, with the same fields. */
     /* These events have one `node`. */
-    SIM_WORLD_CRASH,        /* With `role`, `term` and `unfinished`. */
-    SIM_WORLD_STOP,         /* A clean stop, with `role` and `term`. */
-    SIM_WORLD_STOP_PUT_OFF, /* A stop waits for a leadership transfer. */
-    SIM_WORLD_EXIT,         /* A program exits with the code `number`. */
-    SIM_WORLD_RESTART,
+    SIM_WORLD_CRASH,          /* With `role`, `term` and `unfinished`. */
+    SIM_WORLD_STOP,           /* A clean stop, with `role` and `term`. */
+    SIM_WORLD_STOP_PUT_OFF,   /* A stop waits for a leadership transfer. */
+    SIM_WORLD_EXIT,           /* A program exits with the code `number`. */
+    SIM_WORLD_RESTART,        /* The node starts again. */
     SIM_WORLD_OTHER_SETTINGS, /* It restarted with other Raft settings. */
     SIM_WORLD_NEW_VERSION,    /* The node starts with an upgrade. */
     SIM_WORLD_SLOW_APPLY,     /* An apply takes `number` microseconds. */
@@ -69,8 +69,8 @@ struct sim_world_event {
     enum sim_unfinished unfinished;
     enum sim_record record; /* The kind of disk record that is corrupted. */
     uint64_t term;          /* The node's term. */
-    uint64_t number;        /* Its meaning is given at each kind above. */
-    const char *text;       /* Its meaning is given at each kind above. */
+    uint64_t number;        /* A count, id, index or duration, by kind. */
+    const char *text;       /* Words for the trace; see each kind above. */
 };
 
 /* Returns a deep copy in one block of memory, which the caller frees. */

@@ -96,13 +96,13 @@ void observers__leave(struct sim_cluster *cluster,
                       const struct sim_packet *packet);
 
 enum observed_outcome {
-    OBSERVED_LOST, /* It was lost as it left. */
-    OBSERVED_LOST_IN_FLIGHT,
-    OBSERVED_FOUND_DOWN, /* It arrived while its receiver was down. */
-    OBSERVED_ABSORBED,   /* The receiver's simulated kernel handled it alone. */
-    OBSERVED_DOUBLED,    /* The network made a second copy. */
-    OBSERVED_HELD,       /* A clogged link holds it back. */
-    OBSERVED_RELEASED,   /* That link lets it go on. */
+    OBSERVED_LOST,           /* It was lost as it left. */
+    OBSERVED_LOST_IN_FLIGHT, /* The link dropped it on the way. */
+    OBSERVED_FOUND_DOWN,     /* It arrived while its receiver was down. */
+    OBSERVED_ABSORBED, /* The receiver's simulated kernel handled it alone. */
+    OBSERVED_DOUBLED,  /* The network made a second copy. */
+    OBSERVED_HELD,     /* A clogged link holds it back. */
+    OBSERVED_RELEASED, /* That link lets it go on. */
 };
 
 /* Reports what became of a message, other than its delivery to the node. */
