@@ -23,7 +23,7 @@ enum file_kind {
     FILE_MEASURED_PAGE, /* From 'raftsim measure --html'. */
     FILE_VERDICT_PAGE,  /* From 'raftsim test --html'. */
     FILE_LCOV,          /* Line coverage from 'raftsim test --lcov'. */
-    FILE_NATIVE,        /* The user's JSON on how to run a server. */
+    FILE_NATIVE,        /* JSON on how to run a compiled server. */
 };
 
 /* Both return a file's kind, even if an earlier release wrote it. */

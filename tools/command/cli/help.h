@@ -33,8 +33,8 @@ enum help_operands {
     OPERANDS_NONE,
     OPERANDS_SCENARIOS, /* JSON files and shipped scenarios. */
     OPERANDS_FILES,     /* JSON files. */
-    OPERANDS_FOLDER,
-    OPERANDS_PAGES, /* Names of help pages. */
+    OPERANDS_FOLDER,    /* Names of directories. */
+    OPERANDS_PAGES,     /* Names of help pages. */
 };
 
 /* A page that is not a command's has no `run`, `usage` or `options`. */
@@ -57,7 +57,7 @@ struct help_page {
     void (*verbatim)(FILE *out); /* In place of the whole page. */
     void (*brief)(FILE *out);    /* In place of what -h prints. */
     void (*markdown)(FILE *out); /* The page's only table, for the manual. */
-    /* Prints one of several such tables; false if `name` is unknown. */
+    /* Prints the Markdown table `name` of several; false if it is unknown. */
     bool (*table)(const char *name, FILE *out);
     /* Prints further sections, after the first of `sections`. */
     void (*more)(const struct help_format *format, FILE *out);
@@ -75,7 +75,7 @@ struct help_format {
 extern const struct help_format help_as_text;
 extern const struct help_format help_as_man;
 
-/* Shared sections: environment variables, and the exit codes of a run. */
+/* Lines that pages share: on environment variables, and on exit codes. */
 extern const struct help_line help_environment[];
 extern const struct help_line help_run_exit[];
 

@@ -16,8 +16,9 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 
-#define OPTIONS_MAX_ABBREVIATIONS 2u
-#define OPTIONS_MAX 48u /* The most options of one command. */
+#define OPTIONS_MAX_ABBREVIATIONS 2u /* The most abbreviations of an option.   \
+                                      */
+#define OPTIONS_MAX 48u              /* The most options of one command. */
 
 struct option_row;
 
@@ -33,7 +34,7 @@ struct option_type {
     void (*preset)(void *field);
     /* Releases what `read` has allocated. It may be NULL. */
     void (*release)(void *field);
-    /* Whether workers get it as "--name=value", for wrapper scripts. */
+    /* Whether workers get one word, "--name=value", for wrapper scripts. */
     bool is_joined;
 };
 
@@ -45,8 +46,8 @@ enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
  * before it. An option that can change a result needs the last one. */
 enum option_forwarding {
     FORWARD_NEVER,
-    FORWARD_TO_WORKERS,
-    FORWARD_TO_REPRO, /* Printed commands that reproduce a run. */
+    FORWARD_TO_WORKERS, /* Those of worker processes. */
+    FORWARD_TO_REPRO,   /* Printed commands that reproduce a run. */
 };
 
 /* A row is an option or a group of them. An all-zero row ends a list. */

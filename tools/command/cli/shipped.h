@@ -5,8 +5,8 @@
 
 #include "tools/command/cli/strvec.h"
 
-/* Returns their folder, to be freed: that of the sources for a program in a
- * build folder, or else the installed one. It need not exist. */
+/* Returns the shipped scenarios' folder, to be freed: in the source tree for a
+ * program in a build folder, or else the installed one. It need not exist. */
 char *shipped_folder(void);
 
 /* Returns the path that an operand stands for, to be freed. It is the first of

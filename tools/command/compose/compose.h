@@ -19,7 +19,7 @@
 #include "sim/node.h"
 #include "sim/simulation.h"
 
-#define COMPOSE_FAULTS 3u     /* Number of faults in the sequence. */
+#define COMPOSE_FAULTS 3u     /* Length of the sequence of faults. */
 #define COMPOSE_MAX_KINDS 32u /* Limit on the kinds of fault. */
 #define COMPOSE_MAX_PARTS 24u /* Limit on a scenario's compose_parts. */
 
@@ -37,7 +37,7 @@ uint64_t compose_support(const struct sim_node_type *type);
 /* Returns how many kinds of fault (crash, delay...) such a node gets. */
 uint32_t compose_n_kinds(uint64_t support);
 
-/* Returns the length of a cycle: the seeds needed for all pairs of kinds. */
+/* Returns the number of seeds in a cycle, which has all pairs of kinds. */
 uint64_t compose_cycle(uint64_t n_kinds);
 
 /* Returns the first seed of cycle `number`, where the first cycle is 1. */

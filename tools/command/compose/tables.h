@@ -22,7 +22,7 @@
 /* Every row begins with this. */
 struct compose_row {
     const char *name; /* Its text in the scenario's description. */
-    uint64_t needs;   /* The Raft's abilities (compose.h), and an aim. */
+    uint64_t needs;   /* Mask of required Raft features, and aims. */
     uint32_t weight;  /* Its relative chance of being drawn. */
     const char *json; /* Such as "'crash': $N" in the row of a fault. */
 };
@@ -35,7 +35,7 @@ enum compose_kind {
     COMPOSE_DELAY,     /* Links deliver each message later by $T. */
     COMPOSE_LOSS,      /* Messages are lost, doubled or reordered. */
     COMPOSE_CLOG,      /* Links hold messages until the fault ends. */
-    COMPOSE_PAUSE,
+    COMPOSE_PAUSE,     /* Nodes are frozen, and keep their memory. */
     COMPOSE_CRASH,
     COMPOSE_OUTAGE,   /* All nodes crash, or one stops cleanly. */
     COMPOSE_DISK,     /* A slow, failing, full or corrupt disk. */
@@ -45,7 +45,7 @@ enum compose_kind {
     COMPOSE_REMOVAL,  /* A member is removed, demoted or replaced. */
     COMPOSE_ADDITION, /* A member is added. */
     COMPOSE_UPGRADE,  /* A node restarts with another version. */
-    COMPOSE_KINDS
+    COMPOSE_KINDS     /* The number of kinds. */
 };
 
 /* How long a fault lasts. */
@@ -67,7 +67,7 @@ struct compose_fault {
 struct compose_prelude {
     struct compose_row row; /* Without a name or a `json`. */
     uint32_t for_ms;    /* The duration of the prelude and its first fault. */
-    uint32_t second_ms; /* When `faults[1]` starts, after `faults[0]`. */
+    uint32_t second_ms; /* Delay from the first fault to the second. */
     struct compose_fault faults[2];
 };
 

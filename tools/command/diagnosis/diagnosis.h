@@ -29,15 +29,15 @@ struct diagnosis_location {
 /* The guilty statement, and the other locations that explain it. */
 struct diagnosis_statement {
     struct diagnosis_location location;
-    enum sim_state_change_kind kind; /* Which state it changed. */
+    enum sim_state_change_kind kind; /* What it did: vote, send, apply... */
     uint64_t step;                   /* Number of the step in which it ran. */
     bool was_lost; /* Its change was right, but a restart lost it. */
-    /* The `return` of the last boolean function that its function called. */
+    /* The `return` of the last boolean call in this statement's function. */
     struct diagnosis_location decision;
     /* If it applies an entry: where the node applied the one before. If it
      * answers a client: where its thread had returned just before. */
     struct diagnosis_location earlier;
-    /* Where a peer sent what misled it, such as an ack of a missing entry. */
+    /* Where a peer sent a misleading message, e.g. a false ack. */
     struct diagnosis_location reply;
     struct diagnosis_location reply_decision; /* `decision` at that peer. */
     /* Where raftsim last preempted a thread before it in that step. */
@@ -46,7 +46,7 @@ struct diagnosis_statement {
     struct diagnosis_location write, read;
 };
 
-/* All threads that do the same at one line. */
+/* A group of threads that wait, panic or catch an exception at one line. */
 struct diagnosis_thread {
     struct diagnosis_location location;
     struct diagnosis_location holder; /* Where their lock's holder is. */
@@ -91,8 +91,8 @@ struct diagnosis {
     struct diagnosis_memory memory; /* Owner of all that the fields point to. */
 };
 
-/* Returns the diagnosis of a failed run, whose `outcome` is from
- * runner_explain(). It may repeat the run to trace the node's source. */
+/* Returns the diagnosis of a failed run, whose `outcome` names the step to
+ * blame (runner_explain()). It may repeat the run to trace the source. */
 struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);

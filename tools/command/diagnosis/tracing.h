@@ -10,13 +10,13 @@ enum {
     TRACED_WRITE = SIM_STATE_CHANGE_KINDS, /* A file is written. */
     TRACED_SYNC,                           /* A file is synced. */
     TRACED_READ,                           /* A file is read. */
-    TRACED_RENAME,
-    TRACED_LINK,        /* A file gets a second name. */
+    TRACED_RENAME,                         /* A file is renamed. */
+    TRACED_LINK,                           /* A file gets a second name. */
     TRACED_DECIDE,      /* A function of the Raft returns a boolean. */
     TRACED_RETURN,      /* The last return before a node answers. */
     TRACED_CATCH,       /* An exception is caught. */
     TRACED_WAIT,        /* A thread is blocked. */
-    TRACED_LOCK_HOLDER, /* Holds the lock that the WAIT before wants. */
+    TRACED_LOCK_HOLDER, /* A thread holds the lock just waited for. */
     TRACED_PANIC,       /* A thread panics, and the program survives. */
     TRACED_PRINT,       /* The node prints a line. */
     TRACED_PREEMPTION,  /* raftsim suspends a thread. */
@@ -41,7 +41,8 @@ struct traced_event {
     uint64_t value;
     uint64_t message; /* A send's position in its step, from 0. */
     const char *to;   /* New path of a file that is renamed or linked. */
-    struct diagnosis_location location; /* Stack; text or file's path. */
+    /* Its call stack. The `text` is its description, or the file's path. */
+    struct diagnosis_location location;
 };
 
 /* The events of all steps, in their order. A last TRACED_STEP stands at `end`,

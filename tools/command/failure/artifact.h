@@ -83,7 +83,7 @@ bool artifact_check_folder(const char *directory);
 
 /* Returns DIRECTORY/NAME-SEED.json, to be freed. NAME is `file` without folders
  * and ".json", and `text` is its content. If another file than this failure is
- * there, it adds `what` (failure.h): NAME-SEED-died.json, then -died-2.json. */
+ * there, it adds the type `what`: NAME-SEED-died.json, then -died-2.json. */
 char *artifact_path(const char *directory, const char *file,
                     const struct input_text *text, uint64_t seed,
                     const char *what);
@@ -98,7 +98,7 @@ bool artifact_read(const char *path, struct artifact *artifact);
 /* Returns whether the text is meant as a saved failure, not as a scenario. */
 bool artifact_recognize(const struct input_text *text);
 
-/* Returns whether `text` is a saved failure of type `what` (failure.h) of the
+/* Returns whether `text` is a saved failure of type `what` ("died") of the
  * scenario in `file`, which its seed expands to `expanded`. */
 bool artifact_matches(const struct input_text *text, const char *file,
                       const char *expanded, const char *what);
@@ -107,8 +107,8 @@ bool artifact_matches(const struct input_text *text, const char *file,
 bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
-/* Returns the saved message. If that is empty, or an expectation failed or the
- * process died, it describes the failure in `buffer` (FAILURE_TEXT_SIZE). */
+/* Returns the saved message, or a description in `buffer` (FAILURE_TEXT_SIZE)
+ * if there is no message, an expectation failed or the process died. */
 const char *artifact_description(const struct artifact *artifact, char *buffer);
 
 /* Sets the options so that their next run is the saved one. */

@@ -23,8 +23,8 @@ struct failed_run {
     struct failure id;        /* What went wrong. A hang counts as a death. */
     uint64_t seed, steps;     /* The run's seed, and its number of steps. */
     char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
-    char draws[DRAWS_SIZE];   /* Random numbers for --draws: "17,4", or "". */
-    int exit_code;            /* Exit code of the worker, after DEATH_EXIT. */
+    char draws[DRAWS_SIZE];   /* Seeds of its choices ("17,4,..."), or "". */
+    int exit_code;            /* The worker's, if it died by exit(). */
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
     enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */

@@ -2,7 +2,7 @@
  * not say where, when or on which node that happened. Its texts are:
  *
  *   what                       kind
- *   a property's name          its message's pattern (sim_check_kind())
+ *   a property's name          its message's format, without the values
  *   "contract"                 the same, for a misuse of the simulator
  *   "expectation"              the JSON pointers that were not met
  *   "step_limit"               (none)
@@ -50,10 +50,10 @@ enum failure_type {
 
 /* How the process of a run ended before its report. */
 enum failure_death {
-    DEATH_NONE, /* No death, or one that this release does not know. */
-    DEATH_SIGNAL,
-    DEATH_EXIT,
-    DEATH_SILENCE,   /* Killed for its wall-clock time. */
+    DEATH_NONE,      /* No death, or one that this release does not know. */
+    DEATH_SIGNAL,    /* Ended by a signal, such as SIGSEGV. */
+    DEATH_EXIT,      /* Ended by a call of exit(). */
+    DEATH_SILENCE,   /* Killed for printing nothing for too long. */
     DEATH_CPU_LIMIT, /* Killed for its processor time. */
     DEATH_LONG_LINE, /* Killed for printing an overlong line. */
     DEATH_GARBAGE,   /* Killed for output that is no run's report. */
@@ -73,7 +73,9 @@ struct failure_expectation {
     enum failure_demand demand;
     uint32_t window; /* Index in /expect/during, or FAILURE_WHOLE_RUN. */
     char key[32];    /* Its key, such as "log"; "" for DEMAND_STEP. */
-    char within[32]; /* JSON pointer below `key`; the action's if no key. */
+    /* The rest of its JSON pointer after `key`, such as "/0". For DEMAND_STEP,
+     * the whole pointer of the action, such as "/faults/2". */
+    char within[32];
 };
 
 /* Decide by the enums, the flags and `unmet`. The texts are for files and
@@ -84,7 +86,7 @@ struct failure {
     char what[FAILURE_WHAT_SIZE]; /* Property or type; "" for no failure. */
     /* Identifier of the failed check ("contract.two_writes_in_step"), or "". */
     char check[FAILURE_CHECK_SIZE];
-    char kind[FAILURE_KIND_SIZE]; /* As in the table at the top. */
+    char kind[FAILURE_KIND_SIZE]; /* Detail, such as "killed by SIGSEGV". */
     char rule[FAILURE_WHAT_SIZE]; /* Broken rule of Raft ("one_vote"), or "". */
     bool is_crash;                /* The node is a program, and has crashed. */
     bool may_be_any_crash;        /* From an old file; equals every crash. */

@@ -14,7 +14,7 @@
 struct inevitability {
     struct {
         uint64_t time_us;           /* Virtual time when the choices change. */
-        uint32_t failed;            /* How many of `tries` had that failure. */
+        uint32_t failed;            /* Runs that still had the same failure. */
     } points[INEVITABILITY_POINTS]; /* Sorted by time. */
     uint32_t count;     /* Points used; 0 if the run passed, or is too long. */
     uint32_t tries;     /* Runs for each point. */

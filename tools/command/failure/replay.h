@@ -13,8 +13,8 @@
 struct replay_search {
     uint64_t runs;             /* 0 if there was no search. */
     uint64_t n_other_failures; /* Runs that failed another check. */
-    uint64_t n_rule_broken;    /* Runs that broke the root cause's rule. */
-    uint64_t n_passed;      /* Runs that passed despite the failure's faults. */
+    uint64_t n_rule_broken;    /* Runs that broke `root_cause.rule`. */
+    uint64_t n_passed;      /* Runs that had the failure's faults and passed. */
     bool found;             /* A run had the same failure. */
     uint64_t seed;          /* Seed of the last run. */
     enum failure_type type; /* Type of the failure that was found. */

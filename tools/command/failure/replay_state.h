@@ -31,7 +31,7 @@ struct replay_facts {
     bool was_searched;    /* Other seeds of the scenario were run. */
     bool found_again;     /* One of them had the same failure. */
     bool found_other;     /* One of them had another failure. */
-    bool is_rate_gone;    /* At least rate_runs_needed() seeds passed. */
+    bool is_rate_gone;    /* So many passed that the old rate is ruled out. */
 };
 
 /* A failure is fixed if its check is on, no run fails or breaks the rule of

@@ -9,7 +9,8 @@
 struct root_cause {
     uint64_t step; /* Its number in the run; 0 if there is none. */
     char rule[FAILURE_WHAT_SIZE]; /* Rule name, such as "durable_first". */
-    /* Number of the step that `explain` blames: `step`, a later one, or 0. */
+    /* Number of the step whose breach of the rule led to the failure: `step`, a
+     * later one, or 0 if that is unknown. */
     uint64_t shown_in;
 };
 
@@ -19,7 +20,7 @@ struct root_cause {
 bool root_cause_is_affordable(const struct sim_scenario *scenario,
                               const struct sim_result *result);
 
-/* Returns the root cause of a finished run that had the option `explain`. */
+/* Returns the root cause of a finished run that recorded its steps. */
 struct root_cause root_cause_find(struct sim_simulation *simulation);
 
 /* Returns whether `rule` was checked in a run of the Raft `type` that ended

@@ -52,11 +52,11 @@ struct job {
 
     /* The rest belongs to the driver, and is zero at first. */
     uint64_t n_done;        /* outcomes so far */
-    bool has_begun;         /* a worker has started it, and has ended */
+    bool has_begun;         /* a worker that had this job has ended */
     bool is_over;           /* no further outcome is to come */
     bool was_terminated;    /* the present run is a retry after a signal */
-    uint32_t n_workers;     /* workers that run it now */
-    char draws[DRAWS_SIZE]; /* this run's random numbers (--draws), or "" */
+    uint32_t n_workers;     /* workers that run this job now */
+    char draws[DRAWS_SIZE]; /* seeds of this run's settings, or "" */
 };
 
 enum driver_end {
@@ -72,7 +72,7 @@ struct driver_worker;
  * Derive from it to add context. */
 struct driver {
     struct pool_client client; /* the callbacks that `pool` calls */
-    uint32_t n_workers;        /* the most that run at the same time */
+    uint32_t n_workers;        /* most workers at the same time */
     /* Returns a job for an idle worker, or NULL if there is none now. */
     struct job *(*next)(struct driver *self);
     /* Called several times a second, to draw `bar`. */

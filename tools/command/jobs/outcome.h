@@ -46,8 +46,8 @@ struct outcome {
     char unsynced_folder[64];
     /* Whether the nodes report no commit index and acknowledged no write. */
     bool was_idle;
-    struct sim_struck struck;          /* Faults that took place. */
-    uint64_t counts[RUN_COUNTS];       /* By RUN_COUNT_... */
+    struct sim_struck struck;          /* Masks of the faults that happened. */
+    uint64_t counts[RUN_COUNTS];       /* Counters of unusual events. */
     struct property_counts properties; /* Evaluations of each property. */
     struct outcome_metrics metrics;
     /* How the replay ended; REPLAY_INTERRUPTED if the run was no replay. */
@@ -61,7 +61,7 @@ struct outcome {
 enum outcome_line {
     OUTCOME_GARBAGE,   /* It is not a valid report. */
     OUTCOME_UNDECIDED, /* The run was interrupted. */
-    OUTCOME_DRAWS,     /* It has the next run's random numbers (--draws). */
+    OUTCOME_DRAWS,     /* It has the seeds of the next run's choices. */
     OUTCOME_RESULT,    /* It has the result of a finished run. */
 };
 

@@ -24,18 +24,18 @@ struct plan_item {
     const char *path;                 /* a scenario, or a saved failure */
     bool replays;                     /* `path` is a saved failure */
     bool is_scratch;     /* `path` is deleted when the command ends */
-    uint32_t batch_size; /* in seeds; 0: guide_batch_size() */
+    uint32_t batch_size; /* seeds per batch; 0: the default */
     struct plan_turns turns;
 };
 
 /* Some seeds of an item. */
 struct plan_batch {
-    size_t item;                  /* its position in the plan */
-    uint64_t number;              /* n: the nth batch, counting from seed 1 */
-    struct seeds seeds;           /* those of the batch that the item has */
+    size_t item;                  /* index in the plan's `items` */
+    uint64_t number;              /* 1 for the batch with seed 1, and so on */
+    struct seeds seeds;           /* its range of seeds, within the item's */
     struct outcome *outcomes;     /* one for each seed, in order */
     size_t n_outcomes;            /* fewer than the seeds if cut short */
-    struct remark_counts remarks; /* on what these runs did not test */
+    struct remark_counts remarks; /* warnings on what was not tested */
 };
 
 /* The first five fields are required. Derive from it to add context. */
@@ -47,7 +47,7 @@ struct plan {
     void (*take)(struct plan *self, const struct plan_batch *batch,
                  struct driver *driver);
     const char *executable; /* path of the program that the workers run */
-    uint32_t n_workers;     /* at the same time */
+    uint32_t n_workers;     /* most workers at the same time */
 
     /* Unless NULL, gets each run whose worker died, at once and in no order,
      * because a batch of runs that hang takes minutes. */
@@ -63,14 +63,14 @@ struct plan {
     uint32_t shard, shards;   /* 2, 3: run only part 2 of 3; 0: all */
     uint64_t time_us;         /* start batches for this long; 0: no limit */
     uint64_t silence_us;      /* longest wait for a run's result; 0: default */
-    uint64_t memory_bytes;    /* for each worker; 0: WORKERS_MEMORY_BYTES */
+    uint64_t memory_bytes;    /* limit of each worker; 0: the default */
     enum job_refusal refusal; /* which exits of a worker end the whole plan */
     bool wants_last_steps;    /* rerun a seed that killed its worker, traced */
     enum {
         PLAN_BAR,     /* a progress bar, only on a terminal */
         PLAN_LINES,   /* also occasional lines without a terminal */
         PLAN_QUIET,   /* nothing */
-    } progress;       /* on stderr */
+    } progress;       /* how progress is shown on stderr */
     bool was_refused; /* set by plan_run() if it printed an error */
 };
 

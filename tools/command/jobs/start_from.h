@@ -13,8 +13,7 @@ extern const struct option_type start_from_type;
 extern const char *const start_from_choices[]; /* {"git", NULL} */
 
 /* Sets `*start` to the first 52 bits of a commit's hash, rounded down to a
- * multiple of START_FROM_DISTANCE, plus 1. Returns false if it is not a
- * hash. */
+ * multiple of START_FROM_DISTANCE, plus 1. Returns false for a bad hash. */
 bool start_from_commit(const char *hash, uint64_t *start);
 
 #endif

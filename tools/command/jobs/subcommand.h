@@ -5,15 +5,16 @@
 
 #include "tools/command/jobs/plan.h"
 
-/* A set of such workers and their results. Derive from it to add context. */
+/* A set of such workers and their results. Derive from it to add context.
+ * The caller may set `client.turn`, which is called several times a second. */
 struct subcommand {
-    struct pool_client client; /* callbacks; the caller may set `turn` */
+    struct pool_client client; /* the callbacks that `pool` calls */
     const struct plan *plan; /* gives the executable and the workers' limits */
     uint64_t silence_us;     /* how long a worker may print nothing */
     /* The text printed before a failed worker's stderr; NULL prints neither. */
     const char *complaint;
 
-    struct pool *pool;      /* NULL until a worker is added */
+    struct pool *pool;      /* runs the workers; NULL before the first */
     struct sim_text output; /* stdout of all workers, in order; to be freed */
     size_t n_good;          /* workers that exited with 0 */
     size_t n_done;          /* workers that exited with 0 or 1 */

@@ -15,7 +15,7 @@
 
 #include "sim/base/text.h"
 
-/* A wait checks for an interrupt at this interval. */
+/* A wait for a child checks for Ctrl-C at this interval. */
 #define CHILD_TURN_US UINT64_C(50000)
 
 /* As `memory_bytes`, this lifts the limit that this process has. */
@@ -65,8 +65,8 @@ struct child_end {
     enum child_end_kind kind;
     int code;      /* Its meaning depends on `kind`. */
     bool returned; /* Whether `work->run` returned, without an exit(). */
-    uint64_t wall_us, cpu_us; /* How long it ran. */
-    const char *complaint; /* End of its stderr if a pool kept that, or "". */
+    uint64_t wall_us, cpu_us; /* Wall and processor time that it took. */
+    const char *complaint;    /* The end of its stderr, if kept, or "". */
 };
 
 struct child {
@@ -77,7 +77,7 @@ struct child {
     bool own_group;       /* Whether it has a process group of its own. */
     bool was_killed;      /* Whether child_kill() has killed it. */
     uint64_t started_us;  /* Wall clock at its start. */
-    uint64_t core;        /* Its last CPU pinning: affinity_pin_self(). */
+    uint64_t core;        /* Id of its latest pinning to a CPU, or 0. */
     struct child_end end; /* Final once `pid` is 0. */
 };
 

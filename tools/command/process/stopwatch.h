@@ -16,7 +16,7 @@
 #define STOPWATCH_SAMPLE_US UINT64_C(250000)
 
 struct stopwatch {
-    uint64_t taken_us;  /* Time that counts so far. */
+    uint64_t taken_us;  /* Time so far, as on an idle machine. */
     uint64_t asleep_us; /* Part of it in which all threads slept. */
 
     /* Wall clock and processor time at the latest sample, if there is one. */

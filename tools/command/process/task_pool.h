@@ -18,7 +18,7 @@ struct worker_task {
     size_t size;      /* Size of the derived struct. */
     const char *text; /* Input, which has to outlast the task. */
 
-    /* Set in the worker's copy by task_pool_drop(); run() should end soon. */
+    /* Whether task_pool_drop() cancelled it; a worker's run() should end. */
     volatile bool is_dropped;
 
     bool has_ended; /* Whether run() has returned or the worker has died. */
@@ -41,7 +41,7 @@ struct task_pool *task_pool_new(const struct task_pool_options *options);
  * in this order, and only within task_pool_wait(). */
 void task_pool_add(struct task_pool *pool, struct worker_task *task);
 
-/* Works for up to CHILD_TURN_US, and returns whether `task` has ended. */
+/* Runs tasks for up to 50 ms, and returns whether `task` has ended. */
 bool task_pool_wait(struct task_pool *pool, const struct worker_task *task);
 
 /* Forgets all tasks that have not ended, without waiting for a kept worker. */

@@ -36,10 +36,10 @@ struct program_child {
     bool started; /* Whether `process` is in use. */
     struct child process;
     uint64_t began_us;        /* Wall clock at the first check of memory. */
-    uint64_t memory_check_us; /* Wall clock when the next one is due. */
+    uint64_t memory_check_us; /* Wall clock of the next such check. */
     char *text;               /* Standard output since the last input. */
     size_t size, capacity;    /* Bytes used and allocated in `text`. */
-    size_t n_consumed;        /* Bytes of it that were returned. */
+    size_t n_consumed;        /* Bytes of `text` already returned as lines. */
     char problem[PROGRAM_PROBLEM_SIZE]; /* What it did wrong, as a sentence. */
     struct sim_program_end end;         /* Why it stopped answering. */
 
@@ -47,8 +47,8 @@ struct program_child {
     char line[512];      /* Beginning of the unfinished line. */
     size_t n_line;       /* Bytes in `line`. */
     char last_line[128]; /* Last line that states an error, or else the last. */
-    bool states_error;   /* Whether that is an error since the last input. */
-    char last_function[SIM_CAUSE_SIZE]; /* Innermost in a Python traceback. */
+    bool states_error;   /* Whether `last_line` is an error of this step. */
+    char last_function[SIM_CAUSE_SIZE]; /* Python traceback's last function. */
 };
 
 /* Starts the program. Its standard error goes to this process's, unless

@@ -57,7 +57,7 @@ bool program__read_members(const uint8_t *bytes, size_t size,
 
 /* --- program.c, node.c and start.c ---------------------------------------- */
 
-/* The program loaded last, whose nodes create() makes. */
+/* The program that was loaded last. Each new node runs this one. */
 extern struct program *program__latest;
 
 /* Initial values of each program's `type` and `traits`. */
@@ -104,7 +104,7 @@ uint32_t program__first_command(const struct program_node *node,
  * an "error", prints it on stderr and returns false. */
 bool program__take_declaration(struct program *program, const char *line);
 
-/* Records an assumption for the verdict to print, unless it is recorded. */
+/* Records an assumption about the program for reports, unless it is known. */
 void program__add_guess(struct program *program, const char *text);
 
 /* Records the "guesses" (assumptions) of a declaration or an output. */
@@ -127,7 +127,7 @@ void program__put_input(struct program_node *node,
  * Returns false after a failure, with the reason in `node->child.problem`. */
 bool program__exchange(struct program_node *node, char **output);
 
-/* Adds "ready" descriptors and "done" async system calls to `node->line`. */
+/* Adds ready file descriptors and completed async syscalls to `node->line`. */
 void program__put_events(struct program_node *node);
 
 /* Adds "file" to an input: predicted results of writes and syncs of a file. */
@@ -162,7 +162,7 @@ bool program__print_error(const struct program *program,
  * wrongly written read still works now and then. */
 #define PROGRAM_PROVING_READS 16u
 
-/* The protocol's name of each part. */
+/* The protocol's name for each part of the user's file, such as its reads. */
 extern const char *const program__part_names[PROGRAM_PARTS];
 
 /* Records that this part of the user's file may be wrong, unless it has worked
@@ -197,7 +197,8 @@ void program__note_smoke_pass(const struct program_node *node);
  * the middle of. With `shows_variables`, it takes the commit index too. */
 void program__take_view(const struct program_output *output);
 
-/* Returns `commit`, or `node->commit` if a thread may be in mid-change. */
+/* Returns the commit index `commit`, or `node->commit` if a thread may be in
+ * the middle of changing the node's state. */
 uint64_t program__commit_that_counts(const struct program_node *node,
                                      uint64_t commit);
 

@@ -80,7 +80,8 @@ struct lines program_take_lines(const struct sim_node_type *type);
  * those of the protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
-/* Whether the Go kit has only one random generator in this MACHINE_VERSION. */
+/* Whether the Go kit draws all random numbers from a single generator in this
+ * `version` of the simulated machine, which a saved failure records. */
 #define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
 
 /* Ends the processes that wait for another run. exit() does that, too. */
@@ -105,7 +106,7 @@ struct program_breakpoint {
     uint64_t steps_made; /* Steps of the run so far. */
     bool is_sent;        /* Whether a node has got the breakpoint. */
     uint64_t stopped_in; /* Step of the last stop, or 0. */
-    struct child gdb;    /* Running only if the program has asked for it. */
+    struct child gdb;    /* gdb's process, if the program asked for it. */
     FILE *script;        /* Commands for gdb. */
 };
 
@@ -114,9 +115,9 @@ extern struct program_settings {
     bool shows_errors;  /* Whether their standard error is passed on. */
     bool reports_hangs; /* Whether a hung step only fails its run. */
     uint64_t timeout_s; /* A lower time limit for each step, or 0. */
-    struct program_tracer *tracer; /* Used if it `watches`; or NULL. */
-    /* Used if it `debugs`; or NULL. The debugger uses standard input
-     * and output, and if the user quits, this process ends. */
+    struct program_tracer *tracer; /* Traces statements; or NULL. */
+    /* Where a program's debugger stops, or NULL. The debugger uses stdin and
+     * stdout, and if the user quits, this process ends. */
     struct program_breakpoint *breakpoint;
 } program_settings;
 

@@ -16,7 +16,7 @@ enum program_part {
     PROGRAM_WRITES,  /* Setting a key. */
     PROGRAM_APPENDS, /* Appending to a key's value. */
     PROGRAM_DELETES, /* Deleting a key. */
-    PROGRAM_READS,
+    PROGRAM_READS,   /* Reading a key's value. */
     PROGRAM_MISSING, /* Reads of a key without a value. */
     PROGRAM_LEADER,  /* The pattern that a leader's status reply fits. */
     /* The next four are admin requests, ordered as enum sim_admin_request. */
@@ -52,7 +52,7 @@ void program_print_problem(const struct sim_node_type *type,
 uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted);
 
 /* Dedicates this process to a smoke run of `part`, and forgets earlier runs.
- * `command_bytes`, unless it is 0, replaces the limit `max_command_bytes`. */
+ * `command_bytes`, unless it is 0, replaces the limit on a command's size. */
 void program_begin_smoke_run(const struct sim_node_type *type,
                              enum program_part part, uint32_t command_bytes);
 

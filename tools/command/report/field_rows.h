@@ -19,8 +19,8 @@ enum field_type {
     FIELD_LINE,       /* A FIELD_TEXT, made one safe line when read. */
     FIELD_CHARS,      /* An array of char. A longer string is cut off. */
     FIELD_STRINGS,    /* A struct strvec. */
-    FIELD_FEATURES,   /* A uint32_t of SIM_FEATURE_...; names in JSON. */
-    FIELD_PROPERTIES, /* A uint32_t, a bit per sim_property; names in JSON. */
+    FIELD_FEATURES,   /* A uint32_t mask of Raft features; JSON has names. */
+    FIELD_PROPERTIES, /* The same for checked properties of Raft. */
 };
 
 /* A row's `flags`. Without any, a member is always written, and the reader
@@ -32,9 +32,9 @@ enum {
 };
 
 enum field_merge {
-    FIELD_KEEP, /* The first report's value stays. */
-    FIELD_SUM,
-    FIELD_MAX,
+    FIELD_KEEP,    /* The first report's value stays. */
+    FIELD_SUM,     /* The two numbers are added. */
+    FIELD_MAX,     /* The larger number is taken. */
     FIELD_ANY,     /* A bool or a bit is set if either report has it. */
     FIELD_ALL,     /* A bool is true if it is in both reports. */
     FIELD_GUESSES, /* The sorted union of two lists of strings. */
@@ -42,7 +42,7 @@ enum field_merge {
 
 /* A row that is all zero ends a table. */
 struct field {
-    const char *key;
+    const char *key; /* The member's name in JSON. */
     enum field_type type;
     size_t offset, size; /* Where the field is in `owner`, in bytes. */
     unsigned flags;      /* FIELD_IF_SET, FIELD_CHECKED, FIELD_REQUIRED. */

@@ -10,7 +10,7 @@ struct report_files {
     const char *json, *junit;
     const char *lcov; /* Line coverage, which only `test` writes. */
     bool strict;      /* --strict: JUnit cases that tested nothing fail. */
-    bool merged;      /* Set by `merge`: JUnit fails for missing seeds. */
+    bool merged;      /* From `raftsim merge`: missing seeds fail JUnit. */
 };
 
 /* The options --json and --junit. */

@@ -13,8 +13,8 @@
 /* Both masks have a bit for each enum sim_property. */
 struct property_counts {
     uint64_t evaluated[SIM_MAX_PROPERTIES]; /* How often, by property. */
-    uint32_t listed; /* Those that the runs list in their reports. */
-    uint32_t partly; /* Those that raftsim, not the node, partly ensured. */
+    uint32_t listed; /* Mask of the properties in the runs' reports. */
+    uint32_t partly; /* Mask of those that only partly test the node's code. */
 };
 
 /* Returns the bit of an enum sim_property in those masks. */

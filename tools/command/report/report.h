@@ -34,13 +34,14 @@ struct report {
     const struct sim_difference *difference; /* How they differ, or NULL. */
     const char *repro_command;               /* Command that repeats the run. */
     const char *explain_command; /* Command that explains a violation. */
-    bool reads_stream; /* Both commands need `path`, a pipe, fed again. */
-    const char *origin_warning;  /* E.g. that another Raft saved it, or NULL. */
+    bool reads_stream; /* Whether `path` is a pipe, readable only once. */
+    /* Warning that the file is from another Raft or raftsim, or NULL. */
+    const char *origin_warning;
     const char *saved_path;      /* Path of the saved failure, or NULL. */
     const struct replay *replay; /* NULL unless a failure was replayed. */
     /* What the run did not test, or NULL if that is unknown. */
     const struct sim_remarks *remarks;
-    const struct sim_samples *samples; /* Each wait (--samples), or NULL. */
+    const struct sim_samples *samples; /* Measured latencies, or NULL. */
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
     bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
@@ -127,8 +128,8 @@ void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_put_drawn(struct sim_json_writer *json,
                       const struct sim_scenario *scenario);
 
-/* Returns whether clients waited for requests of `kind`: an enum sim_operation,
- * or SIM_WAITS_FOR_SESSION. */
+/* Returns whether clients waited for requests of `kind`: an enum sim_operation
+ * such as a write, or SIM_WAITS_FOR_SESSION for opening a session. */
 bool report_has_waits(const struct sim_result *result, uint32_t kind);
 
 /* Returns 1234567 as "1,234,567". */

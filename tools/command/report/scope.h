@@ -25,8 +25,8 @@ enum {
 
 struct scope {
     uint32_t untested;   /* Sum of SCOPE_... */
-    uint32_t rules_off;  /* Sum of SIM_OFF_...: why rules are off. */
-    uint32_t declarable; /* SIM_FEATURE_... that its interface can declare. */
+    uint32_t rules_off;  /* Mask of the reasons why rules are off. */
+    uint32_t declarable; /* Mask of the features that it could declare. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
     bool claims_lead;    /* The node reports when it leads. */
     bool claims_term;    /* The node reports the term that it leads. */
@@ -50,13 +50,11 @@ struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
 
 /* Returns `lacks`, the SIM_FEATURE_... that the node does not declare, but
- * without leases if it `has_own_leases`: it only cannot turn them on and
- * off. */
+ * without leases if it `has_own_leases`: it only cannot switch them. */
 uint32_t scope_missing(const struct scope *scope, uint32_t lacks);
 
 /* Returns how far a property tested the node's own code in the run, such as
- * "for its log; raftsim drops repeated commands", or NULL if it did so
- * fully. */
+ * "for its log; raftsim drops repeated commands", or NULL if fully. */
 const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
                         const struct sim_result *result);

@@ -15,8 +15,7 @@ struct death_trace {
 };
 
 /* Makes a fatal signal flush `trace` and, with `prints_note`, print the seed
- * and the step (the number of the event). Handled or ignored signals stay
- * so. */
+ * and the event's number (step). Handled or ignored signals stay so. */
 void death_watch(uint64_t seed, bool prints_note,
                  const struct death_trace *trace);
 

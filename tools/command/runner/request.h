@@ -23,7 +23,7 @@ struct run_request {
     struct option_number seed; /* Replaces the scenario's own, if given. */
     const char *node; /* NULL means builtin, or the node of a saved failure. */
     const struct sim_node_type *type; /* `node` once loaded, or NULL. */
-    bool skip_start_check; /* Set to replay a node's failure to start. */
+    bool skip_start_check; /* Whether not to test that a node starts. */
     struct strvec set;     /* Values of --set: KEY=VALUE. */
     bool rules;    /* Whether breaking a rule of Raft's paper fails a run. */
     bool portable; /* Whether to expect only what every Raft does. */
@@ -34,13 +34,13 @@ struct run_request {
     const char *without;            /* Faults to omit: "/nemeses/3", or NULL. */
     bool no_checks;                 /* Whether to check no property. */
     uint64_t double_check;          /* N: every Nth seed runs twice; 0: none. */
-    char draws[DRAWS_SIZE];         /* Seeds of "one_of" and "chance", or "". */
+    char draws[DRAWS_SIZE];         /* Seeds of random settings, or "". */
     bool until_failure;             /* Whether to stop at the first failure. */
     struct option_seeds seeds;      /* The range of seeds to run. */
     bool guided;                    /* Whether coverage steers later runs. */
     const char *failures;           /* Directory for saved failures, or NULL. */
     uint64_t max_alike;          /* Limit on the listed failures of one kind. */
-    struct option_number search; /* Seeds to try if a replay passes. */
+    struct option_number search; /* How many seeds to try if a replay passes. */
     bool strict;       /* Whether e.g. a fault without effect fails the run. */
     const char *trace; /* File to write each step to, or NULL. */
     bool verbose, quiet; /* Whether to print the trace too; or only failures. */

@@ -55,7 +55,7 @@ struct runner_outcome {
      * why progress stalled. A text is empty if not requested or not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
     uint64_t violation_step; /* First step that broke `rule`, or 0. */
-    struct sim_blame blame;  /* Step to blame; runner_explain() sets it. */
+    struct sim_blame blame;  /* The step that caused the failure. */
 };
 
 /* Installs a handler with which Ctrl-C ends the current run cleanly, and a

@@ -20,8 +20,8 @@ bool smoke_print_unstated_limit(const struct sim_node_type *type);
  * if the server only refuses the command, or fails. */
 bool smoke_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
 
-/* Returns the mask of COMPOSE_... features that generated scenarios may use,
- * without COMPOSE_LARGE if the glue truncates large values. */
+/* Returns the mask of the Raft's abilities that generated scenarios may use.
+ * It lacks large values (COMPOSE_LARGE) if the glue truncates them. */
 uint64_t smoke_compose_support(const struct sim_node_type *type);
 
 #endif
