@@ -16,8 +16,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 
-#define OPTIONS_MAX_ABBREVIATIONS 2u /* The most abbreviations of an option.   \
-                                      */
+#define OPTIONS_MAX_ABBREVIATIONS 2u /* Limit on one row's `abbreviations`. */
 #define OPTIONS_MAX 48u              /* The most options of one command. */
 
 struct option_row;
