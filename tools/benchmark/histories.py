@@ -25,13 +25,13 @@ STALE_TITLE = "1 key, a stale read at the end"  # the row of stale_read_history(
 
 @dataclasses.dataclass
 class Operation:
-    """An operation that is under way."""
+    """A client's operation. `reported` is its result, or None before it takes effect."""
 
     kind: str  # "read", "write" or "cas" (compare-and-set)
     key: int
     new: int  # the value that a write or a cas stores
     argument: str  # the :value of its invocation, in EDN
-    reported: tuple[str, str] | None = None  # take_effect()'s result; None before
+    reported: tuple[str, str] | None = None  # "ok" or "fail", and the EDN :value
 
 
 def events(amount: int, keys: int, values: int) -> Iterator[str]:

@@ -16,7 +16,7 @@ from .table import number, table, times, whole
 Json = dict[str, Any]
 
 # Parts of scenarios. They use only keys that every release knows, for comparisons.
-CLUSTER = {
+CLUSTER = {  # the nodes and the clients' workload
     "nodes": {"one_of": [5, 4, 3]},
     "workload": {"clients": 3, "rate": "60/s", "keys": 2, "sessions": False},
 }

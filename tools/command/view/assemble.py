@@ -12,7 +12,7 @@ import pathlib
 import sys
 
 FOLDER = pathlib.Path(__file__).parent  # has page.html, the styles and the modules
-STYLES = ["page.css", "cause.css"]
+STYLES = ["page.css", "cause.css"]  # the style sheets in FOLDER, in their order
 
 
 def module_url(path: pathlib.Path) -> str:

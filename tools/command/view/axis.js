@@ -19,8 +19,8 @@ export class Axis {
   constructor(times, positions) {
     this.times = times;
     this.positions = positions;
-    this.end = positions[positions.length - 1];
-    this.folded = times.length > 2;
+    this.end = positions[positions.length - 1]; /* The position of the last time. */
+    this.folded = times.length > 2; /* Whether the axis is folded, and not linear. */
   }
 
   /**

@@ -6,7 +6,7 @@
 import { range, termChip } from "view/chips";
 
 /**
- * The name of each kind of message. A response has two: [if refused, if granted].
+ * The name of each kind of Raft message. A response has two: [if refused, if granted].
  * @type {Record<string, string[]>}
  */
 const MESSAGE_NAMES = {

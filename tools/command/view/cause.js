@@ -23,9 +23,9 @@ import { trafficOf } from "view/traffic";
 /** @typedef {import("view/grid").LogRow} LogRow One node's log in a card. */
 /** @typedef {import("view/sequence").Row} Row One step in the sequence diagram. */
 
-const MAX_STEPS = 17; /* in the diagram */
-const MAX_FAULTS = 4; /* among the diagram's steps */
-const MAX_LOGS = 7; /* in one card */
+const MAX_STEPS = 17; /* The most steps in the sequence diagram. */
+const MAX_FAULTS = 4; /* The most faults among those steps. */
+const MAX_LOGS = 7; /* The most nodes whose logs one card shows. */
 
 /** A card has this many pixels of padding, on both sides together. */
 const PADDING = 30;

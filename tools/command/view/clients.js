@@ -21,7 +21,7 @@ export class Requests {
   /** @param {Run} run */
   constructor(run) {
     const { operations, end_us } = run;
-    this.operations = operations;
+    this.operations = operations; /* The run's table of client operations. */
     /** The row of each operation; BAR_ROWS: there was no row left. */
     this.row = new Uint8Array(operations.count);
     this.longest_us = 0; /* The duration of the longest operation. */

@@ -5,9 +5,9 @@
  */
 
 /** The weights of a node's state changes. If room is scarce, heavier ones are shown first. */
-export const MAJOR = 3; /* such as an election, a crash or a truncated log */
-export const USEFUL = 2; /* such as an append, or a leader's commit */
-const ROUTINE = 1; /* a follower learns of a commit */
+export const MAJOR = 3; /* The highest weight: an election, a crash or a truncated log. */
+export const USEFUL = 2; /* The middle weight: an append, or a leader's commit. */
+const ROUTINE = 1; /* The lowest weight: a follower learns of a commit. */
 
 /**
  * Formats a range of log indexes: "3", or "3 to 5".

@@ -28,7 +28,7 @@ export class Diagram {
    */
   constructor(canvas, scene) {
     this.canvas = canvas;
-    this.scene = scene;
+    this.scene = scene; /* The recorded run, and the user's current view of it. */
     this.ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     /** A cached canvas with all that stays the same from step to step. */
     this.background = document.createElement("canvas");
@@ -36,7 +36,7 @@ export class Diagram {
     this.index = new MessageIndex(scene.recording); /* Finds the messages in a time span. */
     this.requests = new Requests(scene.recording.run); /* The clients' operations. */
     /**
-     * The visible circles that number the steps ("marks") of a failure's explanation.
+     * The visible numbered circles: each has a step that led to the failure, and its centre.
      * @type {{mark: Mark, x: number, y: number}[]}
      */
     this.badges = [];

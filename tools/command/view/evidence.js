@@ -29,7 +29,7 @@
  * @property {number} commit The sender's commit index, in an append request.
  * @property {number} log_index The prevLogIndex, lastLogIndex, conflict index or snapshot index.
  * @property {number} log_term The term that goes with `log_index`.
- * @property {number} log The entry id of the sender's last entry.
+ * @property {number} log The entry id of the last entry in the sender's log.
  * @property {number} made_us When the sender created it.
  * @property {number} [arrived_us] Absent if it did not arrive.
  * @property {boolean} lost Whether it was dropped on its way.
@@ -70,7 +70,7 @@
  * @property {number} time_us
  * @property {number} node  0 for a fault or a client's operation.
  * @property {boolean} violates Whether the step breaks a rule of Raft.
- * @property {string} text The line's sentence.
+ * @property {string} text What happened, in the words of the explanation.
  * @property {string[]} about The kinds of fact that it shows, such as "role" or "log".
  * @property {State | null} [before] The node's state before the step.
  * @property {State | null} [after] The node's state after the step.
@@ -80,8 +80,8 @@
  * @property {number} [applies_from] The index of the first entry that it applied.
  * @property {number} [writes_snapshot] The last index of a snapshot that it wrote, or 0.
  * @property {number} [restores] The last index of a snapshot that it restored, or 0.
- * @property {boolean} [lease] Whether its input was a read that it may serve by lease.
- * @property {number} [client] The client whose read it received or allowed.
+ * @property {boolean} [lease] Whether the input was a read that the node may serve by lease.
+ * @property {number} [client] The number of the client whose read the node received or allowed.
  * @property {Message} [received] The message that was its input.
  * @property {Message} [sent] The outgoing message that the line is about.
  * @property {Message[]} [votes] The granted votes that a new leader had received.

@@ -29,18 +29,18 @@ const CAUSE_VIEW_COMMANDS = ["view", "cause", "side", "help"];
 export class Page {
   /** @param {RunData} data */
   constructor(data) {
-    this.data = data;
+    this.data = data; /* The embedded run, with its explanation. */
     chooseColours(data.run);
     const recording = new Recording(data.run);
     const marks = marksOf(recording, data.explanation);
-    this.recording = recording;
+    this.recording = recording; /* The run's records, indexed for look-ups. */
     this.window = new Window(axisOf(recording, marks), 800); /* The visible span of time. */
     this.scene = new Scene(recording, this.window, marks, data); /* Shared by all views. */
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
-    this.diagram = new Diagram(canvas, this.scene);
+    this.diagram = new Diagram(canvas, this.scene); /* The timeline's canvas. */
     this.listeners = new AbortController(); /* Aborting it removes the event listeners. */
     const { good, text } = headlineOf(data.explanation, data.evidence);
-    this.headline = { text, look: good ? "good" : "wrong" }; /* `look` is a CSS class. */
+    this.headline = { text, look: good ? "good" : "wrong" }; /* How the run ended; `look` is a CSS class. */
     /** Whether the timeline has been zoomed to its initial span of time. */
     this.isFramed = false;
     /** @type {(record: number) => void} Is called when the user selects a record. */

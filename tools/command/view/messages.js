@@ -36,13 +36,13 @@ export class MessageIndex {
   /** @param {Recording} recording */
   constructor(recording) {
     const { messages, names, end_us } = recording.run;
-    this.messages = messages;
+    this.messages = messages; /* The run's table of messages. */
     const blocks = Math.ceil(messages.count / BLOCK_SIZE);
     this.from = new Float64Array(blocks).fill(Infinity); /* By block: the first departure, in us. */
     this.to = new Float64Array(blocks).fill(-Infinity); /* By block: the last arrival or loss. */
     this.style = new Uint8Array(messages.count); /* By message: an index into STYLES. */
     this.late = new Uint8Array(messages.count); /* By message: 1 if it was overtaken. */
-    /** The latest arrival so far, by link, of a message that left later. */
+    /** By link: the earliest arrival of a message that left later. */
     const seen = new Float64Array((recording.run.nodes + 1) ** 2).fill(Infinity);
     for (let i = messages.count - 1; i >= 0; i--) {
       const block = Math.floor(i / BLOCK_SIZE);

@@ -38,16 +38,16 @@ export class Recording {
     this.run = run;
     this.nodeIds = Array.from({ length: run.nodes }, (_, i) => i + 1);
     const { records, names } = run;
-    /** The codes of kinds of record. DURABLE is a finished disk write. */
+    /** The values of `run.records.kind`. DURABLE is a finished disk write. */
     this.START = names.record.indexOf("life");
     this.CRASH = names.record.indexOf("crash");
     this.STEP = names.record.indexOf("step");
     this.DURABLE = names.record.indexOf("durable");
     this.EVENT = names.record.indexOf("event");
-    /** The codes of roles. */
+    /** The values of `run.records.role` for these two Raft roles. */
     this.LEADER = names.role.indexOf("leader");
     this.FOLLOWER = names.role.indexOf("follower");
-    /** The codes of kinds of log entry. */
+    /** The values of `run.entries.kind` for a membership change and a client's command. */
     this.CONFIGURATION = names.entry.indexOf("configuration");
     this.COMMAND = names.entry.indexOf("command");
 
@@ -63,7 +63,7 @@ export class Recording {
     this.events = new Map();
     /** @type {Map<number, string>} The text of each client command, by entry. */
     this.commands = new Map();
-    /** @type {NodeRecords[]} By node id. */
+    /** @type {NodeRecords[]} The records of each node, by node id. */
     this.nodes = this.#sort();
     /** By step number: the message that the step received, or -1. */
     this.received = new Int32Array(this.stepRecords.length).fill(-1);
@@ -78,7 +78,7 @@ export class Recording {
     const commands = run.commands[Symbol.iterator]();
     /** By log: its latest configuration entry, or 0. */
     this.memberships = new Int32Array(run.entries.count);
-    /** @type {Map<number, Members>} The configuration that each such entry holds. */
+    /** @type {Map<number, Members>} The voters and learners that each configuration entry holds, by entry. */
     this.members = new Map(run.members.map((known) => [known.entry, known]));
     for (let i = 1; i < run.entries.count; i++) {
       this.memberships[i] =

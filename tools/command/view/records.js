@@ -134,10 +134,10 @@
  * @property {number} run_time_us The duration of the run.
  * @property {{property: string, step: number, time_us: number, nodes: number[],
  *   text: string, headline: string} | null} [violation] The violated property, if any.
- * @property {string | null} [property] What the violated property promises.
+ * @property {string | null} [property] A sentence that states the violated property.
  * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet] The scenario's missed
  *   expectations: each one's JSON `pointer` in the scenario, what was missed, and what blocked it.
- * @property {string} [contract] How a node broke the rules of its interface to the simulator.
+ * @property {string} [contract] A text on how a node broke the rules of its interface to the simulator.
  * @property {string} [headline] A one-line summary of `contract`.
  * @property {string} [in_the_way] What kept the cluster from making progress.
  * @property {NarrativeLine[]} [steps] The explanation's lines in order of time: only those steps

@@ -40,7 +40,7 @@ export class Scene {
   /**
    * @param {Recording} recording The run, with its indexes.
    * @param {import("view/axis").Window} window The visible span of time.
-   * @param {Mark[]} marks
+   * @param {Mark[]} marks The steps that led to the failure; none if the run did not fail.
    * @param {RunData} data
    */
   constructor(recording, window, marks, { explanation, evidence, diagnosis }) {

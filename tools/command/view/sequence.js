@@ -78,10 +78,10 @@ class Sequence {
     ]);
     wanted.delete(0);
     const room = Math.floor((this.width - this.gutter) / NARROWEST_LANE) - 1;
-    this.nodes = [...wanted].slice(0, room).sort((a, b) => a - b);
+    this.nodes = [...wanted].slice(0, room).sort((a, b) => a - b); /* The ids of the nodes with a line. */
     this.picture = draw("svg", { "aria-hidden": "true" }); /* The lines and arrows. */
     this.notes = draw("svg", { "aria-hidden": "true" }); /* The texts on them. */
-    this.labels = new Labels(this.width);
+    this.labels = new Labels(this.width); /* The boxes that texts occupy, to prevent overlaps. */
     /** @type {number[]} The y of the middle of each row. */
     this.ys = [];
     this.top = 0; /* The y at which the nodes' lines begin. */

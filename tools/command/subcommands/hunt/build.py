@@ -31,12 +31,13 @@ def read(path: Path) -> str:
 
 class Builder:
     """Builds mutants of raft/. Object files are cached by the hash of their
-    preprocessed text, so a mutant compiles only the files that its change affects."""
+    preprocessed text, so a mutant compiles only the files that its change affects.
+    `objects` maps each source's path to its unchanged object file; call() runs `cc`."""
 
     def __init__(self, folder: Path, archive: Path, pool: ThreadPoolExecutor) -> None:
-        self.folder = folder
-        self.archive = archive
-        self.cc = shlex.split(os.environ.get("CC") or "cc")
+        self.folder = folder  # the folder that receives the mutants
+        self.archive = archive  # the simulator's static library, linked into each
+        self.cc = shlex.split(os.environ.get("CC") or "cc")  # the compiler's command
         self.cc += ["-std=c11", "-O1", "-w", "-fPIC", "-fno-semantic-interposition"]
         self.cc += shlex.split(os.environ.get("CFLAGS", ""))
         (folder / "objects").mkdir(parents=True, exist_ok=True)

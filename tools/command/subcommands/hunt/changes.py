@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-TOKEN = re.compile(
+TOKEN = re.compile(  # one C token; the group "skipped" is a comment or a directive
     r"""(?P<skipped> /\*.*?\*/ | //[^\n]* | ^[ \t]*\#(?:\\\n|[^\n])* )
       | "(?:\\.|[^"\\])*" | '(?:\\.|[^'\\])*' | \w+
       | -> | \+\+ | -- | && | \|\| | <<=? | >>=? | [-+*/%&|^<>=!]= | \S""",
@@ -36,15 +36,15 @@ BINARY_SWAPS = {
     "&": ("|", "or"),
     "|": ("&", "and"),
 }
-UNARY_AND_BOOLEAN = {
+UNARY_AND_BOOLEAN = {  # the same for unary operators and for true and false
     "++": ("--", "minus"),
     "--": ("++", "plus"),
     "!": ("", "drop"),
     "true": ("false", "false"),
     "false": ("true", "true"),
 }
-ASSERTIONS = {"assert", "_Static_assert", "static_assert"}
-JUMPS = {"return", "break", "continue"}
+ASSERTIONS = {"assert", "_Static_assert", "static_assert"}  # calls that are not mutated
+JUMPS = {"return", "break", "continue"}  # statements that leave a block
 KEYWORDS = JUMPS | {"if", "else", "for", "while", "do", "switch", "case", "default"}
 CLOSING = {"(": ")", "[": "]", "{": "}"}  # the closing bracket of each opening one
 
@@ -52,15 +52,15 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}  # the closing bracket of each opening 
 @dataclass(frozen=True)
 class Change:
     """One mutation: the text `old` at the offset `start` is replaced by `code`."""
-    file: str  # "election.c"
+    file: str  # the changed file's path, such as "election.c"
     function: str  # the name of the function that is changed
-    line: int  # from 1
-    column: int  # from 1
-    start: int  # the first character that is replaced
-    old: str
-    new: str  # as reports show it: "true"
+    line: int  # the line on which `old` begins, from 1
+    column: int  # the column at which `old` begins, from 1
+    start: int  # the offset of `old` in the file, in characters
+    old: str  # the text that is replaced: "a < b"
+    new: str  # the replacement as reports show it: "true"
     label: str  # the end of the mutant's name: "always"
-    code: str  # as it is written into the file: "true || (a < b)"
+    code: str  # the replacement as it is written into the file: "true || (a < b)"
 
     @property
     def name(self) -> str:
@@ -89,10 +89,10 @@ def patch_of(file: str, old: str, new: str) -> str:
 class Source:
     """A C file as tokens, whose changes() yields all its mutations."""
     def __init__(self, file: str, text: str) -> None:
-        self.file = file
-        self.text = text
+        self.file = file  # the file's path
+        self.text = text  # the file's content
         self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
-        self.texts = [m[0] for m in self.tokens]
+        self.texts = [m[0] for m in self.tokens]  # the text of each match in `tokens`
 
     def changes(self) -> Iterator[Change]:
         at = 0

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from changes import BINARY_SWAPS, CLOSING, UNARY_AND_BOOLEAN, Change, change_at
 
-TOKEN = re.compile(
+TOKEN = re.compile(  # one Go token; the group "skipped" is a comment
     r"""(?P<skipped> /\*.*?\*/ | //[^\n]* )
       | "(?:\\.|[^"\\])*" | '(?:\\.|[^'\\])*' | `[^`]*` | \d[\w.]*(?:(?<=[eE])[-+]\d+)?
       | \w+ | <- | \+\+ | -- | && | \|\| | <<=? | >>=? | &\^=? | [-+*/%&|^<>=!:]= | \S""",
@@ -16,7 +16,7 @@ TOKEN = re.compile(
 )
 # A token that gives a statement an effect: an assignment, a channel operation, a call.
 SIDE_EFFECT = re.compile(r"([-+*/%&|^]|<<|>>|&\^)?=|\+\+|--|<-|\(")
-JUMPS = {"return", "break", "continue"}
+JUMPS = {"return", "break", "continue"}  # statements that leave a block
 KEYWORDS = JUMPS | {"if", "else", "for", "switch", "select", "case", "default", "var",
                     "const", "type", "func", "range", "goto", "fallthrough", "chan",
                     "panic"}  # a function with a result may end in that call
@@ -31,9 +31,9 @@ PREFIXES = {"*", "&"}
 class GoSource:
     """A Go file as tokens, whose changes() yields all its mutations."""
     def __init__(self, file: str, text: str) -> None:
-        self.file, self.text = file, text
+        self.file, self.text = file, text  # the file's path and content
         self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
-        self.texts = [m[0] for m in self.tokens]
+        self.texts = [m[0] for m in self.tokens]  # the text of each match in `tokens`
 
     def changes(self) -> Iterator[Change]:
         function, at = "", 0

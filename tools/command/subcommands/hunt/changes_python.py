@@ -52,8 +52,8 @@ class PythonSource:
     """A Python file's path and text, whose changes() yields all its mutations."""
     def __init__(self, file: str, text: str) -> None:
         self.file, self.text = file, text
-        self.code = text.removeprefix("\ufeff")
-        self.lines = self.code.split("\n")
+        self.code = text.removeprefix("\ufeff")  # the text without a byte order mark
+        self.lines = self.code.split("\n")  # `starts` has their offsets in `text`
         self.starts = list(itertools.accumulate((len(line) + 1 for line in self.lines),
                                                 initial=len(text) - len(self.code)))
 

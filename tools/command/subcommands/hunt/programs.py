@@ -25,7 +25,8 @@ def is_left_out(path: Path) -> bool:
 
 class Program:
     """The Raft to mutate. `node` is a .py file or the folder of a Go package,
-    `sources` are its files to change, and `folder` receives the copies."""
+    `sources` are its files to change, and `folder` receives the copies of `top`, which
+    is the folder of the Go module, or else of the package or the .py file."""
 
     def __init__(self, node: Path, sources: list[Path], folder: Path) -> None:
         self.folder = folder
@@ -36,11 +37,11 @@ class Program:
         node = node.resolve()
         modules = [top for top in (node, *node.parents) if (top / "go.mod").exists()]
         self.top = node.parent if node.is_file() else (modules or [node])[0]
-        self.node = node.relative_to(self.top)
+        self.node = node.relative_to(self.top)  # the Raft's path within each copy
         if self.top.is_relative_to(folder):
             sys.exit("raftsim: --build contains the Raft; give the mutants a folder of "
                      "their own")
-        self.texts: dict[str, str] = {}
+        self.texts: dict[str, str] = {}  # each source's content, by its path in `top`
         for source in sources:
             if source.suffix != self.suffix or self.top not in source.resolve().parents:
                 sys.exit(f"raftsim: --source {source}: it has to be a {self.suffix} "

@@ -72,11 +72,11 @@ export class Cluster {
     this.nodes = 0; /* How many servers the picture has. */
     this.radius = MAX_RADIUS; /* of each server */
     this.size = { width: 0, height: 0 }; /* of the container, when the picture was built */
-    this.picture = draw("svg", { role: "group", "aria-label": "The cluster" });
+    this.picture = draw("svg", { role: "group", "aria-label": "The cluster" }); /* The root SVG element. */
     this.messages = draw("g", { "pointer-events": "none" }); /* The group of the messages' dots. */
-    /** @type {Element[]} */
+    /** @type {Element[]} The clickable line between each pair of servers. */
     this.links = [];
-    /** @type {Element[]} */
+    /** @type {Element[]} The clickable circle of each server, from node 1 on. */
     this.servers = [];
     container.replaceChildren(this.picture);
   }

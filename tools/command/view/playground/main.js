@@ -42,7 +42,7 @@ class Playground {
   constructor(simulator, shipped) {
     this.simulator = simulator;
     this.shipped = shipped;
-    /** @type {Scenario} */
+    /** @type {Scenario} The scenario that is played, with the user's clicks. */
     this.scenario = OWN_CLUSTER;
     this.now_us = 0; /* The instant that is shown. */
     this.horizon_us = 0; /* The instant up to which the run is simulated. */
@@ -56,7 +56,7 @@ class Playground {
     this.verdict = HINT;
     /** @type {Page | null} The timeline and panels of the current run. */
     this.page = null;
-    this.cluster = new Cluster(
+    this.cluster = new Cluster( /* The picture of the servers, as a ring. */
       get("cluster"),
       (node) => this.act((now) => toggle(this.scenario, now, { crash: node })),
       (a, b) => this.act((now) =>

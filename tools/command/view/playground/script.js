@@ -15,7 +15,7 @@ const BY_HAND = "by hand";
  * @property {{from: unknown, to: unknown, both_ways?: boolean}} [cut] The link to cut, by its nodes.
  */
 
-/** @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario As parsed. */
+/** @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario A run's parsed JSON. */
 
 /** @param {number} time_us Whole microseconds, to write like "1.5ms". */
 const formatDuration = (time_us) => `${time_us / 1000}ms`;

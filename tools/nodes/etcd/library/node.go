@@ -20,23 +20,23 @@ const electionTicks = 10
 type node struct {
 	out     *C.struct_etcd_adapter // the state shared with C, in C's memory
 	answers *C.struct_sim_answers  // the outputs for the current input
-	config  raft.Config
-	storage *disk
-	raft    *raft.RawNode
-	random  *rand.Rand // draws the election timeouts
+	config  raft.Config            // the library's settings
+	storage *disk                  // the durable log, hard state and members, which the library reads
+	raft    *raft.RawNode          // the library's instance for this node
+	random  *rand.Rand             // draws the election timeouts
 
 	tickUs          uint64 // the duration of a tick, in microseconds
 	nextTickUs      uint64 // the node's clock when the next tick is due
 	ticks           uint64 // the ticks since the start
-	leaderHeardTick uint64 // the tick when it last heard its leader
-	stepDownTick    uint64 // the tick when it steps down, after it was removed; 0: none
+	leaderHeardTick uint64 // the value of ticks at the last message from the leader
+	stepDownTick    uint64 // the value of ticks at which a removed leader steps down; 0: none is due
 	nNodes          uint32 // all nodes of the run, members or not
 
 	ready  *pendingReady // the Ready in progress, or nil
 	commit uint64        // the commit index that is written, or being written
 
 	members  []membership // the configuration of each change, from the latest snapshot on
-	snapshot *ownSnapshot // being written, or nil
+	snapshot *ownSnapshot // the snapshot that this node has taken and is writing, or nil
 
 	catchUp         bool              // whether learners must catch up before they vote
 	maxReads        int               // the limit on len(reads)

@@ -27,9 +27,9 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 // pendingReady is a Ready, with what is needed to finish it after its write.
 type pendingReady struct {
 	raft.Ready
-	state          raftpb.HardState // the library's when it made the Ready
+	state          raftpb.HardState // the library's term, vote and commit index when it made the Ready
 	awaitedWrite   uint64           // the ID of the write that must be durable first, or 0
-	delaysMessages bool             // whether the messages wait for one more write
+	delaysMessages bool             // whether the Ready's messages wait for a second write, of the commit index
 	isSoleVoter    bool             // whether the node leads by its own vote, which this Ready writes
 }
 

@@ -68,8 +68,8 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 type pendingRead struct {
 	context string           // identifies the read to the library
 	tag     C.uint64_t       // identifies the request to raftsim
-	status  raft.BasicStatus // the status when the read was requested
-	tick    uint64           // node.ticks when the read was requested
+	status  raft.BasicStatus // the library's term and leader when the read was requested
+	tick    uint64           // the node's count of clock ticks when the read was requested
 }
 
 // read asks the leader for a read index. The answer comes with a Ready, or never.

@@ -20,10 +20,10 @@ type job struct {
 	tool     *toolchain // the installed Go
 	givenDir string     // the folder that the user gave; dir may become another
 	dir      string     // the folder in which Go runs
-	fields   []string   // each MEANING=NAME of --field, which names a field of an MIT lab's Raft
+	fields   []string   // the values of --field, such as "vote=votedFor": where an MIT lab's Raft keeps its state
 
 	files      map[string][]byte // the overlay: what Go sees in place of real files, by absolute path; nil hides one
-	marked     map[string][]byte // the same files with tracing calls inserted (marks.go); laid over files
+	marked     map[string][]byte // a second overlay, which takes precedence: the sources with tracing calls inserted
 	env, flags []string          // extra environment variables and flags for Go
 	symbols    []string          // NAME=VALUE for each string that the linker sets
 	target     string            // the package or file that Go builds
@@ -292,8 +292,8 @@ func digestOfFiles(folders, files []string, until time.Time) string {
 // A stamp records the inputs of a built program, to check without running Go that it is up to date.
 type stamp struct {
 	Folders, Files []string // the inputs, which need not exist
-	State          string   // their digestOfFiles
-	Substituted    []string // a copy of job.substituted
+	State          string   // a hash of the inputs' names, sizes and modification times
+	Substituted    []string // a description of each library that replaced a missing module
 }
 
 // stamp writes the stamp for a build that started at the instant `began`.

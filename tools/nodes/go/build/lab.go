@@ -20,13 +20,13 @@ import (
 // turns the year's folder layout into one module, and removes the course's tester.
 type lab struct {
 	*job
-	raft               []*source       // the solution's package
+	raft               []*source       // the parsed files of the solution's package
 	folder             string          // that package's folder
 	top, name          string          // the module's folder and name
 	labrpc             string          // the folder of labrpc, the course's RPC package
-	importsOtherModule bool            // a package of another module is imported
+	importsOtherModule bool            // whether the solution imports a package of another module
 	visited            map[string]bool // the folders that are already in the overlay
-	minor              int             // the minor version of Go that its go.mod asks for
+	minor              int             // the minor version of Go that the solution's go.mod asks for
 }
 
 // labDepth is how many levels below the given folder a solution is looked for.
@@ -258,7 +258,7 @@ import (
 func main() { lab.Main(solution.Make) }
 `
 
-// layoutBytes is the space reserved in the program for the result of lab.survey, which saves a second link.
+// layoutBytes is the space reserved in the program for the field layout that survey finds. It saves a second link.
 const layoutBytes = 1 << 14
 
 // build compiles the solution, surveys its fields, and patches the result into the program.

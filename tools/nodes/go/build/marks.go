@@ -18,7 +18,7 @@ type marker struct {
 	before   map[token.Pos]string // the code to insert before what starts at a position
 	after    map[token.Pos]string // the code to insert after what ends at a position
 
-	isOwn bool     // whether the file is part of the Raft itself
+	isOwn bool     // whether the file is part of the Raft itself, and not an adapter or generated
 	sites []string // a Go literal for each site: a statement that records coverage or may be preempted
 }
 

@@ -19,9 +19,9 @@ import (
 
 // A requiredModule is a module that the sources ask for.
 type requiredModule struct {
-	version   string // "" if no go.mod names one
-	folder    string // where it is, or will be when it is downloaded
-	whyPinned string // why it is pinned, that is, cannot be substituted; "" if it can
+	version   string // the required version, such as "v1.7.0"; "" if no go.mod names one
+	folder    string // the folder in which the module is, or will be when it is downloaded
+	whyPinned string // a sentence on why no other copy may replace the module; "" if one may
 }
 
 type moduleVersion struct{ Path, Version string }

@@ -12,13 +12,13 @@ import (
 	"strings"
 )
 
-// oldest is the oldest supported minor version of Go.
+// oldestMinor is the oldest supported minor version of Go.
 const oldestMinor = 19
 
 // A toolchain is the installed Go, with the overlay: the files that raftsim changes in its standard library.
 type toolchain struct {
-	version   string            // "go1.19.8"
-	minor     int               // 19 for that version
+	version   string            // Go's version, such as "go1.19.8"
+	minor     int               // its minor version, such as 19
 	root      string            // GOROOT
 	links     string            // the GOROOT of builds: a folder of symbolic links into root
 	gopath    string            // GOPATH

@@ -38,10 +38,10 @@ type server struct {
 	store     *store
 	machine   *machine
 	transport *transport
-	commit    reflect.Value // the library's private commitIndex; Stats has it too, but is slow
+	commit    reflect.Value // the library's private field commitIndex; Raft.Stats has the value too, but is slow
 
 	notices    chan bool // the library's NotifyCh
-	lastNotice bool      // the last value from it: whether the node leads
+	lastNotice bool      // the last value read from notices: whether the node leads
 }
 
 func must(err error) {

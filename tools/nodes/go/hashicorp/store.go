@@ -32,13 +32,13 @@ type store struct {
 
 	term, voteTerm    uint64 // cached values of termKey and voteTermKey
 	vote              int    // the node ID under voteKey, or 0
-	isVoteHalfWritten bool   // the vote's term is written, and its candidate not yet
+	isVoteHalfWritten bool   // whether the vote's term is written, and its candidate not yet
 
 	logs        map[uint64]*entry // the log entries, by index
 	first, last uint64            // the range of indexes in logs; 0 if it is empty
 
-	snapshots map[string]*snapshot // those loaded or written since the node's start, by ID
-	latest    *snapshot            // the one on the disk, or nil
+	snapshots map[string]*snapshot // the snapshots loaded or written since the node's start, by ID
+	latest    *snapshot            // the snapshot that is on the disk, or nil
 }
 
 type entry struct {

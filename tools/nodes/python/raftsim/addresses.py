@@ -20,7 +20,7 @@ class Addresses:
         self.ips = dict.fromkeys(LOCAL_NAMES, LOOPBACK)  # IP address by host name
         self.ips["<broadcast>"] = "255.255.255.255"
         self.routes: dict[Address, int] = {}  # node by IP address and port
-        self.unknown: dict[str, None] = {}  # the names and addresses that led nowhere
+        self.unknown: dict[str, None] = {}  # names and addresses that matched no node
 
     def begin(self, me: int, given: dict[int, Any]) -> None:  # given: addresses by node
         self.me = me

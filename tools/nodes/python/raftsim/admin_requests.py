@@ -17,7 +17,7 @@ def members_in(event: Json) -> Members:
 
 class AdminRequests:  # starts those calls, and reports whether the Raft accepts them
     def __init__(self, observer: Observer) -> None:
-        self.observer = observer  # knows the user's Node and its last role
+        self.observer = observer  # the holder of the user's Node and its last role
         self.pending: list[tuple[str, Any]] = []  # each running method, with its argument
 
     def take(self, event: Json, output: Json) -> None:

@@ -18,13 +18,12 @@ from .machine import Call, error, machine
 from .patching import replace
 from .scheduler import scheduler
 
-OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
+OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")  # hex digits in a repr()
 
 AGAIN = -errno.EAGAIN  # the result of a call that would block
 ENDED = POLLERR | POLLHUP  # the poll() events of a broken or closed connection
 
-# The most bytes in one call to raftsim. No simulated buffer takes more.
-CHUNK_SIZE = 640_000
+CHUNK_SIZE = 640_000  # the most bytes in one call to raftsim; no buffer there takes more
 
 # In detecting a busy loop, a failed or empty call counts as this many clock readings.
 FAILURE_POLLS = 20
@@ -47,16 +46,17 @@ def first_chunk(data: Any) -> bytes:
 
 
 class Traffic:
-    """A record of the Raft's use of the network, which incarnation.py reads."""
+    """A record of the Raft's use of the network, for reports to raftsim."""
 
     def __init__(self) -> None:
-        self.sent_to: set[int] = set()  # the nodes written to since the last reply
-        self.after_write: Callable[[int], None] = lambda node: None  # gets the receiver
-        self.ports: list[int] = []  # the ports at which it has listened
+        self.sent_to: set[int] = set()  # the nodes sent to since raftsim was last told
+        # A hook that is called with the receiving node after each send.
+        self.after_write: Callable[[int], None] = lambda node: None
+        self.ports: list[int] = []  # the ports at which the Raft has listened
         self.has_sent = False  # whether it has sent or connected to another node
         self.has_heard = False  # whether it has accepted a connection or got a datagram
         self.sender: object = None  # the last datagram's thread, and its wake-up count
-        self.n_datagrams = 0  # those that this thread has sent without waiting
+        self.n_datagrams = 0  # the datagrams that this thread has sent without waiting
 
     def count_datagram(self) -> None:
         sender = scheduler.current, scheduler.current.wakes
@@ -115,7 +115,7 @@ class Channel(Description):
     """A pipe or a socket."""
 
     node = 0  # the node at the other end, or 0 for a pipe or without a peer
-    listens = False  # listen() was called
+    listens = False  # whether it is a listening socket
 
     def __init__(self, flags: int) -> None:
         super().__init__(flags)

@@ -17,8 +17,7 @@ UPTIME_US = 1_000_000_000
 # sleep or a timeout is seen to end after its deadline.
 CLOCK_READ_US = 1
 
-# Linux's slack of timers makes sleep(0) take this long.
-ZERO_SLEEP_US = 50
+ZERO_SLEEP_US = 50  # the duration of sleep(0), as with Linux's timer slack
 
 
 class WallClock:  # the node's simulated real-time clock

@@ -30,8 +30,8 @@ RETRYABLE_METHODS = "execute", "executemany", "executescript", "commit"
 
 class Disk:  # carries out the file operations that vfs.py has queued
     def __init__(self) -> None:
-        self.lock = QuietLock()
-        self.errno: int | None = None  # the first failed operation's error, or None
+        self.lock = QuietLock()  # held by the thread that carries them out
+        self.errno: int | None = None  # the errno of the first failure, or None
 
     def catch_up(self) -> None:
         """Runs the queued operations. After the first error, it never runs another."""
@@ -62,7 +62,7 @@ disk = Disk()
 
 
 def raft_thread_id() -> int | None:
-    """Returns the current thread's id, or None in state() and raftsim's own threads."""
+    """Returns the thread's id; None in raftsim's threads, or as it reads the state."""
     target = getattr(threading.current_thread(), "_target", None)
     is_kit = str(getattr(target, "__module__", "")).startswith(f"{__package__}.")
     return None if is_kit else scheduler.current.number or None

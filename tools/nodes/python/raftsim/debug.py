@@ -39,7 +39,7 @@ class Debugger(pdb.Pdb):
     def __init__(self, stop: Json) -> None:
         terminal = Terminal()
         super().__init__(stdin=terminal, stdout=terminal, nosigint=True, readrc=False)
-        self.stop: Json | None = stop  # None once it has made that first stop
+        self.stop: Json | None = stop  # where to stop first; None once it has stopped
         self.reset()
         self.botframe = sys._getframe()  # in no thread's stack, so that each is whole
 

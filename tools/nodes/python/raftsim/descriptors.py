@@ -16,8 +16,7 @@ from . import problems
 from .machine import error, machine
 from .patching import replace
 
-# The lowest simulated descriptor that the Raft sees. It is above all real ones.
-FIRST = 10_000
+FIRST = 10_000  # the lowest simulated descriptor that the Raft sees; above all real ones
 
 SETTABLE_FLAGS = os.O_NONBLOCK | os.O_APPEND  # the flags that F_SETFL can change
 
@@ -40,7 +39,7 @@ class Table:
     """The open descriptors, by raftsim's numbers."""
 
     def __init__(self) -> None:
-        self.open: dict[int, Description] = {}
+        self.open: dict[int, Description] = {}  # by descriptor number
         # As on Linux, a call that blocks keeps its descriptor open until it returns.
         self.in_use: list[int] = []  # the descriptors of blocked calls, once per call
 

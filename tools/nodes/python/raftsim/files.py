@@ -75,7 +75,7 @@ class FileIO(io.RawIOBase):
     """Replaces io.FileIO, for both simulated and real descriptors."""
 
     number, closefd = -1, False  # `number` is here the descriptor that the Raft sees
-    known_offset: int | None = None  # seek() returns it while open() sets up buffers
+    known_offset: int | None = None  # the file position, cached during open(); else None
 
     def __init__(self, file: Any, mode: str = "r", closefd: bool = True,
                  opener: Callable[[Any, int], int] | None = None) -> None:

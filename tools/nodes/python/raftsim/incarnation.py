@@ -63,9 +63,11 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
     def __init__(self, kind: type[Node], start: Json) -> None:
         self.event: Json | None = None  # the input received but not yet handled, if any
         self.output: Json = {}  # what this step will send to raftsim
-        self.changed: list[Signal] = []  # the signals that this input notifies
-        self.starting = True  # until the first output
+        self.changed: list[Signal] = []  # the wait queues that this input wakes
+        self.starting = True  # whether the node has yet to send its first output
+        # The steps so far, and the timer steps in a row that have sent nothing.
         self.n_steps = self.n_quiet_steps = 0
+        # The longest timeout and the number of threads that raftsim was last told.
         self.reported_wait_us = self.reported_threads = 0
         self.born_us = start["now_us"]  # the simulated time of this start
         me, seed = start["node"], start["seed"]
@@ -76,7 +78,8 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         has_members = "members" in features_of(kind)
         if has_members:
             node.members = members_in(start)
-        shortest_us, self.longest_us = timeouts_us(kind)
+        shortest_us, self.longest_us = timeouts_us(kind)  # the election timeouts
+        # The least time between two wake-ups of a quiet node.
         self.quiet_us = min(shortest_us, self.longest_us - shortest_us) // QUIET_TICKS
         prints.Prints.node = me
         wall.day_us = start["day_us"]
@@ -88,16 +91,16 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         machine.begin()
         if node.segment_size != Node.segment_size:
             machine.call("segment", node.segment_size)
-        self.observer = Observer(node)
+        self.observer = Observer(node)  # the reader of the Raft's state
         self.observer.has_members = has_members
-        self.admin_requests = AdminRequests(self.observer)
-        self.proposals = Proposals(self.observer)
-        self.service = Service(self.proposals)
+        self.admin_requests = AdminRequests(self.observer)  # membership and transfers
+        self.proposals = Proposals(self.observer)  # the handler of commands for the log
+        self.service = Service(self.proposals)  # the handler of key-value requests
         traffic.after_write = self.after_write
         end_us = start.get("preempts_until_us")
         self.preemptor = Preemptor(self.observer, seed + 2, end_us) if end_us else None
         problems.before_crash.append(marks.report)
-        self.tracer: Tracer | None = None
+        self.tracer: Tracer | None = None  # the recorder of what each statement does
         self.update_tracer()
         if "debug" in start:
             begin_debugger(start["debug"])

@@ -20,8 +20,7 @@ from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads
 
-# The event loops of asyncio that run, or have run.
-event_loops: list[Any] = []
+event_loops: list[Any] = []  # the event loops of asyncio that run, or have run
 
 
 def adjust_logging(logging: Any) -> None:

@@ -41,12 +41,12 @@ class Machine:
 
     def __init__(self) -> None:
         self.readiness: dict[int, Readiness] = {}  # by descriptor
-        self.results: dict[int, int] = {}  # finished disk operations, by ticket (an id)
+        self.results: dict[int, int] = {}  # disk operations' results, by ticket (an id)
         self.done = Signal()  # notified when a disk operation finishes
-        # For predict(): [descriptor, bytes that fit, offset, next fsync's ticket].
+        # A file's state for predict(): [descriptor, room in bytes, offset, next ticket].
         self.file: list[int] | None = None
         self.postponed: list[Call] = []  # the calls that imports have made
-        self.write_back: Callable[[], None] | None = None  # saves mapped files, if any
+        self.write_back: Callable[[], None] | None = None  # a hook that saves mmap data
         # The tracer's callback for each call and its result.
         self.on_call: Callable[[Call, int], None] | None = None
 

@@ -24,13 +24,13 @@ real_memfd_create = getattr(os, "memfd_create", None)  # None if this Python lac
 
 
 class FileCopy:
-    """The copy of a simulated file in real memory, which all maps of that file share."""
+    """The copy of a simulated file that its maps share, in the real file `memory`."""
 
     def __init__(self) -> None:
         self.memory = (real_memfd_create("map") if real_memfd_create else
                        real_open("/dev/shm", os.O_TMPFILE | os.O_RDWR))
         self.number = -1  # raftsim's descriptor for the file
-        self.maps: WeakSet[Map] = WeakSet()
+        self.maps: WeakSet[Map] = WeakSet()  # the maps of this file that still exist
         self.mapped: Any = bytearray()  # the current content
         self.written = bytearray()  # the content that the simulated file has
 
@@ -111,7 +111,7 @@ def with_write_back(name: str) -> Callable[..., Any]:
 
 
 class Map(real_mmap):  # replaces mmap.mmap
-    copy: FileCopy | None = None  # None unless writes to the map reach a simulated file
+    copy: FileCopy | None = None  # the file's copy; None unless writes reach the file
     offset = 0  # where the map begins in the file, in bytes
 
     def __new__(cls, fileno: int, length: int, flags: int = mmap.MAP_SHARED,

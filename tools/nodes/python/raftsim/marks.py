@@ -1,8 +1,7 @@
 """Instruments each statement of the Raft's functions, for line coverage and preemption.
 
-The inserted probe, called a mark, makes a call only when its line first runs after the
-node's start, or if preemption.py asks to see it again: the line is then "armed".
-Marks alone change no run.
+The inserted probe, called a mark, makes a call only while its line is "armed": until it
+first runs, and then while a thread may be paused there. Marks alone change no run.
 """
 
 import ast
@@ -100,7 +99,7 @@ def parse_at(source: str, origin: ast.AST) -> list[ast.stmt]:
     return tree.body
 
 
-class Marker:  # inserts the marks into the syntax tree of one file
+class Marker:  # inserts one file's marks; `name` names its builtin list of armed lines
     def __init__(self, path: str, source: bytes) -> None:
         self.path, self.name = path, f"_raftsim_{hash((path, source)) % 2**64:x}"
         self.variables: set[str] = set()  # the names declared 'global' so far

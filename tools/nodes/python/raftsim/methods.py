@@ -14,8 +14,8 @@ from .threads import threads
 # A callback that gets the method's result, and its exception or None.
 OnEnd = Callable[[Any, BaseException | None], None]
 
-# By method of Node: the name of a fault-free check that raftsim runs if the method seems
-# miswritten ("suspect"). Only if that fails too is the user's method blamed.
+# By method of Node: the name of a test without faults, such as "reads". raftsim runs it
+# if the method seems miswritten, and blames the method only if that test fails too.
 PARTS = {"propose": "commands", "write": "writes", "read": "reads",
          "append": "appends", "delete": "deletes", "compact": "snapshots",
          "change": "remove", "transfer": "transfer"}

@@ -52,8 +52,7 @@ class Node:
     # The Raft's shortest and longest election timeout, in seconds.
     election_timeout: tuple[float, float]
 
-    # The Raft's name in reports; by default the name of the user's file.
-    name = ""
+    name = ""  # the Raft's name in reports; by default the name of the user's file
 
     # The sizes of cluster that the Raft can run in. 'raftsim test' uses 1 to 9 nodes.
     # If the Raft needs an odd number, set both to 3.
@@ -64,8 +63,7 @@ class Node:
     # None, 'raftsim test' sends up to 340, and 82,000 in one of its scenarios.
     max_command_length: int | None = None
 
-    # False if state() cannot tell the vote, which is then not checked.
-    shows_vote = True
+    shows_vote = True  # False if state() cannot tell the vote, which is then not checked
 
     # True if read() relies on a lease. Tests then keep the monotonic clocks together.
     leases = False
@@ -94,8 +92,7 @@ class Node:
     members: Members  # with the feature "members": the initial ones, at every start
     first_start: bool  # True at the node's first start in a run, with an empty disk
 
-    # The module of the script that run_script() runs.
-    script: Any
+    script: Any  # the module of the script that run_script() runs
 
     def start(self) -> Any:
         """Starts the server, as its main program does. May block for ever, or be

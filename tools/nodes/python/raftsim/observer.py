@@ -79,18 +79,20 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
         self.compacts = defines(type(node), "snapshot")  # whether it takes snapshots
         self.has_members = False  # whether Node.features has "members"
         self.routes = dict(addresses.routes)  # the node for each (IP address, port)
+        # The node for each str() of a vote, such as "host:9001"; 0: no vote.
         self.votes: dict[str, int | None] = dict.fromkeys(NO_VOTE_TEXTS, 0)
         self.votes.update((str(node.node_id(other)), other) for other in node.nodes)
         # The state that was last reported to raftsim.
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
         self.snapshot = (0, 0)  # the index and term of the entry before `log`
-        self.log: list[Json] = []
+        self.log: list[Json] = []  # the entries after `snapshot`, as raftsim got them
         self.elements: list[Any] = []  # the Raft's own entries, from which `log` was made
         # The last whole log before the first snapshot, and its commit index.
         self.uncompacted: tuple[list[Json], int] = [], 0
+        # Whether any entry has held a command; whether check_numbering() is finished.
         self.has_seen_command = self.is_numbering_checked = False
-        self.no_vote = "None"  # what state() returned as the vote in term 0
-        # What the user's file has shown correctly in this incarnation. See is_untried().
+        self.no_vote = "None"  # str() of the vote that the Raft had in term 0
+        # The kinds of value, such as "vote", read without error since the node's start.
         self.shown: set[str] = set()
 
     def names_of_addresses(self) -> dict[str, int | None]:

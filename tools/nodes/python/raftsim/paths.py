@@ -34,12 +34,12 @@ class Paths:
     """The state of the overlay. All paths here are absolute."""
 
     def __init__(self) -> None:
-        self.home = self.folder = getcwd()  # the working folder; `home` stays the first
+        self.home = self.folder = getcwd()  # the initial and the current working folder
         self.real_reads: set[str] = set()  # the real files that the Raft has opened
         self.import_reads: set[str] = set()  # the paths that imports have looked for
         self.import_folders: list[str] = []  # the folders that imports have made
-        self.starting = True  # until the node first answers raftsim
-        self.setup_files: list[str] = []  # the files that start() itself has made
+        self.starting = True  # whether the node has yet to send raftsim its first output
+        self.setup_files: list[str] = []  # the files that the user's Node.start() made
 
     def is_setup(self) -> bool:
         """Tells whether the caller is the user's start() itself. A file that it makes,

@@ -22,12 +22,12 @@ class Pipe:
     """The connection to raftsim. The sides take turns, so no input waits in a buffer."""
 
     def __init__(self) -> None:
-        self.input_fd, self.output_fd = 0, 1
+        self.input_fd, self.output_fd = 0, 1  # the descriptors from and to raftsim
         self.owes_output = False  # whether the last input is still unanswered
         self.is_forked = False  # whether this is a child, forked for one start of a node
         self.is_traced = False  # whether the last input asks what each statement does
-        self.suspicion: Json | None = None  # a likely mistake in the user's file, unsent
-        self.guesses: list[str] = []  # assumptions to show to the user, unsent
+        self.suspicion: Json | None = None  # an unsent note that the user may have erred
+        self.guesses: list[str] = []  # unsent notes to the user on what was assumed
         self.unsent: list[str] = []  # system calls that need no reply, not yet sent
         # The encoder is kept, because json.dumps() would make a new one for each call.
         parts: Any = json.encoder

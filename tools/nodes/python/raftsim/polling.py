@@ -75,15 +75,15 @@ class Poll:  # replaces select.poll()
 
 class Interest:  # one descriptor's registration with an Epoll
     def __init__(self, state: Readiness, mask: int) -> None:
-        self.state, self.mask = state, mask
-        self.edges = -1  # state.edges when it was last reported
+        self.state, self.mask = state, mask  # its readiness, and the wanted events
+        self.edges = -1  # its count of readiness changes when last reported, for EPOLLET
 
 
 class Epoll:
     """Replaces select.epoll. On Linux, its events have the same numbers as poll()'s."""
 
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
-        self.interests: dict[int, Interest] = {}  # the keys are raftsim's numbers
+        self.interests: dict[int, Interest] = {}  # registrations, by raftsim's number
         self.changed = Signal()  # notified when a registration is added or changed
         self.closed, self.number = False, 0  # `number`: its own descriptor, or 0
 

@@ -27,7 +27,7 @@ from .scheduler import Task, scheduler
 # Each incarnation picks one of these: the chance that a source line is drawn for pauses.
 LINE_SHARES = (0.1, 0.5, 1.0, 1.0)
 
-# That chance is multiplied by one of these, for a line that uses no shared data.
+# The factors for that chance, at a line that uses no shared data:
 LATE_WEIGHT = 0.4  # if it begins a thread or follows an unlock: a pause delays its send
 OTHER_WEIGHT = 0.1  # for any other such line
 
@@ -86,16 +86,16 @@ class Preemption(NamedTuple):  # one pause of a thread
 
 class Preemptor:  # decides where threads pause, and reports that to raftsim
     def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
-        self.observer, self.until_us = observer, until_us
+        self.observer, self.until_us = observer, until_us  # no pause after `until_us`
         self.rng = random.Random(seed)
         self.share = self.rng.choice(LINE_SHARES)  # the chance that a line is drawn
         self.visits: Counter[tuple[str, int]] = Counter()  # by drawn (path, line)
         self.stable_state: Any = None  # the Raft's last state that was not mid-change
-        self.threads: set[Task] = set()  # up to two of the Raft's own
-        self.latest: dict[Task, Preemption] = {}  # by thread, oldest first
+        self.threads: set[Task] = set()  # the Raft's first two threads; a race needs two
+        self.latest: dict[Task, Preemption] = {}  # each thread's last pause, oldest first
         self.n_preempted = 0  # the threads that are paused now
-        self.unreported: str | None = None  # the location of this step's preemption
-        self.has_started = False
+        self.unreported: str | None = None  # the "FILE:LINE" of a pause not yet reported
+        self.has_started = False  # whether the node has sent its first output
         marks.marks.on_reach, scheduler.on_unlock = self.reach, self.note_state
         problems.before_crash.append(self.report_crash)
 

@@ -17,13 +17,13 @@ MAX_FUTILE_TIMEOUTS = 3  # election timeouts since the first such call ended
 KEY_OF_READS = "reads"  # the key that write() gets for raftsim's reads through the log
 
 
-class Proposals:  # calls propose() or write() of the user's subclass of Node
+class Proposals:  # calls the user's Node: its method `name`, "propose" or "write"
     def __init__(self, observer: Observer) -> None:
-        self.observer, self.node = observer, observer.node
+        self.observer, self.node = observer, observer.node  # `observer` reads the log
         self.name = "write" if defines(type(self.node), "write") else "propose"
         self.n_futile = 0  # the calls that ended before any command was in the log
-        self.first_futile_us = 0  # when the first of those ended; 0: none has
-        self.error: BaseException | None = None  # what the last of those raised
+        self.first_futile_us = 0  # when the first such call ended; 0: none has
+        self.error: BaseException | None = None  # what the last such call raised
 
     def propose(self, command: str) -> None:
         """Submits a command. If the node has write(), it is a read through the log."""

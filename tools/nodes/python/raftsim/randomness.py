@@ -24,7 +24,7 @@ class Entropy:
     """The seeded source that replaces the system's. It also detects draws by imports."""
 
     def __init__(self) -> None:
-        self.source = random.Random(0)
+        self.source = random.Random(0)  # the generator behind os.urandom() and seeds
         # Before the node starts: the generators that were made without a seed; then None.
         self.unseeded: list[random.Random] | None = []
         self.state_at_import: object = None  # random.getstate() at the last check

@@ -38,11 +38,11 @@ class Task:
         self.number = number  # its simulated thread id
         self.function = function  # what it runs; None for the main one, or when ended
         self.baton: Any = None  # the real lock on which its thread waits for its turn
-        self.wakes = 0  # the count of ended waits, which outdates their timers
-        self.locks_held = 0
+        self.wakes = 0  # how often it was woken; a timer with an older count is void
+        self.locks_held = 0  # the number of locks that it holds
         self.just_released: object = None  # the lock it last released; None after a wait
-        self.no_pause_until_us = 0
-        self.polls_left = BUSY_POLLS  # until it is blocked as a busy waiter
+        self.no_pause_until_us = 0  # the instant before which it is not paused again
+        self.polls_left = BUSY_POLLS  # the polls left before it counts as busy waiting
         # The condition, signals and deadline of its wait, if any thread may test it.
         self.awaits: tuple[Callable[[], object], Any, int | None] | None = None
         self.runs_glue = False  # whether it runs a method of the user's Node subclass
@@ -64,23 +64,24 @@ class Scheduler:
         self.ahead_us = 0  # the lead over raftsim's clock, from skipped start-up sleeps
         self.timeout_us = 0  # the Raft's shortest election timeout
         self.tick_us = 0  # the resolution of timers, within which sleeps share a step
-        self.slack_us = 0  # the delay of a step that does not yet make a timer late
+        self.slack_us = 0  # how far raftsim's clock may be past a timer that is on time
         self.has_run = True  # whether a task has run since the last output
-        self.main = self.current = Task(1, None)
-        self.observer = Task(0, None)  # current while the user's state() or `idle` runs
-        self.n_tasks = 1
+        self.main = self.current = Task(1, None)  # the main task; the running one
+        self.observer = Task(0, None)  # a pseudo-task that reads state, or runs `idle`
+        self.n_tasks = 1  # the tasks ever made, and so the latest one's number
         self.runnable: list[Task] = []
         # A heap of (due time, serial number, task, task.wakes, deadline for raftsim).
         self.timers: list[tuple[int, int, Task, int, int]] = []
         self.n_timers = self.longest_wait_us = 0  # timers ever set; the longest timeout
         self.spinning = Signal()  # the tasks in a busy wait
         self.pool: list[tuple[Any, list[Task]]] = []  # real threads without a task
-        self.unfinished = 0  # the count of held locks, pauses and running syncs
-        self.idle: Callable[[], None] | None = None  # None before the node starts
+        self.unfinished = 0  # the locks now held, plus pauses and disk waits under way
+        # Callbacks. `idle`, described above, is None before the node starts.
+        self.idle: Callable[[], None] | None = None
         self.on_resume: Callable[[], None] | None = None  # after each task switch
         self.on_unlock: Callable[[], None] | None = None  # after a task's last unlock
         self.rng = random.Random(0)
-        self.switch_chance = self.pause_chance = 0.0
+        self.switch_chance = self.pause_chance = 0.0  # drawn from the *_CHANCES above
 
     def begin(self, seed: int, now_us: int, timeout_us: int,
               idle: Callable[[], None]) -> None:

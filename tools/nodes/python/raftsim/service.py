@@ -65,9 +65,9 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
 class Service:  # runs write(), read(), append(), delete() and compact()
     def __init__(self, proposals: Proposals) -> None:
         self.proposals, self.node = proposals, proposals.node
-        self.results: list[Json] = []  # of ended calls, not yet reported
+        self.results: list[Json] = []  # the results of ended calls, not yet reported
         self.has_lists = "append" in calls_of(type(self.node))  # reads may give lists
-        self.is_compacting = False
+        self.is_compacting = False  # whether a call of the user's compact() is running
         self.after_ok: Callable[[], None] = lambda: None  # called after each "ok" result
 
     def take(self, event: Json) -> None:

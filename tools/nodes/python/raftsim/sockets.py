@@ -49,14 +49,14 @@ def check_flags(flags: int) -> int:  # returns them, or refuses REFUSED_FLAGS
 class Endpoint(Channel):
     """An open socket. raftsim knows only nodes, so the IP addresses are kept here."""
 
-    ip, port = ANY_IP, 0  # the port is 0 if only raftsim knows it
+    ip, port = ANY_IP, 0  # its local address; the port is 0 if only raftsim knows it
     peer: Any = None  # the remote (ip, port); "" in a socketpair; None: unconnected
 
     def __init__(self, family: int, type: int) -> None:
         super().__init__(os.O_RDWR | type & socket.SOCK_NONBLOCK)
         self.family = socket.AddressFamily(family)
         self.type = socket.SocketKind(type & 0xf)
-        self.structures: dict[tuple[int, int], bytes] = {}  # options other than numbers
+        self.structures: dict[tuple[int, int], bytes] = {}  # non-integer socket options
         if self.type not in (SOCK_STREAM, SOCK_DGRAM):
             not_simulated(f"sockets of {self.type.name} are", TCP_OR_UDP)
 
@@ -88,7 +88,7 @@ class Socket:
         end = table.get(fileno - FIRST)
         if not isinstance(end, Endpoint):
             raise error(errno.ENOTSOCK)
-        self.end, self.number = end, fileno - FIRST
+        self.end, self.number = end, fileno - FIRST  # `end`: the state that dups share
         self.family, self.type, self.proto = end.family, end.type, max(proto, 0)
         self.timeout = socket.getdefaulttimeout()
         if type != -1 and type & socket.SOCK_NONBLOCK:

@@ -15,7 +15,8 @@ from .pipe import Json
 from .randomness import serial_hash
 from .scheduler import Signal, Task, scheduler
 
-# The factor for the chance of a pause at the lock inside a Queue or an Event.
+# To find races, a thread may be paused before it takes a lock. This is the factor for
+# that chance at the lock inside a Queue or an Event.
 INNER_LOCK_WEIGHT = 0.02
 
 # The factor when a thread retakes the lock it just released, as in "check, then act".
@@ -32,11 +33,12 @@ def check_timeout(blocking: bool, timeout: float) -> None:
 
 
 class QuietLock:
-    """A lock at which no switch is offered: taking it does not change the run."""
+    """A lock that a thread takes without a pause or a switch, if it is free.
+    raftsim cannot wait as it reads the Raft's state, so it may "borrow" a held lock."""
 
-    owner: Task | None = None  # None: it is free
-    n_borrows = 0  # how often the user's state(), which cannot wait, holds it too
-    released: Signal | None = None  # the tasks that wait for it
+    owner: Task | None = None  # the thread that holds it; None: it is free
+    n_borrows = 0  # the number of borrows that are not yet released
+    released: Signal | None = None  # the queue of waiting threads; None until one waits
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if timeout != -1:
@@ -84,7 +86,9 @@ class QuietLock:
 class Lock(QuietLock):
     """Replaces threading.Lock. Before it is taken, other threads may run or time pass."""
 
-    weight = 1.0  # the factor for the chance of a pause; 0: no pause or switch
+    # The factor for the chance that a thread sleeps for a while before it takes this
+    # lock. With 0, the thread neither sleeps nor lets another runnable one go first.
+    weight = 1.0
 
     def __init__(self) -> None:
         if sys._getframe(1).f_globals.get("__name__") in ("threading", "queue"):
@@ -130,7 +134,7 @@ class Lock(QuietLock):
 
 
 class RLock(Lock):
-    depth = 0  # acquisitions beyond the first
+    depth = 0  # how often the owner has acquired it again, beyond the first time
 
     def __init__(self, weight: float = 1.0) -> None:
         self.weight = weight
@@ -174,12 +178,15 @@ def quiet_rlock() -> RLock:  # a reentrant lock that never causes a switch or a 
 
 
 class Threads:
-    """Starts and tracks the Raft's threads, and handles their uncaught exceptions."""
+    """Starts the Raft's threads (`active`, by id), and handles uncaught exceptions."""
 
     def __init__(self) -> None:
         self.active: dict[int, threading.Thread] = getattr(threading, "_active")
-        self.tolerated: tuple[type[BaseException], ...] = ()  # uncaught, yet not a crash
-        self.endings: dict[str, bool] = {}  # tolerated errors; True once reported
+        # The exception types that may end a thread without counting as a crash.
+        self.tolerated: tuple[type[BaseException], ...] = ()
+        # Whether raftsim was told of each tolerated exception that has ended a thread,
+        # by a text such as "OSError in raft.py:12 in serve".
+        self.endings: dict[str, bool] = {}
 
     def start(self, thread: Any) -> None:
         if thread._started.is_set():

@@ -84,15 +84,15 @@ def current_opname(frame: FrameType) -> str:  # the bytecode instruction that it
 class Tracer:  # collects the trace items of each step, through sys.settrace()
     def __init__(self, observer: Observer, preemptor: Preemptor | None) -> None:
         self.observer, self.preemptor = observer, preemptor
-        self.items: list[Json] = []
-        self.state: State | None = None  # as it was last read
-        self.stack: list[Location] = []  # of the statement that runs
-        # By the id of a frame: the id and the item of the exception that is in it.
+        self.items: list[Json] = []  # this step's trace items
+        self.state: State | None = None  # the Raft's state as it was last read
+        self.stack: list[Location] = []  # the Raft's stack at the running statement
+        # By the id of a frame: the id() and the trace item of its pending exception.
         self.raised: dict[int, tuple[int, Json]] = {}
-        # By the id of a frame: its last line, without the steps back to a `with`. A
-        # return from within that block ends at the line of the `with`.
+        # By the id of a frame: its last line number, ignoring the exit of a `with`,
+        # because a return from within that block ends at the line of the `with`.
         self.lines: dict[int, int] = {}
-        # By the id of a thread: its last return in this step, and whether to Node code.
+        # By thread: its last return's stack, and whether the user's Node was the caller.
         self.returns: dict[int, tuple[list[Location], bool]] = {}
         self.n_responses = 0  # the OKs to clients in this step
 

@@ -32,19 +32,20 @@ UNIX_EPOCH_JULIAN_MS = 210_866_760_000_000  # 1970 as a Julian day number, in ms
 class Image:  # the contents of one file, in memory
     def __init__(self, data: bytes = b"") -> None:
         self.data = bytearray(data)
-        self.handles: list[Handle] = []
+        self.handles: list[Handle] = []  # SQLite's open handles of this file
         self.regions: list[Any] = []  # shared memory: its write-ahead log (WAL) index
 
 
 class Handle:
-    """One of SQLite's open files. A temporary one has no path."""
+    """One of SQLite's open files. A temporary one has no path. `syncs_folder` says
+    whether its next fsync also syncs the folder, as for a new journal."""
 
     def __init__(self, image: Image, path: str, flags: int) -> None:
         self.image, self.path = image, path
         self.number: int | None = None  # its descriptor, from its first change on
-        self.is_changed = False
+        self.is_changed = False  # whether a system call was ever queued for it
         self.syncs_folder = bool(flags & OPEN_CREATE and flags & OPEN_ANY_JOURNAL)
-        self.level = 0  # of its lock: 0 for none, or SHARED to EXCLUSIVE
+        self.level = 0  # the level of its file lock: 0 for none, or SHARED to EXCLUSIVE
         self.slots: dict[int, bool] | None = None  # WAL index locks; True: exclusive
         image.handles.append(self)
 
@@ -152,7 +153,7 @@ class Layer:  # implements the methods of sqlite3_vfs
         self.images: dict[str, Image | None] = {}
         self.handles: dict[int, Handle] = {}  # by the address of SQLite's structure
         self.calls: deque[Callable[[], object]] = deque()  # queued system calls
-        self.slept_us = 0  # what SQLite would have waited for locks
+        self.slept_us = 0  # the time that SQLite has asked to sleep for locks
 
     def forget_closed(self) -> None:
         self.images = {path: image for path, image in self.images.items()

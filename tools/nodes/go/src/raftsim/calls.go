@@ -25,8 +25,8 @@ type calls struct {
 
 // A call is an RPC that waits for its reply.
 type call struct {
-	timeout *alarm // fires at the timeout, or early when the reply arrives
-	reply   *Message
+	timeout *alarm   // fires at the timeout, or early when the reply arrives
+	reply   *Message // the answer; nil until it arrives
 }
 
 // ErrNoReply is the error of an Invoke whose request or reply did not arrive.

@@ -9,7 +9,7 @@ const (
 	boot  = int64(time.Second) // the monotonic clock when the process starts
 	never = int64(1) << 62     // an instant that is not reached
 
-	// The heap is collected when it exceeds twice its live bytes by this.
+	// The heap is collected when it exceeds twice its live size by this many bytes.
 	garbageBytes = 4 << 20
 
 	// The default for clock.day, in microseconds since 1970.
@@ -21,9 +21,9 @@ const (
 type clock struct {
 	now    int64    // the monotonic time
 	wall   int64    // the time of day minus now
-	day    int64    // raftsim's own offset to the time of day (day_us), in microseconds
+	day    int64    // the time of day minus raftsim's clock, in microseconds, as raftsim last gave it
 	timer  int64    // the instant of the runtime's next timer, read when all goroutines last blocked
-	alarms []*alarm // those that have not fired
+	alarms []*alarm // the alarms that have not fired
 
 	longest         int64 // the longest duration of any sleep, timer or alarm so far
 	reportedLongest int64 // the value of longest that raftsim last got

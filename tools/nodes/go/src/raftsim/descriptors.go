@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	// The program's descriptors are raftsim's plus this, so that they lie above the process's real ones.
+	// The number under which the program sees raftsim's descriptor 0. It is above the process's real ones.
 	firstDescriptor = 16
 
-	// A stream takes only what fits its buffer, so a call does not offer it more than this.
+	// The most bytes in one write to a connection or pipe, which takes only what fits its buffer.
 	offeredBytes = 1 << 16
 )
 
@@ -23,7 +23,7 @@ const (
 	file      kind = iota // a file or a folder
 	stream                // a TCP socket
 	datagrams             // a UDP socket
-	pipeEnd
+	pipeEnd               // either end of a pipe
 )
 
 // A descriptor is the local state of an open file, socket or pipe. Duplicates share it.
@@ -37,9 +37,9 @@ type descriptor struct {
 	port      int      // a socket's local port; 0: not known
 	listens   bool     // whether listen has succeeded on it
 	wantsPort bool     // whether it was bound to port 0, and has no port yet
-	dialed    endpoint // the address that it has connected to
-	caller    int      // the node from which it was accepted; 0: it was not
-	promise   *promise // not nil while a dial has reported success before its handshake
+	dialed    endpoint // the node and port to which the socket has connected
+	caller    int      // the node at the other end of an accepted connection; otherwise 0
+	promise   *promise // the calls queued while a dial that was reported as successful awaits its handshake, or nil
 }
 
 // open stores d for raftsim's new descriptor fd, and returns the program's number for it, unless err is set.

@@ -22,9 +22,9 @@ type machine struct {
 	events  []int            // the poll(2) events of each descriptor
 	changed []int            // the descriptors with new events, whose goroutines have not been woken yet
 	waiting []chan struct{}  // a channel for each goroutine in await
-	tickets map[int]chan int // where the result of each pending disk call goes, by its number
+	tickets map[int]chan int // the channel for the result of each pending disk call, by the call's number
 
-	stub *stubMachine // answers if there is no raftsim
+	stub *stubMachine // the stand-in OS of a program that runs without the simulator; otherwise nil
 }
 
 // lineReader is the part of a line that has not been read.

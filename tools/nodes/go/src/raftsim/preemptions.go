@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	preemptionShare  = 8  // preemptions take at most 1/8 of a long incarnation
+	preemptionShare  = 8  // preemptions take at most 1/8 of a node's time between restarts, in the long run
 	preemptionCredit = 16 // the election timeouts by which a new site may exceed that share
 	lateShare        = 4  // the application is late for 1/4 of its calls, and at most 1/4 of its time
 )
@@ -27,18 +27,18 @@ const (
 // not see half of a change. A Raft that starts no goroutine is not preempted at all, because
 // its adapter may rely on this package to run one call at a time.
 type preemptions struct {
-	until                 int64 // the instant, in ns of the node's clock, from which none begins
+	until                 int64 // the instant, in ns of the node's clock, from which no preemption begins
 	rarity                int   // the factor by which preemptions are rarer at sites without a channel
 	shareUsedUntil        int64 // the instant at which past preemptions are back within preemptionShare
 	serviceShareUsedUntil int64 // the instant before which Late returns 0, to keep within lateShare
 
-	hasThreads bool                     // the Raft has started a goroutine
-	roles      map[uint64]goroutineRole // the key is the goroutine's ID; 0: no special role
+	hasThreads bool                     // whether the Raft has started a goroutine
+	roles      map[uint64]goroutineRole // what limits each goroutine's preemption, by its ID; 0: nothing
 
 	switches       uint64 // the count of goroutine switches at the last site
-	isMidChange    bool   // the running goroutine may be in the middle of a change
-	isAfterMessage bool   // no site has run since a message came, so a preemption would only delay that
-	isActive       bool   // a goroutine is preempted
+	isMidChange    bool   // whether the running goroutine may be in the middle of changing the Raft's state
+	isAfterMessage bool   // whether no site has run since a message came, so a preemption would only delay the message
+	isActive       bool   // whether a goroutine is preempted now
 	reportUntil    int64  // the instant up to which traces mention the last preemption
 }
 
@@ -46,7 +46,7 @@ type goroutineRole uint8 // what limits the preemption of a goroutine
 
 const (
 	mayOwnState goroutineRole = 1 + iota // it loops over events or uses a channel
-	readsState                           // a call of Try, which reads the state for raftsim and must not get an old one
+	readsState                           // it reads the Raft's state for raftsim, and so is never preempted
 )
 
 // begin turns preemptions on, and draws their rarity.

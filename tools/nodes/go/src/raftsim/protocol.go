@@ -31,7 +31,7 @@ type input struct {
 	Day   int64  `json:"day_us"` // the time of day minus Now; 0: unchanged
 	ID    uint64 // identifies a client's request
 
-	ready    lineReader // pairs of a descriptor and its events; valid until the next call
+	ready    lineReader // pairs of a descriptor and its poll(2) events; valid until the next system call
 	done     []int      // pairs of a finished disk call's number and its result
 	from     int        // the node that sent packet
 	packet   *packet    // the message that arrives
@@ -58,8 +58,8 @@ type input struct {
 	CheckQuorum             bool                `json:"check_quorum"`
 	SnapshotEvery           uint64              `json:"snapshot_every"`    // entries between snapshots; 0: never
 	SnapshotKeep            uint64              `json:"snapshot_keep"`     // entries to keep behind a snapshot
-	PreemptsUntil           int64               `json:"preempts_until_us"` // when they end; 0: no preemptions
-	OneStream               bool                `json:"one_stream"`        // use one random generator
+	PreemptsUntil           int64               `json:"preempts_until_us"` // when preemptions end; 0: none
+	OneStream               bool                `json:"one_stream"`        // the scheduler uses one random generator
 }
 
 // output is the node's answer to raftsim at the end of a step. Times are in microseconds.
@@ -85,7 +85,7 @@ type output struct {
 	Longest  int64       `json:"longest_wait_us,omitempty"` // the longest sleep or timeout so far; 0: unchanged
 	Threads  int         `json:"threads,omitempty"`         // the number of goroutines; 0: about as before
 
-	Unfinished bool   `json:"unfinished,omitempty"` // a goroutine may be in the middle of a change
+	Unfinished bool   `json:"unfinished,omitempty"` // whether a goroutine may be in the middle of changing the Raft's state
 	SentTo     []int  `json:"sent_to,omitempty"`    // the receivers of messages that raftsim cannot parse
 	Preempted  string `json:"held,omitempty"`       // where a goroutine was preempted, or ""
 
@@ -127,7 +127,7 @@ func contains[T comparable](list []T, item T) bool {
 	return false
 }
 
-// substituted has the libraries that the build took in place of others. The build sets it.
+// substituted describes each library that the build took in place of a module that was not downloaded.
 var substituted []string
 
 // declaration returns the line that tells raftsim, before any run, what this Raft supports.

@@ -103,9 +103,9 @@ type State struct {
 	Commit  uint64 // the commit index
 	Applied uint64 // the last applied index; not needed if Node.Applied reports each command
 
-	Snapshot Position                 // the latest one
+	Snapshot Position                 // the last entry that the latest snapshot covers
 	Last     uint64                   // the index at which the log ends
-	Entry    func(index uint64) Entry // for indexes after Snapshot, up to Last
+	Entry    func(index uint64) Entry // returns the entry at an index after Snapshot, up to Last
 }
 
 // Position is the index and term of an entry in the log.
@@ -132,15 +132,15 @@ type Members struct {
 // A Kind uses the fields of its RPC in the Raft paper.
 type Message struct {
 	Kind  string // such as "vote_request" or "append_response"; empty: "other"
-	Label string // its name in the Raft
-	Text  string // for the trace
+	Label string // the Raft's own name for the message, such as "RequestVote"
+	Text  string // free text that the trace shows with the message
 
 	Term      uint64
 	LastTerm  uint64 // the term at LastIndex
 	LastIndex uint64 // the last index of the candidate's log, or of the snapshot
 	PrevTerm  uint64 // the term at PrevIndex
 	PrevIndex uint64 // the index before the entries
-	Entries   int    // how many it carries
+	Entries   int    // the number of entries that an append request carries
 	Commit    uint64 // the leader's commit index
 	Granted   bool   // a response grants the vote, or accepts the entries or the snapshot
 	Match     uint64 // the last index that a response acknowledges
@@ -151,15 +151,15 @@ type Message struct {
 
 // Node is this node in this incarnation, with the settings of the scenario.
 type Node struct {
-	ID    int    // 1 to Nodes
-	Nodes int    // how many exist
+	ID    int    // this node's number, from 1 to Nodes
+	Nodes int    // the number of nodes in the run
 	Life  int    // the incarnation: 1 at the first start, 2 after a restart
 	Seed  uint64 // new in each incarnation; math/rand and crypto/rand follow it already
 
 	Members Members // the cluster's initial configuration, also after a restart
 
 	ElectionMin, ElectionMax, Heartbeat time.Duration
-	MaxEntries                          int // in one message
+	MaxEntries                          int // the most log entries in one message
 	PreVote, CheckQuorum                bool
 	SnapshotEvery, SnapshotKeep         uint64 // entries between snapshots (0: none), and kept behind one
 

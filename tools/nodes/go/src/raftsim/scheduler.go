@@ -26,26 +26,26 @@ const (
 type scheduler struct {
 	draws                  draws // the random generators
 	usesYields, usesDelays bool  // whether yields, and delays, are on until the node restarts
-	mayDelay               bool  // whether yields and delays are allowed now; false at the start and in Try
+	mayDelay               bool  // whether yields and delays are allowed now; not in the start or a state read
 
 	// No lock was taken since a message came. Delaying that first lock would only delay the message.
 	isFirstLock bool
 
-	delayed     *alarm      // wakes the one goroutine that is delayed; nil: none is
+	delayed     *alarm      // the timer that wakes the one delayed goroutine; nil if none is delayed
 	odds        int         // an input ends that delay with a chance of 1/odds
 	nextDelayAt int64       // no delay at a lock begins before this instant, in ns of the node's clock
 	preemptions preemptions // the state of delays before other statements than locks
 
 	count      int                      // the scheduling points in this step
-	step       int                      // numbers the calls of resetPolling
-	hasPolling bool                     // some call site polls
-	polling    []*alarm                 // wake the goroutines that were stopped for polling
-	callSites  map[[3]uintptr]*callSite // the key is the three innermost return addresses
+	step       int                      // the number of the current period in which visits are counted, usually a step
+	hasPolling bool                     // whether any call site was found to be in a busy loop
+	polling    []*alarm                 // the timers that wake the goroutines that were stopped for polling
+	callSites  map[[3]uintptr]*callSite // the call sites seen so far, by their three innermost return addresses
 }
 
 // A callSite is where the program locks, selects or yields.
 type callSite struct {
-	isOwn            bool // not in the standard library
+	isOwn            bool // whether it is in the program's own code, not in the standard library
 	visits           int  // the times that it could have been delayed, up to hotVisits
 	polls            bool // whether it was found to be in a busy loop
 	step, stepVisits int  // stepVisits counts its visits while scheduler.step equals step

@@ -36,7 +36,7 @@ type step struct {
 
 	threads int // the last number of goroutines that was reported
 
-	starting, observing bool // whether the start function runs, and whether State does
+	starting, observing bool // whether the function given to Run is running, and whether the Raft's State is
 
 	// Whether a state, a log entry and a message have gone out since the start. If so, the adapter works, and
 	// a later impossible value is blamed on the Raft.

@@ -19,8 +19,8 @@ type packet struct {
 
 	Call     uint64 // the RPC's number, also in its reply; 0 if no reply is awaited
 	CalledAt int    // when the request was sent, in microseconds of the caller's clock
-	IsReply  bool
-	Invokes  bool // the receiver calls the RPC method that Message.Label names
+	IsReply  bool   // whether it is the reply to an RPC
+	Invokes  bool   // whether the receiver is to call the exported method that Message.Label names
 
 	requestTerm uint64 // in a reply: the request's term; it is not sent
 }

@@ -1,6 +1,6 @@
 //go:build faketime
 
-// Replaces the runtime's fake clock for the playground. With build/edits.go, it gives the simulator's package
+// Replaces the Go Playground's fake clock in the runtime. With build/edits.go, it gives the simulator's package
 // raftsim control of the clock, the scheduler and the poller. There is one thread, so nothing is locked.
 // A step is the handling of one input from raftsim.
 
@@ -17,7 +17,7 @@ var sim struct {
 	wall    int64       // the time of day is faketime plus this
 	read    int64       // the program's last reading of the monotonic clock
 	longest int64       // the duration of the program's longest timer so far
-	waiters gList       // in simAwaitIdle; the last one wakes first
+	waiters gList       // the goroutines that wait until all others are blocked; the last one wakes first
 	polled  []*pollDesc // the poller's entry for each descriptor
 	held    int         // mutexes that are locked or waited for
 
@@ -28,7 +28,7 @@ var sim struct {
 	inMain   bool                        // main has begun
 	outputFD uintptr                     // the pipe to raftsim
 
-	showsStack bool // the runtime prints to outputFD
+	showsStack bool // whether the runtime's prints go to outputFD, to show a hung goroutine's stack
 
 	idleCount, idleCountAtTick uint64 // calls of simAwaitIdle: so far, and at the last simTick
 }

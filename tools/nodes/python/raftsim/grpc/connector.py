@@ -53,8 +53,8 @@ class Exchange:
                  metadata: Any, wait_for_ready: bool | None) -> None:
         self.method, self.connector = method, method.channel._connector
         self.metadata, self.waits_for_ready = wire.pack(metadata), wait_for_ready
-        self.deadline = None if timeout is None else wire.now() + timeout
-        self.ended = Signal()
+        self.deadline = None if timeout is None else wire.now() + timeout  # in seconds
+        self.ended = Signal()  # the queue of threads that wait for the call's end
         self.on_end: Callable[[], object] = lambda: None  # called once, at the end
         self.call_id = 0  # matches the reply to the request; 0 until the call is queued
         self.body = wire.convert(method.serializer, request)  # None if serializing failed
@@ -130,12 +130,12 @@ class Connector:
 
     def __init__(self, target: str, options: Any) -> None:
         self.target, self.options = target, RECONNECT_DEFAULTS | dict(options or ())
-        self.state = State.IDLE
+        self.state = State.IDLE  # gRPC's ChannelConnectivity
         self.changed = Signal()  # notified when `state` changes
-        self.socket: socket.socket | None = None  # while it connects
-        self.link: Link | None = None  # while it is READY
+        self.socket: socket.socket | None = None  # the socket of an attempt to connect
+        self.link: Link | None = None  # the connection, while `state` is READY
         self.failure = ""  # the error text of the last failed attempt to connect
-        self.subscribers: list[Callable[[Any], object]] = []
+        self.subscribers: list[Callable[[Any], object]] = []  # callbacks for `state`
         self.exchanges: dict[int, Exchange] = {}  # the open calls, by call_id
         self.n_exchanges = 0  # the calls ever queued, and so the latest call_id
         self.callback_lock = QuietLock()  # lets one future's callbacks run at a time

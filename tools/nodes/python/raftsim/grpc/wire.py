@@ -158,11 +158,12 @@ class Link:
 
     def __init__(self, connection: socket.socket) -> None:
         self.socket = connection
-        self.unsent = bytearray()
+        self.unsent = bytearray()  # the bytes that the socket has not yet taken
+        # Whether a thread is writing `unsent`; whether the connection ends or has ended.
         self.is_sending = self.is_ending = False
         self.changed = Signal()  # notified when the connection ends, and at a pong
         self.heard_at = now()  # when data last arrived, in simulated seconds
-        self.awaits_pong = False
+        self.awaits_pong = False  # whether nothing has arrived since the last ping
         self.pings_sent = self.pings_taken = 0  # pings out and in since data was sent
         connection.settimeout(None)
 

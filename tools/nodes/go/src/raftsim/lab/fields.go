@@ -10,9 +10,9 @@ import (
 
 // field is the path to a field of a struct, possibly within other structs.
 type field struct {
-	Name string // such as "log.entries"
-	Path []int  // numbers of fields; in a slice, 0 is its first element
-	Add  int64  // added to its value to get raftsim's numbering; for a flag, minus its "yes" value
+	Name string // the field's dotted name, such as "log.entries"
+	Path []int  // the field's index at each level of nesting; in a slice, 0 is its first element
+	Add  int64  // an offset to raftsim's numbering (1 if the Raft counts from 0); for a flag, minus its "yes" value
 
 	isBool bool // whether its type is bool; set only in the trial run that finds the fields
 }

@@ -16,7 +16,7 @@ type meaning struct {
 	what         string  // its description in a warning
 	usual        string  // a pattern of the usual names of such a field
 	minAgreement float64 // the least share of samples that a field must match; the Raft may be wrong
-	isFlag       bool    // it is a yes or no, not a number
+	isFlag       bool    // whether the field holds a yes or no, not a number
 }
 
 func (m *meaning) isUsualName(name string) bool {
@@ -66,11 +66,11 @@ type findings struct {
 	given    map[*meaning]string      // the field names that the user gave with --field
 	evidence map[subject]*samples     // the observed field values, each with the true value
 	kinds    map[string]string        // for each RPC's name: "vote", "append" or "install"
-	entries  map[string]*commandSlice // the entries in each method that appends
-	lengths  map[string]int           // the length of each slice in a new Raft
+	entries  map[string]*commandSlice // the slice of entries in each AppendEntries request, by the RPC's name
+	lengths  map[string]int           // the length of each slice in a new Raft, by field name
 	notes    []string                 // warnings for the user about what cannot be checked
 
-	hasApplied bool // some server has applied a command
+	hasApplied bool // whether any server has applied a command
 }
 
 func newFindings() findings {

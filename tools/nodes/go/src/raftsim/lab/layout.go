@@ -13,19 +13,19 @@ import (
 // them by their values. A field that it has not found is nil.
 type layout struct {
 	Timeout      [2]time.Duration   // the shortest and the longest election timeout
-	TermAdd      int                // added to its terms to make them begin at 0
+	TermAdd      int                // the number to add to the solution's terms so that they begin at 0
 	Vote         *field             // votedFor
 	Commit       *field             // commitIndex
 	Log          *field             // the slice of entries
-	End          *field             // the last index, if Log may have removed entries behind it
+	End          *field             // the log's last index, if the slice Log may keep deleted entries after it
 	EntryTerm    *field             // the term, in an element of Log
 	Command      *field             // the command, in an element of Log
 	Snapshot     *field             // the snapshot's last index
-	SnapshotTerm []field            // all that hold the term at that index
+	SnapshotTerm []field            // every field that holds the term of the snapshot's last entry
 	Placeholders [2]int             // dummy elements at the start of Log: [0] without a snapshot, [1] with one
-	CondInstalls bool               // the service has to call CondInstallSnapshot
-	VotesOnce    bool               // the Raft grants a vote only as it enters a term, so it need not store it
-	AsksLocked   bool               // a candidate holds its lock while it asks for votes
+	CondInstalls bool               // whether the application must confirm a snapshot by CondInstallSnapshot
+	VotesOnce    bool               // whether the Raft grants a vote only as it enters a term, and so need not store it
+	AsksLocked   bool               // whether a candidate holds its lock while it asks for votes
 	Methods      map[string]*method // the recognised RPCs, by name
 	PreVotes     map[string]bool    // the results of shapeOf that are pre-vote requests
 	Guesses      []string           // the survey's caveats, which raftsim prints with its verdict
@@ -35,9 +35,9 @@ type layout struct {
 type method struct {
 	Kind            string  // "vote", "append" or "install"
 	Term            *field  // the sender's term, in the request
-	Index, LogTerm  *field  // the candidate's last entry, or the one before Entries
+	Index, LogTerm  *field  // the request's lastLogIndex and lastLogTerm, or prevLogIndex and prevLogTerm
 	Entries, Commit *field  // the slice of entries, and the leader's commit index
-	Command         *field  // in an element of Entries
+	Command         *field  // the command, in an element of Entries
 	Granted, Match  *field  // in the reply: the yes or no, and the last acknowledged index
 	Conditions      []field // flags that go with every "yes", such as one that the reply is valid
 }

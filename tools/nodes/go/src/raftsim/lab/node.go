@@ -74,15 +74,15 @@ type node struct {
 	service service       // the application that reads applyCh
 	random  *rand.Rand
 
-	currentTerm     uint64            // as of the last GetState or message
+	currentTerm     uint64            // the node's term, as of the last GetState or message
 	campaignTerm    uint64            // the last term in which it has asked for votes
 	ledTerm         uint64            // the last term in which it has sent entries or heartbeats
-	leaderKnownTerm uint64            // the last term whose leader it has heard, or GetState has shown it to be
+	leaderKnownTerm uint64            // the last term in which the node has heard a leader, or led according to GetState
 	leads           bool              // whether it is the leader of currentTerm
 	getStateSince   time.Time         // when a call of GetState began that has not returned; zero: none
-	getStateSteps   int               // the steps since that start
+	getStateSteps   int               // the steps for which that call of GetState has been blocked
 	voteFieldTerm   uint64            // the last term in which the solution's votedFor held a vote
-	unlocked        chan bool         // closed a step after a candidate has released its lock; nil if it does not hold it
+	unlocked        chan bool         // closed a step after this candidate releases its mutex; nil unless it holds the mutex
 	hasJustVoted    bool              // whether it has voted in this step
 	commit          uint64            // the commit index that is reported to raftsim
 	terms           map[uint64]uint64 // the term at the last index of each snapshot that it was given

@@ -12,20 +12,20 @@ import (
 // one goroutine as the lab's tester does. Delivered indexes are the log's, unless the Raft hides its no-ops.
 type service struct {
 	*node
-	snapshotRequests chan bool // asks for a snapshot
-	resume           chan bool // ends a pause
+	snapshotRequests chan bool // the channel on which raftsim asks the service to take a snapshot
+	resume           chan bool // the channel on which a value ends the service's pause early
 	deadlockHint     string    // appended to the report of a deadlock: the call that the service is in
 
 	received *tracing.Item // the trace item of the last delivery; nil unless tracing
 
-	number         int          // the delivered index of the last entry
-	snapshotNumber int          // the delivered index of the last snapshot
-	restored       int          // the delivered index of the last snapshot that was installed
+	number         int          // the index that applyCh gave for the last delivered entry
+	snapshotNumber int          // the same index for the last snapshot that was taken or installed
+	restored       int          // the same index for the last snapshot that was installed
 	pending        []event      // the deliveries that are not yet reported to raftsim
 	applied        snapshotMark // the last entry that was reported to raftsim
-	upcoming       snapshotMark // the entry after that, if it was seen to hold a command
+	upcoming       snapshotMark // the index and term of the entry after applied, if it was seen to hold a command
 
-	hidden map[uint64]bool // the results of isHidden, for entries that a snapshot has replaced
+	hidden map[uint64]bool // by log index: whether the entry was a no-op that applyCh skips; kept for compacted entries
 }
 
 // An event is a delivery that is not yet reported to raftsim. For a snapshot, restores is its position.

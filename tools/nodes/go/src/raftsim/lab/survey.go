@@ -25,18 +25,18 @@ const (
 // fields hold known values. In each round a leader is elected, takes commands, and is cut off.
 type survey struct {
 	findings
-	members []*member
+	members []*member       // the servers of the cluster
 	leader  *member         // the leader of the last round
-	rounds  int             // how many are completed
+	rounds  int             // the number of completed rounds
 	timeout []time.Duration // the election timeouts that were measured
 
 	// A command whose index in the log is known. Start may count otherwise.
 	anchor      string
 	anchorIndex uint64 // the log index of anchor
-	commands    int    // how many were proposed
-	lastCommand string // a command that cuts off each server that receives it
+	commands    int    // the number of commands proposed so far
+	lastCommand string // the command that is to stay uncommitted: a server that receives it is cut off
 
-	knowsLog           bool                 // logOf can be trusted
+	knowsLog           bool                 // whether the fields found so far suffice to read a server's log
 	campaigns          map[string]bool      // the RPCs (name and flags) sent before the first leader
 	sent               map[string]bool      // the requests seen so far, by sender, receiver and body
 	oldExchanges       map[string]*exchange // a request of each kind, to deliver again in a later term
@@ -48,8 +48,8 @@ type member struct {
 	*server
 	id                    int
 	isCutOff, slow        bool      // whether it is partitioned, and whether its applyCh is left unread
-	term                  uint64    // from the last GetState
-	leads                 bool      // from the last GetState
+	term                  uint64    // the server's term, from the last GetState
+	leads                 bool      // whether the server leads, from the last GetState
 	applied               int       // the highest index that its applyCh has delivered
 	heardAt, campaignedAt time.Time // when it last got a request, and when it first made a call after that
 }

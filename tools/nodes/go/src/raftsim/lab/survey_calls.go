@@ -10,14 +10,14 @@ import (
 // hold what. Its values come from the sender's state, and are compared with the request's fields.
 type exchange struct {
 	from, to       *member
-	method         string
+	method         string // the RPC's name, such as "RequestVote"
 	body           []byte // the encoded request
 	kind           string // "vote", "append" or "install"; empty if it is not known
 	term           uint64 // the sender's term
-	index, logTerm uint64 // the candidate's last entry, or the one before the entries
+	index, logTerm uint64 // the index and term of the candidate's last entry, or of the one before the entries
 	end            uint64 // the last index of the entries
 
-	// The request, if its sender holds its lock and may be a candidate. GetState cannot tell its term.
+	// The decoded request, if the sender may be a candidate and holds its mutex, so that its term is unknown.
 	locked reflect.Value
 }
 

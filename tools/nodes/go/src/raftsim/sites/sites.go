@@ -21,7 +21,7 @@ type Site struct {
 	Locks           bool // it is a call of Lock
 	MayLoop         bool // it may be a loop over events
 
-	Visits uint8 // the times that it could have been preempted
+	Visits uint8 // the number of times that a goroutine could have been preempted here, up to 255
 	state  uint8 // unseen, hasRun or isReported (to raftsim, as having run)
 }
 
@@ -33,9 +33,9 @@ const (
 
 // A File has the sites of one source file, in the order in which the build instrumented them.
 type File struct {
-	Path  string // quoted as a JSON string
+	Path  string // the file's path, quoted as a JSON string
 	Sites []Site
-	next  *File // in the list files
+	next  *File // the next file in the list of all registered files
 }
 
 var (

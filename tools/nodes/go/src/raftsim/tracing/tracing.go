@@ -15,17 +15,17 @@ import (
 // An Item is something that a statement did.
 type Item struct {
 	What    string  `json:"what"`              // the action, such as "term", "send" or "write"
-	Value   int64   `json:"value"`             // the new value, the index or the receiver
+	Value   int64   `json:"value"`             // the new value ("term"), log index ("append") or receiver ("send")
 	Message *int    `json:"message,omitempty"` // the position of a sent message in the output
 	Text    string  `json:"text,omitempty"`    // a file's name, or a description
 	To      string  `json:"to,omitempty"`      // a file's new name
-	Stack   []frame `json:"stack"`
+	Stack   []frame `json:"stack"`             // the Raft's call stack at the statement, innermost first
 
 	log *log // in place of What: a copy of the Raft's log after the statement
 }
 
 var (
-	isTracing  bool           // the step is traced, and peeking is false
+	isTracing  bool           // whether the step is traced; false while peeking is true
 	peeking    bool           // tracing is reading the Raft's state
 	items      []*Item        // the step's trace so far
 	nResponses int64          // the calls of Responds in this step
