@@ -52,6 +52,12 @@ programs run in an interpreter.
   warns: the simulated machine has no symbolic links
   warns: the simulated machine has no child processes
 
+## A formed disk holds a file that is too large for one call (all)
+
+  $ run './needs large' >/dev/null; sed -i 's/"client"/"form": {"turn_ms": 100}, &/' mine.json
+  $ RAFTSIM_PRINTS=1 raftsim run idle.json --set nodes=1 --node mine.json 2>&1 | pick '^node 1: '
+  node 1: found 67108864 bytes, with a and z
+
 ## A sanitizer is refused by name, unless it can run
 
   $ sanitize() { cc -fsanitize=$1 -pthread "$sources/needs.c" -o sanitized 2>/dev/null; }

@@ -1,7 +1,8 @@
 /* This program makes the system calls that packaged servers make at startup,
  * and prints the results. They must be the same on Linux and under raftsim,
- * whether it is linked statically or not. With an argument, it prints values
- * that would differ between two runs if they came from the real machine. */
+ * whether it is linked statically or not. With the argument "facts", it prints
+ * values that would differ between two runs if they came from the real machine.
+ * With "large", it makes a large file, or prints what that file has. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -160,12 +161,29 @@ static void print_facts(void)
            getauxval(AT_RANDOM));
 }
 
+static void keep_large_file(void)
+{
+    char first = 0;
+    char last = 0;
+    int file = open("large", O_RDWR | O_CREAT, 0600);
+    if (pread(file, &first, 1, 0) == 1 &&
+        pread(file, &last, 1, 33 * MIB) == 1) {
+        printf("found %ld bytes, with %c and %c\n", lseek(file, 0, SEEK_END),
+               first, last);
+        return;
+    }
+    print_result("write", pwrite(file, "a", 1, 0));
+    print_result("write", pwrite(file, "z", 1, 33 * MIB));
+    print_result("truncate", ftruncate(file, 64 * MIB));
+}
+
 int main(int argc, char **argv)
 {
     const struct sockaddr_in own = {.sin_family = AF_INET};
-    (void)argv;
     setvbuf(stdout, NULL, _IOLBF, 0);
-    if (argc > 1) {
+    if (argc > 1 && strcmp(argv[1], "large") == 0) {
+        keep_large_file();
+    } else if (argc > 1) {
         print_facts();
     } else {
         use_sparse_file();

@@ -29,6 +29,9 @@
 
 #define PART_BYTES ((long)1 << 20)
 
+/* raftsim reads lines of up to 64 MiB, in which each byte takes two digits. */
+#define MAX_WRITE_BYTES (((size_t)32 << 20) - PAGE_BYTES)
+
 /* A disk is a list of records: a size, or FOLDER; a path with its 0; the data.
  */
 #define FOLDER ((int64_t)-1)
@@ -123,6 +126,23 @@ static void keep_disk(void)
     bytes_free(&disk);
 }
 
+/* A large file is mostly a preallocated log, whose zeros become a hole. */
+static void restore_file(const char *path, const char *data, size_t size)
+{
+    int file = (int)kernel_call("open", "isi", -1, path, O_WRONLY | O_CREAT);
+    if (size > MAX_WRITE_BYTES) {
+        kernel_call("truncate", "in", file, (long)size);
+        while (size > 0 && data[size - 1] == 0) {
+            size--;
+        }
+    }
+    for (size_t at = 0; at == 0 || at < size; at += MAX_WRITE_BYTES) {
+        kernel_call("write", "ib", file, data + at,
+                    sim_min(size - at, MAX_WRITE_BYTES));
+    }
+    kernel_call("close", "i", file);
+}
+
 void forming_restore(const char *folder)
 {
     struct sim_text disk = {0};
@@ -143,10 +163,7 @@ void forming_restore(const char *folder)
             kernel_call("provide", "s", path);
             continue;
         }
-        int file =
-            (int)kernel_call("open", "isi", -1, path, O_WRONLY | O_CREAT);
-        kernel_call("write", "ib", file, disk.bytes + at, (size_t)size);
-        kernel_call("close", "i", file);
+        restore_file(path, disk.bytes + at, (size_t)size);
         at += (size_t)size;
     }
     bytes_free(&disk);
