@@ -1,5 +1,5 @@
 /* ends HOW: a test server, not a Raft, that crashes, exits or hangs as HOW
- * says. Node 1 stores the clients' values; node 2 fails (node 1 deadlocks). */
+ * says (see the end of this file). Node 1 stores the clients' values. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -128,3 +128,19 @@ int main(int argc, char **argv)
         pthread_create(&thread, NULL, serve, client);
     }
 }
+
+/* The values of HOW. Each but the last says what node 2 does after 10 ms.
+ * raftsim is expected to report how the node has ended, and at which line.
+ *
+ *   null      it stores through a null pointer
+ *   handler   the same, but its handler of SIGSEGV exits with code 11
+ *   library   it passes a null pointer to puts(); the call is to be blamed
+ *   abort     it calls abort()
+ *   panic     it prints a panic and exits with code 1, which is a crash even if
+ *             the settings say to restart after that code
+ *   once      it exits with code 1 unless it has done so before; with such
+ *             settings, the run passes
+ *   always    it exits with code 1 at each start, which no restart mends
+ *   loop      it loops for ever without a system call
+ *   deadlock  two threads of node 1 each wait for the other's lock
+ */

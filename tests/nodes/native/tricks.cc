@@ -240,6 +240,38 @@ static void listen_twice()
     }
 }
 
+// The cases by name. Each runs 10 ms after the start.
+//
+// The run is expected to pass:
+//   nothing     It only answers with TEXT, so the result depends on that.
+//   addresses   Addresses and random numbers are the same for the same seed.
+//   files       Real files can be read, and changes do not reach them.
+//   rare_calls  Rare system calls get the answers of Linux.
+//   aio         Asynchronous I/O gives the results of Linux.
+//   both_ips    A port can be bound once for IPv6 only, and once for IPv4.
+//   no_timer    It waits without a timeout, while a scenario expires its timer.
+//   brief_lock  The glue is blocked for 1 ms.
+//   busy        A thread locks and unlocks a mutex for ever.
+//   halves      A compaction is half made while it waits for the disk.
+//
+// raftsim is expected to report a finding:
+//   half             A compaction stays half made, which breaks log matching.
+//   null             It reads through a null pointer.
+//   null_in_library  It passes a null pointer to strlen().
+//   exception        It throws an exception that nothing catches.
+//   sigpipe          It writes to a pipe that has no reader.
+//   exit             It exits with code 7; the settings may allow that.
+//
+// raftsim is expected to refuse the program, and to name the reason:
+//   leftover      It reads a real file, and then changes it.
+//   child         It starts a child process.
+//   unknown_call  It makes a system call that is not simulated.
+//   alarm         It sets a timer that sends a signal.
+//   locked        It waits for another node with the lock that the glue needs.
+//   lose_glue     It prints Rust's panics, and closes the glue's connection.
+//   loop          It loops for ever without a system call.
+//
+// With `astray`, it connects to a port that belongs to no node.
 static const std::map<std::string, void (*)()> TRICKS = {
     {"nothing", [] {}},
     {"addresses", use_addresses},

@@ -197,8 +197,10 @@ void program__note_smoke_pass(const struct program_node *node);
  * the middle of. With `shows_variables`, it takes the commit index too. */
 void program__take_view(const struct program_output *output);
 
-/* Returns the commit index `commit`, or `node->commit` if a thread may be in
- * the middle of changing the node's state. */
+/* Returns the reported commit index `commit` if it counts, or else the old one,
+ * `node->commit`. While a thread is in mid-change, it counts only if it has
+ * risen, lies within a log that has no half-made change, and either the node
+ * may be the leader or a running node shows that entry as committed. */
 uint64_t program__commit_that_counts(const struct program_node *node,
                                      uint64_t commit);
 

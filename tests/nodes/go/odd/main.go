@@ -98,6 +98,42 @@ func shows(f func() raftsim.State) func(*raftsim.Node) {
 
 func noEntry(uint64) raftsim.Entry { panic("no entry") }
 
+// deeds has the cases by name. Each runs while its node starts. State is the callback through which
+// raftsim reads the node's state.
+//
+// The run is expected to pass:
+//
+//	files         Files that were written, renamed and removed are the same after a crash.
+//	clocks        Waits end after their deadline, and the time of day outlasts a crash.
+//	greets        A dial during the start succeeds, although the peer listens only later.
+//	system        System calls on files and sockets give the results of Linux.
+//	counts        Many short sleeps keep their pace, and cost few steps.
+//	gobs          raftsim.Encode and Decode agree with package gob.
+//	polls         Endless polling loops let time pass, and loops that end take no time.
+//
+// raftsim is expected to report a finding:
+//
+//	second-fails  Node 2 panics at its start, after node 1 has started well.
+//	panics        An index is out of range.
+//	asserts       One assertion fails with a text that depends on the seed, which is one cause.
+//	exits         It calls log.Fatal.
+//	unlocks       It unlocks a mutex that is not locked.
+//	loses-state   State begins to panic after 100 ms.
+//	last-falls    The last index becomes -1, as an unsigned number.
+//	vote-falls    The vote becomes -1.
+//
+// raftsim is expected to refuse the program, and to name the reason:
+//
+//	never-starts  Every node panics at its start.
+//	no-state      State panics from the start.
+//	no-entry      The first entry that State shows cannot be read.
+//	locks         State waits for a lock that is never released.
+//	waits         The start never returns.
+//	spins         A loop never blocks.
+//	dials         It connects to a port that belongs to no node.
+//	executes      It starts a child process with os/exec; forks does so with os.StartProcess.
+//	maps          It calls mmap, which is not simulated. Nor are Unix sockets (unix), symbolic
+//	              links (links), splice (splices) and a raw epoll_create1 (raw).
 var deeds = map[string]func(n *raftsim.Node){
 	"files":        files,
 	"clocks":       clocks,

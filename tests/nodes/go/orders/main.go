@@ -3,7 +3,20 @@
 // A test Raft with snapshots and a key-value service, which lets raftsim see half-made changes: it
 // assigns its variables in a random order, and is delayed between them. It installs a snapshot in
 // two writes: the snapshot first, and then the removal of a log that conflicts with it. The
-// command-line arguments plant defects.
+// command-line arguments choose variants. These are defects, which raftsim is expected to find:
+//
+//	goes-on-leading     A leader takes a higher term, and stays the leader.
+//	keeps-conflicts     It keeps the entries after an installed snapshot that conflicts with its log.
+//	votes-twice         It grants a vote although it has voted for another node in that term.
+//	keeps-term          It grants a vote for a higher term, and stores neither the term nor the vote.
+//	ok-by-index         It answers OK when any entry is applied at the index of the client's command.
+//	refuses-if-deposed  It refuses a command that was committed, if its term has changed meanwhile.
+//
+// These are harmless, and must not be reported:
+//
+//	old-term            The reply to a vote request has the term from before the request.
+//	holds-a-lock        An unrelated mutex stays locked for ever.
+//	describes-votes     It decodes its vote requests and replies for raftsim.
 package main
 
 import (

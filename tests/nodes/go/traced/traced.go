@@ -1,5 +1,5 @@
 // Package traced tests how raftsim traces a state change to its source line. It is not a Raft: each
-// client command names a method, which changes the state or blocks in its own way.
+// client command names a method, which changes the state or blocks. The cases are listed at the end.
 package traced
 
 import (
@@ -11,25 +11,25 @@ import (
 
 type Raft struct {
 	mu     sync.RWMutex
-	signal chan bool
+	signal chan bool // unbuffered, so that a case can block on it
 
-	term, commit, cut, missing uint64
-	vote                       int
-	leads                      bool
-	log                        []uint64 // the terms
+	term, commit, cut, missing uint64   // cut: the snapshot's last index; missing: entries counted but not in log
+	vote                       int      // the node that it has voted for
+	leads                      bool     // whether it is the leader
+	log                        []uint64 // the terms of the entries after the snapshot
 
-	stateLocks, stateAsks, stateCounts bool
+	stateLocks, stateAsks, stateCounts bool // whether State takes mu, waits for signal, or raises commit
 
-	send, call      func(to int)
-	apply           func(index uint64)
-	sync, elsewhere func()
+	send, call      func(to int)       // send a message; call Vote on that node
+	apply           func(index uint64) // reports an entry as applied
+	sync, elsewhere func()             // wait for the disk; run unmarked in another goroutine
 }
 
 type Reply struct{ Granted bool }
 
 type flag bool
 
-func (r *Raft) Do(command string) bool {
+func (r *Raft) Do(command string) bool { // runs the method that command names
 	reflect.ValueOf(r).MethodByName(command).Call(nil)
 	return true
 }
@@ -145,3 +145,34 @@ func must(holds bool) {
 		panic("wrong")
 	}
 }
+
+// The cases, with what raftsim is expected to report. State is the callback through which raftsim
+// reads the fields of Raft. tests/commands/node_go_lines.t quotes the lines above.
+//
+// Changes of state:
+//
+//	Statements     Each change belongs to its own statement, also in one of two lines, in the head
+//	               of an if or a for, in an atomic call and in a closure.
+//	Log            An append and a cut are reported as such, and an overwrite as both. An entry that
+//	               is counted before it exists belongs to the statement that then appends it.
+//	CutsLogFirst   A compaction drops entries and then raises cut: a snapshot, and no truncation.
+//	CutsLogLast    The same holds in the opposite order.
+//	StateLocks     State needs the lock that the method holds. The new term still has its statement.
+//	StateAsks      State blocks while the term changes, so only the later vote has a statement.
+//	StateCounts    State itself changes the commit index. That must not reach the run.
+//	Elsewhere      Code without tracing marks changes the term, and no statement is blamed.
+//	Fails          A panic in the helper must belongs to the helper's caller.
+//
+// Messages:
+//
+//	Calls          The request of an RPC to Vote belongs to the call.
+//	Vote           It is the handler of that RPC. Its reply belongs to the last statement that has
+//	               set it, which is in refuse.
+//	Leads          It makes Vote wait for the disk. The reply then belongs to Vote's return.
+//
+// Locks. A goroutine that waits for mu is reported with the holder, and with what that is doing:
+//
+//	Locks          It returns with mu locked. It is also the waiter, when it runs after a holder.
+//	SendsLocked    The holder is blocked in a send on a channel.
+//	SleepsReading  The holder has a read lock, and sleeps.
+//	LocksTwice     The holder waits for its own lock.

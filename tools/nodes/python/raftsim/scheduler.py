@@ -59,27 +59,30 @@ class Signal(dict[Task, int]):
 
 class Scheduler:
     def __init__(self) -> None:
-        self.now_us = 0  # the node's virtual clock
-        self.called_us = 0  # the time to which raftsim has advanced the clock
-        self.ahead_us = 0  # the lead over raftsim's clock, from skipped start-up sleeps
+        self.now_us = 0  # the node's virtual clock, on which all instants here are given
+        self.called_us = 0  # the instant of the latest input that raftsim has sent
+        # The time slept during start-up. It counts in `now_us`, not on raftsim's clock.
+        self.ahead_us = 0
         self.timeout_us = 0  # the Raft's shortest election timeout
         self.tick_us = 0  # the resolution of timers, within which sleeps share a step
-        self.slack_us = 0  # how far raftsim's clock may be past a timer that is on time
+        # The most that `now_us` may lag behind `called_us` when a timer fires. If it is
+        # 10 and an input comes at 100, a timer for 95 fires at 95, and one for 50 at 90.
+        self.slack_us = 0
         self.has_run = True  # whether a task has run since the last output
         self.main = self.current = Task(1, None)  # the main task; the running one
         self.observer = Task(0, None)  # a pseudo-task that reads state, or runs `idle`
         self.n_tasks = 1  # the tasks ever made, and so the latest one's number
         self.runnable: list[Task] = []
-        # A heap of (due time, serial number, task, task.wakes, deadline for raftsim).
+        # A heap of (due time, serial number, task, task.wakes, when raftsim is to wake
+        # the node). The last is the due time, but a wait under a tick is rounded up.
         self.timers: list[tuple[int, int, Task, int, int]] = []
         self.n_timers = self.longest_wait_us = 0  # timers ever set; the longest timeout
         self.spinning = Signal()  # the tasks in a busy wait
         self.pool: list[tuple[Any, list[Task]]] = []  # real threads without a task
         self.unfinished = 0  # the locks now held, plus pauses and disk waits under way
-        # Callbacks. `idle`, described above, is None before the node starts.
-        self.idle: Callable[[], None] | None = None
-        self.on_resume: Callable[[], None] | None = None  # after each task switch
-        self.on_unlock: Callable[[], None] | None = None  # after a task's last unlock
+        self.idle: Callable[[], None] | None = None  # see the top; None until begin()
+        self.on_resume: Callable[[], None] | None = None  # called after a task switch
+        self.on_unlock: Callable[[], None] | None = None  # called as `locks_held` hits 0
         self.rng = random.Random(0)
         self.switch_chance = self.pause_chance = 0.0  # drawn from the *_CHANCES above
 
@@ -155,8 +158,7 @@ class Scheduler:
             self.spinning.notify()
         task.polls_left, task.just_released = BUSY_POLLS, None
 
-    def end_step(self) -> None:
-        """Holds all tasks up for a microsecond, so that raftsim sees this state."""
+    def end_step(self) -> None:  # holds all tasks up for 1 us, so raftsim sees this state
         task, until_us = self.current, self.now_us + 1
         for each in [task, *self.runnable]:
             self.n_timers += 1
@@ -168,8 +170,7 @@ class Scheduler:
         self.unfinished -= 1
         task.wakes -= 1  # it has not waited, and so a busy loop still counts as one
 
-    def offer_switch(self) -> None:
-        """Lets another task run first, if the seed says so."""
+    def offer_switch(self) -> None:  # lets another task run first, if the seed says so
         task = self.current
         if self.runnable and task is not self.observer:
             if self.rng.random() < self.switch_chance:
@@ -201,16 +202,14 @@ class Scheduler:
                 self.end_step()
             self.poll()
 
-    def poll(self, count: int = 1) -> None:
-        """Counts polls of the current task, and blocks it if it is in a busy wait."""
+    def poll(self, count: int = 1) -> None:  # counts polls; blocks a task in a busy wait
         task = self.current
         task.polls_left -= count
         if task.polls_left < 0:
             self.spin()
             task.polls_left = POLLS_PER_TICK
 
-    def spin(self) -> None:
-        """Blocks a busy waiter until something else happens, or a tick has passed."""
+    def spin(self) -> None:  # blocks a busy waiter until something happens, or for a tick
         if self.idle is not None and self.current is not self.observer:
             self.block((self.spinning,), self.now_us + self.tick_us)
 
@@ -296,8 +295,7 @@ class Scheduler:
                 problems.mistake(f"this machine allows no more threads: {error}")
 
     def work_or_end(self, slot: list[Task]) -> None:
-        """Calls work(), and ends the process if that fails, because the other threads
-        would wait for ever."""
+        """Calls work(). A failure ends the process, or all others would wait for ever."""
         try:
             self.work(slot)
         except BaseException as error:
