@@ -19,6 +19,7 @@ command_sources = [samples, view_sources]
 subdir('cli')
 subdir('process')
 subdir('schema')
+subdir('history')
 subdir('program')
 subdir('load')
 subdir('compose')

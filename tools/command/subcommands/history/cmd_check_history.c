@@ -10,7 +10,7 @@
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
-#include "tools/command/subcommands/history/verdict.h"
+#include "tools/command/history/verdict.h"
 
 /* Prints the text at once, and frees it. */
 static void print_and_free(char *text)

@@ -1,8 +1,1 @@
-command_sources += files(
-  'check.c',
-  'cmd_check_history.c',
-  'help.c',
-  'reason.c',
-  'verdict.c',
-  'verdict_json.c',
-)
+command_sources += files('cmd_check_history.c', 'help.c')

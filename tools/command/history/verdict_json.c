@@ -7,7 +7,7 @@
 #include "sim/history_formats/value.h"
 #include "sim/trace/operations.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/subcommands/history/verdict.h"
+#include "tools/command/history/verdict.h"
 
 static void put_string(struct sim_json_writer *json, const char *name,
                        const void *bytes, size_t size)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/history_formats/value.h"
-#include "tools/command/subcommands/history/verdict.h"
+#include "tools/command/history/verdict.h"
 
 #define MAX_LISTED_VALUES 4u /* Possible values that a reason lists. */
 #define MAX_WINDOW_SIZE 64u  /* With more operations, no append is blamed. */

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "sim/history_formats/formats.h"
-#include "tools/command/subcommands/history/verdict.h"
+#include "tools/command/history/verdict.h"
 
 /* The search's default step limit is a base plus an amount per operation. A
  * million steps take a second or two. */

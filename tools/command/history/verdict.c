@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/history/verdict.h"
+#include "tools/command/history/verdict.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
