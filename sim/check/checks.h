@@ -11,8 +11,10 @@
 #include "sim/check/evidence.h"
 
 /* Pseudo-properties without a constant in the public enum: that nodes obey
- * their settings, and that they keep the contract of sim/node.h. */
+ * their settings, that the user's client programs find nothing wrong, and that
+ * nodes keep the contract of sim/node.h. */
 #define SIM_SETTINGS_OBEYED SIM_PROPERTY_COUNT
+#define SIM_CLIENT_PROGRAMS ((enum sim_property)(SIM_PROPERTY_COUNT + 1))
 #define SIM_CONTRACT ((enum sim_property)SIM_MAX_PROPERTIES)
 
 enum sim_check {
@@ -56,6 +58,18 @@ struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
  * `check` is a check of Progress, and `text` is the whole sentence. */
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
+
+/* Takes the last exit of the client program with this number. Any code but 0 is
+ * a violation, which quotes the program. */
+struct sim_client_step;
+void sim_checker_client_exit(struct sim_checker *checker, uint32_t program,
+                             const struct sim_client_step *step);
+
+/* Counts the operations that client programs have printed. `contradiction` says
+ * why they are not linearizable, or is NULL if they are. */
+void sim_checker_client_history(struct sim_checker *checker,
+                                uint64_t n_operations,
+                                const char *contradiction);
 
 /* Sets the kind of stall behind a violation of Progress (liveness), and that
  * kind's headline. `node` is the subject of the headline, or SIM_NONE. */

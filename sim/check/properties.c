@@ -226,6 +226,10 @@ static const struct {
      "A server obeys each setting that its implementation promises to obey, "
      "such as pre-vote, catch-up and the limits on messages.",
      .is_promise = true},
+    {"client_programs", TITLES("Client Programs' Checks", "with \"programs\""),
+     "No client program of a server's file exits with a code that reports a "
+     "finding.",
+     .hidden = NULL},
 };
 
 #define N_PROPERTIES (sizeof properties / sizeof *properties)
@@ -271,8 +275,9 @@ const char *sim_property_hidden(enum sim_property property,
                                 const struct sim_node_type *type)
 {
     struct sim_traits traits = sim_traits_of(type);
-    bool is_of_answers =
-        property == SIM_LINEARIZABILITY || property == SIM_PROGRESS;
+    bool is_of_answers = property == SIM_LINEARIZABILITY ||
+                         property == SIM_PROGRESS ||
+                         property == SIM_CLIENT_PROGRAMS;
     bool is_of_roles =
         property == SIM_ELECTION_SAFETY || property == SIM_MONOTONIC_TERM;
     if (property == SIM_ELECTION_SAFETY && traits.claims_term) {

@@ -272,6 +272,9 @@ static bool send_request(struct sim_injector *injector,
         .step = step_of(injector->cluster->scenario, action),
     };
     uint64_t now_us = injector->cluster->now_us;
+    if (injector->cluster->traits.lacks_service) {
+        return true; /* Only client programs can ask such a node. */
+    }
     if (action->all_keys) {
         uint64_t key = 0;
         bool has_read = false;

@@ -113,7 +113,8 @@ const char *sim_kernel_damage_read(const struct sim_kernel *kernel)
 static bool syncs_at_once(const struct sim_kernel *kernel)
 {
     return kernel->is_starting || kernel->all->is_alone ||
-           kernel->all->world.has_scratch_files;
+           kernel->all->world.has_scratch_files ||
+           kernel__is_client(kernel->all, kernel->node);
 }
 
 /* Syncs a file, or all for NULL. Returns `result`, at once or by a ticket. */

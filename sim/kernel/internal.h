@@ -270,6 +270,13 @@ typedef int64_t kernel_call(struct sim_kernel *kernel,
 void kernel__add_number(struct kernel_numbers *numbers, int64_t number);
 uint64_t kernel__now_us(const struct sim_kernels *all); /* Virtual time. */
 
+/* Returns whether the machine is a client's, and not a node of the cluster. */
+static inline bool kernel__is_client(const struct sim_kernels *all,
+                                     uint32_t node)
+{
+    return node > all->n - all->world.n_clients;
+}
+
 /* Returns the shared buffer for a call's data, with room for `size` bytes. */
 uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
 

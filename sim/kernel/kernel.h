@@ -116,6 +116,9 @@ struct sim_kernel_world {
     uint64_t second_us;     /* Virtual length of a second in TCP's timers. */
     bool has_scratch_files; /* Each incarnation begins without files. */
     bool fsync_keeps_names; /* A file's fsync also saves its name. */
+    /* The last so many machines are those of clients. Their disks take no time,
+     * and a step that sends only to them has not sent anything. */
+    uint32_t n_clients;
 
     uint64_t (*now_us)(void *context);
     /* Sends a packet, and returns an id of its choice. The packet later goes

@@ -527,7 +527,8 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
     uint32_t number = post(kernel->all, &packet);
     end->last_posted = packet.is_new ? number : end->last_posted;
     free(bytes);
-    return packet.is_new || header.kind == PACKET_CONNECT;
+    return (packet.is_new || header.kind == PACKET_CONNECT) &&
+           !kernel__is_client(kernel->all, packet.to);
 }
 
 void packets__drop_outgoing(struct sim_kernel *kernel)

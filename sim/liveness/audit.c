@@ -298,7 +298,7 @@ void sim_audit_look(struct sim_audit *audit)
 void sim_audit_begin(struct sim_audit *audit)
 {
     struct sim_cluster *cluster = audit->cluster;
-    if (cluster->checker == NULL ||
+    if (cluster->checker == NULL || cluster->traits.lacks_service ||
         cluster->scenario->expect.progress_within_us == SIM_UNLIMITED ||
         !sim_progress_is_due(audit->progress)) {
         return;

@@ -51,9 +51,11 @@ static void begin(struct sim_progress *progress)
     progress->committed = false;
     progress->queued_behind = sim_backlog_mark(cluster);
     sim_cluster_forget_exits(cluster);
-    struct sim_client_action action;
-    sim_clients_probe_start(progress->clients, cluster->now_us, &action);
-    sim_cluster_carry_out(cluster, &action);
+    struct sim_client_action action = {.size = 0};
+    if (!cluster->traits.lacks_service) {
+        sim_clients_probe_start(progress->clients, cluster->now_us, &action);
+        sim_cluster_carry_out(cluster, &action);
+    }
     uint64_t deadline_us =
         cluster->now_us + cluster->scenario->expect.progress_within_us;
     sim_trace_wait(cluster->trace, now(progress), progress->wait_id,
@@ -66,7 +68,8 @@ static void reach(struct sim_progress *progress)
 {
     stop_waiting(progress);
     sim_cluster_note_progress(progress->cluster);
-    if (progress->cluster->checker != NULL) {
+    if (progress->cluster->checker != NULL &&
+        !progress->cluster->traits.lacks_service) {
         sim_checker_progress(progress->cluster->checker, true, NULL);
     }
 }
@@ -149,11 +152,23 @@ static uint64_t index_to_reach(const struct sim_cluster *cluster)
     return index;
 }
 
+/* Without a service there is no probe, and a wait only lets some time pass. */
+static bool is_probe_done(const struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    if (!cluster->traits.lacks_service) {
+        return sim_clients_probe_done(progress->clients);
+    }
+    return progress->is_late ||
+           cluster->now_us - progress->since_us >=
+               2 * cluster->scenario->raft.election_timeout_max_us;
+}
+
 /* A node holds the end up if it has exited `exits` times or more. */
 static void look_for_end(struct sim_progress *progress, uint32_t exits)
 {
     struct sim_cluster *cluster = progress->cluster;
-    if (!progress->committed && sim_clients_probe_done(progress->clients)) {
+    if (!progress->committed && is_probe_done(progress)) {
         progress->committed = true;
         progress->needs_index = index_to_reach(cluster);
         progress->seen_elections = cluster->counts.elections;

@@ -26,7 +26,7 @@ struct sim_served sim_served_new(struct sim_progress *progress,
         .progress = progress,
         .op = op,
         .on = expects_progress && cluster->checker != NULL &&
-              sim_majority_is_timely(cluster),
+              !cluster->traits.lacks_service && sim_majority_is_timely(cluster),
         .grace_us = grace_us,
         .within_us = grace_us + 2 * (uint64_t)scenario->nodes *
                                     scenario->workload.timeout_us,

@@ -24,6 +24,8 @@
 #include "sim/node.h"
 #include "sim/node/exemptions.h"
 
+struct sim_checker;
+
 /* How a program's state is stored, and what a crash leaves of it. */
 enum sim_storage {
     /* raftsim stores what the node shows, and its adapter waits for that. */
@@ -162,6 +164,19 @@ struct sim_program_start {
     uint64_t *longest_wait_us;
     const struct sim_node_exemptions *exempt; /* Checks relaxed for it now. */
     uint32_t *threads; /* Where the node reports its number of threads. */
+    /* Only for a client program: true once it is to make its last checks. */
+    const bool *faults_are_over;
+};
+
+/* The result of a client program's step (sim/world/client_programs.h). */
+struct sim_client_step {
+    uint64_t wake_us;  /* When it needs its next step, in virtual time. */
+    uint64_t clock_us; /* Its clock, which each reading moves ahead a little. */
+    bool has_exited;   /* The fields below are set only if it has. */
+    uint32_t exit_code;
+    bool restarts; /* The exit is no finding, and the program starts again. */
+    const char *last_line, *last_lines; /* The end of what it has printed. */
+    const char *history; /* The operations that it has printed, or "". */
 };
 
 /* The room for the cause of a crash, in bytes. */
@@ -199,6 +214,10 @@ struct sim_program {
      * clock is scaled to match the scenario's mean. 0: it uses the latter. */
     uint64_t timeouts_us;
     bool takes_initial; /* It accepts the scenario's /initial state. */
+    /* The user's client programs, which create() makes for ids above those of
+     * the nodes. Bit i of `hooks`: program i runs after each start of a node.
+     */
+    uint32_t n_client_programs, hooks;
 
     /* Starts an incarnation, directly after create(). Returns true if the node
      * has recovered its own data; `*found` then has it, from index 1 on. */
@@ -209,6 +228,10 @@ struct sim_program {
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_claim (*claim)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
+    const struct sim_client_step *(*client_step)(const struct sim_node *node);
+    /* Checks the operations that client programs have printed, and gives the
+     * result to sim_checker_client_history(). */
+    void (*check_history)(const char *history, struct sim_checker *checker);
     /* Before a lack of progress is reported, lets the node warn that the user's
      * patterns for its service's replies may be wrong. Returns the patterns
      * that the last failed read (`of_reads`) or write did not match, or "". */

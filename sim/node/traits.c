@@ -29,6 +29,8 @@ static struct sim_traits traits_of_program(const struct sim_node_type *type)
         .serves_reads = program->serves_reads,
         .serves_appends = program->serves_appends,
         .serves_deletes = program->serves_deletes,
+        .lacks_service = program->hides_commits && !program->serves_writes,
+        .n_client_programs = program->n_client_programs,
         .has_text_outputs = true,
         .timeouts_us = program->timeouts_us,
     };

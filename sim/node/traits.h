@@ -58,6 +58,10 @@ struct sim_traits {
     /* The requests that its own key-value service answers. That has no
      * sessions, so a write that is sent twice may take effect twice. */
     bool serves_writes, serves_reads, serves_appends, serves_deletes;
+    /* It hides its commits, and has no such service either. Only the user's
+     * client programs then send it requests, and only they see its progress. */
+    bool lacks_service;
+    uint32_t n_client_programs; /* See sim/world/client_programs.h. */
 
     /* Its own shortest plus longest election timeout (450000 for 150..300ms),
      * by which its clock is scaled to the scenario's; 0 if it uses those. */

@@ -7,7 +7,8 @@
 static void remark_no_reply(const struct sim_simulation *simulation,
                             struct sim_remarks *remarks)
 {
-    if (simulation->scenario->workload.clients > 0 && !simulation->got_reply) {
+    if (simulation->scenario->workload.clients > 0 && !simulation->got_reply &&
+        !simulation->cluster->traits.lacks_service) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/workload",
                         "no client was ever answered by a server; for a run "
                         "without clients, write \"clients\": 0");
@@ -149,7 +150,12 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         sim_remarks_add(remarks, SIM_REMARK_PILED_UP, "/expect/no_leaks", "%s",
                         simulation->leaks.remark);
     }
-    if (simulation->was_idle) {
+    if (simulation->ended &&
+        sim_client_programs_are_idle(simulation->cluster)) {
+        sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
+                        "no node ever answered a client program, so it checked "
+                        "nothing; see whether it has the nodes' addresses");
+    } else if (simulation->was_idle) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "
                         "fault met a cluster that was seen to work");

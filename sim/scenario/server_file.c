@@ -12,6 +12,7 @@
 
 #define MAX_TIMEOUT_MS 150000
 #define MAX_NODES 9
+#define MAX_PROGRAMS 16
 #define MAX_EXIT_CODE 255
 
 /* raftsim's shortest commands have five bytes. */
@@ -188,7 +189,7 @@ static const struct sim_key_type pairs = {
     .hint = "write {...} with names and their strings", .read = read_pairs};
 static const struct sim_key_type exit_codes = {
     SIM_FORM_LIST, .item = &scenario__count,
-    .array = SIM_ARRAY(struct sim_server_file, restart_on_exit),
+    .array = SIM_ARRAY(struct sim_server_codes, items),
     .hint = "write exit codes, such as [1]"};
 
 static const struct sim_key_type protocol = {
@@ -218,6 +219,7 @@ static const struct sim_key_type features = {
 #define OF_ADMIN(field) SIM_FIELD(struct sim_server_admin_request, field)
 #define OF_TURN(field) SIM_FIELD(struct sim_server_turn, field)
 #define OF_CLIENT(field) SIM_FIELD(struct sim_server_client, field)
+#define OF_PROGRAM(field) SIM_FIELD(struct sim_server_program, field)
 #define OF_FILE(field) SIM_FIELD(struct sim_server_file, field)
 
 /* Without a field, its keys are read into the struct of the table above. */
@@ -351,6 +353,9 @@ static const struct sim_key form_keys[] = {
          "disks, which are cached in `$XDG_CACHE_HOME/raftsim/formed`."},
     {"others", OBJECT(turn_keys), OF_FILE(form.others),
      .text = "What each other node does in its turn."},
+    {"program", &string, OF_FILE(form.program.command),
+     .text = "A command that has one more turn, on a machine of its own. Each "
+             "of `programs` gets the files that it leaves."},
     {"turn_ms", &number, OF_FILE(form.turn_ms), .min = 1,
      .text = "The length of a turn (default: four of the longest election "
              "timeouts)."},
@@ -419,6 +424,28 @@ static const struct sim_key admin_keys[] = {
     {0},
 };
 
+static const struct sim_key program_keys[] = {
+    {"command", &string, OF_PROGRAM(command), .required = true,
+     .text = "`programs` is a list of up to 16 client programs, each on a "
+             "machine of its own. This command starts one."},
+    {"history", &scenario__flag, OF_PROGRAM(history),
+     .text = "`true` if it prints its operations for raftsim to check."},
+    {"restart_on_exit", &exit_codes, OF_PROGRAM(restart_on_exit),
+     .max = MAX_EXIT_CODE,
+     .text = "Exit codes after which it starts again. Any other code but 0 is "
+             "a finding."},
+    {"after_start", &scenario__flag, OF_PROGRAM(after_start),
+     .text = "`true` if it runs after each start of `{node}`, until it exits "
+             "with 0."},
+    {0},
+};
+
+static const struct sim_key_type program = {SIM_FORM_OBJECT,
+                                            .keys = program_keys};
+static const struct sim_key_type programs = {
+    LIST_OF(program, "programs, such as [{\"command\": \"./client\"}]"),
+    .array = SIM_ARRAY(struct sim_server_programs, items)};
+
 static const struct sim_key top_keys[] = {
     {"command", &string, OF_FILE(command),
      .text = "Required: the command that starts a node, also after a crash. No "
@@ -480,11 +507,13 @@ static const struct sim_key top_keys[] = {
          "ends or repairs itself. A test then has the topic `corruption`."},
     {"client", OBJECT(client_keys), OF_FILE(client),
      .given = OF_FILE(client.is_given)},
+    {"programs", &programs, .at = OF_FILE(programs)},
     {"leader", OBJECT(leader_keys)},
     {"admin", OBJECT(admin_keys)},
     {"form", OBJECT(form_keys), .given = OF_FILE(form.is_given)},
     {"setup", OBJECT(setup_keys)},
-    {"restart_on_exit", &exit_codes, .max = MAX_EXIT_CODE,
+    {"restart_on_exit", &exit_codes, OF_FILE(restart_on_exit),
+     .max = MAX_EXIT_CODE,
      .text = "A list of exit codes with which the server ends on purpose. "
              "raftsim then restarts it after an election timeout. A panic or "
              "an uncaught exception still fails the run, and so does a member "
@@ -746,10 +775,37 @@ static void check_without_client(struct scenario_reader *reader)
                             "a request needs the protocol of a \"client\"");
         }
     }
-    if (shows_no_state(reader)) {
+    const struct sim_json_value *requests[] = {
+        get_top(reader, "admin"),
+        get(reader, get_top(reader, "leader"), "status")};
+    for (size_t i = 0; i < 2 && shows_no_state(reader); i++) {
+        if (requests[i] != NULL) {
+            sim_json_refuse_key(&reader->json, requests[i],
+                                "a request needs the protocol of a \"client\"");
+        }
+    }
+    if (shows_no_state(reader) && top_lacks(reader, "programs")) {
         sim_json_refuse(&reader->json, sim_json_top(&reader->json),
                         "nothing could be checked; give \"state\": true, a "
-                        "\"client\", or both");
+                        "\"client\", or \"programs\"");
+    }
+}
+
+static void check_programs(struct scenario_reader *reader,
+                           const struct sim_json_value *list,
+                           const struct sim_server_file *file)
+{
+    bool checks = file->state || !top_lacks(reader, "client");
+    for (uint32_t i = 0; i < file->programs.n_items; i++) {
+        checks = checks || !file->programs.items[i].after_start;
+    }
+    if (file->programs.n_items > MAX_PROGRAMS) {
+        sim_json_refuse_key(&reader->json, list,
+                            "there can be at most %d programs", MAX_PROGRAMS);
+    } else if (file->programs.n_items > 0 && !checks) {
+        sim_json_refuse_key(&reader->json, list,
+                            "nothing could be checked; add a program without "
+                            "\"after_start\", or a \"client\"");
     }
 }
 
@@ -775,8 +831,12 @@ static void check_top(struct scenario_reader *reader,
     } else if (scenario__has(reader, value, "client")) {
         check_client(reader, get_top(reader, "client"),
                      &((struct sim_server_file *)out)->client);
+    }
+    if (scenario__has(reader, value, "client") ||
+        scenario__has(reader, value, "programs")) {
         check_leader(reader, get_top(reader, "leader"));
     }
+    check_programs(reader, get_top(reader, "programs"), out);
     check_admin(reader, get_top(reader, "admin"));
     check_features(reader, get_top(reader, "features"));
 }

@@ -20,6 +20,23 @@ struct sim_server_pairs {
     uint32_t n_items;
 };
 
+struct sim_server_codes { /* Exit codes of a process. */
+    uint32_t *items, n_items;
+};
+
+/* A client program: the user's executable, run on a machine of its own. */
+struct sim_server_program {
+    const char *command;
+    bool after_start; /* It runs after each start of a node, not once. */
+    bool history;     /* It prints its operations, for raftsim to check. */
+    struct sim_server_codes restart_on_exit; /* These are no finding. */
+};
+
+struct sim_server_programs {
+    struct sim_server_program *items;
+    uint32_t n_items;
+};
+
 /* A request to the server, and shell patterns ("2?? *") for its reply. */
 struct sim_server_request {
     bool is_given;              /* The file has this request. */
@@ -97,8 +114,9 @@ struct sim_server_file {
         bool learners, joint;   /* Non-voting members; joint consensus. */
         bool members_at_commit; /* A change takes effect only at its commit. */
     } features;                 /* What the server supports through its glue. */
-    uint32_t max_command_length;                  /* In bytes; 0: no limit. */
-    uint32_t *restart_on_exit, n_restart_on_exit; /* Harmless exit codes. */
+    uint32_t max_command_length;             /* In bytes; 0: no limit. */
+    struct sim_server_codes restart_on_exit; /* Harmless exit codes. */
+    struct sim_server_programs programs;
     struct sim_server_client client;
     struct {
         const char *line; /* Shell pattern of a line that new leaders print. */
@@ -111,6 +129,7 @@ struct sim_server_file {
     struct {
         bool is_given;                        /* The file has the key "form". */
         struct sim_server_turn first, others; /* `first` is for node 1. */
+        struct sim_server_program program;    /* It runs after the last turn. */
         uint32_t turn_ms;                     /* How long one turn lasts. */
     } form; /* How nodes join one by one, once, to make the first disks. */
     struct {

@@ -345,3 +345,18 @@ void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
         trace__tell_world(trace, time_us, event->origin, string);
     }
 }
+
+void sim_trace_client_packet(struct sim_trace *trace, uint64_t time_us,
+                             uint32_t program, uint32_t node, bool is_request,
+                             const uint8_t *bytes, size_t size)
+{
+    char words[SIM_DESCRIPTION_SIZE];
+    if (!trace->unhashed) {
+        sim_hash_bytes(&trace->hash, bytes, size);
+    }
+    if (sim_trace_wants_text(trace)) {
+        trace->node_type->describe(bytes, size, words);
+        sim_trace_client_event(trace, time_us, "client program %u %s %u  %s",
+                               program, is_request ? "->" : "<-", node, words);
+    }
+}

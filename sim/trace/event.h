@@ -103,6 +103,12 @@ void sim_origin_describe(struct sim_text *text,
 void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event);
 
+/* Adds a packet that arrives to the run's hash, and writes its line. It goes
+ * from a client program to the node if `is_request`, and otherwise back. */
+void sim_trace_client_packet(struct sim_trace *trace, uint64_t time_us,
+                             uint32_t program, uint32_t node, bool is_request,
+                             const uint8_t *bytes, size_t size);
+
 /* Returns whether the trace's current line is of an event with an `origin`. */
 bool sim_trace_has_cause(const struct sim_trace *trace);
 

@@ -3,8 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
-/* Draws and returns a delay from a client to the node, or back. */
-static uint64_t client_delay_us(struct sim_cluster *cluster, uint32_t node)
+uint64_t cluster__client_delay_us(struct sim_cluster *cluster, uint32_t node)
 {
     return sim_distribution_draw(&cluster->scenario->workload.delay,
                                  &cluster->machines[node].client_prng);
@@ -119,7 +118,7 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
         packet->tag = action->tag;
         packet->session = action->session;
         packet->sequence = action->sequence;
-        uint64_t delay_us = client_delay_us(cluster, action->node);
+        uint64_t delay_us = cluster__client_delay_us(cluster, action->node);
         sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,
                              SIM_QUEUE_REQUEST, action->node, slot);
     }
@@ -138,7 +137,7 @@ void cluster__reply(struct sim_cluster *cluster, uint32_t node,
     if (is_lost && !reply->by_service) {
         return;
     }
-    uint64_t delay_us = is_lost ? 0 : client_delay_us(cluster, node);
+    uint64_t delay_us = is_lost ? 0 : cluster__client_delay_us(cluster, node);
     const struct sim_host *host = cluster->machines[node].host;
     if (host != NULL && host->state.busy_until_us > cluster->now_us) {
         delay_us += host->state.busy_until_us - cluster->now_us;

@@ -101,7 +101,8 @@ void cluster__guess_from_send(struct sim_cluster *cluster,
                               const struct sim_observation *seen)
 {
     struct traffic *own = &world_of(cluster)->guess->nodes[seen->node];
-    if (seen->input->kind == SIM_INPUT_TIMER) {
+    if (seen->input->kind == SIM_INPUT_TIMER &&
+        !step_of(cluster)->is_for_client) {
         if (own->timer_until_us <= cluster->now_us) {
             own->timer_since_us = cluster->now_us + 1;
         }

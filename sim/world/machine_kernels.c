@@ -22,6 +22,10 @@ static uint64_t now_us(void *context)
 static uint32_t post_packet(void *context, const struct sim_kernel_packet *sent)
 {
     struct sim_cluster *cluster = context;
+    if (sent->from > cluster->n || sent->to > cluster->n) {
+        client_programs__post(cluster, sent);
+        return REC_NONE;
+    }
     struct sim_packet *packet =
         sim_packets_get(cluster->packets,
                         sim_packets_put(cluster->packets, sent->from, sent->to,
@@ -40,6 +44,12 @@ static uint32_t post_packet(void *context, const struct sim_kernel_packet *sent)
 static bool is_linked(void *context, uint32_t one, uint32_t other)
 {
     const struct sim_cluster *cluster = context;
+    if (one > cluster->n || other > cluster->n) {
+        uint32_t node = one < other ? one : other;
+        return node <= cluster->n &&
+               cluster->machines[node].requests_cut == 0 &&
+               cluster->machines[node].responses_cut == 0;
+    }
     return !sim_network_is_blocked(cluster->network, one, other) &&
            !sim_network_is_blocked(cluster->network, other, one);
 }
@@ -47,8 +57,9 @@ static bool is_linked(void *context, uint32_t one, uint32_t other)
 static void set_alarm(void *context, uint32_t node, uint64_t at_us,
                       uint64_t alarm)
 {
-    sim_event_queue_push(((struct sim_cluster *)context)->queue, at_us,
-                         SIM_QUEUE_KERNEL, node, alarm);
+    struct sim_cluster *cluster = context;
+    sim_event_queue_push(cluster->queue, at_us, SIM_QUEUE_KERNEL,
+                         node <= cluster->n ? node : SIM_NONE, alarm);
 }
 
 static void begin_sync(void *context, uint32_t node, uint64_t ticket)
@@ -64,8 +75,8 @@ static void begin_sync(void *context, uint32_t node, uint64_t ticket)
 
 static bool is_disk_full(void *context, uint32_t node)
 {
-    return sim_disk_is_full(
-        ((struct sim_cluster *)context)->machines[node].disk);
+    const struct sim_cluster *cluster = context;
+    return node <= cluster->n && sim_disk_is_full(cluster->machines[node].disk);
 }
 
 static void report_file_event(void *context, uint32_t node, const char *text)
@@ -97,6 +108,7 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .second_us = sim_cluster_second_us(cluster),
         .has_scratch_files = cluster->traits.has_scratch_files,
         .fsync_keeps_names = cluster->scenario->fsync_keeps_names,
+        .n_clients = cluster->traits.n_client_programs * cluster->n,
         .now_us = now_us,
         .post = post_packet,
         .is_linked = is_linked,
@@ -104,7 +116,8 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .begin_sync = begin_sync,
         .is_disk_full = is_disk_full,
         .report = report_file_event};
-    world_of(cluster)->kernels = sim_kernels_new(cluster->n, &world);
+    world_of(cluster)->kernels =
+        sim_kernels_new(cluster->n + world.n_clients, &world);
     for (uint32_t node = 1; node <= cluster->n; node++) {
         cluster->machines[node].kernel =
             sim_kernel_of(world_of(cluster)->kernels, node);
@@ -166,6 +179,9 @@ bool cluster__deliver_to_kernel(struct sim_cluster *cluster,
 void cluster__kernel_event(struct sim_cluster *cluster,
                            const struct sim_event *event)
 {
+    if (client_programs__take_event(cluster, event)) {
+        return;
+    }
     sim_kernels_fire_alarm(world_of(cluster)->kernels, event->b);
     if (sim_kernel_has_events(cluster->machines[event->a].kernel)) {
         cluster__step(cluster, event->a,

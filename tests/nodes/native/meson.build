@@ -39,6 +39,8 @@ native_programs += executable('tricks', 'tricks.cc',
   override_options: native_options,
 )
 
+native_programs += executable('client', 'client.c')
+
 native_programs += executable('contained', 'contained.c')
 
 native_programs += executable('ends', 'ends.c',

@@ -131,9 +131,12 @@ void failure_of(struct failure *failure, const struct sim_result *result,
     enum failure_type type =
         differs ? FAILURE_NOT_REPEATABLE : failure_type_of(result);
     if (type == FAILURE_VIOLATION) {
-        init_failure(failure, type,
-                     sim_property_name(result->violation.property),
-                     result->check, result->violation.kind);
+        init_failure(
+            failure, type, sim_property_name(result->violation.property),
+            result->crash[0] == '\0'
+                ? result->check
+                : sim_phrase("%s: %s", result->check, result->crash).text,
+            result->violation.kind);
     } else if (type == FAILURE_CONTRACT) {
         init_failure(
             failure, type, type_names[type],

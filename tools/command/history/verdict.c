@@ -131,8 +131,8 @@ static void add_time_and_lines(struct sim_text *text,
 
 /* --- the verdict ---------------------------------------------------------- */
 
-static void add_contradiction(struct sim_text *text,
-                              const struct verdict *verdict)
+void verdict_add_contradiction(struct sim_text *text,
+                               const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
@@ -234,7 +234,7 @@ void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
         sim_text_put(text, ")\n");
     } else {
         if (found->verdict == SIM_NOT_LINEARIZABLE) {
-            add_contradiction(text, verdict);
+            verdict_add_contradiction(text, verdict);
         } else {
             sim_text_add(
                 text,

@@ -51,6 +51,10 @@ void verdict_add_action(struct sim_text *text,
                         const struct operations *operations,
                         const struct operation *operation);
 
+/* Appends the operations that fit no order, and why, as indented lines. */
+void verdict_add_contradiction(struct sim_text *text,
+                               const struct verdict *verdict);
+
 /* Appends the report on the file `name`, except the line "not linearizable". */
 void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
                       const char *name);

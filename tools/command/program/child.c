@@ -234,7 +234,10 @@ void program_child_refuse(struct program_child *child, const char *text)
 {
     pass_on_errors(child);
     child->quiet = true;
-    fprintf(stderr, "raftsim: node %u %s\n", child->node, text);
+    fprintf(stderr, "raftsim: %s %u %s\n",
+            child->client_program > 0 ? "client program" : "node",
+            child->client_program > 0 ? child->client_program : child->node,
+            text);
     print_stack(child);
     program_child_abandon(child);
 }
@@ -282,7 +285,8 @@ static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
         print_stack(child);
     }
     if (!was_slow && stopwatch->taken_us >= SLOW_STEP_US &&
-        child->node != SIM_NONE && getenv(POOL_WORKER_VARIABLE) != NULL) {
+        child->node != SIM_NONE && child->client_program == 0 &&
+        getenv(POOL_WORKER_VARIABLE) != NULL) {
         fprintf(stderr, "raftsim: node %u" PROGRAM_SLOW_STEP, child->node);
     }
     if (child->is_first && stopwatch->asleep_us >= HINT_US) {

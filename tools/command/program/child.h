@@ -22,12 +22,13 @@
 
 /* The caller sets the members before `started`, and leaves the others zero. */
 struct program_child {
-    uint32_t node;       /* Id of its node, or 0. */
-    unsigned memory_mib; /* Limit of each of its processes; 0 for none. */
-    unsigned timeout_s;  /* Time limit for each step. */
-    bool prints_stack;   /* Whether it prints its stack at SIGWINCH. */
-    bool refuses_hangs;  /* Whether a timeout ends raftsim, and not the run. */
-    bool quiet;          /* Whether its standard error is not passed on. */
+    uint32_t node;           /* Id of its node, or 0. */
+    uint32_t client_program; /* Its number, if it is one; else 0. */
+    unsigned memory_mib;     /* Limit of each of its processes; 0 for none. */
+    unsigned timeout_s;      /* Time limit for each step. */
+    bool prints_stack;       /* Whether it prints its stack at SIGWINCH. */
+    bool refuses_hangs; /* Whether a timeout ends raftsim, and not the run. */
+    bool quiet;         /* Whether its standard error is not passed on. */
     struct sim_text *captured_stderr; /* Gets stderr if `quiet`; or NULL. */
     /* Whether it is started only to ask what it supports. It then gets all
      * cores, because it may compile, and a hint is printed if it idles. */

@@ -132,11 +132,13 @@ static void take_black_box(const struct declaration *in)
     program->type.bootstrap = NULL;
     program->type.promises = 0;
     program->not_offered = ~(SIM_FEATURE_READS | SIM_FEATURE_FILES | admin);
-    if (!traits->serves_reads) {
+    if (!traits->serves_reads &&
+        (traits->serves_writes || traits->n_client_programs == 0)) {
         refuse_key(in, "shows",
                    "a black box is known by its answers alone, so it needs "
                    "\"service\": [\"write\", \"read\"]");
-    } else if ((program->type.features & ~admin) != SIM_FEATURE_READS) {
+    } else if ((program->type.features & ~admin) !=
+               (traits->serves_reads ? SIM_FEATURE_READS : 0u)) {
         sim_json_refuse(
             in->json, member(in, "shows"),
             "a black box cannot have \"features\", because no check "
@@ -249,6 +251,19 @@ static void take_client_operations(const struct declaration *in)
                    "features \"reads\" and \"leases\"");
     }
     type->features |= traits->serves_reads ? SIM_FEATURE_READS : 0u;
+}
+
+static void take_client_programs(const struct declaration *in)
+{
+    struct sim_program *traits = &in->program->traits;
+    FIELDS_FOR_EACH (item, in->json, in->object, "client_programs") {
+        if (!traits->makes_calls || traits->n_client_programs == 32) {
+            refuse_key(in, "client_programs", "at most 32, and with \"calls\"");
+            return;
+        }
+        traits->hooks |= (uint32_t)sim_json_true(item)
+                         << traits->n_client_programs++;
+    }
 }
 
 static void take_storage_keys(const struct declaration *in)
@@ -398,6 +413,7 @@ static void take_all_keys(const struct declaration *in)
     }
     take_storage_keys(in);
     take_client_operations(in);
+    take_client_programs(in);
     take_visibility(in);
     take_upgrades_and_corruption(in);
     take_election_timeouts(in);

@@ -22,14 +22,20 @@ static uint64_t put_time(struct program_node *node, const char *name,
 static void put_common_keys(struct program_node *node, uint64_t us)
 {
     struct program_tracer *tracer = program_settings.tracer;
-    node->is_traced = tracer != NULL && tracer->wants(tracer, node->options.id);
+    bool is_node = !program__is_client(node);
+    node->is_traced =
+        is_node && tracer != NULL && tracer->wants(tracer, node->options.id);
     if (node->is_traced) {
         sim_json_put_bool(&node->line, "watch", true);
     }
     if (node->exempt != NULL && node->exempt->removed) {
         sim_json_put_bool(&node->line, "removed", true);
     }
-    program__put_debug(node);
+    if (is_node) {
+        program__put_debug(node);
+    } else if (*node->faults_are_over) {
+        sim_json_put_bool(&node->line, "faults_over", true);
+    }
     node->now_us = put_time(node, "now_us", us);
     if (node->program->traits.makes_calls &&
         node->day_us != sim_kernel_day_offset_us(node->kernel)) {

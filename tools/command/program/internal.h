@@ -80,6 +80,21 @@ bool program__ask_declaration(struct program *program);
 /* Takes "claim" (whether it leads) and "orders" (results of admin requests). */
 void program__take_claims(const struct program_output *output);
 
+/* --- client_program.c ----------------------------------------------------- */
+
+/* Returns whether this is not a node, but one of the user's client programs. */
+static inline bool program__is_client(const struct program_node *node)
+{
+    return node->options.id > node->options.n_nodes;
+}
+
+/* Takes the whole output of a client program into `node->client_step`. */
+void program__take_client_step(const struct program_output *output);
+
+/* These are the callbacks of the same names in struct sim_program. */
+const struct sim_client_step *program__client_step(const struct sim_node *base);
+void program__check_history(const char *history, struct sim_checker *checker);
+
 /* --- commands.c ----------------------------------------------------------- */
 
 /* Adds a command to `node->line` as the member `name`. If it is too long for
@@ -151,6 +166,9 @@ void program__end_debug(struct program_node *node);
  * false if it is wrong, with the reason in `node->child.problem`. */
 bool program__take_output(struct program_node *node,
                           const struct sim_input *input, const char *line);
+
+/* Converts a time of the program's clock to virtual time, rounded up. */
+uint64_t program__virtual_us(const struct program_node *node, uint64_t us);
 
 /* Prints the output's "error" on stderr. Returns false if it has none. */
 bool program__print_error(const struct program *program,

@@ -109,6 +109,7 @@ const struct help_line program_declaration_keys[] = {
      "before an answer: raftsim shows TEXT and sends `[LINE]`, which the user "
      "has typed. `[\"debugger\"]` quits raftsim. For `[\"gdb\", SCRIPT]`, "
      "raftsim runs gdb with that script, and sends `[PID]`."},
+    {"client_programs", "Only for the native kit."},
     {"lines", "List, as in an answer: the lines that it knows of already."},
     {"binary", "String that names the build, such as by a hash. A saved "
                "failure records it, and `replay` says if it has changed."},
@@ -228,6 +229,7 @@ const struct help_line program_output_keys[] = {
      "without faults either, raftsim prints the `text` and exits with 2."},
     {"guesses", "List of strings, also beside `crashed` or `invalid`: what it "
                 "has assumed. The verdict prints them as remarks."},
+    {"client_program", "Only for the native kit."},
     {"declare", "Object: the declaration. It counts only in the answer to the "
                 "very first `start`, which lacks `life`."},
     {NULL, NULL},

@@ -4,6 +4,7 @@ command_sources += files(
   'calls.c',
   'child.c',
   'claims.c',
+  'client_program.c',
   'commands.c',
   'debug.c',
   'declare.c',

@@ -47,6 +47,7 @@ static struct sim_node *create_node(const struct sim_node_options *options,
     node->program = program__latest;
     node->options = *options;
     node->child.node = options->id;
+    node->child.client_program = (options->id - 1) / options->n_nodes;
     node->child.memory_mib = SIM_KERNEL_MEMORY_MIB;
     node->child.prints_stack = program__latest->declared.prints_stack;
     node->child.refuses_hangs =
@@ -91,6 +92,7 @@ static bool begin_incarnation(struct sim_node *base,
     node->exempt = start->exempt;
     node->longest_wait_us = start->longest_wait_us;
     node->threads = start->threads;
+    node->faults_are_over = start->faults_are_over;
     node->speed = clock_speed(node->program, start->usual);
     /* Variables have only what the Raft has recovered, and no earlier vote. */
     if (!node->program->shows_variables) {
@@ -195,7 +197,7 @@ static enum sim_node_status step_node(struct sim_node *base,
         program__take_input(node, input);
     }
     node->has_pending_start = false;
-    if (program_settings.breakpoint != NULL) {
+    if (program_settings.breakpoint != NULL && !program__is_client(node)) {
         program_settings.breakpoint->steps_made++;
     }
     if (node->has_failed) {
@@ -285,5 +287,7 @@ const struct sim_program program__traits = {
     .unshown_votes = half_made_votes,
     .claim = last_leader_claim,
     .end = how_process_ended,
+    .client_step = program__client_step,
+    .check_history = program__check_history,
     .review_replies = program__review_replies,
 };

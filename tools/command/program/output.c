@@ -101,11 +101,15 @@ static void take_sent_messages(const struct program_output *output)
     }
 }
 
+uint64_t program__virtual_us(const struct program_node *node, uint64_t us)
+{
+    return (us * PROGRAM_SPEED + node->speed - 1) / node->speed;
+}
+
 /* Rounds the deadline up, so that it is never early by the program's clock. */
 static void take_deadline(const struct program_output *output)
 {
     const struct sim_json_value *value = member(output, "deadline_us");
-    uint64_t speed = output->node->speed;
     uint64_t us = 0;
     if (value == NULL) {
         return;
@@ -121,7 +125,7 @@ static void take_deadline(const struct program_output *output)
         us += (double)us < exact;
     }
     sim_answers_timer(&output->node->answers,
-                      (us * PROGRAM_SPEED + speed - 1) / speed);
+                      program__virtual_us(output->node, us));
 }
 
 /* --- requests ------------------------------------------------------------- */
@@ -279,6 +283,10 @@ static void take_notes(const struct program_output *output)
 static void take_all_keys(const struct program_output *output)
 {
     fields_check_keys(output->json, output->top, program_output_keys);
+    if (program__is_client(output->node)) {
+        program__take_client_step(output);
+        return;
+    }
     take_store_and_sync(output);
     const struct program *program = output->node->program;
     if (!program->traits.hides_role) {

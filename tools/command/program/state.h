@@ -195,6 +195,10 @@ struct program_node {
     uint32_t *threads;         /* Where to store its thread count. */
     struct sim_kernel *kernel; /* Simulates its system calls, or NULL. */
 
+    /* Only for a client program, which runs in place of a node: */
+    const bool *faults_are_over;        /* Given by the simulator. */
+    struct sim_client_step client_step; /* The result of its last step. */
+
     struct program_child child;
     struct sim_json_writer line; /* The next line that the process gets. */
     struct sim_answers answers;  /* The step's outputs for the simulator. */

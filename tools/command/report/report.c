@@ -92,6 +92,10 @@ static void print_property(FILE *out, const struct report *report,
 bool report_has_property(const struct report *report,
                          enum sim_property property)
 {
+    if (property == SIM_CLIENT_PROGRAMS) {
+        return sim_traits_of(report->options->simulation.node_type)
+                   .n_client_programs > 0;
+    }
     return !sim_property_is_promise(property) ||
            report->scenario->expect.keeps_promises;
 }

@@ -22,6 +22,7 @@ static const struct {
     {SCOPE_FRESH_READS, "fresh_reads", "whether its reads are up to date"},
     {SCOPE_APPENDS, "appends", "appends"},
     {SCOPE_DELETES, "deletes", "deletes"},
+    {SCOPE_PROGRESS, "progress", "progress, unless a client program checks it"},
 };
 
 #define N_PARTS (sizeof parts / sizeof *parts)
@@ -51,10 +52,14 @@ struct scope scope_of(const struct sim_node_type *type)
     uint32_t replaced = replaced_parts(type);
     return (struct scope){
         .untested =
-            replaced |
-            (sim_traits_of(type).exempt.stale_reads ? SCOPE_FRESH_READS : 0u) |
-            (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
-            (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
+            sim_traits_of(type).lacks_service
+                ? SCOPE_STATE | SCOPE_PROGRESS
+                : replaced |
+                      (sim_traits_of(type).exempt.stale_reads
+                           ? SCOPE_FRESH_READS
+                           : 0u) |
+                      (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
+                      (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
         .rules_off = sim_off_for_type(type),
         .declarable =
             program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
@@ -84,7 +89,9 @@ struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result)
 {
     struct scope scope = scope_of(type);
-    scope.untested |= result->reads == 0 ? SCOPE_READS : 0u;
+    scope.untested |= result->reads == 0 && !sim_traits_of(type).lacks_service
+                          ? SCOPE_READS
+                          : 0u;
     if (!scope_tests_state(&scope)) {
         return scope;
     }
@@ -170,7 +177,10 @@ static void add_black_box(struct sim_text *text, const struct scope *scope)
 {
     sim_text_add(
         text, "This is a black box, so only its answers were checked%s. ",
-        (scope->untested & SCOPE_READS) != 0
+        (scope->untested & SCOPE_PROGRESS) != 0
+            ? ", by its client programs. raftsim itself did not check that it "
+              "makes progress"
+        : (scope->untested & SCOPE_READS) != 0
             ? ". No client read, so lost writes were not looked for"
         : (scope->untested & SCOPE_FRESH_READS) != 0
             ? ": that each value was written and, where progress was required, "

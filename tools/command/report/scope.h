@@ -19,8 +19,9 @@ enum {
     SCOPE_APPLY_ORDER = 8,   /* In a run, raftsim chose the order of applies. */
     SCOPE_STATE = 16, /* It hides its commits, so only answers are checked. */
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
-    SCOPE_APPENDS = 64,  /* Its key-value service has reads, but no append. */
-    SCOPE_DELETES = 128, /* Its key-value service has reads, but no delete. */
+    SCOPE_APPENDS = 64,   /* Its key-value service has reads, but no append. */
+    SCOPE_DELETES = 128,  /* Its key-value service has reads, but no delete. */
+    SCOPE_PROGRESS = 256, /* Only the user's client programs ask it. */
 };
 
 struct scope {

@@ -129,8 +129,10 @@ static bool read_allow(const struct option_row *row, const char *text,
 {
     struct strvec names = list_checks();
     const char *nearest = sim_json_nearest(text, names.items, names.count);
+    const char *exit_check = sim_check_name(SIM_CHECK_CLIENT_PROGRAM_FAILED);
     bool is_known =
         strvec_has(&names, text) ||
+        strncmp(text, exit_check, strlen(exit_check)) == 0 ||
         strncmp(text, PROGRAM_CRASHED, strlen(PROGRAM_CRASHED)) == 0;
     if (is_known) {
         option_list.read(row, text, field);

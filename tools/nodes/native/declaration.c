@@ -12,6 +12,7 @@
 
 #include "sim/base/hash.h"
 #include "tools/nodes/native/client/leader.h"
+#include "tools/nodes/native/client/programs.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
@@ -44,7 +45,7 @@ static void hash_file(struct sim_hash *hash, const char *path)
 /* Hashes a command's executable and files; returns the executable's name. */
 static const char *hash_command(struct sim_hash *hash, const char *command)
 {
-    char **arguments = template_arguments(command);
+    char **arguments = template_arguments(command, 1);
     char *program = loader_find(arguments[0], settings.package);
     sanitizers_refuse(program);
     hash_file(hash, program);
@@ -65,6 +66,12 @@ const char *declaration_fingerprint(void)
         const char *name = hash_command(&hash, settings.command);
         if (settings.upgrade != NULL) {
             hash_command(&hash, settings.upgrade);
+        }
+        for (uint32_t i = 0; i < settings.programs.n_items; i++) {
+            hash_command(&hash, settings.programs.items[i].command);
+        }
+        if (settings.form.program.command != NULL) {
+            hash_command(&hash, settings.form.program.command);
         }
         text = sim_format("%s %016" PRIx64, name, sim_hash_value(&hash));
         machine = own;
@@ -146,6 +153,11 @@ void declaration_put(struct sim_json_writer *line)
     PUT_LIST(line, "service", {"write", serves}, {"read", serves},
              {"append", serves && calls[SIM_SERVER_APPEND].is_given},
              {"delete", serves && calls[SIM_SERVER_DELETE].is_given});
+    sim_json_open_list(line, "client_programs");
+    for (uint32_t i = 0; i < programs_of_run().n_items; i++) {
+        sim_json_put_bool(line, NULL, programs_of_run().items[i].after_start);
+    }
+    sim_json_close_list(line);
     sim_json_put_bool(line, "stale_reads",
                       serves && settings.client.stale_reads);
     PUT_LIST(line, "shows", {"role", shows}, {"log", shows}, {"commit", shows},

@@ -88,7 +88,8 @@ static void run_incarnation(const cJSON *start, bool *was_stopped)
     machine.nodes = (uint32_t)input_number(start, "nodes");
     char *disks = formed_cluster_disks();
     if (settings.setup.others != NULL && disks == NULL &&
-        input_number(start, "life") == 1 && fork_and_wait(&status)) {
+        machine.node <= machine.nodes && input_number(start, "life") == 1 &&
+        fork_and_wait(&status)) {
         step_run_setup(start);
     }
     if (status != 0) { /* The child has said why. */

@@ -1,5 +1,6 @@
 /* Starts the server under test (the program), or its one-time setup command, on
  * the simulated Linux: sets its addresses, files, environment and hooks. */
+#include <arpa/inet.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,8 +8,10 @@
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/client/admin.h"
+#include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/forming.h"
 #include "tools/nodes/native/client/leader.h"
+#include "tools/nodes/native/client/programs.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
@@ -30,8 +33,8 @@ static void write_configured_files(void)
 {
     for (uint32_t i = 0; i < settings.files.n_items; i++) {
         const struct sim_server_pair *at = &settings.files.items[i];
-        char *path = template_expand(at->name, machine.node);
-        char *text = template_expand(at->text, machine.node);
+        char *path = template_expand(at->name, incarnation.node);
+        char *text = template_expand(at->text, incarnation.node);
         long file =
             kernel_call("open", "isi", -1, path, O_WRONLY | O_CREAT | O_TRUNC);
         if (file < 0) {
@@ -61,12 +64,12 @@ static char **environment(void)
     const struct sim_server_pair *given = settings.environment.items;
     const char *libraries = getenv("LD_LIBRARY_PATH");
     char *preloaded = template_expand(
-        or_default(configured_variable("LD_PRELOAD"), ""), machine.node);
+        or_default(configured_variable("LD_PRELOAD"), ""), incarnation.node);
     size_t count = settings.environment.n_items;
     char **all = sim_calloc(count + 8, sizeof *all);
     char **next = all;
     for (size_t i = 0; i < count; i++) {
-        char *value = template_expand(given[i].text, machine.node);
+        char *value = template_expand(given[i].text, incarnation.node);
         if (strcmp(given[i].name, "LD_PRELOAD") != 0) {
             *next++ = sim_format("%s=%s", given[i].name, value);
         }
@@ -76,7 +79,10 @@ static char **environment(void)
         *next++ = sim_format("LD_LIBRARY_PATH=%s", libraries);
     }
     *next++ = sim_format("LD_PRELOAD=" INSIDE_PATH " %s", preloaded);
-    *next++ = sim_format("RAFTSIM_NODE=%u", machine.node);
+    *next++ = programs_own() == NULL
+                  ? sim_format("RAFTSIM_NODE=%u", machine.node)
+                  : sim_format("RAFTSIM_PROGRAM=%u",
+                               (machine.node - 1) / machine.nodes);
     *next++ = sim_strdup("HOME=/cwd");
     /* A short incarnation has a small heap, which Go would collect again and
      * again. */
@@ -91,7 +97,7 @@ static char **environment(void)
 
 static _Noreturn void run_command(const char *command)
 {
-    char **arguments = template_arguments(command);
+    char **arguments = template_arguments(command, incarnation.node);
     char *path = loader_find(arguments[0], settings.package);
     loader_run(path, arguments, environment());
 }
@@ -122,6 +128,20 @@ static void run_program(void *disks)
                                                : settings.command);
 }
 
+static void run_client_program(void *disks)
+{
+    if (incarnation.is_first && disks != NULL &&
+        settings.form.program.command != NULL) {
+        forming_restore(disks);
+    } else if (incarnation.is_first) {
+        write_configured_files();
+    }
+    if (source.formed_into != NULL) {
+        forming_wait_for_turn(machine.nodes + 1);
+    }
+    run_command(programs_own()->command);
+}
+
 /* --- hooks, which the simulated Linux calls ------------------------------- */
 
 /* Returns whether this exit code leads to a restart, not a failure. An exit
@@ -129,8 +149,9 @@ static void run_program(void *disks)
 static bool is_allowed_exit(int code)
 {
     bool is_listed = incarnation.is_removed;
-    for (uint32_t i = 0; i < settings.n_restart_on_exit; i++) {
-        is_listed = is_listed || settings.restart_on_exit[i] == (uint32_t)code;
+    for (uint32_t i = 0; i < settings.restart_on_exit.n_items; i++) {
+        is_listed =
+            is_listed || settings.restart_on_exit.items[i] == (uint32_t)code;
     }
     return is_listed && !console_shows_crash() && source.formed_into == NULL &&
            !(machine.is_starting && (incarnation.is_first || settings.state));
@@ -138,6 +159,9 @@ static bool is_allowed_exit(int code)
 
 static void handle_exit(int status)
 {
+    if (programs_own() != NULL && (status == 0 || !console_shows_crash())) {
+        programs_take_exit(status);
+    }
     if (is_allowed_exit(status)) {
         incarnation.has_exited = true;
         sim_json_put_number(output_object(), "exited", (uint64_t)status);
@@ -199,10 +223,20 @@ void program_start(char *saved_disks)
             add_address(node, text);
             free(text);
         }
+        /* On a shared host, only its port leads a client program to a node. */
+        if (programs_own() != NULL && settings.client.is_given) {
+            struct in_addr host = {htonl(addresses_of(node).host)};
+            addresses_add(node, inet_ntoa(host), clients_port_of(node));
+        }
     }
+    programs_add_addresses();
     process_begin();
-    console_begin(leader_take_output);
+    console_begin(programs_own() != NULL ? programs_take_output
+                                         : leader_take_output);
     threads_begin();
     trap_begin();
-    threads_start(incarnation.is_setup ? run_setup : run_program, saved_disks);
+    threads_start(programs_own() != NULL ? run_client_program
+                  : incarnation.is_setup ? run_setup
+                                         : run_program,
+                  saved_disks);
 }

@@ -9,7 +9,7 @@
 static const struct help_line description[] = {
     {NULL, "--node FILE.json runs a server's binary as it is, with its "
            "threads, timers, sockets and files. The file says how a node "
-           "starts, and has a \"client\", \"state\": true, or both. "
+           "starts, and has a \"client\", \"programs\" or \"state\": true. "
            "'raftsim help native' has examples and the limits."},
     {NULL, NULL},
 };
@@ -115,9 +115,10 @@ static const struct key_rows tables[] = {
 static struct help_line *add_rows(struct help_line *line, const char *prefix,
                                   const struct sim_key *object)
 {
-    assert(object->type->keys != NULL);
-    for (const struct sim_key *key = object->type->keys; !sim_key_is_end(key);
-         key++) {
+    const struct sim_key_type *type =
+        object->type->form == SIM_FORM_LIST ? object->type->item : object->type;
+    assert(type->keys != NULL);
+    for (const struct sim_key *key = type->keys; !sim_key_is_end(key); key++) {
         if (key->text != NULL) {
             *line++ = (struct help_line){sim_format("%s%s", prefix, key->name),
                                          key->text};

@@ -64,7 +64,7 @@ static const struct sim_server_request *request_of(enum sim_server_call call)
     return &settings.client.calls[call];
 }
 
-static uint16_t port_of(uint32_t node)
+uint16_t clients_port_of(uint32_t node)
 {
     const char *given = or_default(settings.client.port, protocol()->port);
     char *text = given != NULL ? template_expand(given, node) : NULL;
@@ -107,7 +107,7 @@ static void put_reason(struct sim_json_writer *result, long error,
     if (error == 0) {
         sim_text_put(&text, "the server answered: ");
     } else {
-        sim_text_add(&text, "port %u: %s", port_of(machine.node),
+        sim_text_add(&text, "port %u: %s", clients_port_of(machine.node),
                      strerror((int)-error));
     }
     if (error != 0 && reply->size > 0) {
@@ -195,7 +195,7 @@ static struct connection *connection_to(uint32_t node, long *error)
         hang_up(idle);
     }
     struct description *socket =
-        sockets_dial(node, port_of(node),
+        sockets_dial(node, clients_port_of(node),
                      REPLY_TIMEOUTS * settings_longest_timeout_ns(), error);
     if (socket == NULL) {
         return NULL;

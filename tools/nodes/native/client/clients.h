@@ -13,6 +13,9 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
 
+/* Returns the port at which the node serves clients. */
+uint16_t clients_port_of(uint32_t node);
+
 /* Begins a request; `id` labels its result, or is 0 if it only proposes a Raft
  * command. `digits` is the value of a write or an append in hex, or NULL. */
 void clients_call(int64_t id, enum sim_server_call call, const char *key,

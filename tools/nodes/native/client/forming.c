@@ -67,6 +67,12 @@ static bool read_real(struct sim_text *text, const char *path)
 
 /* --- disks ---------------------------------------------------------------- */
 
+/* Returns the name of this machine's disk. Client programs share one. */
+static uint32_t own_disk(void)
+{
+    return machine.node <= machine.nodes ? machine.node : 0;
+}
+
 static void add_record(struct sim_text *disk, int64_t size, const char *path)
 {
     bytes_add(disk, &size, sizeof size);
@@ -103,7 +109,7 @@ static void list_into(struct sim_text *paths, const char *path)
     kernel_call("close", "i", folder);
 }
 
-static void keep_disk(void)
+void forming_keep_disk(void)
 {
     struct sim_text disk = {0};
     struct sim_text paths = {0};
@@ -119,7 +125,7 @@ static void keep_disk(void)
         }
         free(path);
     }
-    char *real = sim_format("%s/%" PRIu32, source.formed_into, machine.node);
+    char *real = sim_format("%s/%" PRIu32, source.formed_into, own_disk());
     write_real(real, &disk);
     free(real);
     bytes_free(&paths);
@@ -146,7 +152,7 @@ static void restore_file(const char *path, const char *data, size_t size)
 void forming_restore(const char *folder)
 {
     struct sim_text disk = {0};
-    char *real = sim_format("%s/%" PRIu32, folder, machine.node);
+    char *real = sim_format("%s/%" PRIu32, folder, own_disk());
     if (!read_real(&disk, real)) {
         kit_fail("%s: %s", real, strerror(errno));
     }
@@ -177,7 +183,7 @@ static const struct sim_server_turn *own_turn(void)
     return machine.node == 1 ? &settings.form.first : &settings.form.others;
 }
 
-static void wait_for_turn(uint32_t number)
+void forming_wait_for_turn(uint32_t number)
 {
     threads_wait(SLEEPS,
                  incarnation.started_ns + number * turn_ms() * NS_PER_MS);
@@ -206,11 +212,11 @@ static void ask_until_ok(uint32_t node, const char *key,
 static void run_turn(void *argument)
 {
     (void)argument;
-    wait_for_turn(machine.node);
+    forming_wait_for_turn(machine.node);
     ask_until_ok(machine.node, "ask_itself", &own_turn()->ask_itself);
     ask_until_ok(1, "ask_first", &own_turn()->ask_first);
-    wait_for_turn(machine.nodes + 2);
-    keep_disk();
+    forming_wait_for_turn(machine.nodes + 2);
+    forming_keep_disk();
 }
 
 const char *forming_take_turn(void)
@@ -218,7 +224,7 @@ const char *forming_take_turn(void)
     const char *command = own_turn()->command;
     threads_start(run_turn, NULL);
     if (command != NULL) {
-        wait_for_turn(machine.node);
+        forming_wait_for_turn(machine.node);
     }
     return or_default(command, settings.command);
 }
@@ -274,7 +280,9 @@ static _Noreturn void become_raftsim(const char *folder, const char *output)
 static void form(const char *folder, const char *mark)
 {
     char *output = sim_format("%s/output", folder);
-    char *last = sim_format("%s/%" PRIu32, folder, machine.nodes);
+    char *last =
+        sim_format("%s/%" PRIu32, folder,
+                   settings.form.program.command != NULL ? 0 : machine.nodes);
     struct sim_text text = {0};
     int status = 0;
     pid_t child = fork();

@@ -17,6 +17,11 @@ char *forming_disks(const char *fingerprint);
  * simulated disk. Call it in a simulated thread, because it blocks. */
 void forming_restore(const char *folder);
 
+/* In the run that forms the cluster, these wait for the turn with this number,
+ * and save this machine's disk. Call them in a simulated thread. */
+void forming_wait_for_turn(uint32_t number);
+void forming_keep_disk(void);
+
 /* In the run that forms the cluster, waits until this node may join, and
  * returns the command line that starts its server. */
 const char *forming_take_turn(void);

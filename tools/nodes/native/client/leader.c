@@ -18,7 +18,6 @@ struct claim {
 };
 
 struct line {
-    const void *stream;
     struct sim_text text;
     int thread;      /* Id of the thread that began the line. */
     bool is_garbled; /* Another thread has added to it, or it is too long. */
@@ -73,14 +72,12 @@ static void end_line(struct line *line)
 }
 
 /* Pieces of two threads could make up a term that neither has printed. */
-void leader_take_output(const void *stream, const char *data, size_t size)
+bool leader_take_output(int descriptor, const char *data, size_t size)
 {
     if (settings.leader.line == NULL || leader_pattern() == NULL) {
-        return;
+        return true;
     }
-    struct line *line = leader.lines;
-    line += line->stream != NULL && line->stream != stream ? 1 : 0;
-    line->stream = stream;
+    struct line *line = &leader.lines[descriptor - 1];
     while (size > 0) {
         const char *end = memchr(data, '\n', size);
         size_t n = end != NULL ? (size_t)(end - data) : size;
@@ -95,6 +92,7 @@ void leader_take_output(const void *stream, const char *data, size_t size)
         data += n;
         size -= n;
     }
+    return true;
 }
 
 /* --- the status request --------------------------------------------------- */

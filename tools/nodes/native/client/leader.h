@@ -15,7 +15,7 @@ const char *leader_pattern(void);
 void leader_begin(void);
 
 /* Scans printed bytes for a leader's line. `stream` is only an identity. */
-void leader_take_output(const void *stream, const char *data, size_t size);
+bool leader_take_output(int descriptor, const char *data, size_t size);
 
 /* Adds to `output` whether the node leads, if the server has newly said. */
 void leader_report(struct sim_json_writer *output);

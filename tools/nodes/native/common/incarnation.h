@@ -7,6 +7,8 @@
 #include <stdint.h>
 
 struct incarnation {
+    uint32_t
+        node; /* The value of {node}: a client program has to choose one. */
     uint32_t generation; /* How often the node was removed and re-added. */
     uint32_t members;    /* Voters at the start, as bits 1 << node. */
     uint64_t started_ns; /* Time of the start, by the monotonic clock. */

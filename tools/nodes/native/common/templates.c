@@ -233,9 +233,9 @@ char *template_expand(const char *text, uint32_t node)
         .bytes;
 }
 
-char **template_arguments(const char *text)
+char **template_arguments(const char *text, uint32_t node)
 {
-    char *from = template_expand(text, machine.node);
+    char *from = template_expand(text, node);
     char *to = from;
     char **arguments = sim_calloc(strlen(from) + 2, sizeof *arguments);
     size_t count = 0;

@@ -24,8 +24,8 @@ struct sim_text template_expand_with(const char *text,
 /* Returns the text filled in with only the node's number set, to be freed. */
 char *template_expand(const char *text, uint32_t node);
 
-/* Fills in a command line for this node, and splits it at spaces outside of
+/* Fills in a command line for the node, and splits it at spaces outside of
  * quotes. The list ends with NULL, and is never freed. */
-char **template_arguments(const char *text);
+char **template_arguments(const char *text, uint32_t node);
 
 #endif

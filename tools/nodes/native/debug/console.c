@@ -26,7 +26,8 @@ static struct {
     struct call_stack panic_stack;
     char *first_panic;
     console_listener *listener;
-    bool is_shown, is_in_line, has_crashed;
+    struct description *streams[3]; /* stdin, stdout and stderr. */
+    bool has_input_ended, is_shown, is_in_line, has_crashed;
 } console;
 
 /* --- writing -------------------------------------------------------------- */
@@ -36,7 +37,10 @@ static void show(const char *text, size_t size)
     struct sim_text shown = {0};
     for (size_t i = 0; i < size; i++) {
         if (!console.is_in_line) {
-            sim_text_add(&shown, "node %u: ", machine.node);
+            bool is_node = machine.node <= machine.nodes;
+            sim_text_add(&shown, "%s %u: ", is_node ? "node" : "program",
+                         is_node ? machine.node
+                                 : (machine.node - 1) / machine.nodes);
         }
         bytes_add(&shown, text + i, 1);
         console.is_in_line = text[i] != '\n';
@@ -111,9 +115,11 @@ static long print(struct description *stream, const void *data, size_t size)
     if (size == 0) {
         return 0;
     }
-    console.listener(stream, data, size);
     if (console.is_shown) {
         show(data, size);
+    }
+    if (!console.listener(stream == console.streams[1] ? 1 : 2, data, size)) {
+        return (long)size;
     }
     if (is_traceback(data, size)) {
         keep_up_to(&console.traceback, data, size, TRACEBACK_BYTES);
@@ -131,12 +137,20 @@ static long read_nothing(struct description *stream, void *data, size_t size)
     (void)stream;
     (void)data;
     (void)size;
-    return -EAGAIN;
+    return console.has_input_ended ? 0 : -EAGAIN;
 }
 
 static unsigned events_of_stream(const struct description *stream)
 {
-    return (stream->flags & O_ACCMODE) == O_WRONLY ? POLLOUT : 0;
+    return (stream->flags & O_ACCMODE) == O_WRONLY ? POLLOUT
+           : console.has_input_ended               ? POLLIN | POLLHUP
+                                                   : 0;
+}
+
+void console_end_input(void)
+{
+    console.has_input_ended = true;
+    description_notify(console.streams[STDIN_FILENO]);
 }
 
 void console_begin(console_listener *listener)
@@ -147,10 +161,11 @@ void console_begin(console_listener *listener)
     console.listener = listener;
     console.is_shown = prints != NULL && strcmp(prints, "1") == 0;
     for (int i = 0; i < 3; i++) {
-        descriptors_add(
+        console.streams[i] =
             description_new(&type, sizeof(struct description),
-                            i == STDIN_FILENO ? O_RDONLY : O_WRONLY),
-            0);
+                            i == STDIN_FILENO ? O_RDONLY : O_WRONLY);
+        console.streams[i]->n_references++;
+        descriptors_add(console.streams[i], 0);
     }
 }
 

@@ -5,13 +5,15 @@
 
 #include "tools/nodes/native/debug/stacks.h"
 
-/* Receives the bytes that the current thread prints. `stream` is an opaque
- * pointer that differs between stdout and stderr. */
-typedef void console_listener(const void *stream, const char *data,
-                              size_t size);
+/* Receives the bytes that the current thread prints. `descriptor` is 1 or 2.
+ * Returns false if they are data, which does not count among the last lines. */
+typedef bool console_listener(int descriptor, const char *data, size_t size);
 
 /* Opens the standard streams: stdin has no data, `listener` gets the rest. */
 void console_begin(console_listener *listener);
+
+/* Lets stdin reach the end of its file. */
+void console_end_input(void);
 
 /* Returns the last printed line, or "". It is valid until the next call. */
 const char *console_last_line(void);

@@ -92,7 +92,6 @@ uint32_t addresses_node_at(struct address address)
 static const struct route *route_of(uint32_t node)
 {
     assert(node >= 1);
-    assert(node <= machine.nodes);
     const struct route *route = table.routes;
     while (route->node != node) {
         route++;

@@ -26,7 +26,7 @@
 #define PROCESSORS 2 /* the simulated machine's number of CPUs */
 
 struct linux_machine {
-    uint32_t node, nodes; /* This node, from 1, and the cluster's size. */
+    uint32_t node, nodes; /* This machine, and the cluster's size. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
     bool is_starting;     /* In the node's start-up: no random pauses. */

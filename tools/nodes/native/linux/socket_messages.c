@@ -67,7 +67,7 @@ static long try_receive(struct description *base, void *argument)
     transfer->node = (uint32_t)kernel_next_int();
     transfer->port = (uint16_t)kernel_next_int();
     if (is_remote(transfer->node) && size > 0) {
-        traffic.has_reached_peer = true;
+        traffic.has_reached_peer = traffic.has_received = true;
         threads_offer_pause();
     }
     return (transfer->flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL &&

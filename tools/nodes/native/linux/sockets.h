@@ -10,6 +10,7 @@
 struct traffic {
     bool is_active;           /* Has bound a port, or addressed another node. */
     bool has_reached_peer;    /* Has addressed or heard another node. */
+    bool has_received;        /* Has read data from another machine. */
     struct sim_set sent_to;   /* Nodes that it has sent to in this step. */
     bool has_dialed;          /* Has called connect() to one in this step. */
     struct sim_text ports;    /* Its bound ports, as in "80, 443". */

@@ -36,7 +36,7 @@ extern const struct description_type socket_type;
 /* Returns whether this is another node of the cluster; 0 is no node. */
 static inline bool is_remote(uint32_t node)
 {
-    return node != 0 && node != machine.node;
+    return node != 0 && node != machine.node && node <= machine.nodes;
 }
 
 /* Returns the socket of a descriptor, or NULL with -errno in `*error`. */

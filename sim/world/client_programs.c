@@ -1,0 +1,376 @@
+#include "sim/world/client_programs.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "sim/base/numbers.h"
+#include "sim/world/cluster_internal.h"
+
+/* These bits in the `b` of a SIM_QUEUE_KERNEL say that the rest of it is not a
+ * kernel's alarm. Its `a` is SIM_NONE, unless a packet goes to that node. */
+#define EVENT_PACKET (UINT64_C(1) << 63) /* The rest is the packet's slot. */
+#define EVENT_WAKE (UINT64_C(1) << 62)   /* The rest is a machine's number. */
+
+struct client_machine {
+    uint32_t number;  /* Its number among the kernels, after those of nodes. */
+    uint32_t program; /* Its program's number in the user's list, from 1. */
+    uint32_t hook_of; /* The node that a hook is for; SIM_NONE for a tester. */
+    struct sim_kernel *kernel; /* NULL if no program has this number. */
+    struct sim_node *process;  /* The running program, or NULL. */
+    uint32_t incarnation;      /* Number of starts so far. */
+    struct sim_prng seeds;     /* Source of each start's seed. */
+    uint64_t wake_us;          /* When it next runs by itself, or SIM_NEVER. */
+    uint64_t clock_us;         /* Its program's clock, which may be ahead. */
+    bool wants_start;          /* The program starts anew at `wake_us`. */
+    bool was_answered;         /* A node has sent data to it. */
+};
+
+struct client_programs {
+    bool faults_are_over;    /* The testers have been told so. */
+    uint64_t deadline_us;    /* By when they then have to exit. */
+    uint64_t day_offset_us;  /* Time of day minus the clock, for all of them. */
+    struct sim_text history; /* The operations that they have printed. */
+    uint32_t count;
+    struct client_machine machines[];
+};
+
+static struct client_programs *programs_of(const struct sim_cluster *cluster)
+{
+    return world_of(cluster)->client_programs;
+}
+
+#define FOR_EACH_MACHINE(each, cluster)                                        \
+    for (struct client_machine *each = next_machine(cluster, NULL);            \
+         (each) != NULL; (each) = next_machine(cluster, each))
+
+static struct client_machine *next_machine(const struct sim_cluster *cluster,
+                                           struct client_machine *at)
+{
+    struct client_programs *all = programs_of(cluster);
+    if (all == NULL) {
+        return NULL;
+    }
+    struct client_machine *end = all->machines + all->count;
+    for (at = at != NULL ? at + 1 : all->machines; at < end; at++) {
+        if (at->kernel != NULL) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+static struct client_machine *machine_of(const struct sim_cluster *cluster,
+                                         uint32_t number)
+{
+    assert(number > cluster->n);
+    return &programs_of(cluster)->machines[number - cluster->n - 1];
+}
+
+static void wake_at(struct sim_cluster *cluster, struct client_machine *machine,
+                    uint64_t at_us, bool starts)
+{
+    machine->wants_start = starts;
+    if (at_us != machine->wake_us) {
+        machine->wake_us = at_us;
+        sim_event_queue_push(cluster->queue, at_us, SIM_QUEUE_KERNEL, SIM_NONE,
+                             EVENT_WAKE | machine->number);
+    }
+}
+
+/* --- processes ------------------------------------------------------------ */
+
+static void end_process(struct sim_cluster *cluster,
+                        struct client_machine *machine)
+{
+    if (machine->process != NULL) {
+        cluster->type->destroy(machine->process);
+        machine->process = NULL;
+        machine->wake_us = SIM_NEVER;
+        sim_kernel_stop(machine->kernel, false, SIM_UNFINISHED_KEPT,
+                        &machine->seeds);
+    }
+}
+
+static void take_exit(struct sim_cluster *cluster,
+                      struct client_machine *machine,
+                      const struct sim_client_step *step)
+{
+    char *text =
+        sim_format("client program %u exits with %u%s%s", machine->program,
+                   step->exit_code, step->last_line[0] != '\0' ? ": " : "",
+                   step->last_line);
+    SIM_REPORT(cluster, SIM_WORLD_TEXT, .text = text);
+    free(text);
+    sim_text_put(&programs_of(cluster)->history, step->history);
+    if (!step->restarts && machine->hook_of == SIM_NONE &&
+        cluster->checker != NULL) {
+        cluster->client_exit_code = step->exit_code;
+        sim_checker_client_exit(cluster->checker, machine->program, step);
+    }
+    end_process(cluster, machine);
+    if (step->restarts) {
+        wake_at(cluster, machine,
+                sim_max(cluster->now_us, machine->clock_us) +
+                    cluster->scenario->raft.heartbeat_interval_us,
+                true);
+    }
+}
+
+static void step_process(struct sim_cluster *cluster,
+                         struct client_machine *machine,
+                         enum sim_input_kind kind)
+{
+    const struct sim_node_type *type = cluster->type;
+    const struct sim_input input = {.kind = kind, .now_us = cluster->now_us};
+    struct sim_outputs outputs;
+    if (kind != SIM_INPUT_START) {
+        sim_kernel_begin_step(machine->kernel);
+    }
+    if (type->step(machine->process, &input, &outputs) != SIM_NODE_OK) {
+        sim_cluster_violate(cluster, SIM_CHECK_CLIENT_PROGRAM_CRASHED,
+                            "client program %u: %s", machine->program,
+                            type->reason(machine->process));
+        return;
+    }
+    const struct sim_client_step *step =
+        type->program->client_step(machine->process);
+    machine->clock_us = step->clock_us;
+    sim_kernel_end_step(machine->kernel, true);
+    if (step->has_exited) {
+        take_exit(cluster, machine, step);
+    } else {
+        wake_at(cluster, machine, sim_max(step->wake_us, cluster->now_us + 1),
+                false);
+    }
+}
+
+static void start_process(struct sim_cluster *cluster,
+                          struct client_machine *machine)
+{
+    struct client_programs *all = programs_of(cluster);
+    struct sim_node_options options = cluster->scenario->raft;
+    struct sim_image image = {.first_index = 1};
+    const struct sim_program_start start = {
+        .now_us = cluster->now_us,
+        .incarnation = ++machine->incarnation,
+        .first_members = &cluster->initial,
+        .usual = &cluster->scenario->raft,
+        .image = &image,
+        .kernel = machine->kernel,
+        .served = &cluster->counts.served,
+        .faults_are_over = &all->faults_are_over};
+    options.id = machine->number;
+    options.n_nodes = cluster->n;
+    options.random_seed = sim_prng_next(&machine->seeds);
+    sim_kernel_start(machine->kernel, options.random_seed);
+    sim_kernel_set_day_shift(machine->kernel, 0);
+    uint64_t own_us = sim_kernel_day_offset_us(machine->kernel);
+    all->day_offset_us = all->day_offset_us > 0 ? all->day_offset_us : own_us;
+    sim_kernel_set_day_shift(machine->kernel,
+                             (int64_t)(all->day_offset_us - own_us));
+    machine->process = cluster->type->create(&options, &image);
+    cluster->type->program->begin(machine->process, &start, &image);
+    step_process(cluster, machine, SIM_INPUT_START);
+}
+
+static void wake(struct sim_cluster *cluster, struct client_machine *machine)
+{
+    if (machine->wake_us != cluster->now_us) {
+        return;
+    }
+    machine->wake_us = SIM_NEVER;
+    if (!machine->wants_start) {
+        step_process(cluster, machine, SIM_INPUT_TIMER);
+        return;
+    }
+    machine->wants_start = false;
+    end_process(cluster, machine);
+    if (machine->hook_of == SIM_NONE ||
+        sim_cluster_is_up(cluster, machine->hook_of)) {
+        start_process(cluster, machine);
+    }
+}
+
+void client_programs__note_start(struct sim_cluster *cluster, uint32_t node)
+{
+    FOR_EACH_MACHINE (machine, cluster) {
+        if (machine->hook_of == node) {
+            end_process(cluster, machine);
+            wake_at(cluster, machine, cluster->now_us, true);
+        }
+    }
+}
+
+/* --- packets -------------------------------------------------------------- */
+
+void client_programs__post(struct sim_cluster *cluster,
+                           const struct sim_kernel_packet *sent)
+{
+    bool is_request = sent->from > cluster->n;
+    uint32_t node = is_request ? sent->to : sent->from;
+    if (node > cluster->n) { /* Client programs do not reach each other. */
+        return;
+    }
+    /* A request leaves after each time that its program has read, so that the
+     * times in a history enclose the operation. */
+    uint64_t leaves_us =
+        is_request ? machine_of(cluster, sent->from)->clock_us : 0;
+    uint32_t slot = sim_packets_put(cluster->packets, sent->from, sent->to,
+                                    sent->bytes, sent->size, 1);
+    sim_event_queue_push(cluster->queue,
+                         sim_max(cluster->now_us, leaves_us) +
+                             cluster__client_delay_us(cluster, node),
+                         SIM_QUEUE_KERNEL, is_request ? node : SIM_NONE,
+                         EVENT_PACKET | slot);
+    if (!is_request && sent->is_new && cluster->traits.lacks_service) {
+        /* Scripts that wait for a commit have to do with any reply. */
+        NOTE_EVENT(cluster, SIM_EVENT_COMMITTED, .node = node,
+                   .index = ++cluster->counts.served.writes);
+    }
+    if (!is_request && sent->is_new) {
+        machine_of(cluster, sent->to)->was_answered = true;
+    }
+}
+
+static void deliver(struct sim_cluster *cluster, uint32_t slot)
+{
+    struct sim_kernels *kernels = world_of(cluster)->kernels;
+    const struct sim_packet *packet = sim_packets_get(cluster->packets, slot);
+    bool is_request = packet->from > cluster->n;
+    uint32_t node = is_request ? packet->to : packet->from;
+    struct sim_kernel *kernel = sim_kernel_of(kernels, packet->to);
+    bool arrives = sim_kernel_has_power(kernel) &&
+                   (is_request ? cluster__is_reached(cluster, node)
+                               : sim_cluster_is_heard(cluster, node));
+    if (arrives) {
+        uint32_t number = is_request ? packet->from : packet->to;
+        sim_trace_client_packet(cluster->trace, cluster->now_us,
+                                machine_of(cluster, number)->program, node,
+                                is_request, packet->bytes, packet->size);
+        sim_kernels_deliver(kernels, packet->from, packet->to, packet->bytes,
+                            packet->size);
+    } else {
+        sim_kernels_lose(kernels, packet->bytes);
+    }
+    sim_packets_drop(cluster->packets, slot);
+    if (arrives && is_request && sim_kernel_has_events(kernel)) {
+        step_of(cluster)->is_for_client = true;
+        cluster__step(cluster, node,
+                      &(struct sim_input){.kind = SIM_INPUT_TIMER});
+        step_of(cluster)->is_for_client = false;
+    }
+}
+
+bool client_programs__take_event(struct sim_cluster *cluster,
+                                 const struct sim_event *event)
+{
+    if ((event->b & EVENT_PACKET) != 0) {
+        deliver(cluster, (uint32_t)event->b);
+    } else if ((event->b & EVENT_WAKE) != 0) {
+        wake(cluster, machine_of(cluster, (uint32_t)event->b));
+        return true;
+    } else if (event->a == SIM_NONE) {
+        sim_kernels_fire_alarm(world_of(cluster)->kernels, event->b);
+    } else {
+        return false;
+    }
+    FOR_EACH_MACHINE (machine, cluster) {
+        if (machine->process != NULL && cluster->contract[0] == '\0' &&
+            sim_kernel_has_events(machine->kernel)) {
+            step_process(cluster, machine, SIM_INPUT_TIMER);
+        }
+    }
+    return true;
+}
+
+/* --- the end of a run ----------------------------------------------------- */
+
+bool sim_client_programs_finish(struct sim_cluster *cluster)
+{
+    struct client_programs *all = programs_of(cluster);
+    uint64_t within_us = cluster->scenario->expect.progress_within_us;
+    const struct client_machine *running = NULL;
+    FOR_EACH_MACHINE (machine, cluster) {
+        bool runs = machine->hook_of == SIM_NONE &&
+                    (machine->process != NULL || machine->wants_start);
+        running = runs && running == NULL ? machine : running;
+        if (runs && !all->faults_are_over && machine->process != NULL) {
+            wake_at(cluster, machine, cluster->now_us, false);
+        }
+    }
+    if (running != NULL && !all->faults_are_over) {
+        all->faults_are_over = true;
+        all->deadline_us = cluster->now_us + within_us;
+        SIM_REPORT(cluster, SIM_WORLD_TEXT,
+                   .text = "client programs learn that the faults are over");
+    } else if (running != NULL && cluster->now_us > all->deadline_us) {
+        sim_cluster_violate(
+            cluster, SIM_CHECK_CLIENT_PROGRAM_HANGS,
+            "client program %u has not finished %s after its standard input "
+            "had ended (\"progress_within\"). It ignores that input, or the "
+            "cluster does not serve it",
+            running->program, sim_duration(within_us).text);
+        return false;
+    } else if (running == NULL && all != NULL && all->history.size > 0 &&
+               cluster->checker != NULL) {
+        cluster->type->program->check_history(all->history.bytes,
+                                              cluster->checker);
+        all->history.size = 0;
+    }
+    return running != NULL;
+}
+
+bool sim_client_programs_are_idle(const struct sim_cluster *cluster)
+{
+    bool is_idle = false;
+    FOR_EACH_MACHINE (machine, cluster) {
+        is_idle |= machine->hook_of == SIM_NONE && !machine->was_answered;
+    }
+    return is_idle;
+}
+
+/* --- new and free --------------------------------------------------------- */
+
+void client_programs__new(struct sim_cluster *cluster, uint64_t seed)
+{
+    uint32_t count = cluster->traits.n_client_programs * cluster->n;
+    if (count == 0) {
+        return;
+    }
+    struct client_programs *all =
+        sim_calloc(1, sizeof *all + count * sizeof *all->machines);
+    world_of(cluster)->client_programs = all;
+    all->count = count;
+    for (uint32_t i = 0; i < count; i++) {
+        struct client_machine *machine = &all->machines[i];
+        uint32_t index = i / cluster->n;
+        uint32_t node = i % cluster->n + 1;
+        bool is_hook = (cluster->type->program->hooks >> index & 1u) != 0;
+        *machine = (struct client_machine){
+            .number = cluster->n + 1 + i,
+            .program = index + 1,
+            .hook_of = is_hook ? node : SIM_NONE,
+            .seeds = sim_prng_stream(seed, SIM_STREAM_NODE, node, 1 + index),
+            .wake_us = SIM_NEVER};
+        if (is_hook || node == 1) {
+            machine->kernel =
+                sim_kernel_of(world_of(cluster)->kernels, machine->number);
+        }
+        if (!is_hook && node == 1) {
+            wake_at(cluster, machine, 0, true);
+        }
+    }
+}
+
+void client_programs__free(struct sim_cluster *cluster)
+{
+    FOR_EACH_MACHINE (machine, cluster) {
+        if (machine->process != NULL) {
+            cluster->type->destroy(machine->process);
+        }
+    }
+    if (programs_of(cluster) != NULL) {
+        free(programs_of(cluster)->history.bytes);
+        free(programs_of(cluster));
+    }
+}

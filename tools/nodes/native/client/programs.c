@@ -1,0 +1,134 @@
+#include "tools/nodes/native/client/programs.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/nodes/native/client/forming.h"
+#include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/debug/console.h"
+#include "tools/nodes/native/linux/addresses.h"
+#include "tools/nodes/native/linux/sockets.h"
+#include "tools/nodes/native/linux/threads.h"
+
+/* In hexadecimal digits, this much still fits into a line to raftsim. */
+#define MAX_HISTORY_MIB 16u
+
+static struct {
+    bool faults_are_over;
+    int exit_code;           /* Valid once the incarnation `has_exited`. */
+    struct sim_text history; /* Standard output, if that is a history. */
+} own;
+
+struct sim_server_programs programs_of_run(void)
+{
+    if (source.formed_into == NULL) {
+        return settings.programs;
+    }
+    return (struct sim_server_programs){&settings.form.program,
+                                        settings.form.program.command != NULL};
+}
+
+const struct sim_server_program *programs_own(void)
+{
+    return machine.node > machine.nodes
+               ? &programs_of_run()
+                      .items[(machine.node - 1) / machine.nodes - 1]
+               : NULL;
+}
+
+uint32_t programs_choose_node(void)
+{
+    if (programs_own() == NULL || programs_own()->after_start ||
+        source.formed_into != NULL) {
+        return (machine.node - 1) % machine.nodes + 1;
+    }
+    return 1 + (uint32_t)sim_prng_below(&machine.random, machine.nodes);
+}
+
+void programs_add_addresses(void)
+{
+    for (uint32_t i = 1; i <= programs_of_run().n_items * machine.nodes; i++) {
+        addresses_add(machine.nodes + i,
+                      sim_phrase("10.98.%u.%u", i / 250, 1 + i % 250).text, 1);
+    }
+}
+
+void programs_take_input(const cJSON *input)
+{
+    if (input_member(input, "faults_over") != NULL && !own.faults_are_over) {
+        own.faults_are_over = true;
+        console_end_input();
+    }
+}
+
+bool programs_take_output(int descriptor, const char *data, size_t size)
+{
+    if (!programs_own()->history || descriptor != STDOUT_FILENO) {
+        return true;
+    }
+    bytes_add(&own.history, data, size);
+    if (own.history.size >> 20 >= MAX_HISTORY_MIB) {
+        kit_fail("a client program has printed a history of more than %u MiB",
+                 MAX_HISTORY_MIB);
+    }
+    return false;
+}
+
+/* Returns whether the program is started again after it has exited. */
+static bool restarts(void)
+{
+    const struct sim_server_program *program = programs_own();
+    bool is_listed = program->after_start && own.exit_code != 0;
+    for (uint32_t i = 0; i < program->restart_on_exit.n_items; i++) {
+        is_listed |=
+            program->restart_on_exit.items[i] == (uint32_t)own.exit_code;
+    }
+    return is_listed && (own.exit_code != 0 || !own.faults_are_over);
+}
+
+void programs_take_exit(int code)
+{
+    own.exit_code = code;
+    if (code != 0 && source.formed_into != NULL) {
+        kit_fail("/form/program: it exits with %d. Its last line was: %.200s",
+                 code, console_last_line());
+    }
+    /* It cannot have found anything yet, so its command is probably wrong. */
+    if (code != 0 && !restarts() && incarnation.is_first &&
+        !traffic.has_received) {
+        kit_fail("/programs/%u: it exits with %d before any node has answered "
+                 "it. If it does so whenever a node is down, put that code "
+                 "into its \"restart_on_exit\". Its last line was: %.200s",
+                 (unsigned)(programs_own() - settings.programs.items), code,
+                 console_last_line());
+    }
+    if (source.formed_into != NULL) {
+        forming_keep_disk();
+    }
+    incarnation.has_exited = true;
+    threads_halt();
+}
+
+void programs_report(uint64_t clock_us)
+{
+    struct sim_json_writer *output = output_object();
+    sim_json_open_object(output, "client_program");
+    sim_json_put_number(output, "clock_us", clock_us);
+    if (incarnation.has_exited) {
+        char *lines = console_last_lines();
+        for (char *end = lines; (end = strchr(end, '\n')) != NULL;) {
+            *end = end[1] != '\0' ? ' ' : '\0';
+        }
+        sim_json_put_number(output, "exit_code", (uint64_t)own.exit_code);
+        sim_json_put_bool(output, "restarts", restarts());
+        pipe_put_text(output, "last_line", console_last_line());
+        pipe_put_text(output, "last_lines", lines);
+        sim_text_put(&own.history, own.history.size > 0 ? "\n" : "");
+        sim_json_put_bytes(output, "history",
+                           (const uint8_t *)own.history.bytes,
+                           own.history.size);
+        free(lines);
+    }
+    sim_json_close_object(output);
+}
