@@ -1,7 +1,5 @@
 /* The raftsim program's main(): runs the command that the first argument names,
  * and fails if standard output could not be written. */
-#define _XOPEN_SOURCE 700
-
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>

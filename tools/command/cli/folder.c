@@ -1,4 +1,3 @@
-#define _XOPEN_SOURCE 700
 #include "tools/command/cli/folder.h"
 
 #include <dirent.h>

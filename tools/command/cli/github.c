@@ -1,5 +1,3 @@
-#define _XOPEN_SOURCE 700
-
 #include "tools/command/cli/github.h"
 
 #include <errno.h>

@@ -1,6 +1,4 @@
 /* Prints help as man pages, in man(7). An item is a term with its text. */
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/command/cli/help.h"
 
 #include <ctype.h>

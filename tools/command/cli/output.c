@@ -1,5 +1,3 @@
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/command/cli/output.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"

@@ -1,5 +1,3 @@
-#define _XOPEN_SOURCE 700
-
 #include "tools/command/cli/shipped.h"
 
 #include <stdbool.h>

@@ -1,7 +1,3 @@
-#ifndef _GNU_SOURCE
-#define _POSIX_C_SOURCE 200809L
-#endif
-
 #include "tools/command/cli/text_file.h"
 
 #include <errno.h>

@@ -1,6 +1,4 @@
 /* Turns a traced event into stack frames with lines of the user's source. */
-#define _XOPEN_SOURCE 700
-
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>

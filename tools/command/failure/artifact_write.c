@@ -1,6 +1,4 @@
 /* Writes saved failures, the JSON files that reproduce a run (artifact.h). */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <inttypes.h>
 #include <libgen.h>

@@ -1,5 +1,3 @@
-#define _XOPEN_SOURCE 700
-
 #include "tools/command/process/pool.h"
 
 #include <assert.h>

@@ -1,5 +1,3 @@
-#define _XOPEN_SOURCE 700
-
 #include "tools/command/runner/death.h"
 
 #include <signal.h>

@@ -1,5 +1,3 @@
-#define _XOPEN_SOURCE 700
-
 #include "tools/command/shrink/oracle.h"
 
 #include <signal.h>

@@ -1,8 +1,6 @@
 /* Attacks the runs of `raftsim test` that broke a safety rule without harm:
  * adds faults, or provokes the same on a new cluster, until a property is
  * violated (harm). Also keeps the temporary files, and frees the test. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,4 @@
 /* The command `build-go` compiles a Raft in Go into a program for --node. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,6 @@
 /* `raftsim explain` repeats a failing run, and prints its "narrative": the few
  * steps (inputs to nodes) that led to the failure, as text, JSON or a diagram.
  * A "rule" says what a correct node does in a single step. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

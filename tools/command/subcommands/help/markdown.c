@@ -1,8 +1,6 @@
 /* Prints the Markdown of the manual as text for a terminal, in the layout of
  * the other help pages. It knows only what the manual uses: headings,
  * paragraphs, lists, tables, code, links and bold type. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,4 @@
 /* Runs a measurement as a plan with an item for each row. */
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/command/subcommands/measure/measure.h"
 
 #include <stdlib.h>

@@ -1,7 +1,5 @@
 /* The command `raftsim replay` runs saved failures (artifacts) again, and
  * reports whether each still fails. "Isolated" means in a child process. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <inttypes.h>
 #include <libgen.h>

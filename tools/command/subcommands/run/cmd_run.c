@@ -1,7 +1,5 @@
 /* The command `raftsim run`: its options, the loop that simulates each scenario
  * file with one seed, and the JUnit report. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,5 @@
 /* Makes one run of `raftsim run`, saves its failure and reports it. It also
  * handles the trace file, and warns of a scenario shrunk with another Raft. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>

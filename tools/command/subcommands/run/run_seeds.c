@@ -1,7 +1,5 @@
 /* Runs scenarios with many seeds and prints the totals, for --seeds and for the
  * workers of `raftsim sweep`. `i` is an index in a seed_loop's `files`. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,5 @@
 /* The command `shrink` reduces a failure to a small scenario. The oracle runs
  * the candidates; the control is a correct Raft that must pass the result. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,6 @@
 /* Saves the scenarios that come from a stream, such as standard input, because
  * workers read each scenario again and again. Such a file is named stdin-HASH,
  * and stays beside the failures if one of them needs it. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,6 +1,4 @@
 /* Runs a sweep: saves, prints and reports the failures of each batch. */
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/command/subcommands/sweep/sweep.h"
 
 #include <stdlib.h>

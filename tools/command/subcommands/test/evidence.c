@@ -3,8 +3,6 @@
  *
  * Only shrinking and rates (how often other seeds fail alike) depend on the
  * time left. Saving, explaining and drawing take at most two runs each. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
