@@ -116,6 +116,11 @@ const struct sim_json_value *sim_json_first(const struct sim_json *json,
 const struct sim_json_value *sim_json_next(const struct sim_json *json,
                                            const struct sim_json_value *value);
 
+/* A loop over those values, which declares `each`. */
+#define SIM_JSON_FOR_EACH(each, json, value)                                   \
+    for (const struct sim_json_value *(each) = sim_json_first(json, value);    \
+         (each) != NULL; (each) = sim_json_next(json, each))
+
 /* The first value of key `name`; NULL if there is none or `object` is none. */
 const struct sim_json_value *
 sim_json_member(const struct sim_json *json,

@@ -80,13 +80,8 @@ static void add_acceptance(struct sim_checker *checker,
                            const struct checker_acceptance *acceptance)
 {
     size_t slot = acceptance_slot(checker, acceptance->position);
-    checker->acceptances =
-        sim_grow(checker->acceptances, &checker->acceptances_capacity,
-                 checker->n_acceptances + 1, sizeof *checker->acceptances);
-    memmove(&checker->acceptances[slot + 1], &checker->acceptances[slot],
-            (checker->n_acceptances - slot) * sizeof *checker->acceptances);
-    checker->acceptances[slot] = *acceptance;
-    checker->n_acceptances++;
+    SIM_INSERT(checker->acceptances, checker->n_acceptances,
+               checker->acceptances_capacity, slot, *acceptance);
 }
 
 SIM_RARE static bool report_unasked(struct sim_checker *checker, uint32_t id,

@@ -41,10 +41,9 @@ static uint32_t past_index_of(struct sim_faults *faults,
             return i;
         }
     }
-    faults->past = sim_grow(faults->past, &faults->past_capacity,
-                            (size_t)faults->n_past + 1, sizeof *faults->past);
-    faults->past[faults->n_past] = (struct faults_past){.trigger = any};
-    return faults->n_past++;
+    SIM_PUSH(faults->past, faults->n_past, faults->past_capacity,
+             (struct faults_past){.trigger = any});
+    return faults->n_past - 1;
 }
 
 void faults__begin_past(struct sim_faults *faults)

@@ -156,11 +156,9 @@ bool operations_key(struct operations *operations, const char *at,
 uint32_t operations_add(struct operations *operations,
                         const struct operation *operation)
 {
-    operations->items =
-        sim_grow(operations->items, &operations->capacity,
-                 operations->count + 1, sizeof *operations->items);
-    operations->items[operations->count] = *operation;
-    return (uint32_t)operations->count++;
+    SIM_PUSH(operations->items, operations->count, operations->capacity,
+             *operation);
+    return (uint32_t)operations->count - 1;
 }
 
 size_t operations_count(const struct operations *operations,

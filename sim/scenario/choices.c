@@ -94,8 +94,7 @@ static uint64_t drawn_index(struct scenario_reader *reader,
     }
     uint64_t nth = sim_prng_below(&prng, drawn->n_values);
     uint64_t index = 0;
-    const struct sim_json_value *each = sim_json_first(&reader->json, drawn);
-    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+    SIM_JSON_FOR_EACH (each, &reader->json, drawn) {
         uint64_t own = read_choice_index(reader, each, list);
         index = each->place == nth ? own : index;
     }
@@ -136,8 +135,7 @@ static void read_one_of(struct scenario_reader *reader,
         return;
     }
     uint64_t index = drawn_index(reader, value, list);
-    const struct sim_json_value *each = sim_json_first(&reader->json, list);
-    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+    SIM_JSON_FOR_EACH (each, &reader->json, list) {
         if (each->place == index) {
             drawn = each;
         } else if (!reader->is_validated) {

@@ -185,8 +185,7 @@ static void note_drawn_rates(struct scenario_reader *reader,
     struct sim_scenario *scenario = out;
     scenario->drawn_clocks = scenario__allocate(reader, value->n_values,
                                                 sizeof *scenario->drawn_clocks);
-    const struct sim_json_value *each = sim_json_first(&reader->json, value);
-    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+    SIM_JSON_FOR_EACH (each, &reader->json, value) {
         scenario->drawn_clocks[each->place] = scenario__has(
             reader, sim_json_member(&reader->json, each, "rate"), "one_of");
     }

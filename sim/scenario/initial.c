@@ -10,8 +10,7 @@ void scenario__check_terms(struct scenario_reader *reader,
                            const uint64_t *terms)
 {
     uint64_t before = 0;
-    const struct sim_json_value *each = sim_json_first(&reader->json, value);
-    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+    SIM_JSON_FOR_EACH (each, &reader->json, value) {
         uint64_t term = terms[each->place];
         if (term > 0 && term < before) {
             sim_json_refuse(

@@ -33,11 +33,8 @@ static struct entry *find_or_add_entry(struct entries *entries,
             break;
         }
     }
-    entries->items = sim_grow(entries->items, &entries->capacity,
-                              entries->count + 1, sizeof *entries->items);
-    memmove(&entries->items[at + 1], &entries->items[at],
-            (entries->count++ - at) * sizeof *entries->items);
-    entries->items[at] = (struct entry){.option = *option};
+    SIM_INSERT(entries->items, entries->count, entries->capacity, at,
+               (struct entry){.option = *option});
     return &entries->items[at];
 }
 

@@ -39,9 +39,8 @@ static void add_to_group(struct groups *groups, const struct traced_event *item,
         i++;
     }
     if (i == groups->count) {
-        groups->items = sim_grow(groups->items, &groups->capacity,
-                                 ++groups->count, sizeof *groups->items);
-        groups->items[i] = (struct group){.thread.is_stuck = is_stuck};
+        SIM_PUSH(groups->items, groups->count, groups->capacity,
+                 (struct group){.thread.is_stuck = is_stuck});
     }
     struct diagnosis_thread *thread = &groups->items[i].thread;
     groups->items[i].item = item;

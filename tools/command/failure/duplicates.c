@@ -28,15 +28,14 @@ uint64_t duplicates_add(struct duplicates *duplicates, const char *path,
                         const struct failure *failure, uint64_t seed)
 {
     struct duplicate_group *group = find(duplicates, path, failure);
-    if (group == NULL) {
-        duplicates->groups =
-            sim_grow(duplicates->groups, &duplicates->capacity,
-                     duplicates->count + 1, sizeof *duplicates->groups);
-        group = &duplicates->groups[duplicates->count++];
-        *group = (struct duplicate_group){
-            .path = path, .failure = *failure, .first_seed = seed};
+    if (group != NULL) {
+        return ++group->count;
     }
-    return ++group->count;
+    struct duplicate_group first = {
+        .path = path, .failure = *failure, .first_seed = seed, .count = 1};
+    SIM_PUSH(duplicates->groups, duplicates->count, duplicates->capacity,
+             first);
+    return 1;
 }
 
 void duplicates_print_rest(const struct duplicates *duplicates,

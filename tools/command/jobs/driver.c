@@ -112,9 +112,7 @@ static uint32_t submit(struct driver *driver, struct driver_worker worker,
         strvec_free(&argv);
     }
     assert(number == driver->n_submitted);
-    driver->workers = sim_grow(driver->workers, &driver->capacity, number + 1,
-                               sizeof *driver->workers);
-    driver->workers[driver->n_submitted++] = worker;
+    SIM_PUSH(driver->workers, driver->n_submitted, driver->capacity, worker);
     driver->n_open++;
     worker.job->n_workers++;
     if (driver->end != DRIVER_DONE) {

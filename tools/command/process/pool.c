@@ -129,10 +129,8 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
     }
     job->limits = *limits;
     job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
-    pool->jobs = sim_grow(pool->jobs, &pool->capacity, (size_t)pool->n_jobs + 1,
-                          sizeof(struct job *));
-    pool->jobs[pool->n_jobs] = job;
-    return pool->n_jobs++;
+    SIM_PUSH(pool->jobs, pool->n_jobs, pool->capacity, job);
+    return pool->n_jobs - 1;
 }
 
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,

@@ -12,11 +12,6 @@ struct list {
     size_t count, capacity;
 };
 
-static void append(struct list *list, struct tree_thread thread)
-{
-    SIM_PUSH(list->items, list->count, list->capacity, thread);
-}
-
 static void add_threads(struct list *list, pid_t process)
 {
     DIR *folder = opendir(sim_phrase("/proc/%d/task", (int)process).text);
@@ -24,7 +19,8 @@ static void add_threads(struct list *list, pid_t process)
     while (folder != NULL && (each = readdir(folder)) != NULL) {
         pid_t id = (pid_t)strtol(each->d_name, NULL, 10);
         if (id > 0) {
-            append(list, (struct tree_thread){process, id});
+            SIM_PUSH(list->items, list->count, list->capacity,
+                     (struct tree_thread){process, id});
         }
     }
     if (folder != NULL) {
@@ -49,6 +45,6 @@ struct tree_thread *tree_threads(pid_t process)
             fclose(file);
         }
     }
-    append(&list, (struct tree_thread){0});
+    SIM_PUSH(list.items, list.count, list.capacity, (struct tree_thread){0});
     return list.items;
 }

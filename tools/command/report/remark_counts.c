@@ -55,13 +55,10 @@ static struct remark_count *item_of(struct remark_counts *counts,
     if (at < counts->count && compare(&counts->items[at], kind, pointer) == 0) {
         return &counts->items[at];
     }
-    counts->items = sim_grow(counts->items, &counts->capacity,
-                             counts->count + 1, sizeof *counts->items);
-    memmove(counts->items + at + 1, counts->items + at,
-            (counts->count - at) * sizeof *counts->items);
-    counts->items[at] = (struct remark_count){
-        .kind = kind, .pointer = sim_strdup(pointer), .first = UINT64_MAX};
-    counts->count++;
+    SIM_INSERT(counts->items, counts->count, counts->capacity, at,
+               (struct remark_count){.kind = kind,
+                                     .pointer = sim_strdup(pointer),
+                                     .first = UINT64_MAX});
     return &counts->items[at];
 }
 

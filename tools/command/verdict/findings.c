@@ -78,10 +78,8 @@ void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
         }
         return;
     }
-    verdict->findings =
-        sim_grow(verdict->findings, &verdict->capacity, verdict->n_findings + 1,
-                 sizeof *verdict->findings);
-    verdict->findings[verdict->n_findings++] = finding;
+    SIM_PUSH(verdict->findings, verdict->n_findings, verdict->capacity,
+             finding);
 }
 
 /* Orders findings. A run has one failure, so no two examples are equal. */

@@ -109,9 +109,7 @@ static void add_entry(struct test_plan *plan, uint32_t topic,
     struct test_entry entry = {scenario, .topic = topic};
     entry.scenario.needs |= test_topics[topic].needs;
     entry.omission = test_plan_check(plan, &entry);
-    plan->entries = sim_grow(plan->entries, &plan->capacity, plan->count + 1,
-                             sizeof *plan->entries);
-    plan->entries[plan->count++] = entry;
+    SIM_PUSH(plan->entries, plan->count, plan->capacity, entry);
 }
 
 /* Returns the first entry of the topic that runs with at least `seeds` required

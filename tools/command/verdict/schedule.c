@@ -27,9 +27,7 @@
 
 static void add_slice(struct test_schedule *schedule, struct test_slice slice)
 {
-    schedule->slices = sim_grow(schedule->slices, &schedule->capacity,
-                                schedule->count + 1, sizeof slice);
-    schedule->slices[schedule->count++] = slice;
+    SIM_PUSH(schedule->slices, schedule->count, schedule->capacity, slice);
 }
 
 /* Returns how many of `count` runs go to a shard, after `n_dealt` others. */

@@ -29,14 +29,11 @@ static void count_violation(struct compare *compare, uint32_t node,
             return;
         }
     }
-    compare->violations =
-        sim_grow(compare->violations, &compare->violations_capacity,
-                 compare->n_violations + 1, sizeof *compare->violations);
-    struct compare_violation *more =
-        &compare->violations[compare->n_violations++];
-    *more = (struct compare_violation){.count = {0}};
-    snprintf(more->what, sizeof more->what, "%s", what);
-    more->count[node] = 1;
+    struct compare_violation more = {.count = {0}};
+    snprintf(more.what, sizeof more.what, "%s", what);
+    more.count[node] = 1;
+    SIM_PUSH(compare->violations, compare->n_violations,
+             compare->violations_capacity, more);
 }
 
 static enum compare_end end_of(const struct outcome *outcome)

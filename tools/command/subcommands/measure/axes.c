@@ -10,11 +10,10 @@
 struct axes_column *axes_add(struct axes *axes, const char *key,
                              bool shares_axis)
 {
-    axes->columns = sim_grow(axes->columns, &axes->capacity, axes->count + 1,
-                             sizeof *axes->columns);
-    axes->columns[axes->count] = (struct axes_column){
-        .key = sim_strdup(key), .shares_axis = shares_axis};
-    return &axes->columns[axes->count++];
+    SIM_PUSH(axes->columns, axes->count, axes->capacity,
+             (struct axes_column){.key = sim_strdup(key),
+                                  .shares_axis = shares_axis});
+    return &axes->columns[axes->count - 1];
 }
 
 size_t axes_count_rows(const struct axes *axes)

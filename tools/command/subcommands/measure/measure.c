@@ -125,11 +125,9 @@ static void take_failure(const struct measurement *measurement, struct row *row,
             return;
         }
     }
-    row->failures = sim_grow(row->failures, &row->failures_capacity,
-                             row->n_failures + 1, sizeof *row->failures);
-    struct row_failure *failure = &row->failures[row->n_failures++];
-    *failure = (struct row_failure){failed_run_copy(outcome->failure), 1};
-    save(measurement, row, &failure->first);
+    struct row_failure failure = {failed_run_copy(outcome->failure), 1};
+    save(measurement, row, &failure.first);
+    SIM_PUSH(row->failures, row->n_failures, row->failures_capacity, failure);
 }
 
 static void take_samples(struct row *row, struct sample_origin origin,

@@ -107,12 +107,7 @@ static size_t place_of(const struct sweep_corpus *corpus, const char *file)
 void sweep_corpus_add(struct sweep_corpus *corpus, struct sweep_kept kept)
 {
     size_t at = place_of(corpus, kept.file);
-    corpus->items = sim_grow(corpus->items, &corpus->capacity,
-                             corpus->count + 1, sizeof *corpus->items);
-    memmove(corpus->items + at + 1, corpus->items + at,
-            (corpus->count - at) * sizeof *corpus->items);
-    corpus->items[at] = kept;
-    corpus->count++;
+    SIM_INSERT(corpus->items, corpus->count, corpus->capacity, at, kept);
 }
 
 struct sweep_kept *sweep_corpus_find(const struct sweep_corpus *corpus,

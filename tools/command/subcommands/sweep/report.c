@@ -22,13 +22,8 @@ void sweep_scenario_add(struct sweep_scenario *scenario,
                         struct failed_run failure)
 {
     size_t at = failure_place(scenario, failure.seed);
-    scenario->failures =
-        sim_grow(scenario->failures, &scenario->failures_capacity,
-                 scenario->n_failures + 1, sizeof *scenario->failures);
-    memmove(scenario->failures + at + 1, scenario->failures + at,
-            (scenario->n_failures - at) * sizeof *scenario->failures);
-    scenario->failures[at] = failure;
-    scenario->n_failures++;
+    SIM_INSERT(scenario->failures, scenario->n_failures,
+               scenario->failures_capacity, at, failure);
 }
 
 const struct failed_run *
@@ -51,13 +46,8 @@ void sweep_scenario_add_digest(struct sweep_scenario *scenario,
         scenario->digests[at].batch == digest.batch) {
         return;
     }
-    scenario->digests =
-        sim_grow(scenario->digests, &scenario->digests_capacity,
-                 scenario->n_digests + 1, sizeof *scenario->digests);
-    memmove(scenario->digests + at + 1, scenario->digests + at,
-            (scenario->n_digests - at) * sizeof *scenario->digests);
-    scenario->digests[at] = digest;
-    scenario->n_digests++;
+    SIM_INSERT(scenario->digests, scenario->n_digests,
+               scenario->digests_capacity, at, digest);
 }
 
 /* --- questions ------------------------------------------------------------ */
