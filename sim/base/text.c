@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 
 #define US_PER_S UINT64_C(1000000)
+#define PPM_PER_PERCENT 10000u
 #define CUT "..."
 
 struct sim_text sim_text_in(char *buffer, size_t capacity)
@@ -120,16 +121,29 @@ const char *sim_or_separator(size_t index, size_t count)
     return index == 0 ? "" : between;
 }
 
-struct sim_quantity sim_duration(uint64_t us)
+/* Returns `value` in a unit that has the size `one`, with all its decimals. */
+static struct sim_quantity exactly(uint64_t value, uint64_t one,
+                                   const char *unit)
 {
-    const char *unit = us >= US_PER_S ? "s" : us >= 1000 ? "ms" : "us";
-    uint64_t one = us >= US_PER_S ? US_PER_S : us >= 1000 ? 1000 : 1;
     struct sim_quantity quantity;
     struct sim_text text = sim_text_in(quantity.text, sizeof quantity.text);
-    sim_text_add(&text, "%" PRIu64 "%s", us / one, us % one == 0 ? "" : ".");
-    for (uint64_t rest = us % one; rest > 0; rest = rest * 10 % one) {
+    sim_text_add(&text, "%" PRIu64 "%s", value / one,
+                 value % one == 0 ? "" : ".");
+    for (uint64_t rest = value % one; rest > 0; rest = rest * 10 % one) {
         sim_text_add(&text, "%" PRIu64, rest * 10 / one);
     }
     sim_text_add(&text, "%s", unit);
     return quantity;
+}
+
+struct sim_quantity sim_duration(uint64_t us)
+{
+    const char *unit = us >= US_PER_S ? "s" : us >= 1000 ? "ms" : "us";
+    uint64_t one = us >= US_PER_S ? US_PER_S : us >= 1000 ? 1000 : 1;
+    return exactly(us, one, unit);
+}
+
+struct sim_quantity sim_percent(uint32_t ppm)
+{
+    return exactly(ppm, PPM_PER_PERCENT, "%");
 }

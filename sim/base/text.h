@@ -1,4 +1,4 @@
-/* A string builder, and formatting of counts and times for messages. */
+/* A string builder, and formatting of counts, times and shares for messages. */
 #ifndef SIM_TEXT_H
 #define SIM_TEXT_H
 
@@ -60,5 +60,8 @@ struct sim_quantity sim_seconds_cut(uint64_t us, unsigned decimals);
 
 /* Returns "1.5s", "250ms" or "12us": exact, and as a scenario writes it. */
 struct sim_quantity sim_duration(uint64_t us);
+
+/* Returns "0.05%" for 500 parts per million: exact, in few digits. */
+struct sim_quantity sim_percent(uint32_t ppm);
 
 #endif

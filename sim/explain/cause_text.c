@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/base/percent.h"
 #include "sim/clients/waits.h"
 #include "sim/explain/internal.h"
 
@@ -81,13 +80,12 @@ static struct metric find_metric(const struct sim_cause *cause,
 
 static void add_metric(struct sim_text *text, struct metric metric)
 {
-    char percent[SIM_PERCENT_SIZE];
     if (metric.form == AS_SECONDS) {
         sim_text_put(text, sim_seconds(metric.value).text);
     } else if (metric.form == AS_DURATION) {
         sim_text_put(text, sim_duration(metric.value).text);
     } else if (metric.form == AS_PERCENT) {
-        sim_text_put(text, sim_percent((uint32_t)metric.value, percent));
+        sim_text_put(text, sim_percent((uint32_t)metric.value).text);
     } else {
         sim_text_add(text, "%" PRIu64, metric.value);
     }

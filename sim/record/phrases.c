@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "sim/base/percent.h"
 #include "sim/record/queries.h"
 
 /* A longer time in flight is worth mentioning. */
@@ -106,7 +105,6 @@ void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last)
 void sim_rec_add_clock(struct sim_text *text, const struct sim_recorder *rec,
                        uint32_t node, uint64_t time_us)
 {
-    char percent[SIM_PERCENT_SIZE];
     int32_t rate_ppm =
         sim_timeline_at(&rec->timeline, time_us)->of[node].rate_ppm;
     uint32_t off_ppm = (uint32_t)(rate_ppm < 0 ? -rate_ppm : rate_ppm);
@@ -114,10 +112,10 @@ void sim_rec_add_clock(struct sim_text *text, const struct sim_recorder *rec,
     if (off_ppm == 0) {
         return;
     }
-    sim_text_add(text, "runs %s too %s", sim_percent(off_ppm, percent),
+    sim_text_add(text, "runs %s too %s", sim_percent(off_ppm).text,
                  rate_ppm < 0 ? "slow" : "fast");
     if (rec->leases && options != NULL && off_ppm > options->clock_drift_ppm) {
         sim_text_add(text, ", but leases allow for %s",
-                     sim_percent(options->clock_drift_ppm, percent));
+                     sim_percent(options->clock_drift_ppm).text);
     }
 }

@@ -1,5 +1,6 @@
 /* This file checks records and messages against the rules of all groups. */
 #include <assert.h>
+#include <string.h>
 
 #include "sim/rules/internal.h"
 
@@ -15,6 +16,25 @@ static const struct sim_rule_group *const groups[] = {
 const struct sim_rule_group *sim_rule_group(size_t number)
 {
     return number < GROUP_COUNT ? groups[number] : NULL;
+}
+
+const struct sim_rule *sim_rule_at(size_t number)
+{
+    for (size_t i = 0; i < GROUP_COUNT; number -= groups[i++]->count) {
+        if (number < groups[i]->count) {
+            return &groups[i]->rules[number];
+        }
+    }
+    return NULL;
+}
+
+const struct sim_rule *sim_rule_named(const char *name)
+{
+    const struct sim_rule *rule = sim_rule_at(0);
+    for (size_t i = 1; rule != NULL && strcmp(rule->name, name) != 0; i++) {
+        rule = sim_rule_at(i);
+    }
+    return rule;
 }
 
 bool rules__report(struct sim_text *how, const char *format, ...)

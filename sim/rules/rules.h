@@ -81,6 +81,10 @@ struct sim_rule_group {
 /* Returns the group at this position, or NULL after the last. */
 const struct sim_rule_group *sim_rule_group(size_t number);
 
+/* These return a rule of any group, by its position or its name; or NULL. */
+const struct sim_rule *sim_rule_at(size_t number);
+const struct sim_rule *sim_rule_named(const char *name);
+
 /* These return the rule that the record, or the sent message `number`, breaks,
  * or NULL. Unless `how` is NULL, it gets text that continues a sentence about
  * what the node did: ", though it had voted for 2 in this term". */

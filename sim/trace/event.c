@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/percent.h"
 #include "sim/scenario/scenario.h"
 #include "sim/trace/internal.h"
 
@@ -77,17 +76,15 @@ static void add_end(struct sim_text *text, const char *before, uint32_t node)
 /* Adds " 35% of messages lost, 10% of messages twice:". */
 static void add_conditions(struct sim_text *text, const struct sim_weather *set)
 {
-    char percent[SIM_PERCENT_SIZE];
     const char *what =
         set->has_kind ? sim_message_kind_name(set->kind) : "messages";
     if (set->has_drop) {
-        sim_text_add(text, " %s of %s lost%s",
-                     sim_percent(set->drop_ppm, percent), what,
-                     set->has_duplicate || set->has_delay ? "," : ":");
+        sim_text_add(text, " %s of %s lost%s", sim_percent(set->drop_ppm).text,
+                     what, set->has_duplicate || set->has_delay ? "," : ":");
     }
     if (set->has_duplicate) {
         sim_text_add(text, " %s of %s twice%s",
-                     sim_percent(set->duplicate_ppm, percent), what,
+                     sim_percent(set->duplicate_ppm).text, what,
                      set->has_delay ? "," : ":");
     }
     if (set->has_delay) {

@@ -5,7 +5,6 @@ units += {'sim_base': files(
   'test_intern.c',
   'test_json_pretty.c',
   'test_json_read.c',
-  'test_percent.c',
   'test_table.c',
   'test_text.c',
   'test_utf8.c',

@@ -39,3 +39,20 @@ Test(text, times)
     cr_expect_str_eq(sim_duration(3846).text, "3.846ms");
     cr_expect_str_eq(sim_duration(1050000).text, "1.05s");
 }
+
+Test(text, percentages_are_exact_and_short)
+{
+    static const struct {
+        uint32_t ppm;
+        const char *text;
+    } cases[] = {
+        {0, "0%"},         {350000, "35%"},
+        {1000000, "100%"}, {500, "0.05%"},
+        {1, "0.0001%"},    {125000, "12.5%"},
+        {10100, "1.01%"},  {UINT32_MAX, "429496.7295%"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct sim_quantity percent = sim_percent(cases[i].ppm);
+        cr_expect_str_eq(percent.text, cases[i].text);
+    }
+}

@@ -15,8 +15,6 @@
 static struct strvec list_folders(void)
 {
     struct strvec folders = {0};
-    char *beside = self_sibling_path("nodes");
-    char *installed = self_installed(RAFTSIM_NODE_DIRECTORY);
     for (const char *list = getenv("RAFTSIM_NODES"); list != NULL;) {
         size_t size = strcspn(list, ":");
         if (size > 0) {
@@ -24,10 +22,8 @@ static struct strvec list_folders(void)
         }
         list = list[size] == ':' ? list + size + 1 : NULL;
     }
-    strvec_add(&folders, "%s", beside);
-    strvec_add(&folders, "%s", installed);
-    free(beside);
-    free(installed);
+    strvec_take(&folders, self_sibling_path("nodes"));
+    strvec_take(&folders, self_installed(RAFTSIM_NODE_DIRECTORY));
     return folders;
 }
 

@@ -8,11 +8,6 @@
 
 #include "sim/base/text.h"
 
-static int compare_names(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 bool folder_stems(const char *folder, const char *suffix, struct strvec *names)
 {
     size_t end = strlen(suffix);
@@ -28,9 +23,7 @@ bool folder_stems(const char *folder, const char *suffix, struct strvec *names)
         }
     }
     closedir(stream);
-    if (names->count > 0) {
-        qsort(names->items, names->count, sizeof(char *), compare_names);
-    }
+    strvec_sort(names);
     return true;
 }
 

@@ -134,6 +134,22 @@ void json_put_if_any(struct sim_json_writer *json, const char *name,
     }
 }
 
+void json_put_if_true(struct sim_json_writer *json, const char *name,
+                      bool value)
+{
+    if (value) {
+        sim_json_put_bool(json, name, true);
+    }
+}
+
+void json_put_if_nonzero(struct sim_json_writer *json, const char *name,
+                         uint64_t number)
+{
+    if (number > 0) {
+        sim_json_put_number(json, name, number);
+    }
+}
+
 char *json_finish(struct sim_json_writer *json)
 {
     sim_json_close_object(json);

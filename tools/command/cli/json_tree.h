@@ -52,6 +52,12 @@ void json_put_strings(struct sim_json_writer *json, const char *name,
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text);
 
+/* These write the member `name`, unless it is false or 0. */
+void json_put_if_true(struct sim_json_writer *json, const char *name,
+                      bool value);
+void json_put_if_nonzero(struct sim_json_writer *json, const char *name,
+                         uint64_t number);
+
 /* Closes the outermost object, and returns the JSON as a line, to be freed. */
 char *json_finish(struct sim_json_writer *json);
 

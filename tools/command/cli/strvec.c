@@ -12,10 +12,22 @@ void strvec_add(struct strvec *list, const char *format, ...)
     va_start(values, format);
     sim_text_add_list(&string, format, values);
     va_end(values);
+    strvec_take(list, string.bytes);
+}
+
+void strvec_take(struct strvec *list, const char *string)
+{
     list->items =
         sim_grow(list->items, &list->capacity, list->count + 2, sizeof(char *));
-    list->items[list->count++] = string.bytes;
+    list->items[list->count++] = string;
     list->items[list->count] = NULL;
+}
+
+void strvec_add_words(struct strvec *list, const char *const *words)
+{
+    for (; *words != NULL; words++) {
+        strvec_add(list, "%s", *words);
+    }
 }
 
 void strvec_add_all(struct strvec *list, const struct strvec *other)
@@ -49,6 +61,18 @@ bool strvec_equal(const struct strvec *a, const struct strvec *b)
         is_equal = strcmp(a->items[i], b->items[i]) == 0;
     }
     return is_equal;
+}
+
+static int compare_strings(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+void strvec_sort(struct strvec *list)
+{
+    if (list->count > 0) {
+        qsort(list->items, list->count, sizeof(char *), compare_strings);
+    }
 }
 
 void strvec_free(struct strvec *list)

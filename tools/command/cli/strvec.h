@@ -14,6 +14,12 @@ struct strvec {
 void strvec_add(struct strvec *list, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* Appends a string from malloc(), which then belongs to the list. */
+void strvec_take(struct strvec *list, const char *string);
+
+/* Appends copies of `words`, which NULL ends. */
+void strvec_add_words(struct strvec *list, const char *const *words);
+
 /* Appends copies of the strings of another list. */
 void strvec_add_all(struct strvec *list, const struct strvec *other);
 
@@ -24,6 +30,8 @@ bool strvec_has(const struct strvec *list, const char *string);
 
 /* Returns whether two lists have the same strings in the same order. */
 bool strvec_equal(const struct strvec *a, const struct strvec *b);
+
+void strvec_sort(struct strvec *list); /* In the order of strcmp(). */
 
 void strvec_free(struct strvec *list); /* Leaves the list empty. */
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "sim/node/set_json.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
 
@@ -89,11 +90,7 @@ static void put_thread(struct sim_json_writer *json,
     const char *what = thread->catches ? "catch" : "wait";
     sim_json_put_text(json, "what", thread->panics ? "panic" : what);
     sim_json_put_text(json, "text", thread->location.text);
-    sim_json_open_list(json, "nodes");
-    SIM_SET_FOR_EACH (node, &thread->nodes) {
-        sim_json_put_number(json, NULL, node);
-    }
-    sim_json_close_list(json);
+    sim_json_put_set(json, "nodes", &thread->nodes);
     sim_json_put_number(json, "count", thread->count);
     sim_json_put_bool(json, "stuck", thread->is_stuck);
     sim_json_put_bool(json, "suspect", thread->is_suspect);

@@ -46,9 +46,7 @@ struct strvec diagnosis_source_of(const char *path, uint64_t first,
          file != NULL && at <= last && getline(&line, &capacity, file) >= 0;
          at++) {
         if (at >= first) {
-            char *text = printable_line(line);
-            strvec_add(&lines, "%s", text);
-            free(text);
+            strvec_take(&lines, printable_line(line));
         }
     }
     free(line);

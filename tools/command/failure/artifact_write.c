@@ -234,9 +234,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     if (limits->max_steps != SIM_UNLIMITED) {
         sim_json_put_number(writer, "max_steps", limits->max_steps);
     }
-    if (limits->max_time_us > 0) {
-        sim_json_put_number(writer, "max_time_us", limits->max_time_us);
-    }
+    json_put_if_nonzero(writer, "max_time_us", limits->max_time_us);
     sim_json_open_object(writer, "failure");
     sim_json_put_text(writer, "what", failure->what);
     json_put_if_any(writer, "check", failure->check);

@@ -52,16 +52,7 @@ bool root_cause_is_checked(const char *rule, const struct sim_node_type *type,
 {
     bool sees_votes = !sim_traits_of(type).hides_vote ||
                       (result->rules_off & SIM_OFF_NO_MESSAGE_READ) == 0;
-    const struct sim_rule_group *group;
-    for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
-        for (size_t k = 0; k < group->count; k++) {
-            if (strcmp(group->rules[k].name, rule) == 0) {
-                return sim_off_why(&group->rules[k], result->rules_off) ==
-                           NULL &&
-                       (sees_votes ||
-                        group->rules[k].fact_kind != REC_FACT_VOTE);
-            }
-        }
-    }
-    return false;
+    const struct sim_rule *row = sim_rule_named(rule);
+    return row != NULL && sim_off_why(row, result->rules_off) == NULL &&
+           (sees_votes || row->fact_kind != REC_FACT_VOTE);
 }

@@ -46,9 +46,7 @@ void subcommand_add(struct subcommand *self, const char *const *words,
         self->pool = pool_new(&options, &self->client);
     }
     strvec_add(&argv, "%s", self->plan->executable);
-    for (; *words != NULL; words++) {
-        strvec_add(&argv, "%s", *words);
-    }
+    strvec_add_words(&argv, words);
     strvec_add(&argv, "--");
     strvec_add(&argv, "%s", path);
     pool_submit(self->pool, argv.items, &limits);

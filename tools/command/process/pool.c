@@ -124,9 +124,7 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
 {
     assert(argv[0] != NULL);
     struct job *job = sim_calloc(1, sizeof *job);
-    for (; *argv != NULL; argv++) {
-        strvec_add(&job->words, "%s", *argv);
-    }
+    strvec_add_words(&job->words, argv);
     job->limits = *limits;
     job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
     SIM_PUSH(pool->jobs, pool->n_jobs, pool->capacity, job);

@@ -6,6 +6,7 @@
 
 #include "sim/base/bits.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
@@ -216,9 +217,8 @@ static void merge_field(const struct field *row, void *field, const void *other)
         break;
     case FIELD_MAX:
         assert(row->type == FIELD_NUMBER);
-        if (*(const uint64_t *)other > *(uint64_t *)field) {
-            *(uint64_t *)field = *(const uint64_t *)other;
-        }
+        *(uint64_t *)field =
+            sim_max(*(uint64_t *)field, *(const uint64_t *)other);
         break;
     case FIELD_ANY:
         if (row->type == FIELD_FLAG) {

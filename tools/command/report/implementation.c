@@ -44,11 +44,6 @@ void implementation_end_line(const char *node, const struct strvec *substituted,
     free(text);
 }
 
-static int compare_texts(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 void implementation_join_guesses(struct strvec *guesses,
                                  const struct strvec *more)
 {
@@ -58,7 +53,7 @@ void implementation_join_guesses(struct strvec *guesses,
     struct strvec all = *guesses;
     *guesses = (struct strvec){0};
     strvec_add_all(&all, more);
-    qsort(all.items, all.count, sizeof *all.items, compare_texts);
+    strvec_sort(&all);
     for (size_t i = 0; i < all.count; i++) {
         if (i == 0 || !program_is_same_guess(all.items[i - 1], all.items[i])) {
             strvec_add(guesses, "%s", all.items[i]);

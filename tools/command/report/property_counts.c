@@ -24,9 +24,8 @@ void property_counts_put(struct sim_json_writer *json,
         sim_json_put_text(json, "name",
                           sim_property_name((enum sim_property)i));
         sim_json_put_number(json, "evaluated", counts->evaluated[i]);
-        if ((counts->partly & property_bit(i)) != 0) {
-            sim_json_put_bool(json, "partly", true);
-        }
+        json_put_if_true(json, "partly",
+                         (counts->partly & property_bit(i)) != 0);
         sim_json_close_object(json);
     }
     sim_json_close_list(json);

@@ -177,10 +177,8 @@ static void put_scope(struct sim_json_writer *json, const struct report *report)
     const struct sim_node_type *type = report->options->simulation.node_type;
     struct scope scope = scope_of_run(type, &report->outcome->result);
     bool is_brief = report->options->is_brief;
-    const char *folder = report->outcome->result.unsynced_folder;
-    if (folder[0] != '\0') {
-        sim_json_put_text(json, "unsynced_folder", folder);
-    }
+    json_put_if_any(json, "unsynced_folder",
+                    report->outcome->result.unsynced_folder);
     if (!is_brief) {
         scope_put_untested(json, &scope);
     }
@@ -253,12 +251,8 @@ static void put_search(struct sim_json_writer *json,
     sim_json_open_object(json, "search");
     sim_json_put_number(json, "runs", search->runs);
     sim_json_put_bool(json, "found", search->found);
-    if (search->n_other_failures > 0) {
-        sim_json_put_number(json, "failed_otherwise", search->n_other_failures);
-    }
-    if (search->n_rule_broken > 0) {
-        sim_json_put_number(json, "broke_rule", search->n_rule_broken);
-    }
+    json_put_if_nonzero(json, "failed_otherwise", search->n_other_failures);
+    json_put_if_nonzero(json, "broke_rule", search->n_rule_broken);
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
     }
@@ -281,22 +275,11 @@ static void put_replay_result(struct sim_json_writer *json,
         sim_json_put_text(json, "evidence",
                           replay_rests_on_rate(replay) ? "rate" : "run");
     }
-    if (replay->raftsim_changed) {
-        sim_json_put_bool(json, "raftsim_changed", true);
-    }
-    if (replay->binary_changed) {
-        sim_json_put_bool(json, "binary_changed", true);
-    }
-    if (replay->is_check_off) {
-        sim_json_put_bool(json, "check_off", true);
-    }
-    if (replay->root_cause.step > 0) {
-        sim_json_put_number(json, "guilty_step", replay->root_cause.step);
-    }
-    if (replay->violation_step > 0) {
-        sim_json_put_number(json, "breaks_rule_in_step",
-                            replay->violation_step);
-    }
+    json_put_if_true(json, "raftsim_changed", replay->raftsim_changed);
+    json_put_if_true(json, "binary_changed", replay->binary_changed);
+    json_put_if_true(json, "check_off", replay->is_check_off);
+    json_put_if_nonzero(json, "guilty_step", replay->root_cause.step);
+    json_put_if_nonzero(json, "breaks_rule_in_step", replay->violation_step);
     if (replay->search.runs > 0) {
         put_search(json, &replay->search);
     }
@@ -362,9 +345,7 @@ static void put_ending(struct sim_json_writer *json,
     }
     if (report->options->is_brief) {
         run_counts_put(json, result);
-        if (result->was_idle) {
-            sim_json_put_bool(json, "idle", true);
-        }
+        json_put_if_true(json, "idle", result->was_idle);
         sim_json_put_hash(json, "struck_steps", result->struck.steps);
         sim_json_put_hash(json, "struck_nemeses", result->struck.nemeses);
     }
@@ -429,12 +410,11 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->scenario->shrunk_with != NULL) {
         sim_json_put_text(json, "shrunk_with", report->scenario->shrunk_with);
     }
-    if (machine_has_changed(report->options->simulation.node_type,
-                            report->scenario->shrunk_with,
-                            report->scenario->machine_version,
-                            report->scenario)) {
-        sim_json_put_bool(json, "raftsim_changed", true);
-    }
+    json_put_if_true(json, "raftsim_changed",
+                     machine_has_changed(report->options->simulation.node_type,
+                                         report->scenario->shrunk_with,
+                                         report->scenario->machine_version,
+                                         report->scenario));
     put_missing_features(json, report);
     put_metrics(json, report->outcome);
     if (!report->options->is_brief) {
@@ -483,9 +463,8 @@ void report_print_death_json(const struct death_report *report, FILE *out)
         sim_json_put_text(json, "end", replay_end_name(report->replay->end));
         sim_json_put_text(json, "state",
                           replay_labels[replay_state(report->replay)].key);
-        if (report->replay->binary_changed) {
-            sim_json_put_bool(json, "binary_changed", true);
-        }
+        json_put_if_true(json, "binary_changed",
+                         report->replay->binary_changed);
         sim_json_close_object(json);
     }
     sim_json_put_text(json, "repeat", report->repro_command);

@@ -137,24 +137,11 @@ const char *scope_limit(enum sim_property property,
     return NULL;
 }
 
-/* Returns the rule of this number, counted from 0 over all groups, or NULL. */
-static const struct sim_rule *rule_at(size_t number)
-{
-    const struct sim_rule_group *group;
-    for (size_t t = 0; (group = sim_rule_group(t)) != NULL; t++) {
-        if (number < group->count) {
-            return &group->rules[number];
-        }
-        number -= group->count;
-    }
-    return NULL;
-}
-
 uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only)
 {
     uint32_t count = 0;
     const struct sim_rule *rule;
-    for (size_t i = 0; (rule = rule_at(i)) != NULL; i++) {
+    for (size_t i = 0; (rule = sim_rule_at(i)) != NULL; i++) {
         count += sim_off_why(rule, scope->rules_off) != NULL &&
                  (!safety_only || rule->kind == SIM_SAFETY);
     }
@@ -241,7 +228,7 @@ static void add_rules_off_by(struct sim_text *text, const struct scope *scope,
 {
     bool is_first = true;
     const struct sim_rule *rule;
-    for (size_t i = 0; (rule = rule_at(i)) != NULL; i++) {
+    for (size_t i = 0; (rule = sim_rule_at(i)) != NULL; i++) {
         if (sim_off_why(rule, scope->rules_off) != reason) {
             continue;
         }
@@ -264,7 +251,7 @@ void scope_add_rules_off(struct sim_text *text, const struct scope *scope)
     }
     if ((scope->rules_off & SIM_OFF_HIDES_LOG) != 0) {
         sim_text_add(text, "All %" PRIu32 " rules are off, because %s.", count,
-                     sim_off_why(rule_at(0), all.rules_off)->text);
+                     sim_off_why(sim_rule_at(0), all.rules_off)->text);
         return;
     }
     sim_text_add(text,
@@ -318,7 +305,7 @@ void scope_put_rules_off(struct sim_json_writer *json,
 {
     sim_json_open_list(json, "rules_off");
     const struct sim_rule *rule;
-    for (size_t i = 0; (rule = rule_at(i)) != NULL; i++) {
+    for (size_t i = 0; (rule = sim_rule_at(i)) != NULL; i++) {
         const struct sim_off_reason *reason =
             sim_off_why(rule, scope->rules_off);
         if (reason != NULL) {
@@ -339,15 +326,9 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
     scope_put_untested(json, scope);
     scope_put_rules_off(json, scope);
     bit_names_put(json, "declarable", scope->declarable, sim_feature_name);
-    if (scope->has_own_leases) {
-        sim_json_put_bool(json, "own_leases", true);
-    }
-    if (scope->claims_lead) {
-        sim_json_put_bool(json, "claims_lead", true);
-    }
-    if (scope->claims_term) {
-        sim_json_put_bool(json, "claims_term", true);
-    }
+    json_put_if_true(json, "own_leases", scope->has_own_leases);
+    json_put_if_true(json, "claims_lead", scope->claims_lead);
+    json_put_if_true(json, "claims_term", scope->claims_term);
 }
 
 struct scope scope_read(const cJSON *object)

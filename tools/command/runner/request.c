@@ -100,15 +100,12 @@ const struct option_type request_seeds = {
 
 /* These failures belong to neither a property nor a rule (failure.h). */
 static const char *const other_failures[] = {"contract", "died",
-                                             "not_repeatable"};
+                                             "not_repeatable", NULL};
 
 static struct strvec list_checks(void)
 {
     struct strvec names = {0};
-    const struct sim_rule_group *group;
-    for (size_t i = 0; i < sizeof other_failures / sizeof(char *); i++) {
-        strvec_add(&names, "%s", other_failures[i]);
-    }
+    strvec_add_words(&names, other_failures);
     strvec_add(&names, RULE_FOLDER_SYNCED);
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         strvec_add(&names, "%s", sim_property_name((enum sim_property)i));
@@ -116,10 +113,8 @@ static struct strvec list_checks(void)
     for (int i = 0; i < SIM_CHECK_COUNT; i++) {
         strvec_add(&names, "%s", sim_check_name((enum sim_check)i));
     }
-    for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
-        for (size_t k = 0; k < group->count; k++) {
-            strvec_add(&names, "%s", group->rules[k].name);
-        }
+    for (size_t i = 0; sim_rule_at(i) != NULL; i++) {
+        strvec_add(&names, "%s", sim_rule_at(i)->name);
     }
     return names;
 }

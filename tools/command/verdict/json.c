@@ -95,10 +95,7 @@ static void put_topic(struct sim_json_writer *json,
     sim_json_put_number(json, "runs", verdict->runs[topic]);
     sim_json_put_number(json, "floor", verdict->required[topic]);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
-        if (verdict->counts[i][topic] > 0) {
-            sim_json_put_number(json, run_counts[i].key,
-                                verdict->counts[i][topic]);
-        }
+        json_put_if_nonzero(json, run_counts[i].key, verdict->counts[i][topic]);
     }
     json_put_if_any(json, "reason", reason.bytes);
     json_put_if_any(json, "skipped",
@@ -132,10 +129,8 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_number(json, "runs", test_sum(finding->runs));
     sim_json_open_object(json, "topics");
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        if (finding->runs[topic] > 0) {
-            sim_json_put_number(json, test_topics[topic].name,
-                                finding->runs[topic]);
-        }
+        json_put_if_nonzero(json, test_topics[topic].name,
+                            finding->runs[topic]);
     }
     sim_json_close_object(json);
     rest = field_rows_put(json, rest, finding, "headline");

@@ -214,22 +214,18 @@ static bool describe_property(const char *name, FILE *out)
  * Returns whether there are any. */
 static bool describe_rules(const char *name, const char *heading, FILE *out)
 {
-    const struct sim_rule_group *topic;
+    const struct sim_rule *rule;
     bool any = false;
-    for (size_t t = 0; (topic = sim_rule_group(t)) != NULL; t++) {
-        for (const struct sim_rule *rule = topic->rules;
-             rule < topic->rules + topic->count; rule++) {
-            bool fits = strcmp(name, rule->name) == 0;
-            for (size_t i = 0;
-                 i < SIM_RULE_MAX_CHECKS && rule->checks[i].how != NULL; i++) {
-                fits |=
-                    strcmp(name, sim_check_name(rule->checks[i].check)) == 0;
-            }
-            if (fits) {
-                fputs(any ? "" : heading, out);
-                print_rule(rule, &help_as_text, out);
-                any = true;
-            }
+    for (size_t k = 0; (rule = sim_rule_at(k)) != NULL; k++) {
+        bool fits = strcmp(name, rule->name) == 0;
+        for (size_t i = 0;
+             i < SIM_RULE_MAX_CHECKS && rule->checks[i].how != NULL; i++) {
+            fits |= strcmp(name, sim_check_name(rule->checks[i].check)) == 0;
+        }
+        if (fits) {
+            fputs(any ? "" : heading, out);
+            print_rule(rule, &help_as_text, out);
+            any = true;
         }
     }
     return any;

@@ -82,10 +82,8 @@ static struct strvec cells_of(const char *row)
          row = end + 1) {
         int size = (int)(end - row) - 2;
         char *cell = sim_format("%.*s", size > 0 ? size : 0, row + 2);
-        char *plain_text =
-            strip_markup(cell, cells.count > 0 || cell[0] != '`');
-        strvec_add(&cells, "%s", plain_text);
-        free(plain_text);
+        strvec_take(&cells,
+                    strip_markup(cell, cells.count > 0 || cell[0] != '`'));
         free(cell);
     }
     return cells;

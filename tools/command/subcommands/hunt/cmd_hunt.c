@@ -246,9 +246,7 @@ static struct strvec find_scenarios(const struct option_values *values)
                                   ? node_default_scenarios
                                   : corpus_default_scenarios;
     for (; *name != NULL; name++) {
-        char *path = shipped_find(*name);
-        strvec_add(&paths, "%s", path);
-        free(path);
+        strvec_take(&paths, shipped_find(*name));
     }
     strvec_free(&swarms);
     return paths;

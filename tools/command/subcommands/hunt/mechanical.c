@@ -25,10 +25,9 @@ static struct strvec builder_argv(const struct mechanical_options *options)
     struct strvec argv = {0};
     char *script = self_sibling_path(
         "raftsim-scenarios/../tools/command/subcommands/hunt/build.py");
-    char *archive = self_sibling_path("../sim/libraftsim.a");
     strvec_add(&argv, "python3");
     strvec_add(&argv, "-B"); /* Python leaves nothing in the checkout. */
-    strvec_add(&argv, "%s", script);
+    strvec_take(&argv, script);
     strvec_add(&argv, "--jobs=%u", options->common->workers);
     if (options->count > 0) {
         strvec_add(&argv, "--draw=%" PRIu64, options->count);
@@ -46,10 +45,8 @@ static struct strvec builder_argv(const struct mechanical_options *options)
         strvec_add(&argv, "--source=%s", options->sources.items[i]);
     }
     strvec_add(&argv, "--");
-    strvec_add(&argv, "%s", archive);
+    strvec_take(&argv, self_sibling_path("../sim/libraftsim.a"));
     strvec_add(&argv, "%s", options->build);
-    free(archive);
-    free(script);
     return argv;
 }
 

@@ -64,8 +64,7 @@ static void append_to_axes(const cJSON *settings, struct axes *axes,
                                  problem)) {
             char *setting = settings_write(column->key, value);
             cJSON_Delete(settings_read(setting, &path, problem));
-            strvec_add(&column->settings, "%s", setting);
-            free(setting);
+            strvec_take(&column->settings, setting);
         }
     }
 }

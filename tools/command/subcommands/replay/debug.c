@@ -163,9 +163,7 @@ static void start_gdb(const char *program, const char *path, const char *node,
         strvec_add(&argv, "--quiet");
         strvec_add(&argv, "--command=/dev/fd/%d", fileno(file));
         strvec_add(&argv, "--args");
-        char *self = self_path(program);
-        strvec_add(&argv, "%s", self);
-        free(self);
+        strvec_take(&argv, self_path(program));
         strvec_add(&argv, "replay");
         strvec_add(&argv, "--debug");
         strvec_add(&argv, "--step=%" PRIu64, step);

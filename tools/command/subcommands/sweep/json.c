@@ -127,15 +127,11 @@ static void put_replayed(struct sim_json_writer *writer,
     sim_json_put_text(writer, "state",
                       sweep_kept_words[sweep_kept_state(kept)].key);
     sim_json_put_text(writer, "end", replay_end_name(kept->replay.end));
-    if (kept->replay.diverged_at != 0) {
-        sim_json_put_number(writer, "parted_at_step", kept->replay.diverged_at);
-    }
-    if (sweep_kept_state(kept) == REPLAY_STATE_BREAKS_RULE) {
-        sim_json_put_bool(writer, "breaks_rule", true);
-    }
-    if (sweep_kept_state(kept) == REPLAY_STATE_CHECK_OFF) {
-        sim_json_put_bool(writer, "check_off", true);
-    }
+    json_put_if_nonzero(writer, "parted_at_step", kept->replay.diverged_at);
+    json_put_if_true(writer, "breaks_rule",
+                     sweep_kept_state(kept) == REPLAY_STATE_BREAKS_RULE);
+    json_put_if_true(writer, "check_off",
+                     sweep_kept_state(kept) == REPLAY_STATE_CHECK_OFF);
     sim_json_put_text(writer, "was", kept->was);
     put_run(writer, &kept->run);
     sim_json_close_object(writer);

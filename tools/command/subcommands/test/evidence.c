@@ -280,9 +280,7 @@ static char *run_subcommand(struct test *test, const char *const *argv_start,
     if (saved == NULL || runner_is_interrupted()) {
         return NULL;
     }
-    for (; *argv_start != NULL; argv_start++) {
-        strvec_add(&argv, "%s", *argv_start);
-    }
+    strvec_add_words(&argv, argv_start);
     strvec_add(&argv, "--node=%s", test->request.node);
     sim_text_put(&command.base.output, "");
     subcommand_add(&command.base, argv.items, saved);

@@ -23,13 +23,9 @@ size_t test_cause_number(const struct test_verdict *verdict,
 
 static const char *text_of_rule(const char *name)
 {
-    const struct sim_rule_group *topic;
-    for (size_t i = 0; (topic = sim_rule_group(i)) != NULL; i++) {
-        for (size_t k = 0; k < topic->count; k++) {
-            if (strcmp(topic->rules[k].name, name) == 0) {
-                return topic->rules[k].text;
-            }
-        }
+    const struct sim_rule *rule = sim_rule_named(name);
+    if (rule != NULL) {
+        return rule->text;
     }
     return strcmp(name, RULE_FOLDER_SYNCED) == 0
                ? "A node syncs the folder of each new file that it relies on."
