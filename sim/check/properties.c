@@ -4,7 +4,6 @@
 #include <assert.h>
 
 #include "sim/check/internal.h"
-#include "sim/node/traits.h"
 
 /* --- each returns why a type's nodes cannot be checked, or NULL ----------- */
 

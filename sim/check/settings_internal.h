@@ -3,7 +3,6 @@
 #define SIM_CHECK_SETTINGS_INTERNAL_H
 
 #include "sim/check/internal.h"
-#include "sim/check/settings.h"
 
 /* What a leader has exchanged with another node since that node joined: since
  * the leader's election, or since the node became a member after that. */

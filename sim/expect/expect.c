@@ -1,6 +1,4 @@
-#include "sim/base/text.h"
 #include "sim/expect/internal.h"
-#include "sim/node/traits.h"
 
 #include <stdio.h>
 #include <stdlib.h>

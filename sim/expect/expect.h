@@ -13,7 +13,6 @@
 #define SIM_EXPECT_H
 
 #include "sim/check/checker.h"
-#include "sim/clients/clients.h"
 #include "sim/model/log_tree.h"
 #include "sim/scenario/scenario.h"
 #include "sim/stall/stall.h"

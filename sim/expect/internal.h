@@ -5,7 +5,6 @@
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
 
-#include "sim/base/text.h"
 #include "sim/base/timetable.h"
 #include "sim/expect/expect.h"
 

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
-#include "sim/base/text.h"
 #include "sim/expect/internal.h"
 
 void sim_expect_measure_waits(struct sim_expect_tracker *tracker,

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/explain/internal.h"
-#include "sim/rules/rules.h"
 
 /* A kit holds a change back while the thread that makes it is held up. So its
  * statement may have run some of the node's steps before the change shows. */

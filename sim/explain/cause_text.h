@@ -5,7 +5,6 @@
 #ifndef SIM_WHY_CAUSE_TEXT_H
 #define SIM_WHY_CAUSE_TEXT_H
 
-#include "sim/base/text.h"
 #include "sim/explain/blame.h"
 #include "sim/stall/causes.h"
 

@@ -1,7 +1,5 @@
 #include "sim/explain/columns.h"
 
-#include <string.h>
-
 #include "sim/base/columns.h"
 #include "sim/explain/internal.h"
 #include "sim/model/kv.h"

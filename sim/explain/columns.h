@@ -30,7 +30,6 @@
 #define SIM_EXPLAIN_COLUMNS_H
 
 #include "sim/base/json_write.h"
-#include "sim/explain/why.h"
 #include "sim/record/recorder.h"
 
 /* Writes these members into the open JSON object. `clients` are those of the

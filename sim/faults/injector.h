@@ -9,7 +9,6 @@
 #ifndef SIM_INJECTOR_H
 #define SIM_INJECTOR_H
 
-#include "sim/clients/clients.h"
 #include "sim/world/cluster.h"
 
 struct sim_injector;

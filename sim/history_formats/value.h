@@ -2,7 +2,6 @@
 #ifndef SIM_HISTORY_FORMATS_VALUE_H
 #define SIM_HISTORY_FORMATS_VALUE_H
 
-#include "sim/base/text.h"
 #include "sim/history_formats/operations.h"
 
 /* Appends the value with this id: 5, "two words", [1 2], or the word "nothing"

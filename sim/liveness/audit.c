@@ -3,7 +3,6 @@
 #include <assert.h>
 #include <inttypes.h>
 
-#include "sim/base/text.h"
 #include "sim/liveness/audit_checks.h"
 #include "sim/stall/baseline.h"
 

@@ -2,7 +2,6 @@
 #ifndef SIM_AUDIT_CHECKS_H
 #define SIM_AUDIT_CHECKS_H
 
-#include "sim/check/checks.h"
 #include "sim/liveness/audit.h"
 
 enum liveness_state {

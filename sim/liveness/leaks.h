@@ -14,7 +14,6 @@
 #ifndef SIM_LEAKS_H
 #define SIM_LEAKS_H
 
-#include "sim/clients/clients.h"
 #include "sim/world/cluster.h"
 
 enum sim_resource { SIM_DESCRIPTORS, SIM_THREADS, SIM_RESOURCES };

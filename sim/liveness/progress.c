@@ -4,8 +4,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
-
 /* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u
 

@@ -25,13 +25,11 @@
 #ifndef SIM_PROGRESS_H
 #define SIM_PROGRESS_H
 
-#include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
 #include "sim/liveness/livelock.h"
 #include "sim/liveness/majority.h"
 #include "sim/stall/backlog.h"
 #include "sim/stall/stall.h"
-#include "sim/world/cluster.h"
 
 /* The owner sets the pointers; the other fields begin as zero. */
 struct sim_progress {

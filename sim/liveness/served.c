@@ -4,8 +4,6 @@
 #include <inttypes.h>
 
 #include "sim/base/numbers.h"
-#include "sim/base/text.h"
-#include "sim/check/checks.h"
 
 /* A cluster that is partly broken has at least this much time, however soon the
  * scenario wants progress when nothing is broken. */

@@ -11,7 +11,6 @@
 #ifndef SIM_SERVED_H
 #define SIM_SERVED_H
 
-#include "sim/faults/operator.h"
 #include "sim/liveness/progress.h"
 
 struct sim_served {

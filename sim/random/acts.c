@@ -1,7 +1,5 @@
 #include "sim/random/acts.h"
 
-#include <stddef.h>
-
 void sim_recording_operation(struct sim_recording *recording, uint64_t time_us,
                              const char *operation, uint32_t client,
                              uint32_t node, const char *key, uint64_t value)

@@ -3,7 +3,6 @@
 #ifndef SIM_RECORD_PHRASES_H
 #define SIM_RECORD_PHRASES_H
 
-#include "sim/base/text.h"
 #include "sim/model/phrases.h"
 #include "sim/record/recorder.h"
 

@@ -1,5 +1,4 @@
 #include "sim/record/recorder.h"
-#include "sim/base/rare.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -4,7 +4,6 @@
  * the reason to `s->how` and the facts to `s->evidence`. */
 #include <inttypes.h>
 
-#include "sim/base/rare.h"
 #include "sim/rules/internal.h"
 
 static bool raises_commit(const struct rule_step *s)

@@ -9,8 +9,6 @@
 #ifndef SIM_RULES_H
 #define SIM_RULES_H
 
-#include "sim/base/text.h"
-#include "sim/record/queries.h"
 #include "sim/rules/off.h"
 
 /* The kind says what is at risk if a rule is broken. */

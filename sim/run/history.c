@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/clients/misread.h"
 #include "sim/run/lost_write.h"

@@ -3,8 +3,6 @@
 #ifndef SIM_RUN_HISTORY_H
 #define SIM_RUN_HISTORY_H
 
-#include "sim/check/checker.h"
-#include "sim/clients/clients.h"
 #include "sim/world/cluster.h"
 
 /* Reports a violation in the history so far to `checker`. Returns the number of

@@ -10,7 +10,6 @@
 #define SIM_RUN_LOST_WRITE_H
 
 #include "sim/base/text.h"
-#include "sim/clients/clients.h"
 #include "sim/world/cluster.h"
 #include "sim/world/crashes.h"
 

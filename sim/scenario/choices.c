@@ -2,7 +2,6 @@
  * [...]}: the run's seed then draws one of these alternatives. */
 #include <stdlib.h>
 
-#include "sim/base/text.h"
 #include "sim/scenario/reader.h"
 
 struct sim_prng scenario__stream(const struct scenario_reader *reader,

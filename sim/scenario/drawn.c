@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "sim/scenario/reader.h"
 
 static bool is_in_top_list(const struct sim_json *json,

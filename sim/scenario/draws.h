@@ -6,9 +6,6 @@
 #ifndef SIM_DRAWS_H
 #define SIM_DRAWS_H
 
-#include <stddef.h>
-#include <stdint.h>
-
 #include "sim/scenario/scenario.h"
 
 #ifdef __cplusplus

@@ -1,5 +1,4 @@
 /* Suggests, for an error message, where a misplaced scenario key belongs. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/scenario/reader.h"

@@ -1,6 +1,5 @@
 #include "sim/stall/observer.h"
 
-#include "sim/base/rare.h"
 #include "sim/stall/internal.h"
 #include "sim/world/host.h"
 

@@ -2,7 +2,6 @@
  *
  * 0.22 has a new interface, raft_step(), and keeps that of 0.15 as a layer on
  * top of it. The adapter uses the old interface with both versions. */
-#include <stddef.h>
 
 #include "tools/nodes/libraft.h"
 

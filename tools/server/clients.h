@@ -9,9 +9,7 @@
 
 #include <uv.h>
 
-#include "raft/raft.h"
 #include "tools/server/connection.h"
-#include "tools/server/queue.h"
 #include "tools/server/requests.h"
 
 /* The limit on clients, if the system allows that many open files. */

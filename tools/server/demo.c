@@ -1,8 +1,6 @@
 /* Implements `raftkv demo`, which runs three servers as child processes. */
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>

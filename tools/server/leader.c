@@ -1,6 +1,5 @@
 #include "tools/server/leader.h"
 
-#include "tools/server/resp.h"
 #include "tools/server/server.h"
 
 /* Returns the slot of this lane, which waits for one request at a time. */

@@ -1,6 +1,5 @@
 #include "tools/server/peers.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -11,7 +10,6 @@
 #include "raft/bytes.h"
 #include "tools/server/addresses.h"
 #include "tools/server/members.h"
-#include "tools/server/resp.h"
 #include "tools/server/server.h"
 
 /* The version of the protocol between servers. */

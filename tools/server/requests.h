@@ -11,8 +11,6 @@
 #define SERVER_REQUESTS_H
 
 #include "tools/server/context.h"
-#include "tools/server/queue.h"
-#include "tools/server/resp.h"
 #include "tools/server/writes.h"
 
 /* What is needed before the next request can be processed. */

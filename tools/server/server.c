@@ -1,11 +1,9 @@
 #include "tools/server/server.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "tools/server/members.h"

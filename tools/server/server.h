@@ -23,16 +23,13 @@
 
 #include <uv.h>
 
-#include "raft/raft.h"
 #include "tools/server/clients.h"
 #include "tools/server/failover.h"
-#include "tools/server/folder.h"
 #include "tools/server/leader.h"
 #include "tools/server/machine.h"
 #include "tools/server/peers.h"
 #include "tools/server/reads.h"
 #include "tools/server/store.h"
-#include "tools/server/writes.h"
 
 /* A client gets an error if the cluster makes no progress for this time. */
 #define SERVER_TIMEOUT_US ((uint64_t)5000000)

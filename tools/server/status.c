@@ -1,7 +1,6 @@
 /* Implements `raftkv status` and `raftkv remove`, which query a server. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "tools/server/call.h"

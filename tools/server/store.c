@@ -1,6 +1,5 @@
 #include "tools/server/store.h"
 
-#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,10 +1,8 @@
 #include "tools/server/table_internal.h"
 
 #include <assert.h>
-#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
-#include <string.h>
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS facts (row INTEGER PRIMARY KEY, format, "

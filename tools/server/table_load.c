@@ -2,7 +2,6 @@
  * verifies checksums. A false result leaves the reason in `table->problem`. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "tools/server/table_internal.h"
 

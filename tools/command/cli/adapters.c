@@ -5,11 +5,9 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/self.h"
-#include "tools/command/cli/strvec.h"
 
 /* Returns the folders of adapters in the order of the search, to be freed. */
 static struct strvec list_folders(void)

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/help.h"
 #include "tools/command/cli/mix_ups.h"
 
 static enum exit_code run_with(const struct help_page *command,

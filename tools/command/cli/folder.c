@@ -6,8 +6,6 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-#include "sim/base/text.h"
-
 bool folder_stems(const char *folder, const char *suffix, struct strvec *names)
 {
     size_t end = strlen(suffix);

@@ -2,8 +2,6 @@
 #ifndef TOOLS_FOLDER_H
 #define TOOLS_FOLDER_H
 
-#include <stdbool.h>
-
 #include "tools/command/cli/strvec.h"
 
 /* Sets `names` to the sorted names that end with `suffix`, with that cut off:

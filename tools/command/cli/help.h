@@ -3,10 +3,8 @@
 #ifndef TOOLS_HELP_H
 #define TOOLS_HELP_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/options.h"
 

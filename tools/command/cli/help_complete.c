@@ -3,12 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/cli/strvec.h"
 
 struct completion {
     FILE *out;

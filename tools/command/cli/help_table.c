@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/help.h"
 

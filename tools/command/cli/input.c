@@ -7,7 +7,6 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/text_file.h"

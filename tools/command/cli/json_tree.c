@@ -6,7 +6,6 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/base/json.h"
-#include "sim/base/text.h"
 #include "sim/scenario/units.h"
 
 /* This is a hundred years. */

@@ -9,11 +9,6 @@
 #ifndef TOOLS_OPTIONS_H
 #define TOOLS_OPTIONS_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 
 #define OPTIONS_MAX_ABBREVIATIONS 2u /* Limit on one row's `abbreviations`. */

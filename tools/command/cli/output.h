@@ -5,7 +5,6 @@
 #define TOOLS_OUTPUT_H
 
 #include <stdbool.h>
-#include <stdio.h>
 
 #include "tools/command/cli/file_kind.h"
 

@@ -8,7 +8,6 @@
 
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/cli/strvec.h"
 
 bool scenario_files_is_folder(const char *path)
 {

@@ -4,9 +4,6 @@
 #ifndef TOOLS_SCENARIO_FILES_H
 #define TOOLS_SCENARIO_FILES_H
 
-#include <stdbool.h>
-#include <stddef.h>
-
 #include "tools/command/cli/strvec.h"
 
 /* Adds the files of each operand. Returns false, after printing why, if a

@@ -1,7 +1,6 @@
 #include "tools/command/cli/seeds.h"
 
 #include <inttypes.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 

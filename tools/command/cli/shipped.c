@@ -1,6 +1,5 @@
 #include "tools/command/cli/shipped.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,10 +7,8 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/self.h"
-#include "tools/command/cli/strvec.h"
 
 static const char folder_name[] = "scenarios";
 static const char ending[] = ".json";

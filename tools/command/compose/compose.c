@@ -7,9 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
 #include "sim/node/traits.h"
-#include "sim/random/prng.h"
 #include "tools/command/compose/tables.h"
 #include "tools/command/program/program.h"
 

@@ -3,7 +3,6 @@
  * fail, and the nodes' last output. A location is a text with stack frames. */
 #include <string.h>
 
-#include "sim/base/json_write.h"
 #include "sim/node/set_json.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"

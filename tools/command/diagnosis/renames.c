@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/diagnosis/internal.h"
 
 /* A file is followed through this many names. A save has two or three. */

@@ -3,7 +3,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/diagnosis/internal.h"
 

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "tools/command/diagnosis/internal.h"
 
 /* Lines of source to show around a statement, to include its condition. */

@@ -1,17 +1,13 @@
 #include "tools/command/failure/artifact.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "sim/run/recording_json.h"
 #include "tools/command/cli/file_kind.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 
 static bool open_failure(struct sim_json *json, const struct input_text *text)

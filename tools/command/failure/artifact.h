@@ -24,9 +24,7 @@
 #ifndef TOOLS_ARTIFACT_H
 #define TOOLS_ARTIFACT_H
 
-#include "sim/random/recording.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/failure/failure.h"
 #include "tools/command/failure/rate.h"
 #include "tools/command/failure/root_cause.h"
 #include "tools/command/runner/runner.h"

@@ -2,7 +2,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <libgen.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -10,17 +9,13 @@
 #include <unistd.h>
 
 #include "sim/base/json_pretty.h"
-#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
-#include "tools/command/load/node.h"
-#include "tools/command/program/program.h"
 
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/input.h"
 
 static struct duplicate_group *find(struct duplicates *duplicates,

@@ -4,11 +4,6 @@
 #ifndef TOOLS_DUPLICATES_H
 #define TOOLS_DUPLICATES_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-
 #include "tools/command/failure/failure.h"
 
 /* The runs of one scenario that had the same failure. */

@@ -1,6 +1,5 @@
 /* Writes and reads the texts by which files and reports name a failure. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "tools/command/failure/failure.h"
 
 /* The first points in time are spread evenly over the run. The others go where

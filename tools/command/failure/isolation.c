@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/pool.h"

@@ -3,9 +3,6 @@
 #ifndef TOOLS_ISOLATION_H
 #define TOOLS_ISOLATION_H
 
-#include <stdio.h>
-
-#include "tools/command/cli/command.h"
 #include "tools/command/failure/artifact.h"
 
 /* The child's work. Embed it as the first member of a struct to add context. */

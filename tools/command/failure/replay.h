@@ -4,8 +4,6 @@
 #ifndef TOOLS_REPLAY_H
 #define TOOLS_REPLAY_H
 
-#include <stdio.h>
-
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/replay_state.h"
 

@@ -5,9 +5,6 @@
 #ifndef TOOLS_REPLAY_STATE_H
 #define TOOLS_REPLAY_STATE_H
 
-#include <stdint.h>
-#include <stdio.h>
-
 #include "tools/command/failure/failure.h"
 
 /* How the replay ended, leaving aside the search with other seeds. */

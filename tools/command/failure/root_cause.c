@@ -1,8 +1,5 @@
 #include "tools/command/failure/root_cause.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #include "sim/node/traits.h"
 #include "sim/rules/off.h"
 #include "sim/rules/rules.h"

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/runner/without.h"

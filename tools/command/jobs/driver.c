@@ -7,12 +7,10 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
-#include "tools/command/runner/runner.h"
 
 #define OUT_OF_MEMORY "raftsim: out of memory\n" /* sim_out_of_memory() */
 

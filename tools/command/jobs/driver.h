@@ -11,11 +11,9 @@
 #ifndef TOOLS_DRIVER_H
 #define TOOLS_DRIVER_H
 
-#include "tools/command/cli/progress_bar.h"
 #include "tools/command/jobs/outcome.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/report/remark_counts.h"
-#include "tools/command/runner/request.h"
 
 /* When the exit code 2, 126 or 127 of a worker is a refusal of its work. */
 enum job_refusal {

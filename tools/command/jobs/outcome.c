@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/samples_json.h"

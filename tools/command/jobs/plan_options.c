@@ -1,6 +1,5 @@
 /* Defines --shard, --max-wall-time and --max-memory. They set a struct plan,
  * which says which runs this machine makes, and limits its worker processes. */
-#include <stdio.h>
 #include <string.h>
 
 #include "tools/command/jobs/plan.h"

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
 
 /* The first line comes this late, and each further one after a quarter of the

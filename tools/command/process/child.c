@@ -19,7 +19,6 @@
 #endif
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/affinity.h"
 #include "tools/command/process/tree.h"

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/stopwatch.h"
 

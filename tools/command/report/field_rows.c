@@ -8,7 +8,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/simulation.h"
-#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"

@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/machine.h"

@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
-#include "sim/node/traits.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 

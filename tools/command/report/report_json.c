@@ -4,10 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
-#include "sim/faults/asks.h"
 #include "sim/run/recording_json.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"

@@ -1,10 +1,6 @@
 /* Prints the metrics in the text report of one run, as labelled lines. */
 #include <inttypes.h>
-#include <string.h>
 
-#include "sim/base/text.h"
-#include "sim/faults/asks.h"
-#include "sim/node/traits.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"

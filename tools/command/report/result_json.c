@@ -1,6 +1,5 @@
 #include "tools/command/report/result_json.h"
 
-#include "sim/check/stall_kind.h"
 #include "tools/command/cli/json_tree.h"
 
 const char *result_json_verdict(const struct sim_result *result)

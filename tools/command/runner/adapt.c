@@ -3,9 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "sim/base/text.h"
 #include "sim/node/traits.h"
-#include "sim/scenario/keys.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"

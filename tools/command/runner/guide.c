@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/random/prng.h"
 
 /* This many of the best runs are kept as parents. */
 #define PARENTS 10u

@@ -15,7 +15,6 @@
 #ifndef TOOLS_GUIDE_H
 #define TOOLS_GUIDE_H
 
-#include "sim/scenario/scenario.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/runner/request.h"
 

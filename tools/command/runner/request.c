@@ -7,11 +7,8 @@
 #include <unistd.h>
 
 #include "sim/base/json.h"
-#include "sim/base/json_write.h"
-#include "sim/base/text.h"
 #include "sim/rules/rules.h"
 #include "sim/scenario/units.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"

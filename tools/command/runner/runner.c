@@ -8,7 +8,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "sim/base/text.h"
 #include "sim/run/records.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"

@@ -3,12 +3,10 @@
  * (timed faults and requests) and rules (the delay or loss of messages). */
 #include "tools/command/shrink/shrink.h"
 
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/machine.h"

@@ -7,7 +7,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/random/recording.h"
 #include "sim/run/symptoms.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"

@@ -1,7 +1,6 @@
 /* Prepares a scenario for shrinking: replaces random choices with what the seed
  * drew, and removes comments and parts that then have no effect. */
 #include "tools/command/shrink/nodes.h"
-#include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
 /* Returns the alternative that was drawn, or NULL if there was no choice. */

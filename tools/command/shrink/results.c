@@ -8,8 +8,6 @@
 #include "sim/base/numbers.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/shrink/settings.h"
-#include "tools/command/shrink/shrink.h"
-#include "tools/command/shrink/tree.h"
 
 /* The initial short wait for progress, in election timeouts. */
 #define SHORT_WAIT_TIMEOUTS 10u

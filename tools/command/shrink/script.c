@@ -1,11 +1,7 @@
 #include "tools/command/shrink/script.h"
 
-#include <cjson/cJSON.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
-#include "sim/node.h"
-#include "sim/random/recording.h"
 #include "tools/command/shrink/times.h"
 #include "tools/command/shrink/tree.h"
 

@@ -25,7 +25,6 @@
 #ifndef TOOLS_SHRINK_H
 #define TOOLS_SHRINK_H
 
-#include "sim/random/prng.h"
 #include "tools/command/shrink/oracle.h"
 
 /* A small run has at most this many steps, and actions (faults, requests). */

@@ -7,7 +7,6 @@
 
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/script.h"
-#include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
 /* This many "random_seed"s are tried in a script that nearly always fails. */

@@ -4,10 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "sim/scenario/units.h"
-#include "tools/command/cli/input.h"
-#include "tools/command/cli/json_tree.h"
 
 #define ABOUT_VOTES "one_vote", "no_vote_in_new_term", "term_never_falls"
 #define ABOUT_COMMITS                                                          \

@@ -3,7 +3,6 @@
  * not known, the same broken rule; or else the same failed check. */
 #include <string.h>
 
-#include "sim/check/checks.h"
 #include "tools/command/verdict/verdict.h"
 
 bool test_is_same_harm(const struct test_finding *a,

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/faults/asks.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/verdict/plan.h"
 

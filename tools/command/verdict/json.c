@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/input.h"
-#include "tools/command/report/field_rows.h"
 #include "tools/command/report/release.h"
 #include "tools/command/verdict/reasons.h"
 

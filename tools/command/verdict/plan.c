@@ -4,7 +4,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/program/program.h"
 
 /* Optional features, which are not reported as missing if a Raft lacks them. */

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/verdict/stage.h"
 
 #define TRIES_PER_FOLDER 3u /* Most runs that are repeated for one folder. */

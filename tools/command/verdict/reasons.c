@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "sim/node/traits.h"
 #include "tools/command/report/features.h"
 
 const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {

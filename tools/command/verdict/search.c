@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "sim/faults/asks.h"
-#include "sim/node/traits.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"

@@ -1,16 +1,11 @@
 #include "tools/command/view/view.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/json_write.h"
-#include "sim/base/text.h"
-#include "sim/explain/why.h"
 #include "sim/run/records.h"
 #include "tools/command/cli/atomic_file.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/isolation.h"

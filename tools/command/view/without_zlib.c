@@ -1,5 +1,4 @@
 /* The command 'view' of a build without zlib: it says what is missing. */
-#include <stdio.h>
 
 #include "tools/command/view/view.h"
 

@@ -1,6 +1,5 @@
 /* The command `compare` runs scenarios on several Rafts, here "nodes". */
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +11,6 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
-#include "tools/command/process/pool.h"
 #include "tools/command/subcommands/compare/compare.h"
 
 struct option_values {

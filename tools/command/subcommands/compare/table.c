@@ -4,11 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "sim/faults/asks.h"
-#include "sim/node/traits.h"
 #include "tools/command/cli/grid.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"

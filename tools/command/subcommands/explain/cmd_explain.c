@@ -2,11 +2,9 @@
  * steps (inputs to nodes) that led to the failure, as text, JSON or a diagram.
  * A "rule" says what a correct node does in a single step. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/explain/why.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/help.h"

@@ -1,6 +1,5 @@
 /* Implements `raftsim help`, and the overview that raftsim prints without a
  * command. Help pages are compiled in; the manual's are Markdown files. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>

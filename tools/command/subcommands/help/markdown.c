@@ -6,7 +6,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/help/manual.h"
 

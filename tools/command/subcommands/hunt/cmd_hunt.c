@@ -1,18 +1,14 @@
 /* The command `hunt` measures how well scenarios find mutants (Rafts with a
  * planted defect): a corpus of patches, or generated ("mechanical") changes. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/help.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/process/pool.h"
-#include "tools/command/subcommands/hunt/hunt.h"
 #include "tools/command/subcommands/hunt/mechanical.h"
 
 static const char *const corpus_default_scenarios[] = {

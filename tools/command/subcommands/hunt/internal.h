@@ -6,7 +6,6 @@
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 
-#include "sim/base/text.h"
 #include "tools/command/subcommands/hunt/hunt.h"
 
 #define ALL_NEMESES UINT32_MAX /* As a task's `nemesis`: none is left out. */

@@ -7,7 +7,6 @@
 #ifndef TOOLS_MECHANICAL_H
 #define TOOLS_MECHANICAL_H
 
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/hunt/hunt.h"
 
 #define MECHANICAL_MAX_RUNS 10000000u /* Upper bound on `runs` below. */

@@ -8,7 +8,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/base/text.h"
 
 bool hunt__is_found(const struct hunt_start *start)
 {

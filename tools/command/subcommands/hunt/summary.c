@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 
 static void print_control_result(const struct hunt *hunt, FILE *out)

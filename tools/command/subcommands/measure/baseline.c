@@ -12,12 +12,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/input.h"
-#include "tools/command/cli/json_tree.h"
-#include "tools/command/cli/options.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/subcommands/measure/measure.h"

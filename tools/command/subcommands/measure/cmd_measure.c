@@ -10,8 +10,6 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/failure/artifact.h"
-#include "tools/command/process/pool.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* The most seeds. All samples of a row stay in memory until it is done. */

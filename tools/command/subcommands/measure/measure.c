@@ -6,7 +6,6 @@
 #include <sys/stat.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/input.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u

@@ -4,7 +4,6 @@
 #ifndef TOOLS_MEASURE_H
 #define TOOLS_MEASURE_H
 
-#include "sim/base/text.h"
 #include "tools/command/jobs/plan.h"
 #include "tools/command/statistics/format.h"
 #include "tools/command/statistics/plot.h"

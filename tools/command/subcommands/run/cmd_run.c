@@ -1,6 +1,5 @@
 /* The command `raftsim run`: its options, the loop that simulates each scenario
  * file with one seed, and the JUnit report. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +7,6 @@
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
-#include "tools/command/cli/strvec.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/run/run.h"

@@ -6,7 +6,6 @@
 #define TOOLS_RUN_H
 
 #include "tools/command/cli/progress_bar.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/report/failure_list.h"

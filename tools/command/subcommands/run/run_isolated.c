@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/input.h"
 #include "tools/command/subcommands/run/run.h"
 
 void run_set_current(struct run *run, const char *path,

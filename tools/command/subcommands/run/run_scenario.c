@@ -2,11 +2,8 @@
  * handles the trace file, and warns of a scenario shrunk with another Raft. */
 #include <errno.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/base/json_pretty.h"
-#include "sim/base/json_write.h"
 #include "sim/base/numbers.h"
 #include "sim/node/traits.h"
 #include "sim/scenario/expand.h"

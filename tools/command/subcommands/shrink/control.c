@@ -2,18 +2,14 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
-#include "tools/command/cli/command.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/load/node.h"
-#include "tools/command/process/child.h"
 #include "tools/command/program/launch.h"
 
 /* This limits a control's processor time. */

@@ -1,7 +1,6 @@
 /* The command `raftsim sweep` runs scenarios with many seeds in parallel worker
  * processes, saves the failures, and prints and writes a report. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,12 +9,8 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
-#include "tools/command/cli/strvec.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
-#include "tools/command/process/pool.h"
-#include "tools/command/report/files.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 struct option_values {

@@ -5,14 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/command/cli/folder.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
-#include "tools/command/cli/strvec.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/node.h"
 #include "tools/command/subcommands/sweep/sweep.h"

@@ -5,13 +5,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/file_kind.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
-#include "tools/command/report/field_rows.h"
 #include "tools/command/report/release.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 #define SWEEP_FORMAT "raftsim sweep"

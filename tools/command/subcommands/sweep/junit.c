@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/sweep/report.h"
 

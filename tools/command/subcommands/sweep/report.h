@@ -13,9 +13,6 @@
 #ifndef TOOLS_SWEEP_REPORT_H
 #define TOOLS_SWEEP_REPORT_H
 
-#include "tools/command/cli/command.h"
-#include "tools/command/cli/strvec.h"
-#include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"

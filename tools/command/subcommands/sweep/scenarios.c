@@ -3,10 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "tools/command/cli/input.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/program/program.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 

@@ -8,10 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"
-#include "tools/command/cli/input.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 

@@ -2,7 +2,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"

@@ -5,13 +5,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/folder.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/runner/batches.h"
 
 struct sweeper {
     struct plan plan;

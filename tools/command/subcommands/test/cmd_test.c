@@ -6,17 +6,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/node/node_type.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
-#include "tools/command/process/pool.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"

@@ -12,9 +12,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/failure/artifact.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"

@@ -8,7 +8,6 @@
 #include "sim/base/memory.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
-#include "tools/command/runner/request.h"
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {

@@ -1,12 +1,10 @@
 /* Prints a cause (one defect that `raftsim test` found), and builds the
  * commands for its example run. An attack adds faults to exploit a broken
  * rule. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/rules/rules.h"
-#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define INDENT 4u /* Columns before a cause's details. */

@@ -2,7 +2,6 @@
  * evaluated. */
 #include <string.h>
 
-#include "sim/check/checks.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
 

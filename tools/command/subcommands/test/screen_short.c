@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
 

@@ -1,6 +1,5 @@
 /* Reports the tested Raft's line coverage and unreached lines: text or HTML. */
 #include <inttypes.h>
-#include <stdlib.h>
 
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
