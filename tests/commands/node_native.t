@@ -243,7 +243,7 @@ The same holds in a sweep, which saves no failure.
   child processes
   $ find . -path './saved/*.json'
 
-## A loop without calls is refused (long)
+## A loop that counts without calls is refused (long)
 
   $ trick loop; RAFTSIM_STEP_SECONDS=1 error | pick -o 'has a thread .* without blocking'
   has a thread that has run for 1 s without blocking

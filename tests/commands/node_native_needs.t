@@ -58,6 +58,32 @@ programs run in an interpreter.
   $ RAFTSIM_PRINTS=1 raftsim run idle.json --set nodes=1 --node mine.json 2>&1 | pick '^node 1: '
   node 1: found 67108864 bytes, with a and z
 
+## No run draws the random bytes again that have formed its disks (all)
+
+  $ run './needs facts' >/dev/null; sed -i 's/"client"/"form": {"turn_ms": 100}, &/' mine.json
+  $ uuid() { grep -A 1 'random/uuid' | tail -n 1; }
+  $ RAFTSIM_PRINTS=1 raftsim run idle.json --set nodes=1 --node mine.json 2>&1 | uuid >drawn
+  $ cat .cache/raftsim/formed/*/output | uuid | sort -u - drawn | wc -l
+  2
+
+## A thread that spins lets others run, in a way that repeats (all)
+
+Each round prints what its loop had stored when the other thread ran, and the time.
+
+  $ compare() { mkdir real; (cd real; ../needs spin | cut -d, -f1) >linux; cut -d, -f1 first | diff linux -; }
+  $ repeats './needs spin'; repeats './needs spin'; compare; cut -d, -f1 first
+  round 0 has ended
+  round 1 has ended
+  round 2 has ended
+  round 3 has ended
+  a signal has ended a spin
+
+## A long loop that counts in memory or in a vector register is not interrupted (all)
+
+  $ prints './needs count'
+  in memory: the other thread has run 0 times
+  in a vector register: the other thread has run 0 times
+
 ## A sanitizer is refused by name, unless it can run
 
   $ sanitize() { cc -fsanitize=$1 -pthread "$sources/needs.c" -o sanitized 2>/dev/null; }

@@ -81,10 +81,9 @@ DIFFERENCES = [
                {"real_links_are_seen": "False", "zeros_can_be_read": "False",
                 "missing_size_of_a_pipe": "('OSError', 'EINVAL')",
                 "missing_zeroing_of_a_range": "'ENOTSUP'"}),
-    Difference(NATIVE, REFUSAL, "There is no `splice`, `memfd_create`, inotify, "
-               "`RENAME_EXCHANGE`, or shared map with `O_DSYNC`.",
-               {"files_in_memory_exist": REFUSED, "missing_splice": REFUSED,
-                "missing_inotify": REFUSED, "missing_exchange_of_names": REFUSED,
+    Difference(NATIVE, REFUSAL, "There is no `splice`, `RENAME_EXCHANGE`, or shared map "
+               "with `O_DSYNC`.",
+               {"missing_splice": REFUSED, "missing_exchange_of_names": REFUSED,
                 "missing_map_that_syncs": REFUSED}),
 
     # Sockets.
@@ -111,22 +110,29 @@ DIFFERENCES = [
     Difference(NATIVE, ACCUSATION, "If a port is bound at several addresses, the first "
                "socket gets everything. `SO_RCVLOWAT` has no effect.",
                {"low_water_mark": "True"}),
-    Difference(NATIVE, REFUSAL, "There is no multicast, control data, `SIOCOUTQ` or "
-               "`SOCK_SEQPACKET`, and no signal from a timer or another thread.",
-               {"signal_to_another_thread": REFUSED,
+    Difference(NATIVE, REFUSAL, "There is no multicast, control data, `SIOCOUTQ`, "
+               "`SOCK_SEQPACKET`, `pthread_cancel`, timer signal, or `kill` with a "
+               "blocked signal.",
+               {"missing_cancellation": REFUSED, "missing_signal_to_any_thread": REFUSED,
                 "missing_signal_from_a_timer": REFUSED,
                 "missing_count_of_unsent_bytes": REFUSED,
                 "missing_sequenced_packets": REFUSED}),
 
     # The process.
-    Difference(NATIVE, ACCUSATION, "Newer calls, such as `statx` and io_uring's, give "
-               "`ENOSYS`. `/proc` and `/sys` have only a few made-up files.",
-               {"newer_calls_exist": "('OSError', 'ENOSYS')",
+    Difference(NATIVE, ACCUSATION, "Newer calls, such as `statx`, `memfd_create` and "
+               "io_uring's, give `ENOSYS`. `/proc` and `/sys` have only a few made-up "
+               "files. Addresses above 42 TiB are taken.",
+               {"files_in_memory_exist": "('OSError', 'ENOSYS')",
+                "missing_highest_addresses": "'EEXIST'",
+                "newer_calls_exist": "('OSError', 'ENOSYS')",
                 "proc_describes_the_process": "False"}),
     Difference(NATIVE, ACCUSATION, "Processor time passes during a sleep, `signalfd` "
-               "gets nothing, a robust mutex stays locked when its owner ends, and "
-               "`backtrace` stops at a signal handler.",
-               {"processor_time_stands_in_a_sleep": "False",
+               "and inotify get nothing, real-time signals do not queue, a robust mutex "
+               "stays locked when its owner ends, and `backtrace` stops at a signal "
+               "handler.",
+               {"missing_events_of_inotify": "'EAGAIN'",
+                "missing_queue_of_signals": "[True, False]",
+                "processor_time_stands_in_a_sleep": "False",
                 "missing_signal_in_a_descriptor": "'EAGAIN'",
                 "missing_robust_mutex": "'EBUSY'",
                 "missing_frames_below_a_handler": "False"}),

@@ -2,7 +2,8 @@
  * and prints the results. They must be the same on Linux and under raftsim,
  * whether it is linked statically or not. With the argument "facts", it prints
  * values that would differ between two runs if they came from the real machine.
- * With "large", it makes a large file, or prints what that file has. */
+ * With "large", it makes a large file, or prints what that file has. With
+ * "spin" and "count", it runs loops without system calls. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -177,12 +178,94 @@ static void keep_large_file(void)
     print_result("truncate", ftruncate(file, 64 * MIB));
 }
 
+static _Atomic int flag, phase, n_turns;
+
+__attribute__((noinline)) static int read_flag(int number)
+{
+    phase = number;
+    return flag;
+}
+
+/* Each lap calls a function several times, and stores different values. */
+static void *spin(void *unused)
+{
+    while (read_flag(1) + read_flag(2) + read_flag(3) + read_flag(4) == 0) {
+    }
+    return unused;
+}
+
+static void set_flag(int signal)
+{
+    flag = signal;
+}
+
+static void end_spins(void)
+{
+    pthread_t spinner;
+    struct timespec now;
+    for (int round = 0; round < 4; round++) {
+        flag = 0;
+        pthread_create(&spinner, NULL, spin, NULL);
+        usleep(30000);
+        int seen = phase;
+        flag = 1;
+        pthread_join(spinner, NULL);
+        clock_gettime(CLOCK_MONOTONIC, &now);
+        printf("round %d has ended, in phase %d at %ld\n", round, seen,
+               now.tv_nsec);
+    }
+    flag = 0;
+    signal(SIGUSR2, set_flag);
+    pthread_create(&spinner, NULL, spin, NULL);
+    usleep(30000);
+    pthread_kill(spinner, SIGUSR2);
+    pthread_join(spinner, NULL);
+    puts("a signal has ended a spin");
+}
+
+static void *take_turns(void *unused)
+{
+    for (; flag == 0; sched_yield()) {
+        n_turns++;
+    }
+    return unused;
+}
+
+/* In both loops, the general registers and the flags are the same in each lap.
+ * Each takes many ticks of the timer that looks for spins. */
+static void count_beside_a_thread(void)
+{
+    pthread_t other;
+    uint64_t count = 0;
+    double sum = 0;
+    pthread_create(&other, NULL, take_turns, NULL);
+    int before = n_turns;
+    __asm__ volatile("1: addq $256, %0; btq $34, %0; jnc 1b"
+                     : "+m"(count)
+                     :
+                     : "cc", "memory");
+    int between = n_turns;
+    __asm__ volatile("1: addsd %1, %0; comisd %2, %0; jb 1b"
+                     : "+x"(sum)
+                     : "x"(1.0), "x"(1e8)
+                     : "cc", "memory");
+    int after = n_turns;
+    flag = 1;
+    printf("in memory: the other thread has run %d times\n", between - before);
+    printf("in a vector register: the other thread has run %d times\n",
+           after - between);
+}
+
 int main(int argc, char **argv)
 {
     const struct sockaddr_in own = {.sin_family = AF_INET};
     setvbuf(stdout, NULL, _IOLBF, 0);
     if (argc > 1 && strcmp(argv[1], "large") == 0) {
         keep_large_file();
+    } else if (argc > 1 && strcmp(argv[1], "spin") == 0) {
+        end_spins();
+    } else if (argc > 1 && strcmp(argv[1], "count") == 0) {
+        count_beside_a_thread();
     } else if (argc > 1) {
         print_facts();
     } else {

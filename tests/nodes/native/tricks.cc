@@ -87,7 +87,7 @@ static void change_files()
 
 static void loop()
 {
-    for (volatile bool is_set = false; !is_set;) {
+    for (volatile uint64_t count = 1; count != 0; count = count + 1) {
     }
 }
 

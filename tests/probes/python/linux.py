@@ -31,6 +31,11 @@ F_GETPIPE_SZ = 1032
 SIOCOUTQ = 0x5411
 FALLOC_FL_ZERO_RANGE = 16
 SYS_FUTEX = 202
+SYS_IO_SETUP, SYS_IO_GETEVENTS = 206, 208
+SA_RESTART = 0x10000000
+MAP_FIXED_NOREPLACE = 0x100000
+IN_MODIFY = 2
+FUTEX_WAIT, FUTEX_WAKE = 0, 1
 FUTEX_CMP_REQUEUE, FUTEX_WAKE_OP, FUTEX_UNLOCK_PI = 4, 5, 7
 UNFIT = "unfit"  # the result of a probe that this machine cannot run
 PROBES: dict[str, Callable[[], object]] = {}
@@ -407,11 +412,160 @@ def blocked_sigpipe_is_taken() -> object:
     return n_signals(signal.SIGPIPE, act)
 
 
+def on_signal(flags: int, handler: object = LIBC.getpid, mask: bytes = b"") -> None:
+    """Sets the handler of SIGUSR2. One in Python must not interrupt the interpreter."""
+    address = ctypes.cast(handler, ctypes.c_void_p).value
+    action = struct.pack("P128siP", address, mask, flags, 0)
+    call("sigaction", signal.SIGUSR2, action, None)
+
+
+def set_of(number: int) -> bytes:
+    return struct.pack("Q120x", 1 << number - 1)
+
+
+def signalled(wait: Callable[[], object],
+              release: Callable[[], object] | None = None) -> object:
+    """Returns wait(), whose thread gets SIGUSR2 until that ends, or before release()."""
+    results: list[object] = []
+    is_done, may_end = threading.Event(), threading.Event()
+
+    def run() -> None:
+        results.append(wait())
+        is_done.set()
+        may_end.wait()
+
+    thread = threading.Thread(target=run, daemon=True)
+    thread.start()
+    for _ in range(3 if release else int(TIMEOUT_S / 2 / SHORT_S)):
+        if is_done.wait(SHORT_S):
+            break
+        signal.pthread_kill(thread.ident or 0, signal.SIGUSR2)
+    if release:
+        release()
+        is_done.wait(TIMEOUT_S / 2)
+    may_end.set()
+    return results
+
+
+def restartable_waits() -> list[tuple[Callable[[], object], Callable[[], object]]]:
+    """Returns calls that wait without a timeout, each with a function that ends it."""
+    room, word = ctypes.create_string_buffer(PAGE), ctypes.c_int()
+    (reader, writer), (drain, full) = os.pipe(), os.pipe()
+    fill(full)
+    os.set_blocking(full, True)
+    (near, far), listener = connected(), socket.create_server(("127.0.0.1", 0))
+    holder, waiter = new_file("wanted", b""), os.open("wanted", os.O_RDWR)
+    os.unlink("wanted")
+    fcntl.flock(holder, fcntl.LOCK_EX)
+
+    def futex_call(operation: int, value: int) -> int | str:
+        result = call("syscall", SYS_FUTEX, ctypes.byref(word), operation, value, None)
+        return 0 if result == "EAGAIN" else result
+
+    return [
+        (lambda: call("read", reader, room, 1), lambda: os.write(writer, b"a")),
+        (lambda: call("write", full, room, 1), lambda: os.read(drain, 1 << 20)),
+        (lambda: call("recv", near.fileno(), room, 1, 0), lambda: far.send(b"a")),
+        (lambda: call("accept", listener.fileno(), None, None) == "EINTR",
+         lambda: socket.create_connection(listener.getsockname())),
+        (lambda: call("flock", waiter, fcntl.LOCK_EX), lambda: os.close(holder)),
+        (lambda: futex_call(FUTEX_WAIT, 0),
+         lambda: (setattr(word, "value", 1), futex_call(FUTEX_WAKE, 1)))]
+
+
 @probe
-def signal_to_another_thread() -> object:
-    """A signal that is ignored would work, so this one gets a harmless handler."""
-    LIBC.signal(signal.SIGWINCH, LIBC.getpid)
-    return signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGWINCH)
+def signal_restarts_a_wait() -> object:
+    on_signal(SA_RESTART)
+    return [signalled(wait, release) for wait, release in restartable_waits()]
+
+
+@probe
+def signal_interrupts_a_wait() -> object:
+    on_signal(0)
+    return [signalled(wait) for wait, _ in restartable_waits()]
+
+
+@probe
+def signal_never_restarts_other_waits() -> object:
+    on_signal(SA_RESTART)
+    room, hour = ctypes.create_string_buffer(256), struct.pack("2l", HOUR_S, 0)
+    (near, _), epoll, aio = connected(), select.epoll(), ctypes.c_ulong()
+    near.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, hour)
+    call("syscall", SYS_IO_SETUP, 1, ctypes.byref(aio))
+    one = ctypes.c_long(1)
+    return [signalled(lambda: call(*words)) for words in (
+        ("poll", None, 0, -1), ("select", 0, None, None, None, None), ("pause",),
+        ("epoll_wait", epoll.fileno(), room, 1, -1), ("recv", near.fileno(), room, 1, 0),
+        ("syscall", SYS_FUTEX, room, FUTEX_WAIT, 0, hour),
+        ("syscall", SYS_IO_GETEVENTS, aio, one, one, room, None),
+        ("sigtimedwait", set_of(signal.SIGUSR1), None, hour))]
+
+
+@probe
+def signal_leaves_the_rest_of_a_call() -> object:
+    on_signal(SA_RESTART)
+    left, (_, writer), size = ctypes.create_string_buffer(16), os.pipe(), 1 << 22
+    return (signalled(lambda: call("nanosleep", struct.pack("2l", HOUR_S, 0), left)),
+            round(struct.unpack("2l", left.raw)[0] / HOUR_S),
+            signalled(lambda: call("write", writer, bytes(size), size) in range(1, size)))
+
+
+@probe
+def signal_runs_its_handler_in_the_target() -> object:
+    """The signal is blocked, except by the mask of each call."""
+    seen: list[object] = []
+    masks: list[object] = []
+    none, room, epoll = bytes(128), ctypes.create_string_buffer(256), select.epoll()
+
+    def mask() -> object:
+        return sorted(signal.pthread_sigmask(signal.SIG_BLOCK, []))
+
+    def wait(*words: object) -> object:
+        seen.clear()
+        return call(*words), set(seen) == {threading.get_ident()}, masks[-1], mask()
+
+    @ctypes.CFUNCTYPE(None, ctypes.c_int)
+    def handler(_: int) -> None:
+        seen.append(threading.get_ident())
+        masks.append(mask())
+
+    on_signal(0, handler, set_of(signal.SIGHUP))
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
+    results = [signalled(lambda: wait(*words)) for words in (
+        ("sigsuspend", none), ("ppoll", None, 0, None, none),
+        ("pselect", 0, None, None, None, None, none),
+        ("epoll_pwait", epoll.fileno(), room, 1, -1, none))]
+    on_signal(0)
+    return results
+
+
+@probe
+def signal_is_awaited() -> object:
+    def wait() -> object:
+        info = signal.sigwaitinfo([signal.SIGUSR2])
+        return info.si_signo, info.si_pid == os.getpid()
+
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
+    reader, writer = os.pipe()
+    return signalled(wait), signalled(lambda: call("read", reader, bytes(8), 1),
+                                      lambda: os.close(writer))
+
+
+@probe
+def signal_ends_a_read_as_in_java() -> object:
+    """To close a socket, the JVM replaces its descriptor, and signals its readers."""
+    on_signal(0)
+    (near, _), (closed, other) = connected(), socket.socketpair()
+    other.close()
+    room = ctypes.create_string_buffer(1)
+
+    def read() -> object:
+        while (result := call("read", near.fileno(), room, 1)) == "EINTR":
+            pass
+        return result
+
+    threading.Timer(SHORT_S, os.dup2, [closed.fileno(), near.fileno()]).start()
+    return signalled(read)
 
 
 # --- wrong arguments --------------------------------------------------------------------
@@ -542,6 +696,46 @@ def wrong_arguments_with_only_a_path() -> object:
 
 
 # --- what servers use -------------------------------------------------------------------
+
+
+def maps_at(address: int) -> bool | str:
+    """Returns whether a page can be had at a free address, or the name of the error."""
+    function = ctypes.CDLL(None, use_errno=True).mmap
+    function.restype = ctypes.c_long
+    got = function(ctypes.c_long(address), PAGE, mmap.PROT_READ | mmap.PROT_WRITE,
+                   mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, -1, 0)
+    return errno.errorcode[ctypes.get_errno()] if got == -1 else got == address
+
+
+@probe
+def servers_choose_high_addresses() -> object:
+    """tcmalloc keeps tags in the bits 42 to 44 of its addresses."""
+    high = 0x1c00 << 32
+    return (maps_at(high), maps_at(high), ctypes.string_at(high, 1),
+            call("munmap", ctypes.c_long(high), PAGE), maps_at(high))
+
+
+@probe
+def servers_keep_a_map_at_their_address() -> object:
+    """The kit would give out this address next."""
+    latest = mmap.mmap(-1, PAGE)
+    chosen = ctypes.addressof(ctypes.c_char.from_buffer(latest)) + (64 << 20)
+    while maps_at(chosen) is not True:
+        chosen -= 1 << 30
+    ctypes.memmove(chosen, b"a", 1)
+    with mmap.mmap(-1, 128 << 20):
+        return ctypes.string_at(chosen, 1)
+
+
+@probe
+def servers_watch_their_configuration() -> object:
+    new_file("watched", b"a")
+    watcher = call("inotify_init1", os.O_NONBLOCK | os.O_CLOEXEC)
+    watches = [call("inotify_add_watch", watcher, path, IN_MODIFY)
+               for path in (b"watched", b"absent")]
+    return (int(watches[0]) > 0, watches[1], events(watching(watcher, select.EPOLLIN)),
+            call("read", watcher, ctypes.create_string_buffer(256), 256),
+            call("inotify_rm_watch", watcher, watches[0]), call("close", watcher))
 
 
 @probe
@@ -700,8 +894,39 @@ def missing_splice() -> object:
 
 
 @probe
-def missing_inotify() -> object:
-    return call("inotify_init1", -1)
+def missing_events_of_inotify() -> object:
+    watcher, file = call("inotify_init1", os.O_NONBLOCK), new_file("changed", b"")
+    call("inotify_add_watch", watcher, b"changed", IN_MODIFY)
+    os.write(file, b"a")
+    return call("read", watcher, ctypes.create_string_buffer(256), 256)
+
+
+@probe
+def missing_highest_addresses() -> object:
+    return maps_at(0x4000 << 32)
+
+
+@probe
+def missing_queue_of_signals() -> object:
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGRTMIN])
+    for _ in range(2):
+        signal.raise_signal(signal.SIGRTMIN)
+    return [bool(signal.sigtimedwait([signal.SIGRTMIN], 0)) for _ in range(2)]
+
+
+@probe
+def missing_cancellation() -> object:
+    thread = ctypes.c_ulong()
+    LIBC.pthread_create(ctypes.byref(thread), None, LIBC.pause, None)
+    time.sleep(SHORT_S)
+    return LIBC.pthread_cancel(thread), LIBC.pthread_join(thread, None)
+
+
+@probe
+def missing_signal_to_any_thread() -> object:
+    on_signal(SA_RESTART)
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
+    return os.kill(os.getpid(), signal.SIGUSR2)
 
 
 @probe

@@ -32,8 +32,8 @@
 /* raftsim reads lines of up to 64 MiB, in which each byte takes two digits. */
 #define MAX_WRITE_BYTES (((size_t)32 << 20) - PAGE_BYTES)
 
-/* A disk is a list of records: a size, or FOLDER; a path with its 0; the data.
- */
+/* A disk is the id of the process that formed it, and then a list of records: a
+ * size, or FOLDER; a path with its 0; the data. */
 #define FOLDER ((int64_t)-1)
 
 static uint64_t turn_ms(void)
@@ -114,6 +114,7 @@ void forming_keep_disk(void)
     struct sim_text disk = {0};
     struct sim_text paths = {0};
     memory_write_back();
+    bytes_add(&disk, &machine.process, sizeof machine.process);
     list_into(&paths, "/");
     for (size_t at = 0; at < paths.size; at += strlen(paths.bytes + at) + 1) {
         char *path = sim_strdup(paths.bytes + at);
@@ -156,7 +157,12 @@ void forming_restore(const char *folder)
     if (!read_real(&disk, real)) {
         kit_fail("%s: %s", real, strerror(errno));
     }
-    for (size_t at = 0; at < disk.size;) {
+    /* The same id means the same seed, which would repeat the disk's UUIDs. */
+    size_t at = sim_min(sizeof machine.process, disk.size);
+    if (memcmp(disk.bytes, &machine.process, at) == 0) {
+        machine.random.state = ~machine.random.state;
+    }
+    while (at < disk.size) {
         int64_t size = 0;
         memcpy(&size, disk.bytes + at, sim_min(sizeof size, disk.size - at));
         const char *path = disk.bytes + sim_min(at + sizeof size, disk.size);
@@ -167,10 +173,10 @@ void forming_restore(const char *folder)
         }
         if (size == FOLDER) {
             kernel_call("provide", "s", path);
-            continue;
+        } else {
+            restore_file(path, disk.bytes + at, (size_t)size);
+            at += (size_t)size;
         }
-        restore_file(path, disk.bytes + at, (size_t)size);
-        at += (size_t)size;
     }
     bytes_free(&disk);
     free(real);

@@ -71,11 +71,7 @@ void crash_dump_stack(void)
     signal(SIGWINCH, SIG_IGN);
     struct call_stack stack = stacks_of(current);
     struct locations locations = stacks_locate(&stack);
-    dprintf(STDOUT_FILENO, "\n%s",
-            machine.is_go
-                ? "A server in Go must not set GOMAXPROCS above 1, or "
-                  "its runtime spins.\n"
-                : "");
+    dprintf(STDOUT_FILENO, "\n");
     for (size_t i = 0; i < locations.count; i++) {
         dprintf(STDOUT_FILENO, "at %s:%lu, in %s\n", locations.items[i].file,
                 locations.items[i].line, locations.items[i].function);

@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
+#include <sys/time.h>
 #include <unistd.h>
 
 #include "sim/base/text.h"
@@ -67,6 +68,8 @@ static void start_gdb(const char *last)
     struct sim_json_writer line = {0};
     char *script = script_with(last);
     debugger.is_started = true;
+    /* gdb would stop at each single step of spinning.c. */
+    setitimer(ITIMER_VIRTUAL, &(struct itimerval){{0, 0}, {0, 0}}, NULL);
     prctl(PR_SET_PTRACER, PR_SET_PTRACER_ANY);
     sim_json_open_list(&line, NULL);
     sim_json_put_text(&line, NULL, "gdb");

@@ -101,6 +101,7 @@ static const char *action_of(const struct thread *thread,
     case IDLES:
         return "sleeps";
     case WAITS_FOR_EVENT:
+    case WAITS_FOR_SIGNAL:
         return "waits for an event";
     case WAITS_FOR_FUTEX:
         return waits_for_lock(thread, stack) ? "waits for a lock"

@@ -210,7 +210,7 @@ SYSCALL(io_getevents, size_t id, long least, long most, struct io_event *events,
     size_t count = sim_min(context->events.size / each, (size_t)most);
     if (count == 0) {
         threads_poll();
-        return context->id != 0 ? 0 : -EINVAL;
+        return context->id != 0 ? threads_signalled_or(0, false) : -EINVAL;
     }
     memcpy(events, context->events.bytes, count * each);
     bytes_drop(&context->events, count * each);

@@ -139,8 +139,8 @@ SYSCALL(getrusage, int whose, struct rusage *usage)
     return 0;
 }
 
-/* No signal ends a sleep, so the time that is left is never written. */
-SYSCALL(clock_nanosleep, int clock, int flags, const struct timespec *time)
+SYSCALL(clock_nanosleep, int clock, int flags, const struct timespec *time,
+        struct timespec *left)
 {
     if (time == NULL) {
         return -EFAULT;
@@ -148,19 +148,23 @@ SYSCALL(clock_nanosleep, int clock, int flags, const struct timespec *time)
     if (clock_is_invalid(time)) {
         return -EINVAL;
     }
-    threads_wait(SLEEPS, (flags & TIMER_ABSTIME) != 0
-                             ? clock_at_ns(time, clock_is_of_day(clock))
-                             : clock_after_ns(time));
-    return 0;
+    bool is_absolute = (flags & TIMER_ABSTIME) != 0;
+    uint64_t until_ns = is_absolute ? clock_at_ns(time, clock_is_of_day(clock))
+                                    : clock_after_ns(time);
+    threads_wait(SLEEPS, until_ns);
+    if (machine.now_ns < until_ns && !is_absolute && left != NULL) {
+        *left = clock_span_of(until_ns - machine.now_ns);
+    }
+    return machine.now_ns < until_ns ? -EINTR : 0;
 }
 
 /* Go sleeps so briefly only in its runtime, or in C code that it links. */
-SYSCALL(nanosleep, const struct timespec *span)
+SYSCALL(nanosleep, const struct timespec *span, struct timespec *left)
 {
     if (machine.is_go && !clock_is_invalid(span) &&
         clock_ns_of(span) < NS_PER_MS) {
         threads_idle_sleep(clock_after_ns(span));
         return 0;
     }
-    return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span);
+    return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span, left);
 }

@@ -1,4 +1,4 @@
-/* Simulates eventfd(2), timerfd_create(2), and a signalfd(2) that is silent. */
+/* Simulates eventfd(2), timerfd(2), and a silent signalfd(2) and inotify(7). */
 #include <fcntl.h>
 #include <poll.h>
 #include <string.h>
@@ -139,6 +139,17 @@ SYSCALL(signalfd4, int descriptor, const void *mask, size_t mask_size,
     (void)mask_size;
     return descriptor >= 0 ? descriptor
                            : call_timerfd_create(CLOCK_REALTIME, flags);
+}
+
+/* No other process changes a file, and the program's own are not reported. */
+SYSCALL(inotify_init1, int flags)
+{
+    return call_timerfd_create(CLOCK_REALTIME, flags);
+}
+
+SYSCALL_0(inotify_init)
+{
+    return call_inotify_init1(0);
 }
 
 /* `setting` may be NULL here, because timerfd_settime() allows that. */

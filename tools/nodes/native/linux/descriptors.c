@@ -137,8 +137,11 @@ long description_retry(struct description *description, unsigned event,
     long result = attempt(description, argument);
     while (result == -EAGAIN) {
         threads_poll();
-        if ((description->flags & O_NONBLOCK) != 0 ||
-            !description_wait(description, event, until_ns)) {
+        if ((description->flags & O_NONBLOCK) != 0) {
+            break;
+        }
+        if (!description_wait(description, event, until_ns)) {
+            result = threads_signalled_or(result, until_ns == NEVER);
             break;
         }
         result = attempt(description, argument);

@@ -55,7 +55,7 @@ unsigned description_events(const struct description *description);
 void description_notify(struct description *description);
 
 /* Waits for one of these poll() events, an error or a hangup. Returns false if
- * the monotonic clock reaches `until_ns` first. */
+ * the monotonic clock reaches `until_ns` first, or if a signal is due. */
 bool description_wait(const struct description *description, unsigned events,
                       uint64_t until_ns);
 

@@ -492,6 +492,7 @@ SYSCALL(flock, int descriptor, int operation)
     while (error == -EAGAIN && (operation & LOCK_NB) == 0) {
         threads_wait(SLEEPS, machine.now_ns + NS_PER_MS);
         error = kernel_call("flock", "ii", number, operation);
+        error = error == -EAGAIN ? threads_signalled_or(error, true) : error;
     }
     return error;
 }

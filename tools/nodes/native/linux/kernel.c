@@ -22,7 +22,6 @@ struct ticket {
 };
 
 static struct {
-
     struct sim_json_writer call;
     char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;

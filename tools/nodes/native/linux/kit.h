@@ -20,8 +20,9 @@
 #define NS_PER_S UINT64_C(1000000000)
 #define PAGE_BYTES ((size_t)4096)
 
-/* The program's memory is below this address, and the kit's is above it. */
-#define PROGRAM_END ((uintptr_t)1 << 44)
+/* The program's memory is below this address, and the kit's is above it, also
+ * in Linux's legacy layout, whose libraries begin at 0x2aaaaaaab000. */
+#define PROGRAM_END ((uintptr_t)0x2a << 40)
 
 #define PROCESSORS 2 /* the simulated machine's number of CPUs */
 

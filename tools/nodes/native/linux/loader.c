@@ -96,7 +96,6 @@ static char *search(const char *name, const char *package)
         free(path);
         folders += size + (folders[size] == ':' ? 1 : 0);
     }
-
     if (package != NULL) {
         kit_fail("there is no program %s on the PATH. Install %s.", name,
                  package);

@@ -1,10 +1,13 @@
 #include "tools/nodes/native/linux/memory.h"
 
 #include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "tools/nodes/native/linux/buffers.h"
 #include "tools/nodes/native/linux/files.h"
@@ -59,10 +62,41 @@ uintptr_t memory_reserve(size_t size)
 {
     uintptr_t address = memory.next;
     if (size >= PROGRAM_END - address) {
-        kit_refuse("a program that maps more than 15 TiB, as with a sanitizer");
+        kit_refuse("a program that maps more than 41 TiB, as with a sanitizer");
     }
     memory.next += in_pages(size);
     return address;
+}
+
+/* A page that was never touched is not resident, and most pages are such. */
+static void hash_range(struct sim_hash *hash, uintptr_t from, uintptr_t end)
+{
+    size_t n_pages = (end - from) / PAGE_BYTES;
+    unsigned char *pages = sim_calloc(n_pages, 1);
+    int error = mincore(pointer_to(from), end - from, pages);
+    for (size_t i = 0; i < n_pages; i++) {
+        if (error != 0 || (pages[i] & 1) != 0) {
+            sim_hash_bytes(hash, pointer_to(from + i * PAGE_BYTES), PAGE_BYTES);
+        }
+    }
+    free(pages);
+}
+
+uint64_t memory_hash(void)
+{
+    struct sim_hash hash = {0};
+    FILE *maps = fopen("/proc/self/maps", "re");
+    assert(maps != NULL);
+    for (char line[64]; fscanf(maps, " %63[^\n]%*[^\n]", line) == 1;) {
+        char *rest = NULL;
+        uintptr_t from = strtoul(line, &rest, 16);
+        uintptr_t end = strtoul(rest + 1, &rest, 16);
+        if (from < PROGRAM_END && rest[2] == 'w') {
+            hash_range(&hash, from, end);
+        }
+    }
+    fclose(maps);
+    return sim_hash_value(&hash);
 }
 
 /* --- copies of files ------------------------------------------------------ */
@@ -267,20 +301,24 @@ static long map_real(const struct map_request *request, int real)
     uintptr_t wanted = request->address;
     size_t size = request->size;
     if ((request->flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0) {
-        if (wanted >= PROGRAM_END || size > PROGRAM_END - wanted) {
+        bool is_kits = wanted >= PROGRAM_END || size > PROGRAM_END - wanted;
+        if (is_kits && (request->flags & MAP_FIXED_NOREPLACE) == 0) {
             kit_refuse("a map at the address %p, as with a sanitizer",
                        pointer_to(wanted));
         }
-        return map_there(request, real, wanted, 0);
+        return is_kits ? -EEXIST : map_there(request, real, wanted, 0);
     }
+    long address = -EEXIST;
     if (wanted != 0 && wanted < FIRST_ADDRESS &&
         size < FIRST_ADDRESS - wanted) {
-        long address = map_there(request, real, wanted, MAP_FIXED_NOREPLACE);
-        if (address >= 0) {
-            return address;
-        }
+        address = map_there(request, real, wanted, MAP_FIXED_NOREPLACE);
     }
-    return map_there(request, real, memory_reserve(size), MAP_FIXED);
+    /* A fixed map of the program may lie among the addresses to come. */
+    for (bool goes_on = address < 0; goes_on; goes_on = address == -EEXIST) {
+        address =
+            map_there(request, real, memory_reserve(size), MAP_FIXED_NOREPLACE);
+    }
+    return address;
 }
 
 static long map_file(const struct map_request *request,

@@ -11,6 +11,9 @@
 /* Returns the start of `size` bytes of address space that were never used. */
 uintptr_t memory_reserve(size_t size);
 
+/* Returns a hash of all that the program can have stored in its memory. */
+uint64_t memory_hash(void);
+
 /* Writes what the program has changed through maps to their files. If the node
  * is killed, all of that survives or none, because its order is unknown. */
 void memory_write_back(void);

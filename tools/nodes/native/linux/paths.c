@@ -293,6 +293,15 @@ SYSCALL_ALIAS(fchmodat, faccessat);
 SYSCALL_ALIAS(fchownat, faccessat);
 SYSCALL_ALIAS(utimensat, faccessat);
 
+SYSCALL(inotify_add_watch, int descriptor, const char *path)
+{
+    static int n_watches;
+    long error = call_faccessat(AT_FDCWD, path);
+    (void)descriptor;
+    return error != 0 ? error : ++n_watches;
+}
+SYSCALL_RETURNS(inotify_rm_watch, 0);
+
 SYSCALL(readlinkat, int folder, const char *path, char *target, int room)
 {
     struct resolved resolved;

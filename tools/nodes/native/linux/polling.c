@@ -55,7 +55,7 @@ static long poll_until(long (*look)(const void *query), const void *query,
     if (count > 0) {
         threads_poll();
     }
-    return count;
+    return count != 0 ? count : threads_signalled_or(0, false);
 }
 
 /* --- poll and select ------------------------------------------------------ */

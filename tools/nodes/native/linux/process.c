@@ -170,8 +170,7 @@ SYSCALL(setrlimit, unsigned resource, const struct rlimit *limit)
 SYSCALL(sched_getaffinity, int id, unsigned room, void *set)
 {
     (void)id;
-    /* With two, Go's sweeper spins without a call while the thread that ends a
-     * collection waits for its turn. */
+    /* With two, Go's sweeper often spins, which is slow to detect. */
     const uint64_t processors = machine.is_go ? 1 : (1u << PROCESSORS) - 1;
     if (room < sizeof processors) {
         return -EINVAL;
@@ -258,6 +257,7 @@ SYSCALL_RETURNS(get_mempolicy, -ENOSYS);
 SYSCALL_RETURNS(io_uring_setup, -ENOSYS);
 SYSCALL_RETURNS(landlock_create_ruleset, -ENOSYS);
 SYSCALL_RETURNS(membarrier, -ENOSYS);
+SYSCALL_RETURNS(memfd_create, -ENOSYS);
 SYSCALL_RETURNS(openat2, -ENOSYS);
 SYSCALL_RETURNS(perf_event_open, -ENOSYS);
 SYSCALL_RETURNS(pidfd_open, -ENOSYS);

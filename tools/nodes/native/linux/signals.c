@@ -5,6 +5,8 @@
 
 #define N_SIGNALS 65
 #define LEAST_SIGNAL_STACK_BYTES 2048u
+#define SIGCANCEL 32    /* the C library's signal for pthread_cancel() */
+#define SYSCALL_BYTES 2 /* the length of the instruction */
 
 /* As the kernel has it. */
 struct action {
@@ -38,6 +40,7 @@ void signals_deliver(siginfo_t *info, ucontext_t *context)
     taken.handler.function(info->si_signo, info, context);
     exchange_tls(kit_tls);
     current->n_handlers--;
+    current->context = context;
 }
 
 static uint64_t bit_of(int signal)
@@ -63,55 +66,110 @@ static bool is_ignored(int signal)
     return handler == IGNORED || (handler == BY_DEFAULT && is_harmless);
 }
 
+static siginfo_t info_of(int signal)
+{
+    return (siginfo_t){
+        .si_signo = signal, .si_code = SI_TKILL, .si_pid = machine.process};
+}
+
 void signals_raise(int signal)
 {
+    siginfo_t info = info_of(signal);
     if ((current->blocked_signals & bit_of(signal)) != 0) {
         current->pending_signals |= bit_of(signal);
     } else if (!is_ignored(signal)) {
-        signals_deliver(&(siginfo_t){.si_signo = signal, .si_code = SI_TKILL},
-                        current->context);
+        signals_deliver(&info, current->context);
     }
 }
 
-static long send_signal(bool is_to_self, int signal)
+void signals_deliver_due(void)
 {
-    if (signal < 0 || signal >= N_SIGNALS) {
-        return -EINVAL;
+    const uint64_t old_mask = current->blocked_signals;
+    for (int signal; (signal = take_pending(~old_mask)) != 0;) {
+        siginfo_t info = info_of(signal);
+        bool defers = (actions[signal].flags & SA_NODEFER) == 0;
+        current->blocked_signals |=
+            actions[signal].mask | (defers ? bit_of(signal) : 0);
+        if (!is_ignored(signal)) {
+            signals_deliver(&info, current->context);
+        }
+        current->blocked_signals = old_mask;
     }
-    /* Go asks another thread to yield. That thread is in a call, and finds the
-     * same request when it next enters a function. */
-    if (signal == SIGURG && !is_to_self && machine.is_go) {
-        return 0;
-    }
-    if (signal != 0 && !is_to_self) {
-        kit_refuse("a signal to another thread, as by pthread_cancel()");
-    }
-    if (signal != 0) {
-        signals_raise(signal);
-    }
-    return 0;
 }
 
-/* A signal that this thread blocks would go to another one. */
-SYSCALL(kill, int process, int signal)
+/* Returns the mask that a call sets while it waits, or NULL. */
+static const uint64_t *mask_of_call(int number, const union argument *a)
 {
-    bool is_blocked = signal > 0 && signal < N_SIGNALS &&
-                      (current->blocked_signals & bit_of(signal)) != 0;
-    return process == machine.process || process == 0
-               ? send_signal(!is_blocked, signal)
-               : -ESRCH;
+    if (number == SYS_pselect6 && a[5].pointer != NULL) {
+        return *(const uint64_t **)a[5].pointer;
+    }
+    bool is_epoll = number == SYS_epoll_pwait || number == SYS_epoll_pwait2;
+    return number == SYS_rt_sigsuspend ? a[0].pointer
+           : number == SYS_ppoll       ? a[3].pointer
+           : is_epoll                  ? a[4].pointer
+                                       : NULL;
+}
+
+void signals_make_call(int number, const union argument *a,
+                       long (*call)(int number, const union argument *a))
+{
+    greg_t *registers = current->context->uc_mcontext.gregs;
+    const uint64_t *mask = mask_of_call(number, a);
+    const uint64_t old_mask = current->blocked_signals;
+    current->blocked_signals = mask != NULL ? *mask : old_mask;
+    registers[REG_RAX] = call(number, a);
+    if (registers[REG_RAX] == -ERESTARTSYS) {
+        int first = __builtin_ffsll((long long)threads_due_signals(current));
+        bool restarts = (actions[first].flags & SA_RESTART) != 0;
+        registers[REG_RAX] = restarts ? number : -EINTR;
+        registers[REG_RIP] -= restarts ? SYSCALL_BYTES : 0;
+    } else if (registers[REG_RAX] == -EINTR) {
+        signals_deliver_due();
+    }
+    if (mask != NULL) {
+        current->blocked_signals = old_mask;
+    }
+    signals_deliver_due();
 }
 
 SYSCALL(tgkill, int process, int thread, int signal)
 {
-    const struct thread *other = threads_find(thread);
+    struct thread *target = threads_find(thread);
     (void)process;
-    if (other == NULL) {
-        return -ESRCH;
+    if (target == NULL || signal < 0 || signal >= N_SIGNALS) {
+        return target == NULL ? -ESRCH : -EINVAL;
     }
-    bool is_lost = signal > 0 && signal < N_SIGNALS && is_ignored(signal) &&
-                   (other->blocked_signals & bit_of(signal)) == 0;
-    return is_lost ? 0 : send_signal(other == current, signal);
+    if (signal == 0 || (is_ignored(signal) &&
+                        (target->blocked_signals & bit_of(signal)) == 0)) {
+        return 0;
+    }
+    /* Its handler would unwind no further than to the kit's frames. */
+    if (target != current && signal == SIGCANCEL) {
+        kit_refuse("pthread_cancel()");
+    }
+    /* With SIGURG, Go asks another thread to yield. That thread is in a call,
+     * and finds the same request when it next enters a function. */
+    if (target == current) {
+        signals_raise(signal);
+    } else if (signal != SIGURG || !machine.is_go) {
+        target->pending_signals |= bit_of(signal);
+        if (target->wait == WAITS_FOR_SIGNAL ||
+            (threads_due_signals(target) != 0 && target->wait != IS_PAUSED)) {
+            target->wait = RUNS;
+        }
+        threads_offer_switch();
+    }
+    return 0;
+}
+
+SYSCALL(kill, int process, int signal)
+{
+    bool is_own = process == machine.process || process == 0;
+    if (is_own && signal > 0 && signal < N_SIGNALS &&
+        (current->blocked_signals & bit_of(signal)) != 0) {
+        kit_refuse("kill() with a signal that the calling thread blocks");
+    }
+    return is_own ? call_tgkill(process, current->id, signal) : -ESRCH;
 }
 
 SYSCALL(rt_sigaction, int signal, const struct action *wanted,
@@ -153,9 +211,6 @@ SYSCALL(rt_sigprocmask, int how, const uint64_t *set, uint64_t *old)
         *old = before;
     }
     current->blocked_signals &= ~(bit_of(SIGKILL) | bit_of(SIGSTOP));
-    for (int signal; (signal = take_pending(~current->blocked_signals)) != 0;) {
-        signals_raise(signal);
-    }
     return 0;
 }
 
@@ -197,13 +252,13 @@ SYSCALL(rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
     if (clock_is_invalid(timeout)) {
         return -EINVAL;
     }
+    uint64_t until_ns = clock_after_ns(timeout);
+    while ((current->pending_signals & *set) == 0 &&
+           threads_wait(WAITS_FOR_SIGNAL, until_ns)) {
+    }
     int signal = take_pending(*set);
-    if (signal == 0) {
-        threads_wait(SLEEPS, clock_after_ns(timeout));
-        return -EAGAIN;
+    if (signal != 0 && info != NULL) {
+        *info = info_of(signal);
     }
-    if (info != NULL) {
-        *info = (siginfo_t){.si_signo = signal};
-    }
-    return signal;
+    return signal != 0 ? signal : threads_signalled_or(-EAGAIN, false);
 }

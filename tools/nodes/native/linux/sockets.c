@@ -7,6 +7,7 @@
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/sockets_internal.h"
+#include "tools/nodes/native/linux/threads.h"
 
 #define TYPE_FLAGS (SOCK_NONBLOCK | SOCK_CLOEXEC)
 
@@ -294,6 +295,8 @@ static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
                              ? machine.now_ns + base->write_timeout_ns
                              : NEVER)) {
         error = kernel_call("connect", "iii", base->number, (int)node, port);
+    } else {
+        error = threads_signalled_or(error, base->write_timeout_ns == 0);
     }
     description_release(base);
     return error;

@@ -14,16 +14,15 @@
 static long wait_for_futex(const int *futex, int expected, unsigned bits,
                            uint64_t until_ns)
 {
-    if (futex == NULL) {
-        return -EFAULT;
-    }
-    if (*futex != expected) {
-        return -EAGAIN;
+    if (futex == NULL || *futex != expected) {
+        return futex == NULL ? -EFAULT : -EAGAIN;
     }
     current->futex = futex;
     current->futex_bits = bits;
     threads_wait(WAITS_FOR_FUTEX, until_ns);
-    return current->futex == NULL ? 0 : -ETIMEDOUT;
+    return current->futex == NULL
+               ? 0
+               : threads_signalled_or(-ETIMEDOUT, until_ns == NEVER);
 }
 
 /* `value` is what a wait expects, or how many threads to wake. Only for a wait

@@ -45,7 +45,6 @@ static struct {
     int next_id, last_id;
     uint32_t n_naps; /* of the thread that ran last, since another one did */
     uint32_t switch_ppm, pause_ppm;
-
 } threads;
 
 /* --- switching ------------------------------------------------------------ */
@@ -248,7 +247,7 @@ stack_t threads_signal_stack(void)
     return (stack_t){current->stack, SS_ONSTACK, STACK_BYTES};
 }
 
-const struct thread *threads_find(int id)
+struct thread *threads_find(int id)
 {
     for (size_t i = 0; i < threads.count; i++) {
         if (threads.all[i]->id == id) {
@@ -284,7 +283,8 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
 {
     assert(current != NULL);
     assert(wait != RUNS && wait != HAS_ENDED);
-    if (until_ns <= machine.now_ns) {
+    if (until_ns <= machine.now_ns ||
+        (threads_due_signals(current) != 0 && wait != WAITS_FOR_DISK)) {
         threads_poll();
         return false;
     }
@@ -298,6 +298,12 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
     current->polls = 0;
     threads_yield();
     return machine.now_ns < until_ns;
+}
+
+long threads_signalled_or(long result, bool may_restart)
+{
+    long error = may_restart ? -ERESTARTSYS : -EINTR;
+    return threads_due_signals(current) != 0 ? error : result;
 }
 
 void threads_idle_sleep(uint64_t until_ns)

@@ -14,12 +14,15 @@
 
 #include "tools/nodes/native/linux/syscalls.h"
 
+#define ERESTARTSYS 512 /* becomes EINTR, or with SA_RESTART a new attempt */
+
 enum wait {
     RUNS, /* running, or ready to run */
     SLEEPS,
     IDLES,           /* in threads_idle_sleep(), until another runs */
     WAITS_FOR_EVENT, /* on any descriptor; the thread then checks again */
     WAITS_FOR_FUTEX,
+    WAITS_FOR_SIGNAL, /* in sigwait(); the thread then checks again */
     WAITS_FOR_DISK,
     SPINS,     /* in a busy loop, and so suspended until the next step */
     IS_PAUSED, /* descheduled, as on a busy machine */
@@ -69,6 +72,12 @@ static inline uintptr_t exchange_tls(uintptr_t tls)
     return before;
 }
 
+/* Returns the mask of the thread's due signals: pending, and not blocked. */
+static inline uint64_t threads_due_signals(const struct thread *thread)
+{
+    return thread->pending_signals & ~thread->blocked_signals;
+}
+
 void threads_begin(void); /* initializes the scheduler from the seed */
 
 /* Makes a thread that runs a function of the kit. */
@@ -79,8 +88,14 @@ _Noreturn void threads_enter(const mcontext_t *registers);
 
 /* --- for a thread --------------------------------------------------------- */
 
-/* Blocks this thread in state `wait`. Returns false at the deadline. */
+/* Blocks this thread in state `wait`. Returns false at the deadline, and at
+ * once if a signal is due, except in a wait for the disk. */
 bool threads_wait(enum wait wait, uint64_t until_ns);
+
+/* Returns the result of a call that has given up a wait: `result`, unless a
+ * signal is due. Then it is -EINTR, or -ERESTARTSYS if the call `may_restart`.
+ */
+long threads_signalled_or(long result, bool may_restart);
 
 /* Sleeps for Go's monitor thread. If no other thread has run during several
  * such sleeps, this one lasts until one does, or up to 10 ms more. */
@@ -133,7 +148,7 @@ uint64_t threads_tick_ns(void);
 stack_t threads_signal_stack(void);
 
 /* Returns the thread with this id, or NULL. */
-const struct thread *threads_find(int id);
+struct thread *threads_find(int id);
 
 /* Returns the thread at this index from 0 on, or NULL after the last. */
 const struct thread *threads_at(size_t index);

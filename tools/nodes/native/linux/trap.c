@@ -12,6 +12,7 @@
 #include "tools/nodes/native/linux/preemption.h"
 #include "tools/nodes/native/linux/signals.h"
 #include "tools/nodes/native/linux/sockets.h"
+#include "tools/nodes/native/linux/spinning.h"
 
 static struct {
     bool owes_stack; /* raftsim waits for a stack dump */
@@ -31,6 +32,18 @@ static void print_call(int number, const union argument *a, long result)
             a[1].number, a[2].number, path, result);
 }
 
+static long make_call(int number, const union argument *a)
+{
+    long result = 0;
+    if (!netlink_take_call(number, a, &result)) {
+        result = syscalls_call(number, a);
+    }
+    if (trap.traces) {
+        print_call(number, a, result);
+    }
+    return result;
+}
+
 static void handle_syscall(int number, ucontext_t *context)
 {
     greg_t *registers = context->uc_mcontext.gregs;
@@ -43,14 +56,7 @@ static void handle_syscall(int number, ucontext_t *context)
     }
     preempt_at_call(number, a);
     trap.number = number;
-    long result = 0;
-    if (!netlink_take_call(number, a, &result)) {
-        result = syscalls_call(number, a);
-    }
-    if (trap.traces) {
-        print_call(number, a, result);
-    }
-    registers[REG_RAX] = result;
+    signals_make_call(number, a, make_call);
 }
 
 /* Carries out rdtsc or rdtscp. Returns false for any other instruction. */
@@ -109,6 +115,9 @@ static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
         handle_stack_request(tls != kit_tls, context);
         return;
     }
+    if (spinning_take_signal(info, context)) {
+        return;
+    }
     if (tls == kit_tls) {
         handle_kit_fault(info, registers);
         return;
@@ -158,8 +167,8 @@ static void install_seccomp_filter(void)
 
 void trap_begin(void)
 {
-    static const int signals[] = {SIGSYS, SIGSEGV, SIGBUS,  SIGILL,
-                                  SIGFPE, SIGTRAP, SIGWINCH};
+    static const int signals[] = {SIGSYS, SIGSEGV, SIGBUS,   SIGILL,
+                                  SIGFPE, SIGTRAP, SIGWINCH, SIGVTALRM};
     __asm__("rdfsbase %0" : "=r"(kit_tls));
     trap.traces = getenv("RAFTSIM_CALLS") != NULL;
     const struct sigaction action = {.sa_sigaction = on_signal,
@@ -169,4 +178,6 @@ void trap_begin(void)
         sigaction(signals[i], &action, NULL);
     }
     install_seccomp_filter();
+    const struct timeval tick = {.tv_usec = 5000}; /* for spinning.c */
+    setitimer(ITIMER_VIRTUAL, &(struct itimerval){tick, tick}, NULL);
 }

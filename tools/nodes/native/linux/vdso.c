@@ -44,7 +44,7 @@ uintptr_t vdso_make(void)
 {
     uintptr_t base = memory_reserve(PAGE_BYTES);
     struct vdso *vdso =
-        mmap(pointer_to(base), PAGE_BYTES, PROT_READ | PROT_WRITE,
+        mmap(pointer_to(base), PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC,
              MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
     if (vdso == MAP_FAILED) {
         kit_fail("the program cannot be loaded: %s", strerror(errno));
@@ -72,8 +72,5 @@ uintptr_t vdso_make(void)
     };
     const unsigned char *code = vdso->code;
     memcpy(&clock_syscall, &code, sizeof clock_syscall);
-    if (mprotect(vdso, PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC) != 0) {
-        kit_fail("the program cannot be loaded: %s", strerror(errno));
-    }
     return base;
 }

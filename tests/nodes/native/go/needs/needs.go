@@ -27,6 +27,25 @@ func collectBesideWork() {
 	fmt.Println("same: collected")
 }
 
+// spin ends only if the runtime preempts this goroutine with SIGURG.
+func spin() {
+	var isDone int32
+	go atomic.StoreInt32(&isDone, 1)
+	for atomic.LoadInt32(&isDone) == 0 {
+	}
+	fmt.Println("same: preempted")
+}
+
+// collectOnFourProcessors lets the sweeper of Go 1.24 and later spin while another thread waits for its turn.
+func collectOnFourProcessors() {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(4))
+	for i := 0; i < 10; i++ {
+		runtime.GC()
+		time.Sleep(time.Millisecond)
+	}
+	fmt.Println("same: collected on four processors")
+}
+
 // survive recovers from a nil dereference. Go's handler of SIGSEGV queries its signal stack.
 func survive() {
 	defer func() { fmt.Println("same:", recover()) }()
@@ -54,6 +73,8 @@ func readClocks() {
 
 func main() {
 	collectBesideWork()
+	spin()
+	collectOnFourProcessors()
 	survive()
 	breakPipe()
 	readClocks()
