@@ -162,7 +162,7 @@ void bare_server_free(struct server *server)
     node_stop(server);
     machine_free(&server->machine);
     for (size_t i = 0; i < WRITES_LANES; i++) {
-        buffer_free(&server->writes.lanes[i].batch);
+        buffer_free(&server->lanes[i].batch);
     }
     while (server->peers.first != NULL) {
         struct peer *peer = server->peers.first;

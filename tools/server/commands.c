@@ -12,6 +12,12 @@ struct call {
     struct buffer *out;
 };
 
+static enum commands_kind agree(const struct call *call)
+{
+    resp_line(call->out, "OK");
+    return COMMANDS_NOW;
+}
+
 static enum commands_kind refuse(const struct call *call, const char *why)
 {
     resp_error(call->out, "ERR %s", why);
@@ -116,8 +122,7 @@ static enum commands_kind take_select(const struct call *call)
     if (!resp_is(call->request->arguments[1], "0")) {
         return lack(call, "DB index is out of range; there is only 0");
     }
-    resp_line(call->out, "OK");
-    return COMMANDS_NOW;
+    return agree(call);
 }
 
 static enum commands_kind take_quit(const struct call *call)
@@ -126,41 +131,168 @@ static enum commands_kind take_quit(const struct call *call)
     return COMMANDS_LAST;
 }
 
+/* --- the client's identity ------------------------------------------------ */
+
+/* Returns false, with an error as the reply, unless it is a printable word. */
+static bool set_name(const struct call *call, struct slice name)
+{
+    for (size_t i = 0; i < name.size; i++) {
+        if (name.bytes[i] < '!' || name.bytes[i] > '~') {
+            refuse(call, "Client names cannot contain spaces, newlines or "
+                         "special characters.");
+            return false;
+        }
+    }
+    buffer_clear(&call->context->name);
+    buffer_add(&call->context->name, name.bytes, name.size);
+    return true;
+}
+
+static void add_text(struct buffer *out, const char *text)
+{
+    resp_string(out, slice_of_text(text));
+}
+
+static void introduce(const struct context *context, struct buffer *out)
+{
+    resp_map(out, 7, context->protocol);
+    add_text(out, "server");
+    add_text(out, "raftkv");
+    add_text(out, "version");
+    add_text(out, CONTEXT_REDIS_VERSION);
+    add_text(out, "proto");
+    resp_integer(out, context->protocol);
+    add_text(out, "id");
+    resp_integer(out, (int64_t)context->id);
+    /* To a client, each server is one that has all keys and takes writes. */
+    add_text(out, "mode");
+    add_text(out, "standalone");
+    add_text(out, "role");
+    add_text(out, "master");
+    add_text(out, "modules");
+    resp_array(out, 0);
+}
+
 static enum commands_kind take_hello(const struct call *call)
 {
-    context_hello(call->context, call->request, call->out);
+    const struct slice *arguments = call->request->arguments;
+    size_t n = call->request->n_arguments;
+    int64_t protocol = call->context->protocol;
+    if (n > 1 && !resp_number(arguments[1], &protocol)) {
+        refuse(call, "Protocol version is not an integer or out of range");
+    } else if (protocol != RESP_2 && protocol != RESP_3) {
+        resp_error(call->out, "NOPROTO unsupported protocol version");
+    } else if (n > 2 && (n != 4 || !resp_is(arguments[2], "SETNAME"))) {
+        refuse(call, "syntax error: HELLO takes a version and SETNAME; raftkv "
+                     "has no passwords");
+    } else if (n != 4 || set_name(call, arguments[3])) {
+        call->context->protocol = (enum resp_protocol)protocol;
+        introduce(call->context, call->out);
+    }
     return COMMANDS_NOW;
 }
 
 static enum commands_kind take_client(const struct call *call)
 {
-    context_client(call->context, call->request, call->out);
+    const struct slice *arguments = call->request->arguments;
+    size_t n = call->request->n_arguments;
+    if (n == 3 && resp_is(arguments[1], "SETNAME")) {
+        if (set_name(call, arguments[2])) {
+            resp_line(call->out, "OK");
+        }
+    } else if (n == 2 && resp_is(arguments[1], "GETNAME")) {
+        if (call->context->name.size == 0) {
+            resp_null(call->out, call->context->protocol);
+        } else {
+            resp_string(call->out, buffer_slice(&call->context->name));
+        }
+    } else if (n == 4 && resp_is(arguments[1], "SETINFO") &&
+               (resp_is(arguments[2], "LIB-NAME") ||
+                resp_is(arguments[2], "LIB-VER"))) {
+        resp_line(call->out, "OK"); /* no command shows it, so it is not kept */
+    } else {
+        refuse(call, "unknown subcommand or wrong number of arguments; CLIENT "
+                     "takes SETNAME, GETNAME and SETINFO");
+    }
     return COMMANDS_NOW;
+}
+
+/* --- transactions --------------------------------------------------------- */
+
+static void drop_queue(struct context *context, enum context_state state)
+{
+    context->state = state;
+    context->n_queued = 0;
+    buffer_clear(&context->queued);
+}
+
+void commands_abort(struct context *context)
+{
+    if (context->state == CONTEXT_QUEUING) {
+        drop_queue(context, CONTEXT_ABORTED);
+    }
 }
 
 static enum commands_kind take_multi(const struct call *call)
 {
-    context_multi(call->context, call->out);
-    return COMMANDS_NOW;
+    if (call->context->state != CONTEXT_PLAIN) {
+        return refuse(call, "MULTI calls can not be nested");
+    }
+    call->context->state = CONTEXT_QUEUING;
+    return agree(call);
 }
 
 static enum commands_kind take_discard(const struct call *call)
 {
-    context_discard(call->context, call->out);
-    return COMMANDS_NOW;
+    if (call->context->state == CONTEXT_PLAIN) {
+        return refuse(call, "DISCARD without MULTI");
+    }
+    drop_queue(call->context, CONTEXT_PLAIN);
+    return agree(call);
 }
 
 static enum commands_kind take_exec(const struct call *call)
 {
+    struct context *context = call->context;
+    struct buffer *out = call->out;
+    enum commands_kind kind = COMMANDS_NOW;
     if (call->request->n_arguments > 1) { /* ends a transaction all the same */
-        context_discard(call->context, call->out);
-        call->out->size = 0;
-        resp_error(call->out, "EXECABORT Transaction discarded because of: "
-                              "wrong number of arguments for 'EXEC' command");
-        return COMMANDS_NOW;
+        resp_error(out, "EXECABORT Transaction discarded because of: wrong "
+                        "number of arguments for 'EXEC' command");
+    } else if (context->n_queued > 0) {
+        batch_command(out, BATCH_TRANSACTION, 0, context->n_queued);
+        buffer_add(out, context->queued.bytes, context->queued.size);
+        kind = COMMANDS_WRITE;
+    } else if (context->state == CONTEXT_QUEUING) {
+        resp_array(out, 0);
+    } else if (context->state == CONTEXT_ABORTED) {
+        resp_error(out, "EXECABORT Transaction discarded because of previous "
+                        "errors.");
+    } else {
+        refuse(call, "EXEC without MULTI");
     }
-    return context_exec(call->context, call->out) ? COMMANDS_WRITE
-                                                  : COMMANDS_NOW;
+    drop_queue(context, CONTEXT_PLAIN);
+    return kind;
+}
+
+/* Adds an encoded command to the open transaction, and replies QUEUED. */
+static void add_to_queue(struct context *context, struct slice command,
+                         struct buffer *out)
+{
+    if (context->n_queued == CONTEXT_MAX_COMMANDS ||
+        context->queued.size + 4 + command.size > CONTEXT_MAX_BYTES) {
+        commands_abort(context);
+        resp_error(out,
+                   "ERR the transaction has more than %u commands or %zu MiB; "
+                   "split it, or use a pipeline without MULTI",
+                   CONTEXT_MAX_COMMANDS, CONTEXT_MAX_BYTES >> 20);
+        return;
+    }
+    if (context->state == CONTEXT_QUEUING) {
+        buffer_add_slice(&context->queued, command);
+        context->n_queued++;
+    }
+    resp_line(out, "QUEUED");
 }
 
 /* --- between servers, and for raftkv itself ------------------------------- */
@@ -278,7 +410,7 @@ static void queue(const struct command *command, const struct call *call)
     struct buffer queued = {0};
     enum commands_kind kind = command->take(call);
     if (kind == COMMANDS_UNSUPPORTED) {
-        context_abort(call->context);
+        commands_abort(call->context);
         return;
     }
     if (kind == COMMANDS_WRITE) {
@@ -291,7 +423,7 @@ static void queue(const struct command *command, const struct call *call)
         buffer_add_slice(&queued, buffer_slice(out));
     }
     out->size = 0;
-    context_queue(call->context, buffer_slice(&queued), out);
+    add_to_queue(call->context, buffer_slice(&queued), out);
     buffer_free(&queued);
 }
 
@@ -303,12 +435,12 @@ enum commands_kind commands_process(const struct server *server,
     const struct call call = {server, context, request, out};
     const struct command *command = find(request, out);
     if (command == NULL) {
-        context_abort(context);
+        commands_abort(context);
     } else if (context->state == CONTEXT_PLAIN || command->role == AT_ONCE) {
         return command->take(&call);
     } else if (command->role == REFUSED) {
         resp_error(out, "ERR Command not allowed inside a transaction");
-        context_abort(context);
+        commands_abort(context);
     } else {
         queue(command, &call);
     }

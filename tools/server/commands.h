@@ -2,9 +2,33 @@
 #ifndef SERVER_COMMANDS_H
 #define SERVER_COMMANDS_H
 
-#include "tools/server/context.h"
+#include "tools/server/resp.h"
 
 struct server;
+
+/* The version of Redis whose commands these are; libraries ask for it. */
+#define CONTEXT_REDIS_VERSION "7.0.0"
+
+/* The limits of a transaction (MULTI to EXEC). It is one log entry, which has
+ * to reach the other servers well within an election timeout. */
+#define CONTEXT_MAX_COMMANDS 100000u
+#define CONTEXT_MAX_BYTES ((size_t)8 << 20)
+
+enum context_state {
+    CONTEXT_PLAIN,   /* outside a transaction */
+    CONTEXT_QUEUING, /* after MULTI */
+    CONTEXT_ABORTED, /* after MULTI and a refused request: EXEC will fail */
+};
+
+/* The state that a client's connection keeps between requests. */
+struct context {
+    uint64_t id; /* the connection's number, which HELLO reports */
+    enum resp_protocol protocol; /* the version that HELLO chose */
+    struct buffer name;          /* from CLIENT SETNAME */
+    enum context_state state;
+    struct buffer queued; /* the transaction's commands, with their sizes */
+    uint32_t n_queued;    /* commands in `queued` */
+};
 
 /* How commands_process() classified a request, and what it left in `out`. */
 enum commands_kind {
@@ -27,6 +51,9 @@ enum commands_kind commands_process(const struct server *server,
  * false. It changes nothing else, so it can look ahead in a pipeline. */
 bool commands_process_write(const struct resp_request *request,
                             struct buffer *out);
+
+/* Aborts the transaction, if one has begun, after a refused request. */
+void commands_abort(struct context *context);
 
 /* Returns whether it is RAFTKV LINK, with which another server connects. */
 bool commands_is_link(const struct resp_request *request);

@@ -25,19 +25,10 @@ static const char guide[] = /* printed once all run; each %s is the folder */
     "\n"
     "Ctrl-C ends them. Their data stay in %s/.\n\n";
 
-static bool is_empty(const char *folder, int i)
+/* Starts server i + 1 in the folder `path`, and returns its process id. */
+static pid_t start_server(const char *path, int i, const sigset_t *signals)
 {
-    char path[4200];
-    snprintf(path, sizeof path, "%s/%d", folder, i + 1);
-    return !folder_is_used(path);
-}
-
-/* Starts server i + 1 in its subfolder, and returns its process id. */
-static pid_t start_server(const char *folder, int i, const sigset_t *signals)
-{
-    char path[4200];
-    snprintf(path, sizeof path, "%s/%d", folder, i + 1);
-    const char *how = i > 0 ? "--join" : is_empty(folder, i) ? "--new" : NULL;
+    const char *how = i > 0 ? "--join" : folder_is_used(path) ? NULL : "--new";
     const char *whom = i > 0 ? addresses[0] : NULL;
     pid_t child = fork();
     if (child == 0) {
@@ -75,8 +66,10 @@ static bool start_all(const char *folder, pid_t *children,
 {
     bool all_run = true;
     for (int i = 0; i < N_SERVERS; i++) {
-        bool joins = is_empty(folder, i);
-        children[i] = start_server(folder, i, signals);
+        char path[4200];
+        snprintf(path, sizeof path, "%s/%d", folder, i + 1);
+        bool joins = !folder_is_used(path);
+        children[i] = start_server(path, i, signals);
         all_run = all_run && (!joins || await_reply(children[i], i, signals));
     }
     for (int i = 0; i < N_SERVERS; i++) {

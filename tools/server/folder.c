@@ -22,9 +22,9 @@ static bool fail(struct folder *folder, const char *what)
     return false;
 }
 
-static bool fail_table(struct folder *folder, const struct table *table)
+static bool refuse(struct folder *folder, const char *problem)
 {
-    snprintf(folder->problem, sizeof folder->problem, "%s", table->problem);
+    snprintf(folder->problem, sizeof folder->problem, "%s", problem);
     return false;
 }
 
@@ -147,11 +147,11 @@ static bool open_lock(struct folder *folder)
     folder->lock =
         open(name, O_RDWR | O_CLOEXEC | (is_used ? 0 : O_CREAT), 0600);
     if (folder->lock < 0 && is_used && errno == ENOENT) {
-        snprintf(folder->problem, sizeof folder->problem,
-                 "the file 'lock' is missing, so the table may lack commits. "
-                 "Use a copy of the whole folder. If there is none, make an "
-                 "empty 'lock' and run 'raftkv recover'");
-        return false;
+        return refuse(
+            folder,
+            "the file 'lock' is missing, so the table may lack commits. "
+            "Use a copy of the whole folder. If there is none, make an "
+            "empty 'lock' and run 'raftkv recover'");
     }
     return folder->lock >= 0 || fail(folder, "cannot open the file 'lock'");
 }
@@ -181,12 +181,9 @@ bool folder_open(struct folder *folder, const char *path)
         locked = flock(folder->lock, LOCK_EX | LOCK_NB);
     }
     if (locked != 0) {
-        fail(folder, "cannot lock the folder");
-        if (errno == EWOULDBLOCK) {
-            snprintf(folder->problem, sizeof folder->problem,
-                     "another process uses the folder");
-        }
-        return false;
+        return errno == EWOULDBLOCK
+                   ? refuse(folder, "another process uses the folder")
+                   : fail(folder, "cannot lock the folder");
     }
     if (!find_table(path, &folder->generation)) {
         return fail(folder, "cannot read the folder");
@@ -195,10 +192,10 @@ bool folder_open(struct folder *folder, const char *path)
      */
     if (folder->generation == 0 && read_count(folder, 1) &&
         folder->counted > 0) {
-        snprintf(folder->problem, sizeof folder->problem,
-                 "the folder had a table, which is missing. For a new server, "
-                 "use a new folder");
-        return false;
+        return refuse(
+            folder,
+            "the folder had a table, which is missing. For a new server, "
+            "use a new folder");
     }
     return true;
 }
@@ -227,14 +224,14 @@ bool folder_load(struct folder *folder, struct table_content *content)
         }
     }
     if (!loaded) {
-        return fail_table(folder, &table);
+        return refuse(folder, table.problem);
     }
     if (folder->is_uncounted) {
-        snprintf(folder->problem, sizeof folder->problem,
-                 "the count in the file 'lock' is damaged, so the table may "
-                 "lack commits. To go on, remove this server from the cluster, "
-                 "and let one with a new folder join");
-        return false;
+        return refuse(
+            folder,
+            "the count in the file 'lock' is damaged, so the table may "
+            "lack commits. To go on, remove this server from the cluster, "
+            "and let one with a new folder join");
     }
     if (folder->n_lost > 0) {
         snprintf(folder->problem, sizeof folder->problem,
@@ -267,7 +264,7 @@ static bool build(struct folder *folder, const char *path,
            table_put_metadata(&table, &content->metadata) &&
            table_put_write(&table, &write) && table_commit(&table);
     table_close(&table);
-    return done || fail_table(folder, &table);
+    return done || refuse(folder, table.problem);
 }
 
 bool folder_save(struct folder *folder, const struct table_content *content)

@@ -6,7 +6,7 @@
 static struct leader_request *request_of(struct server *server, raft_id from,
                                          uint32_t lane)
 {
-    struct leader_request *requests = server->leader.requests;
+    struct leader_request *requests = server->proposed;
     struct leader_request *found = &requests[0];
     for (size_t i = 0; i < LEADER_REQUESTS; i++) {
         if (requests[i].from == from && requests[i].lane == lane) {
@@ -17,25 +17,6 @@ static struct leader_request *request_of(struct server *server, raft_id from,
         }
     }
     return found;
-}
-
-static void reply(struct server *server, raft_id to, enum peers_kind kind,
-                  struct slice frame)
-{
-    if (to == server->metadata.id) {
-        writes_receive(server, (uint8_t)kind, frame);
-    } else {
-        peers_send(server, to, kind, frame);
-    }
-}
-
-void leader_open_session(struct server *server, raft_id from, uint32_t lane)
-{
-    struct raft_input input = {.kind = RAFT_INPUT_SESSION};
-    input.session.tag = server_tag(SERVER_SESSION, from, lane);
-    *request_of(server, from, lane) =
-        (struct leader_request){.from = from, .lane = lane};
-    server_step(server, &input);
 }
 
 /* Returns whether this batch is in the log already, and will be applied unless
@@ -78,7 +59,11 @@ void leader_receive(struct server *server, raft_id from, uint8_t kind,
         return;
     }
     if (kind == PEERS_SESSION) {
-        leader_open_session(server, from, lane);
+        struct raft_input input = {.kind = RAFT_INPUT_SESSION};
+        input.session.tag = server_tag(SERVER_SESSION, from, lane);
+        *request_of(server, from, lane) =
+            (struct leader_request){.from = from, .lane = lane};
+        server_step(server, &input);
         return;
     }
     uint64_t session = read_64(&reader);
@@ -102,15 +87,26 @@ void leader_accepted(struct server *server, uint64_t tag,
     }
 }
 
+/* Sends the answer to a request, and frees it and its slot. */
+static void reply(struct server *server, struct leader_request *request,
+                  enum peers_kind kind, struct buffer *frame)
+{
+    if (request->from == server->metadata.id) {
+        writes_receive(server, (uint8_t)kind, buffer_slice(frame));
+    } else {
+        peers_send(server, request->from, kind, buffer_slice(frame));
+    }
+    *request = (struct leader_request){0};
+    buffer_free(frame);
+}
+
 void leader_rejected(struct server *server, uint64_t tag)
 {
     struct leader_request *request =
         request_of(server, tag >> 8 & UINT32_MAX, tag & 255);
     struct buffer frame = {0};
     buffer_add_32(&frame, request->lane);
-    reply(server, request->from, PEERS_REFUSED, buffer_slice(&frame));
-    *request = (struct leader_request){0};
-    buffer_free(&frame);
+    reply(server, request, PEERS_REFUSED, &frame);
 }
 
 /* Sends the outcome of a request, if this entry belongs to it. */
@@ -136,19 +132,15 @@ static void send_outcome(struct server *server, struct leader_request *request,
     buffer_add_64(&frame, opens ? index : request->session);
     buffer_add_64(&frame, request->sequence);
     buffer_add(&frame, replies.bytes, opens ? 0 : replies.size);
-    reply(server, request->from, opens ? PEERS_OPENED : PEERS_APPLIED,
-          buffer_slice(&frame));
-    *request = (struct leader_request){0};
-    buffer_free(&frame);
+    reply(server, request, opens ? PEERS_OPENED : PEERS_APPLIED, &frame);
 }
 
 void leader_applied(struct server *server, uint64_t index,
                     const struct raft_entry *entry, struct slice replies)
 {
     for (size_t i = 0; i < LEADER_REQUESTS; i++) {
-        if (server->leader.requests[i].from != RAFT_NONE) {
-            send_outcome(server, &server->leader.requests[i], index, entry,
-                         replies);
+        if (server->proposed[i].from != RAFT_NONE) {
+            send_outcome(server, &server->proposed[i], index, entry, replies);
         }
     }
 }

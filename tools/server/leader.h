@@ -22,17 +22,12 @@ struct leader_request {
 
 #define LEADER_REQUESTS 64u /* slots, for all lanes of all servers */
 
-struct leader {
-    struct leader_request requests[LEADER_REQUESTS];
-};
-
-/* Ask the Raft node for a new session, or to append a batch, for a lane. */
-void leader_open_session(struct server *server, raft_id from, uint32_t lane);
+/* Asks the Raft node to append a lane's batch. */
 void leader_propose(struct server *server, raft_id from, uint32_t lane,
                     uint64_t session, uint64_t sequence, struct slice commands);
 
-/* Decodes the message `frame`, and calls the first function above if `kind` is
- * PEERS_SESSION, the second if it is PEERS_PROPOSAL (see peers.h). */
+/* Handles a lane's message `frame`, of `kind` PEERS_SESSION or PEERS_PROPOSAL
+ * (see peers.h): asks the Raft node for a session, or to append a batch. */
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 

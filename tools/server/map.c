@@ -26,15 +26,12 @@ static struct map_item **find(const struct map *map, struct slice key,
 
 bool map_get(const struct map *map, struct slice key, struct slice *value)
 {
-    if (map->n_slots == 0) {
-        return false;
+    const struct map_item *item =
+        map->n_slots == 0 ? NULL : *find(map, key, checksum(0, key));
+    if (item != NULL) {
+        *value = map_value(item);
     }
-    const struct map_item *item = *find(map, key, checksum(0, key));
-    if (item == NULL) {
-        return false;
-    }
-    *value = map_value(item);
-    return true;
+    return item != NULL;
 }
 
 static void make_room(struct map *map)

@@ -14,7 +14,6 @@ raftkv_server = raftkv_machine + files(
   'clients.c',
   'commands.c',
   'connection.c',
-  'context.c',
   'info.c',
   'leader.c',
   'members.c',

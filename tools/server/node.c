@@ -94,14 +94,6 @@ static void rejected(struct server *server, uint64_t tag)
     }
 }
 
-static void restore(struct server *server, const struct raft_output *output)
-{
-    machine_load(&server->machine,
-                 (struct slice){output->restore.image, output->restore.size});
-    writes_restored(server);
-    begin_log(server, output->restore.position.index);
-}
-
 static void carry_out(struct server *server, const struct raft_output *output)
 {
     switch (output->kind) {
@@ -123,7 +115,10 @@ static void carry_out(struct server *server, const struct raft_output *output)
         rejected(server, output->rejected.tag);
         break;
     case RAFT_OUTPUT_RESTORE:
-        restore(server, output);
+        machine_load(&server->machine, (struct slice){output->restore.image,
+                                                      output->restore.size});
+        writes_restored(server);
+        begin_log(server, output->restore.position.index);
         break;
     case RAFT_OUTPUT_APPLY:
         for (uint32_t i = 0; i < output->apply.n_entries; i++) {

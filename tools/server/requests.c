@@ -2,7 +2,6 @@
 
 #include <assert.h>
 
-#include "tools/server/commands.h"
 #include "tools/server/server.h"
 
 /* No further request is processed for a client that has so much to read. */
@@ -139,7 +138,7 @@ static bool take_first(struct kv_client *client, enum resp_status status,
                     connection->is_at_end ? REQUESTS_END : REQUESTS_INPUT);
     case RESP_TOO_LARGE:
         resp_error(&connection->out, "%s", request->problem);
-        context_abort(&client->requests.context);
+        commands_abort(&client->requests.context);
         return true;
     case RESP_BROKEN:
         resp_error(&connection->out, "%s", request->problem);
@@ -266,7 +265,7 @@ void requests_tick(struct kv_client *client, uint64_t now_us)
 {
     const struct requests *requests = &client->requests;
     uint64_t since_us = requests->since_us;
-    uint64_t moved_us = client->server->writes.lanes[requests->lane].moved_us;
+    uint64_t moved_us = client->server->lanes[requests->lane].moved_us;
     /* While the queue moves, each run gets its turn, however late. */
     if (requests->run.n_commands > 0 && moved_us > since_us) {
         since_us = moved_us;
@@ -280,12 +279,14 @@ void requests_tick(struct kv_client *client, uint64_t now_us)
 
 size_t requests_bytes(const struct requests *requests)
 {
-    return requests->run.commands.capacity + context_bytes(&requests->context);
+    return requests->run.commands.capacity + requests->context.name.capacity +
+           requests->context.queued.capacity;
 }
 
 void requests_free(struct kv_client *client)
 {
     queue_leave(&client->requests.in_waiting);
     buffer_free(&client->requests.run.commands);
-    context_free(&client->requests.context);
+    buffer_free(&client->requests.context.name);
+    buffer_free(&client->requests.context.queued);
 }

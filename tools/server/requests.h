@@ -10,7 +10,7 @@
 #ifndef SERVER_REQUESTS_H
 #define SERVER_REQUESTS_H
 
-#include "tools/server/context.h"
+#include "tools/server/commands.h"
 #include "tools/server/writes.h"
 
 /* What is needed before the next request can be processed. */

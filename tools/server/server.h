@@ -3,8 +3,7 @@
  *
  *   clients.c    connections, and the memory that they hold
  *   requests.c   a connection's requests, in their order
- *   commands.c   what a request asks for
- *   context.c    what a connection remembers, such as a transaction
+ *   commands.c   what a request asks for, and transactions
  *   writes.c     commands on their way to the leader and back, in batches
  *   leader.c     the leader's side of the writes of all servers
  *   reads.c      GETs that wait until this server may answer them
@@ -60,12 +59,13 @@ struct server {
     uint64_t next_keep_from; /* the next `keep_from`, after 4 MiB of log */
     uint64_t recent_bytes;   /* log bytes applied from `next_keep_from` on */
 
-    struct clients clients; /* incoming connections */
-    struct writes writes; /* this server's writes on their way to the leader */
-    struct leader leader; /* all servers' writes, while this one leads */
-    struct reads reads;   /* GETs that wait for a ReadIndex query */
-    struct peers peers;   /* outgoing links to the other servers */
+    struct clients clients;   /* incoming connections */
+    struct reads reads;       /* GETs that wait for a ReadIndex query */
+    struct peers peers;       /* outgoing links to the other servers */
     struct failover failover; /* reports that the leader's process is dead */
+
+    struct writes_lane lanes[WRITES_LANES]; /* its writes, for the leader */
+    struct leader_request proposed[LEADER_REQUESTS]; /* all, while it leads */
 
     uint64_t leaving_since_us; /* when a signal asked it to stop, or 0 */
     uv_timer_t deadline;       /* the node's timer */

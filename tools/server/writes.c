@@ -32,7 +32,7 @@ void writes_clear(struct writes_run *run)
 
 void writes_wait(struct server *server, struct kv_client *client)
 {
-    queue_add(&server->writes.lanes[client->requests.lane].waiting,
+    queue_add(&server->lanes[client->requests.lane].waiting,
               &client->requests.in_waiting);
 }
 
@@ -46,7 +46,7 @@ static void begin_batch(struct writes_lane *lane)
 
 void writes_offer(struct server *server, struct slice command)
 {
-    struct writes_lane *lane = &server->writes.lanes[0];
+    struct writes_lane *lane = &server->lanes[0];
     if (lane->batch.size == 0) {
         begin_batch(lane);
         buffer_add(&lane->batch, command.bytes, command.size);
@@ -81,7 +81,7 @@ static void gather(struct writes_lane *lane)
 
 static void send_batch(struct server *server, uint32_t number)
 {
-    struct writes_lane *lane = &server->writes.lanes[number];
+    struct writes_lane *lane = &server->lanes[number];
     struct slice commands = buffer_slice(&lane->batch);
     if (lane->leader == server->metadata.id) {
         leader_propose(server, lane->leader, number, lane->session,
@@ -99,20 +99,20 @@ static void send_batch(struct server *server, uint32_t number)
 
 static void ask_for_session(struct server *server, uint32_t number)
 {
-    struct writes_lane *lane = &server->writes.lanes[number];
-    uint8_t frame[4];
-    if (lane->leader == server->metadata.id) {
-        leader_open_session(server, lane->leader, number);
-        return;
+    raft_id leader = server->lanes[number].leader;
+    uint8_t bytes[4];
+    const struct slice frame = {bytes, sizeof bytes};
+    raft__put32(bytes, number);
+    if (leader == server->metadata.id) {
+        leader_receive(server, leader, PEERS_SESSION, frame);
+    } else {
+        peers_send(server, leader, PEERS_SESSION, frame);
     }
-    raft__put32(frame, number);
-    peers_send(server, lane->leader, PEERS_SESSION,
-               (struct slice){frame, sizeof frame});
 }
 
 static void send_lane(struct server *server, uint32_t number)
 {
-    struct writes_lane *lane = &server->writes.lanes[number];
+    struct writes_lane *lane = &server->lanes[number];
     bool is_idle = lane->batch.size == 0;
     if (is_idle && lane->waiting.first == NULL) {
         return;
@@ -207,7 +207,7 @@ void writes_applied(struct server *server, const struct raft_entry *entry,
                     struct slice replies)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {
-        struct writes_lane *lane = &server->writes.lanes[i];
+        struct writes_lane *lane = &server->lanes[i];
         if (entry->kind == RAFT_ENTRY_COMMAND &&
             is_sent(lane, entry->session, entry->sequence)) {
             if (entry->verdict == RAFT_EXPIRED) {
@@ -226,7 +226,7 @@ void writes_receive(struct server *server, uint8_t kind, struct slice frame)
     if (reader.failed || number >= WRITES_LANES) {
         return;
     }
-    struct writes_lane *lane = &server->writes.lanes[number];
+    struct writes_lane *lane = &server->lanes[number];
     if (kind == PEERS_REFUSED) {
         lane->retry_us = server_now_us() + PAUSE_US;
         return;
@@ -247,7 +247,7 @@ void writes_receive(struct server *server, uint8_t kind, struct slice frame)
 void writes_restored(struct server *server)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {
-        struct writes_lane *lane = &server->writes.lanes[i];
+        struct writes_lane *lane = &server->lanes[i];
         lane->skipped_entries = true;
         lane->retry_us = 0;
     }
@@ -256,7 +256,7 @@ void writes_restored(struct server *server)
 void writes_reset(struct server *server)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {
-        struct writes_lane *lane = &server->writes.lanes[i];
+        struct writes_lane *lane = &server->lanes[i];
         give_up(lane, SERVER_DISK_FAILED);
         lane->session = 0;
         lane->retry_us = 0;

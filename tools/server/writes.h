@@ -40,10 +40,6 @@ struct writes_lane {
                              and may hide that the batch was applied */
 };
 
-struct writes {
-    struct writes_lane lanes[WRITES_LANES];
-};
-
 /* Adds a command, as batch_command() and its arguments make it. Returns false
  * if the run is full, which an empty one never is. */
 bool writes_extend(struct writes_run *run, struct slice command);

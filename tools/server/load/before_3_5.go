@@ -6,6 +6,5 @@ import "go.etcd.io/etcd/clientv3"
 
 // These aliases give load.go the etcd client of versions before 3.5.
 type etcdConfig = clientv3.Config
-type etcdConnection = clientv3.Client
 
 var connectToEtcd = clientv3.New

@@ -27,68 +27,42 @@ const (
 )
 
 // A client has one connection, and waits for each answer.
-type client interface {
-	put(key, value string) error
-	close()
-}
-
-type redisClient struct {
-	connection net.Conn
-	answers    *bufio.Reader
+type client struct {
+	put   func(key, value string) error
+	close func() error
 }
 
 func newRedisClient(address string) (client, error) {
 	connection, err := net.DialTimeout("tcp", address, timeout)
-	if err != nil {
-		return nil, err
-	}
-	return &redisClient{connection, bufio.NewReader(connection)}, nil
-}
-
-func (c *redisClient) put(key, value string) error {
-	if err := c.connection.SetDeadline(time.Now().Add(timeout)); err != nil {
+	answers := bufio.NewReader(connection)
+	put := func(key, value string) error {
+		if err := connection.SetDeadline(time.Now().Add(timeout)); err != nil {
+			return err
+		}
+		_, err := fmt.Fprintf(connection, "*3\r\n$3\r\nSET\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n",
+			len(key), key, len(value), value)
+		if err != nil {
+			return err
+		}
+		answer, err := answers.ReadString('\n')
+		if err == nil && answer != "+OK\r\n" {
+			err = fmt.Errorf("%q", answer)
+		}
 		return err
 	}
-	_, err := fmt.Fprintf(c.connection, "*3\r\n$3\r\nSET\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n",
-		len(key), key, len(value), value)
-	if err != nil {
-		return err
-	}
-	answer, err := c.answers.ReadString('\n')
-	if err == nil && answer != "+OK\r\n" {
-		err = fmt.Errorf("%q", answer)
-	}
-	return err
-}
-
-func (c *redisClient) close() {
-	c.connection.Close()
-}
-
-type etcdClient struct {
-	*etcdConnection
+	return client{put, func() error { return connection.Close() }}, err
 }
 
 func newEtcdClient(address string) (client, error) {
-	c, err := connectToEtcd(etcdConfig{
-		Endpoints:   []string{address},
-		DialTimeout: timeout,
-	})
-	if err != nil {
-		return nil, err
+	config := etcdConfig{Endpoints: []string{address}, DialTimeout: timeout}
+	connection, err := connectToEtcd(config)
+	put := func(key, value string) error {
+		ctx, cancel := context.WithTimeout(context.Background(), timeout)
+		defer cancel()
+		_, err := connection.Put(ctx, key, value)
+		return err
 	}
-	return &etcdClient{c}, nil
-}
-
-func (c *etcdClient) put(key, value string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), timeout)
-	defer cancel()
-	_, err := c.Put(ctx, key, value)
-	return err
-}
-
-func (c *etcdClient) close() {
-	c.Close()
+	return client{put, connection.Close}, err
 }
 
 // A write that was answered.
@@ -103,33 +77,25 @@ func runClient(connect func(string) (client, error), addresses []string, number 
 	end time.Time) (writes []write, errors int) {
 	chance := rand.New(rand.NewSource(int64(number)))
 	value := strings.Repeat("x", valueSize)
-	var c client
-	for i := number; time.Now().Before(end); {
-		var err error
-		if c == nil {
-			if c, err = connect(addresses[i%len(addresses)]); err != nil {
-				c = nil
+	// writeTo writes until end, or until the first error.
+	writeTo := func(address string) error {
+		c, err := connect(address)
+		if err != nil {
+			return err
+		}
+		defer c.close()
+		for begin := time.Now(); begin.Before(end); begin = time.Now() {
+			if err := c.put(fmt.Sprintf("key-%d", chance.Intn(keyCount)), value); err != nil {
+				return err
 			}
-		}
-		begin := time.Now()
-		if err == nil {
-			err = c.put(fmt.Sprintf("key-%d", chance.Intn(keyCount)), value)
-		}
-		if err == nil {
 			now := time.Now()
 			writes = append(writes, write{now, now.Sub(begin)})
-			continue
 		}
-		errors++
-		i++
-		if c != nil {
-			c.close()
-			c = nil
-		}
-		time.Sleep(10 * time.Millisecond)
+		return nil
 	}
-	if c != nil {
-		c.close()
+	for time.Now().Before(end) && writeTo(addresses[(number+errors)%len(addresses)]) != nil {
+		errors++
+		time.Sleep(10 * time.Millisecond)
 	}
 	return writes, errors
 }
