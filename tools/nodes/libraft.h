@@ -222,8 +222,4 @@ uint64_t libraft_version_last(const struct libraft *self);
 void libraft_version_send(const struct libraft *self,
                           struct raft_message *message);
 
-/* What only the messages of this version have: comes last in their bytes. */
-void wire_put_version(const struct raft_message *message, struct bytes *bytes);
-void wire_get_version(struct reader *reader, struct raft_message *message);
-
 #endif

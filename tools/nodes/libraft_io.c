@@ -20,19 +20,9 @@ static void await(struct libraft *self, struct pending pending)
     self->pending[self->n_pending++] = pending;
 }
 
-static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
-                   struct raft_snapshot **snapshot, raft_index *start_index,
-                   struct raft_entry *entries[], size_t *n_entries)
+static int load_snapshot(const struct stored *stored,
+                         struct raft_snapshot **snapshot)
 {
-    struct libraft *self = self_of(io);
-    const struct stored *stored = &self->snapshot;
-    *term = self->hard_state.term;
-    *voted_for = self->hard_state.vote;
-    *entries = self->n_entries == 0 ? NULL : self->entries;
-    *n_entries = self->n_entries;
-    *start_index = self->n_entries > 0 ? self->answers.first_index
-                                       : stored->position.index + 1;
-    self->entries = NULL;
     *snapshot = NULL;
     if (stored->position.index == 0) {
         return 0;
@@ -52,6 +42,22 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
     }
     *snapshot = loaded;
     return 0;
+}
+
+static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
+                   struct raft_snapshot **snapshot, raft_index *start_index,
+                   struct raft_entry *entries[], size_t *n_entries)
+{
+    struct libraft *self = self_of(io);
+    const struct stored *stored = &self->snapshot;
+    *term = self->hard_state.term;
+    *voted_for = self->hard_state.vote;
+    *entries = self->n_entries == 0 ? NULL : self->entries;
+    *n_entries = self->n_entries;
+    *start_index = self->n_entries > 0 ? self->answers.first_index
+                                       : stored->position.index + 1;
+    self->entries = NULL;
+    return load_snapshot(stored, snapshot);
 }
 
 static int io_set_term(struct raft_io *io, raft_term term)
@@ -177,19 +183,8 @@ static int io_snapshot_get(struct raft_io *io, struct raft_io_snapshot_get *req,
 
 static void finish_get(struct libraft *self, struct raft_io_snapshot_get *get)
 {
-    struct raft_snapshot *snapshot = NULL;
-    raft_term term;
-    raft_id vote;
-    raft_index start;
-    struct raft_entry *entries = NULL;
-    size_t n = 0;
-    struct raft_entry *kept = self->entries;
-    size_t n_kept = self->n_entries;
-    self->n_entries = 0;
-    int status =
-        io_load(&self->io, &term, &vote, &snapshot, &start, &entries, &n);
-    self->entries = kept;
-    self->n_entries = n_kept;
+    struct raft_snapshot *snapshot;
+    int status = load_snapshot(&self->snapshot, &snapshot);
     get->cb(get, snapshot,
             status == 0 && snapshot == NULL ? RAFT_NOTFOUND : status);
 }

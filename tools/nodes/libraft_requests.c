@@ -57,13 +57,27 @@ struct change {
     int role;
 };
 
+/* Of a server that is none. */
+#define ROLE_NONE (-1)
+
 static void changed(struct raft_change *base, int status);
 
-static int assign(struct libraft *self, raft_id id, int role)
+/* Begins to move a server from the role `now` to `wanted`. */
+static int begin_change(struct libraft *self, raft_id id, int now, int wanted)
 {
     struct change *change = raft_calloc(1, sizeof *change);
+    int error;
     *change = (struct change){.self = self, .id = id, .role = RAFT_SPARE};
-    int error = raft_assign(&self->raft, &change->base, id, role, changed);
+    if (wanted == ROLE_NONE) {
+        error = raft_remove(&self->raft, &change->base, id, changed);
+    } else if (now == ROLE_NONE) {
+        char address[WIRE_ADDRESS_SIZE];
+        snprintf(address, sizeof address, "%u", (unsigned)id);
+        change->role = wanted;
+        error = raft_add(&self->raft, &change->base, id, address, changed);
+    } else {
+        error = raft_assign(&self->raft, &change->base, id, wanted, changed);
+    }
     if (error != 0) {
         raft_free(change);
     }
@@ -74,13 +88,10 @@ static void changed(struct raft_change *base, int status)
 {
     struct change *change = (struct change *)base;
     if (status == 0 && change->role != RAFT_SPARE) {
-        assign(change->self, change->id, change->role);
+        begin_change(change->self, change->id, RAFT_SPARE, change->role);
     }
     raft_free(change);
 }
-
-/* Of a server that is none. */
-#define ROLE_NONE (-1)
 
 static int role_in(const struct libraft *self, uint32_t id)
 {
@@ -100,30 +111,6 @@ static int wanted_role(const struct sim_configuration *members, uint32_t id)
                                                  : ROLE_NONE;
 }
 
-static int add(struct libraft *self, uint32_t id, int role)
-{
-    struct change *change = raft_calloc(1, sizeof *change);
-    char address[WIRE_ADDRESS_SIZE];
-    snprintf(address, sizeof address, "%u", (unsigned)id);
-    *change = (struct change){.self = self, .id = id, .role = role};
-    int error = raft_add(&self->raft, &change->base, id, address, changed);
-    if (error != 0) {
-        raft_free(change);
-    }
-    return error;
-}
-
-static int drop(struct libraft *self, uint32_t id)
-{
-    struct change *change = raft_calloc(1, sizeof *change);
-    *change = (struct change){.self = self, .id = id, .role = RAFT_SPARE};
-    int error = raft_remove(&self->raft, &change->base, id, changed);
-    if (error != 0) {
-        raft_free(change);
-    }
-    return error;
-}
-
 /* The first server that has another role than it should. */
 static int change_one(struct libraft *self,
                       const struct sim_configuration *members)
@@ -131,30 +118,19 @@ static int change_one(struct libraft *self,
     for (uint32_t id = 1; id <= self->options.n_nodes; id++) {
         int now = role_in(self, id);
         int wanted = wanted_role(members, id);
-        if (now == wanted || (now == RAFT_SPARE && wanted == ROLE_NONE)) {
-            continue;
+        if (now != wanted && (now != RAFT_SPARE || wanted != ROLE_NONE)) {
+            return begin_change(self, id, now, wanted);
         }
-        return wanted == ROLE_NONE ? drop(self, id)
-               : now == ROLE_NONE  ? add(self, id, wanted)
-                                   : assign(self, id, wanted);
     }
     return RAFT_BADROLE;
-}
-
-static bool is_empty(const struct sim_set *set)
-{
-    for (size_t i = 0; i < sizeof set->words / sizeof *set->words; i++) {
-        if (set->words[i] != 0) {
-            return false;
-        }
-    }
-    return true;
 }
 
 void libraft_take_change(struct libraft *self, const struct sim_input *input)
 {
     const struct sim_configuration *members = input->change.members;
-    bool is_simple = !input->change.joint && is_empty(&members->witnesses);
+    const struct sim_set nobody = {0};
+    bool is_simple = !input->change.joint &&
+                     memcmp(&members->witnesses, &nobody, sizeof nobody) == 0;
     uint64_t last_before = raft_last_index(&self->raft);
     int error = is_simple ? change_one(self, members) : 0;
     if (!is_simple) {

@@ -67,17 +67,6 @@ void libraft_version_send(const struct libraft *self,
     }
 }
 
-/* The version is the first field of each kind of message. */
-void wire_put_version(const struct raft_message *message, struct bytes *bytes)
-{
-    bytes_put_number(bytes, message->request_vote.version);
-}
-
-void wire_get_version(struct reader *reader, struct raft_message *message)
-{
-    message->request_vote.version = (unsigned char)bytes_get_number(reader);
-}
-
 #else /* 0.15 */
 
 static void no_trace(struct raft_tracer *tracer, const char *file, int line,
@@ -109,18 +98,6 @@ void libraft_version_send(const struct libraft *self,
                           struct raft_message *message)
 {
     (void)self;
-    (void)message;
-}
-
-void wire_put_version(const struct raft_message *message, struct bytes *bytes)
-{
-    (void)message;
-    (void)bytes;
-}
-
-void wire_get_version(struct reader *reader, struct raft_message *message)
-{
-    (void)reader;
     (void)message;
 }
 

@@ -80,7 +80,9 @@ void wire_encode(const struct raft_message *message, struct bytes *to)
         bytes_put_number(to, snapshot->data.len);
         bytes_put(to, snapshot->data.base, snapshot->data.len);
     }
-    wire_put_version(message, to);
+#ifdef RAFT_VERSION_NUMBER /* In 0.22, each kind begins with a version. */
+    bytes_put_number(to, message->request_vote.version);
+#endif
 }
 
 /* All payloads in one block, as libraft expects: the batch of each entry. */
@@ -139,6 +141,8 @@ bool wire_decode(const uint8_t *bytes, size_t size,
          !get_snapshot(&reader, &message->install_snapshot))) {
         return false;
     }
-    wire_get_version(&reader, message);
+#ifdef RAFT_VERSION_NUMBER
+    message->request_vote.version = (unsigned char)bytes_get_number(&reader);
+#endif
     return reader.good;
 }

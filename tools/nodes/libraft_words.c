@@ -1,7 +1,5 @@
 /* Messages for those who look on. */
-#include <inttypes.h>
-#include <stdio.h>
-
+#include "tools/nodes/describe.h"
 #include "tools/nodes/libraft.h"
 
 static void classify_append(struct reader *reader, struct sim_message *message)
@@ -77,63 +75,19 @@ void wire_classify(const uint8_t *bytes, size_t size,
     }
 }
 
-static void describe_request(const struct sim_message *message, char *text)
-{
-    uint64_t first = message->place.index + 1;
-    char entries[64] = "heartbeat";
-    if (message->n_entries > 0) {
-        snprintf(entries, sizeof entries, "entries %" PRIu64 "..%" PRIu64,
-                 first, message->place.index + message->n_entries);
-    }
-    snprintf(text, SIM_DESCRIPTION_SIZE,
-             "term %" PRIu64 ", %s after %" PRIu64 "/%" PRIu64
-             ", commit %" PRIu64,
-             message->term, entries, message->place.index, message->place.term,
-             message->commit_index);
-}
-
 void wire_describe(const uint8_t *bytes, size_t size, char *text)
 {
     struct sim_message message;
-    struct reader reader = {bytes, size, true};
-    const size_t room = SIM_DESCRIPTION_SIZE;
     wire_classify(bytes, size, &message);
-    switch (message.kind) {
-    case SIM_MESSAGE_PRE_VOTE_REQUEST:
-    case SIM_MESSAGE_VOTE_REQUEST:
-        snprintf(text, room,
-                 "term %" PRIu64 ", last entry %" PRIu64 "/%" PRIu64,
-                 message.term, message.place.index, message.place.term);
-        return;
-    case SIM_MESSAGE_PRE_VOTE_RESPONSE:
-    case SIM_MESSAGE_VOTE_RESPONSE:
-        snprintf(text, room, "term %" PRIu64 ", %s", message.term,
-                 message.granted ? "granted" : "refused");
-        return;
-    case SIM_MESSAGE_APPEND_REQUEST:
-        describe_request(&message, text);
-        return;
-    case SIM_MESSAGE_APPEND_RESPONSE:
+    message.chunk_size = (uint32_t)size; /* a snapshot is one message */
+    describe_message(&message, "heartbeat", text);
+    if (message.kind == SIM_MESSAGE_APPEND_RESPONSE) {
+        struct reader reader = {bytes, size, true};
         bytes_get(&reader, 9);
         uint64_t rejected = bytes_get_number(&reader);
         uint64_t last = bytes_get_number(&reader);
-        snprintf(text, room, "term %" PRIu64 ", %s%.0" PRIu64 ", last %" PRIu64,
-                 message.term, rejected == 0 ? "accepted" : "refused at ",
-                 rejected, last);
-        return;
-    case SIM_MESSAGE_INSTALL_REQUEST:
-        snprintf(text, room,
-                 "term %" PRIu64 ", snapshot %" PRIu64 "/%" PRIu64
-                 ", %zu bytes",
-                 message.term, message.place.index, message.place.term, size);
-        return;
-    case SIM_MESSAGE_OTHER:
-    case SIM_MESSAGE_INSTALL_RESPONSE:
-    case SIM_MESSAGE_TIMEOUT_NOW:
-    case SIM_MESSAGE_READ_REQUEST:
-    case SIM_MESSAGE_READ_RESPONSE:
-    case SIM_MESSAGE_KIND_COUNT:
-        snprintf(text, room, "term %" PRIu64, message.term);
-        return;
+        describe_more(text, ", %s%.0" PRIu64 ", last %" PRIu64,
+                      rejected == 0 ? "accepted" : "refused at ", rejected,
+                      last);
     }
 }

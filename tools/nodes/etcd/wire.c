@@ -1,8 +1,6 @@
 /* Decodes etcd's Raft messages and membership changes (protocol buffers, see
  * raft/raftpb/raft.proto) for raftsim, and encodes the first members. */
-#include <inttypes.h>
-#include <stdio.h>
-
+#include "tools/nodes/describe.h"
 #include "tools/nodes/etcd/node.h"
 
 /* --- protocol buffers ----------------------------------------------------- */
@@ -78,10 +76,9 @@ enum { VOTERS = 1, LEARNERS, VOTERS_OUTGOING, LEARNERS_NEXT };
 
 #define CONTEXT_OF_CHANGE 3u /* field number of ConfChangeV2's context */
 
-static bool read_members(const uint8_t *bytes, size_t size,
+static bool read_members(struct reader reader,
                          struct sim_configuration *members)
 {
-    struct reader reader = reader_of(bytes, size);
     struct field field;
     *members = (struct sim_configuration){0};
     while (read_field(&reader, &field)) {
@@ -108,9 +105,7 @@ bool etcd_configuration(const uint8_t *payload, size_t size,
     struct field field;
     while (read_field(&reader, &field)) {
         if (field.id == CONTEXT_OF_CHANGE) {
-            return read_members(field.bytes.at,
-                                (size_t)(field.bytes.end - field.bytes.at),
-                                members);
+            return read_members(field.bytes, members);
         }
     }
     return false;
@@ -122,7 +117,8 @@ bool etcd_snapshot_configuration(const uint8_t *meta, size_t size,
 {
     const size_t position_size = 16;
     return size >= position_size &&
-           read_members(meta + position_size, size - position_size, members);
+           read_members(reader_of(meta + position_size, size - position_size),
+                        members);
 }
 
 static size_t write_members(const struct sim_configuration *members,
@@ -286,89 +282,28 @@ void etcd_classify(const uint8_t *bytes, size_t size,
 
 /* --- in words ------------------------------------------------------------- */
 
-static void describe_append(const struct sim_message *message,
-                            const struct message *read, char *text)
-{
-    char entries[64] = "no entries";
-    if (read->numbers[TYPE] == MSG_HEARTBEAT) {
-        snprintf(text, SIM_DESCRIPTION_SIZE,
-                 "term %" PRIu64 ", heartbeat%s, commit %" PRIu64,
-                 message->term, read->has_context ? " for a read" : "",
-                 message->commit_index);
-        return;
-    }
-    if (message->n_entries > 0) {
-        snprintf(entries, sizeof entries, "entries %" PRIu64 "..%" PRIu64,
-                 message->place.index + 1,
-                 message->place.index + message->n_entries);
-    }
-    snprintf(text, SIM_DESCRIPTION_SIZE,
-             "term %" PRIu64 ", %s after %" PRIu64 "/%" PRIu64
-             ", commit %" PRIu64,
-             message->term, entries, message->place.index, message->place.term,
-             message->commit_index);
-}
-
-static void describe_append_reply(const struct sim_message *message,
-                                  const struct message *read, char *text)
-{
-    if (read->numbers[TYPE] == MSG_HEARTBEAT_RESP) {
-        snprintf(text, SIM_DESCRIPTION_SIZE, "term %" PRIu64 ", heartbeat%s",
-                 message->term, read->has_context ? " for a read" : "");
-    } else if (message->granted) {
-        snprintf(text, SIM_DESCRIPTION_SIZE,
-                 "term %" PRIu64 ", accepted up to %" PRIu64, message->term,
-                 message->match_index);
-    } else {
-        snprintf(text, SIM_DESCRIPTION_SIZE,
-                 "term %" PRIu64 ", refused at %" PRIu64 ", last %" PRIu64,
-                 message->term, read->numbers[INDEX],
-                 read->numbers[REJECT_HINT]);
-    }
-}
-
 void etcd_describe(const uint8_t *bytes, size_t size, char *text)
 {
     struct message read = read_message(bytes, size);
+    uint64_t type = read.numbers[TYPE];
+    const char *purpose = read.has_context ? " for a read" : "";
     struct sim_message message;
-    const size_t room = SIM_DESCRIPTION_SIZE;
     etcd_classify(bytes, size, &message);
-    switch (message.kind) {
-    case SIM_MESSAGE_PRE_VOTE_REQUEST:
-    case SIM_MESSAGE_VOTE_REQUEST:
-        snprintf(text, room,
-                 "term %" PRIu64 ", last entry %" PRIu64 "/%" PRIu64 "%s",
-                 message.term, message.place.index, message.place.term,
-                 message.granted ? ", for a transfer" : "");
-        return;
-    case SIM_MESSAGE_PRE_VOTE_RESPONSE:
-    case SIM_MESSAGE_VOTE_RESPONSE:
-        snprintf(text, room, "term %" PRIu64 ", %s", message.term,
-                 message.granted ? "granted" : "refused");
-        return;
-    case SIM_MESSAGE_APPEND_REQUEST:
-        describe_append(&message, &read, text);
-        return;
-    case SIM_MESSAGE_APPEND_RESPONSE:
-        describe_append_reply(&message, &read, text);
-        return;
-    case SIM_MESSAGE_INSTALL_REQUEST:
-        snprintf(text, room,
-                 "term %" PRIu64 ", snapshot %" PRIu64 "/%" PRIu64 ", %" PRIu32
-                 " bytes",
-                 message.term, message.place.index, message.place.term,
-                 message.chunk_size);
-        return;
-    case SIM_MESSAGE_READ_RESPONSE:
-        snprintf(text, room, "term %" PRIu64 ", index %" PRIu64, message.term,
-                 read.numbers[INDEX]);
-        return;
-    case SIM_MESSAGE_OTHER:
-    case SIM_MESSAGE_INSTALL_RESPONSE:
-    case SIM_MESSAGE_TIMEOUT_NOW:
-    case SIM_MESSAGE_READ_REQUEST:
-    case SIM_MESSAGE_KIND_COUNT:
-        snprintf(text, room, "term %" PRIu64, message.term);
-        return;
+    describe_message(&message, "no entries", text);
+    if (type == MSG_HEARTBEAT) { /* it has no position in the log */
+        snprintf(text, SIM_DESCRIPTION_SIZE,
+                 "term %" PRIu64 ", heartbeat%s, commit %" PRIu64, message.term,
+                 purpose, message.commit_index);
+    } else if (type == MSG_HEARTBEAT_RESP) {
+        describe_more(text, ", heartbeat%s", purpose);
+    } else if (type == MSG_APP_RESP && message.granted) {
+        describe_more(text, ", accepted up to %" PRIu64, message.match_index);
+    } else if (type == MSG_APP_RESP) {
+        describe_more(text, ", refused at %" PRIu64 ", last %" PRIu64,
+                      read.numbers[INDEX], read.numbers[REJECT_HINT]);
+    } else if (type == MSG_READ_INDEX_RESP) {
+        describe_more(text, ", index %" PRIu64, read.numbers[INDEX]);
+    } else if ((type == MSG_VOTE || type == MSG_PRE_VOTE) && message.granted) {
+        describe_more(text, ", for a transfer");
     }
 }
