@@ -20,7 +20,7 @@ WORKLOADS = [
     ("1 key, 5 values", 1, 5),
 ]
 
-STALE_TITLE = "1 key, a stale read at the end"  # the row of stale_read_history()
+STALE_TITLE = "1 key, a stale read at the end"  # the row of stale_history()
 
 
 @dataclasses.dataclass
@@ -63,7 +63,7 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
             yield event(client, end, operation.kind, operation.key, value)
 
 
-def stale_read_history(amount: int) -> Iterator[str]:
+def stale_history(amount: int) -> Iterator[str]:
     """Yields `amount` operations on one key as JSON Lines: writes and reads by turns,
     three at once. The last read gives an old value."""
     for i in range(amount):
@@ -102,32 +102,25 @@ def check_case(job: Job, name: str, path: str) -> runs.Case:
     return runs.Case(name, command, None, True)
 
 
-def count_operations(path: str) -> int:
-    """Returns how many operations the history file has."""
-    with open(path, encoding="utf-8") as file:
-        text = file.read()
-    return text.count(":invoke") + text.count('"start"')
-
-
 def histories(job: Job) -> Section:
     """Writes the histories, times their checks, and returns the report's section."""
-    amount = job.amount(300000)
-    files = {}
-    for i, (name, keys, values) in enumerate(WORKLOADS):
-        path = os.path.join(job.bench.folder, f"history-{i}.edn")
+    amount, stale_amount = job.amount(300000), job.amount(1000000)
+    files = [
+        (name, f"history-{i}.edn", amount, events(amount, keys, values))
+        for i, (name, keys, values) in enumerate(WORKLOADS)
+    ]
+    files += [(STALE_TITLE, "stale.jsonl", stale_amount, stale_history(stale_amount))]
+    cases = []
+    for name, file_name, _, lines in files:
+        path = os.path.join(job.bench.folder, file_name)
         with open(path, "w", encoding="utf-8") as file:
-            file.writelines(events(amount, keys, values))
-        files[name] = path
-    files[STALE_TITLE] = os.path.join(job.bench.folder, "stale.jsonl")
-    with open(files[STALE_TITLE], "w", encoding="utf-8") as file:
-        file.writelines(stale_read_history(job.amount(1000000)))
-    cases = [check_case(job, name, path) for name, path in files.items()]
-    reported, _ = job.run("histories", cases)
+            file.writelines(lines)
+        cases.append(check_case(job, name, path))
+    reported = job.run("histories", cases)[0]
     rows = []
-    for name, path in files.items():
-        operations = count_operations(path)
+    for name, file_name, operations, _ in files:
         ns = runs.figure(run["processor_ns"] / operations for run in reported[name])
-        in_bytes = os.path.getsize(path) / operations
+        in_bytes = os.path.getsize(os.path.join(job.bench.folder, file_name)) / operations
         rows.append(
             [name, whole(operations), spread(ns), number(1e9 / ns.middle), size(in_bytes)]
         )

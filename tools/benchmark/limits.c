@@ -29,17 +29,8 @@ struct event {
     uint64_t at_us;            /* when it is due, in virtual time */
     enum raft_input_kind kind; /* MESSAGE, WRITTEN or TIMER */
     raft_id to, from;
-    uint64_t write_id;    /* WRITTEN: the write that is durable */
+    uint64_t write_id;    /* the write that is durable, or that it awaits */
     uint64_t deadline_us; /* TIMER: void if the server has another */
-    size_t size;
-    uint8_t bytes[];
-};
-
-/* A message that waits for a write. */
-struct held {
-    struct held *next;
-    uint64_t write_id;
-    raft_id to;
     size_t size;
     uint8_t bytes[];
 };
@@ -48,22 +39,22 @@ struct server {
     struct raft_allocator allocator; /* first: resize() gets a pointer to it */
     size_t bytes, most_bytes;        /* allocated now, and the peak */
     struct raft *raft;
-    uint64_t deadline_us;     /* when its timer is due */
-    uint64_t durable_write;   /* id of its last durable write */
-    uint64_t applied;         /* last applied index */
-    uint64_t commands;        /* how many it has applied */
-    uint64_t longest_step_ns; /* the slowest raft_step(), in real time */
+    uint64_t deadline_us;                /* when its timer is due */
+    uint64_t durable_write;              /* id of its last durable write */
+    uint64_t applied;                    /* last applied index */
+    uint64_t commands;                   /* how many it has applied */
     uint64_t busy_until_us[SERVERS + 1]; /* by receiver: its connection */
-    struct held *held; /* its messages that wait for a write, oldest first */
+    struct event *held; /* its messages that wait for a write, oldest first */
 };
 
 struct world {
     struct server servers[SERVERS + 1]; /* indexed by id */
     struct event *events;               /* earliest first */
     uint64_t now_us;
-    uint64_t mbit_per_s; /* speed of each connection */
-    uint64_t fsync_us;   /* duration of each write */
-    uint64_t sent_bytes; /* by all servers; reset when LATE_ID returns */
+    uint64_t mbit_per_s;      /* speed of each connection */
+    uint64_t fsync_us;        /* duration of each write */
+    uint64_t sent_bytes;      /* by all servers; reset when LATE_ID returns */
+    uint64_t longest_step_ns; /* the slowest raft_step(), in real time */
     bool is_late_id_away;
 };
 
@@ -86,7 +77,7 @@ static void *resize(struct raft_allocator *self, void *block, size_t old_size,
 }
 
 /* Queues an event after all that come at the same time. */
-static void add_event(struct world *world, const struct event *event,
+static void add_event(struct event **queue, const struct event *event,
                       const uint8_t *bytes)
 {
     struct event *copy = malloc(sizeof *copy + event->size);
@@ -95,7 +86,7 @@ static void add_event(struct world *world, const struct event *event,
     if (event->size > 0) {
         memcpy(copy->bytes, bytes, event->size);
     }
-    struct event **at = &world->events;
+    struct event **at = queue;
     while (*at != NULL && (*at)->at_us <= copy->at_us) {
         at = &(*at)->next;
     }
@@ -125,24 +116,7 @@ static void transmit(struct world *world, raft_id from, raft_id to,
                           .to = to,
                           .from = from,
                           .size = size};
-    add_event(world, &event, bytes);
-}
-
-static void hold_message(struct server *server,
-                         const struct raft_output *output)
-{
-    struct held *held = malloc(sizeof *held + output->send.size);
-    assert(held != NULL);
-    held->next = NULL;
-    held->write_id = output->send.after_write;
-    held->to = output->send.to;
-    held->size = output->send.size;
-    memcpy(held->bytes, output->send.bytes, held->size);
-    struct held **at = &server->held;
-    while (*at != NULL) {
-        at = &(*at)->next;
-    }
-    *at = held;
+    add_event(&world->events, &event, bytes);
 }
 
 static void count_applied(struct server *server,
@@ -166,11 +140,14 @@ static void handle_output(struct world *world, raft_id id,
         event.kind = RAFT_INPUT_WRITTEN;
         event.at_us = world->now_us + world->fsync_us;
         event.write_id = output->write.id;
-        add_event(world, &event, NULL);
+        add_event(&world->events, &event, NULL);
         break;
     case RAFT_OUTPUT_SEND:
         if (output->send.after_write > server->durable_write) {
-            hold_message(server, output);
+            event.to = output->send.to;
+            event.write_id = output->send.after_write;
+            event.size = output->send.size;
+            add_event(&server->held, &event, output->send.bytes);
         } else {
             transmit(world, id, output->send.to, output->send.bytes,
                      output->send.size);
@@ -182,7 +159,7 @@ static void handle_output(struct world *world, raft_id id,
         event.deadline_us = server->deadline_us;
         event.at_us = server->deadline_us > world->now_us ? server->deadline_us
                                                           : world->now_us;
-        add_event(world, &event, NULL);
+        add_event(&world->events, &event, NULL);
         break;
     case RAFT_OUTPUT_APPLY:
         count_applied(server, output);
@@ -207,8 +184,8 @@ static void step_server(struct world *world, raft_id id,
     enum raft_status status = raft_step(server->raft, input, &outputs);
     uint64_t took_ns = meter_now_ns() - begin_ns;
     assert(status == RAFT_OK);
-    if (took_ns > server->longest_step_ns) {
-        server->longest_step_ns = took_ns;
+    if (took_ns > world->longest_step_ns) {
+        world->longest_step_ns = took_ns;
     }
     for (size_t i = 0; i < outputs.count; i++) {
         handle_output(world, id, &outputs.items[i]);
@@ -221,7 +198,7 @@ static void complete_write(struct world *world, raft_id id, uint64_t write_id)
     struct server *server = &world->servers[id];
     server->durable_write = write_id;
     while (server->held != NULL && server->held->write_id <= write_id) {
-        struct held *held = server->held;
+        struct event *held = server->held;
         server->held = held->next;
         transmit(world, id, held->to, held->bytes, held->size);
         free(held);
@@ -369,20 +346,12 @@ static void compact(struct world *world, raft_id id, size_t image_size)
     free(meta);
 }
 
-static void free_world(struct world *world)
+static void free_events(struct event *event)
 {
-    while (world->events != NULL) {
-        struct event *event = world->events;
-        world->events = event->next;
+    while (event != NULL) {
+        struct event *next = event->next;
         free(event);
-    }
-    for (raft_id id = 1; id <= SERVERS; id++) {
-        while (world->servers[id].held != NULL) {
-            struct held *held = world->servers[id].held;
-            world->servers[id].held = held->next;
-            free(held);
-        }
-        raft_free(world->servers[id].raft);
+        event = next;
     }
 }
 
@@ -428,13 +397,9 @@ int main(int count, char **arguments)
                 world.servers[find_leader(&world)].applied)) {
         run_next_event(&world);
     }
-    uint64_t longest_ns = 0;
     size_t most_bytes = 0;
     for (raft_id id = 1; id <= SERVERS; id++) {
         const struct server *server = &world.servers[id];
-        longest_ns = server->longest_step_ns > longest_ns
-                         ? server->longest_step_ns
-                         : longest_ns;
         most_bytes =
             server->most_bytes > most_bytes ? server->most_bytes : most_bytes;
     }
@@ -442,10 +407,14 @@ int main(int count, char **arguments)
            ", \"command_us\": %" PRIu64 ", \"busy_command_us\": %" PRIu64
            ", \"caught_up_us\": %" PRIu64 ", \"sent_bytes\": %" PRIu64
            ", \"terms\": %" PRIu64 "}\n",
-           longest_ns, most_bytes, committed_us / FIRST_COMMANDS,
+           world.longest_step_ns, most_bytes, committed_us / FIRST_COMMANDS,
            further_us / CATCH_UP_COMMANDS, world.now_us - begin_us,
            world.sent_bytes, view_of(&world, 1).hard_state.current_term - term);
-    free_world(&world);
+    free_events(world.events);
+    for (raft_id id = 1; id <= SERVERS; id++) {
+        free_events(world.servers[id].held);
+        raft_free(world.servers[id].raft);
+    }
     free(command);
     return 0;
 }
