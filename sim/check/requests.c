@@ -169,9 +169,7 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
                report_unasked(checker, id, tip);
     }
     struct checker_acceptance acceptance = checker->acceptances[slot];
-    checker->n_acceptances--;
-    memmove(&checker->acceptances[slot], &checker->acceptances[slot + 1],
-            (checker->n_acceptances - slot) * sizeof *checker->acceptances);
+    SIM_REMOVE(checker->acceptances, checker->n_acceptances, slot, 1);
     return entry.omitted || acceptance.digest == digest_of(&entry) ||
            report_different(checker, acceptance.node, position, "content");
 }

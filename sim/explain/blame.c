@@ -407,14 +407,21 @@ static void blame_violation(const struct sim_recorder *rec,
     }
 }
 
+/* Returns the blame on a step that led to the violation, without changes. */
+static struct sim_blame blame_of_step(const struct sim_recorder *rec,
+                                      uint32_t record)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    return (struct sim_blame){
+        .led_there = true, .node = r->node, .step = r->step};
+}
+
 /* Blames the step in which a node leads without the votes. No rule does if a
  * voter may have granted one that it does not show. */
 static void blame_election(const struct sim_recorder *rec, uint32_t record,
                            struct sim_blame *blame)
 {
-    *blame = (struct sim_blame){.led_there = true,
-                                .node = sim_rec_get(rec, record)->node,
-                                .step = sim_rec_get(rec, record)->step};
+    *blame = blame_of_step(rec, record);
     locate_changes(rec, record, blame);
     add_if_done(rec, record, SIM_STATE_CHANGE_ROLE, blame);
     add_reply(rec, record, REC_FACT_ROLE, blame);
@@ -447,8 +454,7 @@ static void blame_start(const struct sim_recorder *rec,
          violation->property == SIM_COMMITTED_ON_QUORUM;) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_START) {
-            struct sim_blame found = {
-                .led_there = true, .node = r->node, .step = r->step};
+            struct sim_blame found = blame_of_step(rec, at);
             add_loss(rec, at, &found);
             *blame = found.reply_node != SIM_NONE ? found : *blame;
         }
@@ -461,8 +467,7 @@ static void blame_start(const struct sim_recorder *rec,
             continue;
         }
         const struct rec_record *r = sim_rec_get(rec, record);
-        struct sim_blame found = {
-            .led_there = true, .node = r->node, .step = r->step};
+        struct sim_blame found = blame_of_step(rec, record);
         add_loss(rec, record, &found);
         if (found.was_lost &&
             ((r->time_us == violation->time_us &&
@@ -498,9 +503,7 @@ static void blame_entry(const struct sim_recorder *rec, uint32_t second,
     if (first < second && sim_rec_get(rec, first)->kind == REC_STEP &&
         is_follower_step(rec, first) != is_follower_step(rec, second)) {
         uint32_t record = is_follower_step(rec, first) ? first : second;
-        *blame = (struct sim_blame){.led_there = true,
-                                    .node = sim_rec_get(rec, record)->node,
-                                    .step = sim_rec_get(rec, record)->step};
+        *blame = blame_of_step(rec, record);
         locate_changes(rec, record, blame);
         add_if_done(rec, record, SIM_STATE_CHANGE_APPEND, blame);
     }
@@ -565,11 +568,8 @@ static void blame_change(const struct sim_recorder *rec, uint32_t record,
                          struct sim_state_change change,
                          struct sim_blame *blame)
 {
-    *blame = (struct sim_blame){.led_there = true,
-                                .node = sim_rec_get(rec, record)->node,
-                                .step = sim_rec_get(rec, record)->step,
-                                .changes = {change},
-                                .n_changes = 1};
+    *blame = blame_of_step(rec, record);
+    blame->changes[blame->n_changes++] = change;
     locate_changes(rec, record, blame);
 }
 

@@ -257,9 +257,7 @@ static void make_lines(struct why_walk *walk, size_t max,
                        struct sim_why_story *story)
 {
     size_t capacity = 0;
-    if (walk->n > 0) {
-        qsort(walk->facts, walk->n, sizeof *walk->facts, compare_facts);
-    }
+    sim_sort(walk->facts, walk->n, sizeof *walk->facts, compare_facts);
     struct choice choice = choose(walk, max);
     for (size_t i = 0, end; i < walk->n; i = end) {
         uint32_t cost;

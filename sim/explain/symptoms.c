@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/explain/cause_text.h"
 #include "sim/explain/event_log.h"
 
@@ -27,9 +28,7 @@ static void leave_out(struct why_event_log *log, size_t max)
             least =
                 log->lines[i].weight >= log->lines[least].weight ? i : least;
         }
-        log->n--;
-        memmove(log->lines + least, log->lines + least + 1,
-                (log->n - least) * sizeof *log->lines);
+        SIM_REMOVE(log->lines, log->n, least, 1);
     }
 }
 
@@ -55,9 +54,7 @@ static void give_lines(struct why_event_log *log, size_t max_lines,
 {
     size_t all = log->n;
     size_t n = 0;
-    if (log->n > 0) {
-        qsort(log->lines, log->n, sizeof *log->lines, compare_lines);
-    }
+    sim_sort(log->lines, log->n, sizeof *log->lines, compare_lines);
     for (size_t i = 0; i < log->n; i++) {
         if (!has_line(log, n, &log->lines[i].line)) {
             log->lines[n++] = log->lines[i];
@@ -99,12 +96,9 @@ void why__explain_symptoms(const struct sim_stall_observer *observer,
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
         add_rule(observer, &symptoms[i], story);
-        if (symptoms[i].time.from_us < log.time.from_us) {
-            log.time.from_us = symptoms[i].time.from_us;
-        }
-        if (symptoms[i].time.until_us > log.time.until_us) {
-            log.time.until_us = symptoms[i].time.until_us;
-        }
+        log.time.from_us = sim_min(log.time.from_us, symptoms[i].time.from_us);
+        log.time.until_us =
+            sim_max(log.time.until_us, symptoms[i].time.until_us);
     }
     why__fill_event_log(&log, symptoms, count);
     size_t all = log.n;

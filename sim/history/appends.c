@@ -17,6 +17,7 @@
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/table.h"
 #include "sim/history/internal.h"
 
@@ -37,13 +38,6 @@ struct builder {
     uint32_t n_open;
     size_t steps_capacity;
 };
-
-static int by_value(const void *x, const void *y)
-{
-    uint64_t a = *(const uint64_t *)x;
-    uint64_t b = *(const uint64_t *)y;
-    return a < b ? -1 : a > b;
-}
 
 /* Orders texts so that each comes before its prefixes. */
 static int by_text(const void *x, const void *y)
@@ -67,7 +61,7 @@ static int by_step(const void *x, const void *y)
 static uint32_t sort_values(uint64_t *values, uint32_t n)
 {
     uint32_t different = 0;
-    qsort(values, n, sizeof(*values), by_value);
+    qsort(values, n, sizeof(*values), sim_compare_numbers);
     for (uint32_t i = 0; i < n; i++) {
         if (different == 0 || values[different - 1] != values[i]) {
             values[different++] = values[i];
@@ -211,11 +205,12 @@ static void number_values(struct builder *builder, const uint64_t *asked,
                    (texts[i - 1].size - common) * sizeof(*builder->at));
         }
         if (bsearch(&texts[i].value, asked, n_asked, sizeof(*asked),
-                    by_value) != NULL) {
+                    sim_compare_numbers) != NULL) {
             find_prefixes(builder, &texts[i]);
         }
-        const uint64_t *slot = bsearch(&texts[i].value, appends->known, n,
-                                       sizeof(*appends->known), by_value);
+        const uint64_t *slot =
+            bsearch(&texts[i].value, appends->known, n, sizeof(*appends->known),
+                    sim_compare_numbers);
         appends->numbers[slot - appends->known] = builder->at[texts[i].size];
     }
     free(texts);
@@ -226,10 +221,8 @@ static void index_steps(struct linear_appends *appends)
     uint32_t slot = 0;
     appends->first_step = sim_calloc((size_t)appends->n_appended + 2,
                                      sizeof(*appends->first_step));
-    if (appends->n_steps > 0) {
-        qsort(appends->steps, appends->n_steps, sizeof(*appends->steps),
-              by_step);
-    }
+    sim_sort(appends->steps, appends->n_steps, sizeof(*appends->steps),
+             by_step);
     for (uint32_t appended = 0; appended <= appends->n_appended + 1;
          appended++) {
         while (slot < appends->n_steps &&
@@ -284,15 +277,16 @@ void linear__appends_free(struct linear_appends *appends)
 uint32_t linear__number(const struct linear_appends *appends, uint64_t value)
 {
     const uint64_t *found = bsearch(&value, appends->known, appends->n_known,
-                                    sizeof(value), by_value);
+                                    sizeof(value), sim_compare_numbers);
     return found != NULL ? appends->numbers[found - appends->known]
                          : LINEAR_UNSEEN;
 }
 
 uint32_t linear__appended(const struct linear_appends *appends, uint64_t value)
 {
-    const uint64_t *found = bsearch(
-        &value, appends->strings, appends->n_appended, sizeof(value), by_value);
+    const uint64_t *found =
+        bsearch(&value, appends->strings, appends->n_appended, sizeof(value),
+                sim_compare_numbers);
     return found != NULL ? (uint32_t)(found - appends->strings) + 1 : 0;
 }
 

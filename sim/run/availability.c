@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 
 struct sim_open_fault {
     uint64_t time_us;
@@ -47,14 +48,10 @@ static void recover(struct sim_availability *availability, uint64_t now_us,
         uint64_t took_us = now_us - availability->open[n].time_us;
         availability->recoveries++;
         availability->recovery_us += took_us;
-        if (took_us > availability->longest_us) {
-            availability->longest_us = took_us;
-        }
+        availability->longest_us = sim_max(availability->longest_us, took_us);
         n++;
     }
-    availability->n_open -= n;
-    memmove(availability->open, availability->open + n,
-            availability->n_open * sizeof *availability->open);
+    SIM_REMOVE(availability->open, availability->n_open, 0, n);
 }
 
 void sim_availability_update(struct sim_availability *availability,

@@ -74,9 +74,7 @@ static void close_faults(struct sim_sampler *sampler, uint64_t asked_us)
         add_wait(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[n],
                  false);
     }
-    sampler->n_faults -= n;
-    memmove(sampler->faults_us, sampler->faults_us + n,
-            sampler->n_faults * sizeof *sampler->faults_us);
+    SIM_REMOVE(sampler->faults_us, sampler->n_faults, 0, n);
 }
 
 /* Samples the end of a request. A client that never gets its session has asked
@@ -209,9 +207,8 @@ static void note_fault(struct sim_sampler *sampler)
     uint64_t now_us = sampler->cluster->now_us;
     size_t n = sampler->n_faults;
     if (n == 0 || (sampler->has_begun && sampler->faults_us[n - 1] < now_us)) {
-        sampler->faults_us = sim_grow(sampler->faults_us, &sampler->capacity,
-                                      n + 1, sizeof *sampler->faults_us);
-        sampler->faults_us[sampler->n_faults++] = now_us;
+        SIM_PUSH(sampler->faults_us, sampler->n_faults, sampler->capacity,
+                 now_us);
     }
     if (sampler->leadership.node == SIM_NONE) {
         note_outage(sampler);

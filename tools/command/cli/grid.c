@@ -7,12 +7,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 
 struct grid {
     size_t columns;
-    char **cells; /* row by row, the titles first */
-    size_t count, capacity;
+    struct strvec cells; /* row by row, the titles first */
     bool *right; /* by column */
 };
 
@@ -35,16 +34,14 @@ void grid_add(struct grid *grid, const char *format, ...)
     va_start(list, format);
     sim_text_add_list(&cell, format, list);
     va_end(list);
-    grid->cells =
-        sim_grow(grid->cells, &grid->capacity, grid->count + 1, sizeof(char *));
-    grid->cells[grid->count++] = cell.bytes;
+    strvec_take(&grid->cells, cell.bytes);
 }
 
 static size_t width_of(const struct grid *grid, size_t column)
 {
     size_t width = 0;
-    for (size_t i = column; i < grid->count; i += grid->columns) {
-        size_t size = strlen(grid->cells[i]);
+    for (size_t i = column; i < grid->cells.count; i += grid->columns) {
+        size_t size = strlen(grid->cells.items[i]);
         width = size > width ? size : width;
     }
     return width;
@@ -55,7 +52,7 @@ static void print_row(const struct grid *grid, size_t row, const size_t *widths,
                       FILE *out)
 {
     for (size_t i = 0; i < grid->columns; i++) {
-        const char *text = grid->cells[row * grid->columns + i];
+        const char *text = grid->cells.items[row * grid->columns + i];
         int width = (int)widths[i];
         bool last = i + 1 == grid->columns;
         fputs(i > 0 ? "  " : "", out);
@@ -70,12 +67,12 @@ static void print_row(const struct grid *grid, size_t row, const size_t *widths,
 
 static void grid_print(const struct grid *grid, FILE *out)
 {
-    assert(grid->count % grid->columns == 0);
+    assert(grid->cells.count % grid->columns == 0);
     size_t *widths = sim_calloc(grid->columns, sizeof *widths);
     for (size_t i = 0; i < grid->columns; i++) {
         widths[i] = width_of(grid, i);
     }
-    for (size_t row = 0; row < grid->count / grid->columns; row++) {
+    for (size_t row = 0; row < grid->cells.count / grid->columns; row++) {
         print_row(grid, row, widths, out);
     }
     free(widths);
@@ -94,10 +91,10 @@ static void print_cell(const char *text, FILE *out)
 
 void grid_print_markdown(const struct grid *grid, FILE *out)
 {
-    assert(grid->count % grid->columns == 0);
-    for (size_t row = 0; row < grid->count / grid->columns; row++) {
+    assert(grid->cells.count % grid->columns == 0);
+    for (size_t row = 0; row < grid->cells.count / grid->columns; row++) {
         for (size_t i = 0; i < grid->columns; i++) {
-            print_cell(grid->cells[row * grid->columns + i], out);
+            print_cell(grid->cells.items[row * grid->columns + i], out);
         }
         fputs("|\n", out);
         for (size_t i = 0; row == 0 && i < grid->columns; i++) {
@@ -112,10 +109,7 @@ void grid_free(struct grid *grid)
     if (grid == NULL) {
         return;
     }
-    for (size_t i = 0; i < grid->count; i++) {
-        free(grid->cells[i]);
-    }
-    free(grid->cells);
+    strvec_free(&grid->cells);
     free(grid->right);
     free(grid);
 }

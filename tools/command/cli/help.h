@@ -38,7 +38,7 @@ enum help_operands {
 /* A page that is not a command's has no `run`, `usage` or `options`. */
 struct help_page {
     const char *name;    /* Such as "run"; "" for the overview. */
-    char man_section;    /* '1' (commands), '5' (files) or '7'. */
+    char man_section;    /* '5' (files) or '7'; a command's is always '1'. */
     const char *purpose; /* Such as "run scenarios and report the results". */
     enum exit_code (*run)(const struct command_line *line);
     const char *usage; /* Such as "FILE..."; the other options are added. */

@@ -92,7 +92,7 @@ static void print_page_start(const struct help_page *page, FILE *out)
         fprintf(out, "%s%c", at == page->name ? "\\-" : "",
                 toupper((unsigned char)*at));
     }
-    fprintf(out, " %c ", page->man_section);
+    fprintf(out, " %c ", page->run != NULL ? '1' : page->man_section);
     print_date(out);
     fputs(" \"raftsim " RAFTSIM_VERSION "\"\n.nh\n.ad l\n", out);
     fprintf(out, ".SH NAME\nraftsim%s%s \\- ", is_part ? "\\-" : "",

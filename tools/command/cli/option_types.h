@@ -36,6 +36,20 @@ extern const struct option_type option_duration; /* microseconds, above 0 */
 extern const struct option_type option_size;     /* bytes, from 1 MiB on */
 extern const struct option_type option_share;    /* per million, up to 100% */
 
+/* Sets the `offset` of a row, and the `type` that follows from the field's own.
+ * A uint64_t is a count. A row of any other type sets both members itself. */
+/* clang-format off */
+#define OPTION_FIELD(record, field)                                            \
+    .offset = offsetof(record, field),                                         \
+    .type = _Generic(((record *)NULL)->field,                                  \
+                     bool: &option_flag,                                       \
+                     const char *: &option_text,                               \
+                     struct strvec: &option_list,                              \
+                     uint64_t: &option_count,                                  \
+                     struct option_number: &option_number,                     \
+                     struct option_seeds: &option_seeds)
+/* clang-format on */
+
 /* The callbacks of option_text, option_list and option_duration, for other
  * types to reuse. "read" parses `text` into `field`, "write" appends the
  * field's values to `values` as text, and "release" frees them. */

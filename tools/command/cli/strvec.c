@@ -70,9 +70,7 @@ static int compare_strings(const void *a, const void *b)
 
 void strvec_sort(struct strvec *list)
 {
-    if (list->count > 0) {
-        qsort(list->items, list->count, sizeof(char *), compare_strings);
-    }
+    sim_sort(list->items, list->count, sizeof(char *), compare_strings);
 }
 
 void strvec_free(struct strvec *list)

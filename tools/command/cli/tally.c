@@ -19,9 +19,8 @@ void tally_add(struct tally *tally, const char *text)
             return;
         }
     }
-    tally->words = sim_grow(tally->words, &tally->capacity, tally->n_words + 1,
-                            sizeof *tally->words);
-    tally->words[tally->n_words++] = (struct tally_word){text, 1};
+    SIM_PUSH(tally->words, tally->n_words, tally->capacity,
+             (struct tally_word){text, 1});
 }
 
 /* The most frequent first; of equals, by name. */
@@ -37,10 +36,7 @@ static int compare_words(const void *a, const void *b)
 void tally_print(struct tally *tally, uint32_t all, char *text, size_t room)
 {
     size_t size = 0;
-    if (tally->n_words > 0) {
-        qsort(tally->words, tally->n_words, sizeof *tally->words,
-              compare_words);
-    }
+    sim_sort(tally->words, tally->n_words, sizeof *tally->words, compare_words);
     text[0] = '\0';
     bool alone = tally->n_words == 1 && tally->words[0].count == all;
     for (size_t i = 0; i < tally->n_words && i < MAX_SHOWN && size < room;

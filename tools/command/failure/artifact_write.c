@@ -10,6 +10,7 @@
 
 #include "sim/base/json_pretty.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/atomic_file.h"
@@ -262,9 +263,7 @@ static struct root_cause record_rerun(const struct sim_scenario *scenario,
     rerun.trace_format = SIM_TRACE_STORY;
     rerun.trace_from_step = 0;
     rerun.explain = root_cause_is_affordable(scenario, first);
-    if (rerun.max_steps > first->steps + 1000) {
-        rerun.max_steps = first->steps + 1000;
-    }
+    rerun.max_steps = sim_min(rerun.max_steps, first->steps + 1000);
     struct sim_simulation *simulation = sim_simulation_new(scenario, &rerun);
     /* The requests after a run matter only if something was broken there. */
     bool broken = first->violated || first->verdict == SIM_VERDICT_CONTRACT;

@@ -5,16 +5,14 @@
 const struct option_row report_files_rows[] = {
     {.name = "json",
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct report_files, json),
+     OPTION_FIELD(struct report_files, json),
      .hint = HINT_FILE,
      .help = "Write the report as JSON, for programs and for 'raftsim merge'. "
              "'-' is standard output; the text for people then goes to "
              "standard error."},
     {.name = "junit",
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct report_files, junit),
+     OPTION_FIELD(struct report_files, junit),
      .hint = HINT_FILE,
      .help = "Write the report as JUnit XML, with a test case for each "
              "scenario, and for each failure of the corpus."},
@@ -24,8 +22,7 @@ const struct option_row report_files_rows[] = {
 const struct option_row report_lcov_rows[] = {
     {.name = "lcov",
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct report_files, lcov),
+     OPTION_FIELD(struct report_files, lcov),
      .hint = HINT_FILE,
      .help = "Write which of the Raft's own lines the test has run, as an LCOV "
              "tracefile for coverage tools. Each line has the count 0 or 1."},

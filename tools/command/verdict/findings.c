@@ -98,10 +98,8 @@ static int compare_findings(const void *first, const void *second)
 
 void test_verdict_sort(struct test_verdict *verdict)
 {
-    if (verdict->n_findings > 0) {
-        qsort(verdict->findings, verdict->n_findings, sizeof *verdict->findings,
-              compare_findings);
-    }
+    sim_sort(verdict->findings, verdict->n_findings, sizeof *verdict->findings,
+             compare_findings);
     test_find_causes(verdict);
 }
 

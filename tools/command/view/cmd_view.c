@@ -6,8 +6,7 @@ static const struct option_row options[] = {
     {.name = "output",
      .letter = 'o',
      .value = "PAGE",
-     .type = &option_text,
-     .offset = offsetof(struct view, output),
+     OPTION_FIELD(struct view, output),
      .hint = HINT_FILE,
      .help = "Write the page to this file; '-' is standard output (default: "
              "NAME-SEED.html in the current directory, where NAME is that of "
@@ -39,7 +38,6 @@ extern const struct help_section view_page[]; /* defined in help.c */
 
 const struct help_page help_view = {
     .name = "view",
-    .man_section = '1',
     .purpose = "show a run as a picture in the browser",
     .run = cmd_view,
     .usage = "FAILURE | FILE",

@@ -19,16 +19,14 @@ static const struct option_row options[] = {
     {.name = "output",
      .letter = 'o',
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct option_values, output_path),
+     OPTION_FIELD(struct option_values, output_path),
      .preset = "raftsim-node",
      .hint = HINT_FILE,
      .help = "Write the program to FILE. A regular file is replaced only if it "
              "is empty or such a program."},
     {.name = "field",
      .value = "MEANING=NAME",
-     .type = &option_list,
-     .offset = offsetof(struct option_values, fields),
+     OPTION_FIELD(struct option_values, fields),
      .help = "Name a field of a Raft for the MIT 6.5840 labs that raftsim does "
              "not find by itself. May be repeated."},
     {0},
@@ -147,7 +145,6 @@ static const struct help_section sections[] = {
 
 const struct help_page help_build_go = {
     .name = "build-go",
-    .man_section = '1',
     .purpose = "build a Raft in Go as a node",
     .run = cmd_build_go,
     .usage = "FOLDER",

@@ -27,8 +27,7 @@ static const struct option_row options[] = {
      .offset = offsetof(struct option_values, request)},
     {.name = "json",
      .letter = 'j',
-     .type = &option_flag,
-     .offset = offsetof(struct option_values, json),
+     OPTION_FIELD(struct option_values, json),
      .help = "Print a line of JSON for each FILE, and nothing else, on "
              "standard output."},
     {0},
@@ -208,7 +207,6 @@ extern const struct help_section check_page[];
 
 const struct help_page help_check = {
     .name = "check",
-    .man_section = '1',
     .purpose = "check scenario files without running them",
     .run = cmd_check,
     .usage = "FILE...",

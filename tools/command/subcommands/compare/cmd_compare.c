@@ -24,16 +24,14 @@ struct option_values {
 static const struct option_row option_rows[] = {
     {.name = "node",
      .value = "RAFT",
-     .type = &option_list,
-     .offset = offsetof(struct option_values, nodes),
+     OPTION_FIELD(struct option_values, nodes),
      .hint = HINT_NODE,
      .help = "An implementation to compare, as for 'raftsim run'. Give this "
              "option once for each implementation. See 'raftsim help nodes'."},
     {.name = "seeds",
      .abbreviations = {"s", "se"},
      .value = "A..B",
-     .type = &option_seeds,
-     .offset = offsetof(struct option_values, seeds),
+     OPTION_FIELD(struct option_values, seeds),
      .preset = "1..10",
      .help = "Run each scenario with these seeds on each implementation."},
     {.group = run_request_rows,
@@ -43,8 +41,7 @@ static const struct option_row option_rows[] = {
     {.name = "output",
      .letter = 'o',
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct option_values, output),
+     OPTION_FIELD(struct option_values, output),
      .hint = HINT_FILE,
      .help = "Also write the tables to FILE, as Markdown."},
     {0},
@@ -204,7 +201,6 @@ extern const struct help_section compare_page[];
 
 const struct help_page help_compare = {
     .name = "compare",
-    .man_section = '1',
     .purpose = "run the same scenarios on several Raft implementations",
     .run = cmd_compare,
     .usage = "FILE... --node RAFT...",

@@ -131,10 +131,8 @@ void compare_run(struct compare *compare, const struct compare_options *options)
                                          .refusal = REFUSAL_NEVER},
                                 .compare = compare};
     compare->end = plan_run(&comparer.plan);
-    if (compare->n_violations > 0) {
-        qsort(compare->violations, compare->n_violations,
-              sizeof *compare->violations, by_name);
-    }
+    sim_sort(compare->violations, compare->n_violations,
+             sizeof *compare->violations, by_name);
     free(items);
 }
 

@@ -68,13 +68,11 @@ static const struct option_row options[] = {
      .offset = offsetof(struct explanation, subject.request)},
     {.name = "all",
      .letter = 'a',
-     .type = &option_flag,
-     .offset = offsetof(struct explanation, all),
+     OPTION_FIELD(struct explanation, all),
      .help = "Print every step found on the way to the violation, not only the "
              "nearest ones, and every thread that waits."},
     {.name = "when",
-     .type = &option_flag,
-     .offset = offsetof(struct explanation, when),
+     OPTION_FIELD(struct explanation, when),
      .help = "Also print when the failure was decided: how often the run fails "
              "if chance goes another way from a moment on, while the faults "
              "stay as they fell. A node keeps the random number that it was "
@@ -541,7 +539,6 @@ extern const struct help_section explain_page[];
 
 const struct help_page help_explain = {
     .name = "explain",
-    .man_section = '1',
     .purpose = "show the few steps that led to a failure",
     .run = cmd_explain,
     .usage = "FAILURE | FILE",

@@ -187,7 +187,6 @@ static void print_commands(FILE *out)
 
 const struct help_page help_overview = {
     .name = "",
-    .man_section = '1',
     .purpose = "a deterministic simulator for Raft",
     .usage = "COMMAND [ARGUMENT]... | --version",
     .run = print_version,
@@ -209,19 +208,16 @@ struct option_values {
 
 static const struct option_row options[] = {
     {.name = "man",
-     .type = &option_flag,
-     .offset = offsetof(struct option_values, man),
+     OPTION_FIELD(struct option_values, man),
      .help = "Print the page as the source of a man page: raftsim help --man "
              "run | man -l -"},
     {.name = "table",
-     .type = &option_flag,
-     .offset = offsetof(struct option_values, markdown),
+     OPTION_FIELD(struct option_values, markdown),
      .help = "Print the table that the manual has for PAGE, as Markdown. "
              "Without PAGE, it is that of all options. The page 'scenario' "
              "has several: write the name of one after it."},
     {.name = "complete",
-     .type = &option_flag,
-     .offset = offsetof(struct option_values, complete),
+     OPTION_FIELD(struct option_values, complete),
      .help = "Print what can complete the last WORD of the command line "
              "'raftsim WORD...', one a line. The completions for bash, zsh and "
              "fish use this. Write '--' before the first WORD."},
@@ -378,7 +374,6 @@ static enum exit_code cmd_help(const struct command_line *line)
 
 const struct help_page help_help = {
     .name = "help",
-    .man_section = '1',
     .purpose = "print a help page",
     .run = cmd_help,
     .usage = "[PAGE]",

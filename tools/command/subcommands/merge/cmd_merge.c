@@ -25,8 +25,7 @@ static const struct option_row options[] = {
      .offset = offsetof(struct option_values, request)},
     {.name = "verbose",
      .letter = 'v',
-     .type = &option_flag,
-     .offset = offsetof(struct option_values, verbose),
+     OPTION_FIELD(struct option_values, verbose),
      .help = "For reports of tests, print all that 'raftsim test -v' prints."},
     {0},
 };
@@ -167,7 +166,6 @@ extern const struct help_section merge_page[];
 
 const struct help_page help_merge = {
     .name = "merge",
-    .man_section = '1',
     .purpose = "join the reports of sweeps or tests",
     .run = cmd_merge,
     .usage = "REPORT...",

@@ -33,18 +33,15 @@ struct replayer {
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct replayer, request)},
     {.name = "strict",
-     .type = &option_flag,
-     .offset = offsetof(struct replayer, is_strict),
+     OPTION_FIELD(struct replayer, is_strict),
      .help = "Exit with 1 if a failure is undecided, so that 0 means that all "
              "are fixed."},
     {.name = "debug",
-     .type = &option_flag,
-     .offset = offsetof(struct replayer, uses_debugger),
+     OPTION_FIELD(struct replayer, uses_debugger),
      .help = "Stop in the node's debugger, pdb or gdb, at the guilty step."},
     {.name = "step",
      .value = "N",
-     .type = &option_count,
-     .offset = offsetof(struct replayer, stop.step),
+     OPTION_FIELD(struct replayer, stop.step),
      .help = "With --debug, stop at the beginning of step N instead."},
     {0},
 };
@@ -424,7 +421,6 @@ extern const struct help_section replay_page[];
 
 const struct help_page help_replay = {
     .name = "replay",
-    .man_section = '1',
     .purpose = "replay saved failures",
     .run = cmd_replay,
     .usage = "FILE|FOLDER...",

@@ -34,14 +34,12 @@ static const struct option_row options[] = {
              "specification of etcd-io/raft, for one run only."},
     {.name = "junit",
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct run, junit),
+     OPTION_FIELD(struct run, junit),
      .hint = HINT_FILE,
      .help = "Write a report as JUnit XML, with a test case for each scenario. "
              "For many seeds, use 'raftsim sweep --junit'."},
     {.name = "situations",
-     .type = &option_flag,
-     .offset = offsetof(struct run, runner.situations),
+     OPTION_FIELD(struct run, runner.situations),
      .help = "List every coverage point in the summary, with the number of "
              "times the run reached it. See 'raftsim help situations'."},
     {0},
@@ -306,7 +304,6 @@ extern const struct help_section run_page[];
 
 const struct help_page help_run = {
     .name = "run",
-    .man_section = '1',
     .purpose = "run scenarios and report the results",
     .run = cmd_run,
     .usage = "FILE...",

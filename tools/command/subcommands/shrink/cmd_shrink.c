@@ -49,8 +49,7 @@ static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct shrinker, request)},
     {.name = "control",
      .value = "NODE|COMMAND",
-     .type = &option_text,
-     .offset = offsetof(struct shrinker, control),
+     OPTION_FIELD(struct shrinker, control),
      .hint = HINT_NODE,
      .help = "A correct implementation, which has to pass the result: a node, "
              "as for --node, or another raftsim command (default: 'builtin', "
@@ -58,8 +57,7 @@ static const struct option_row options[] = {
     {.name = "output",
      .letter = 'o',
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct shrinker, output),
+     OPTION_FIELD(struct shrinker, output),
      .hint = HINT_FILE,
      .help = "Write the scenario to FILE (default: standard output)."},
     {.group = jobs_option,
@@ -72,13 +70,11 @@ static const struct option_row options[] = {
              "(default: 60s; with --runs, no limit)."},
     {.name = "runs",
      .value = "N",
-     .type = &option_count,
-     .offset = offsetof(struct shrinker, shrink.oracle.max_runs),
+     OPTION_FIELD(struct shrinker, shrink.oracle.max_runs),
      .help = "Try no further change after N runs. Without --time, the result "
              "is the same for any -j and on any machine."},
     {.name = "json",
-     .type = &option_flag,
-     .offset = offsetof(struct shrinker, json),
+     OPTION_FIELD(struct shrinker, json),
      .help = "With -o FILE, print one line of JSON that has \"smaller\", "
              "\"steps_before\", \"steps\" and \"out_of_time\"."},
     {0},
@@ -461,7 +457,6 @@ extern const struct help_section shrink_page[];
 
 const struct help_page help_shrink = {
     .name = "shrink",
-    .man_section = '1',
     .purpose = "reduce a failure to a minimal scenario",
     .run = cmd_shrink,
     .usage = "FAILURE | FILE",

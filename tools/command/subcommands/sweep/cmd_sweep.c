@@ -28,8 +28,7 @@ static const struct option_row options[] = {
     {.name = "seeds",
      .abbreviations = {"se"},
      .value = "A..B",
-     .type = &option_seeds,
-     .offset = offsetof(struct option_values, seeds),
+     OPTION_FIELD(struct option_values, seeds),
      .help = "Run the seeds from A to B, both included. With --start-from, "
              "both count from there: '--start-from 1000 --seeds 1..50' runs "
              "1000 to 1049."},
@@ -56,28 +55,24 @@ static const struct option_row options[] = {
     {.group = plan_rows, .offset = offsetof(struct option_values, sweep.plan)},
     {.name = "stop-after",
      .value = "N",
-     .type = &option_count,
-     .offset = offsetof(struct option_values, sweep.stop_after),
+     OPTION_FIELD(struct option_values, sweep.stop_after),
      .help = "Stop after the batch that contains the Nth failure."},
     {.name = "command",
      .value = "FILE",
-     .type = &option_text,
-     .offset = offsetof(struct option_values, command),
+     OPTION_FIELD(struct option_values, command),
      .hint = HINT_FILE,
      .help = "Command that the workers run instead of this one, such as a "
              "build with another Raft library or a wrapper script."},
     {.name = "failures",
      .letter = 'f',
      .value = "DIR",
-     .type = &option_text,
-     .offset = offsetof(struct option_values, sweep.request.failures),
+     OPTION_FIELD(struct option_values, sweep.request.failures),
      .hint = HINT_DIRECTORY,
      .help = "Save each failure in DIR as soon as it is found (default: "
              "raftsim-failures)."},
     {.name = "corpus",
      .value = "DIR",
-     .type = &option_text,
-     .offset = offsetof(struct option_values, corpus),
+     OPTION_FIELD(struct option_values, corpus),
      .hint = HINT_DIRECTORY,
      .help = "Save failures in DIR instead of that of --failures, and replay "
              "those that are already there before the first seed."},
@@ -85,8 +80,7 @@ static const struct option_row options[] = {
      .offset = offsetof(struct option_values, files)},
     {.name = "html",
      .value = "DIR",
-     .type = &option_text,
-     .offset = offsetof(struct option_values, pages),
+     OPTION_FIELD(struct option_values, pages),
      .hint = HINT_DIRECTORY,
      .help = "Leave a page for each saved failure in this directory, as "
              "'raftsim view' makes it."},
@@ -332,7 +326,6 @@ extern const struct help_section sweep_page[];
 
 const struct help_page help_sweep = {
     .name = "sweep",
-    .man_section = '1',
     .purpose = "run many seeds in parallel, isolated from each other",
     .run = cmd_sweep,
     .usage = "FILE... --seeds A..B | --time TIME",
