@@ -4,6 +4,7 @@
  * returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 
+#include "sim/base/numbers.h"
 #include "sim/rules/internal.h"
 
 /* Returns whether the node was not the leader when the read arrived. */
@@ -28,7 +29,7 @@ static bool show_lag(const struct rule_step *s)
         uint32_t at = sim_rec_at(s->rec, node, s->record);
         uint64_t index =
             at == REC_NONE ? 0 : sim_rec_get(s->rec, at)->view.commit_index;
-        committed = index > committed ? index : committed;
+        committed = sim_max(committed, index);
     }
     return sim_show_index(s->evidence, "it has applied up to",
                           s->after->last_applied) &&
@@ -218,9 +219,8 @@ static uint64_t least_committed(const struct sim_recorder *rec, uint32_t record,
         if (sent->from == sim_rec_get(rec, record)->node &&
             sent->message.kind == SIM_MESSAGE_READ_REQUEST &&
             sent->arrived != REC_NONE && sent->arrived < record) {
-            uint64_t committed =
-                sim_rec_view_before(rec, sent->arrived).commit_index;
-            least = committed < least ? committed : least;
+            least = sim_min(
+                least, sim_rec_view_before(rec, sent->arrived).commit_index);
         }
     }
     return least == UINT64_MAX ? 0 : least;

@@ -9,6 +9,7 @@
  * can have asked for, in whatever order the threads ran. */
 #include <inttypes.h>
 
+#include "sim/base/numbers.h"
 #include "sim/rules/internal.h"
 
 static uint64_t log_length(const struct sim_recorder *rec, sim_tip tip)
@@ -37,8 +38,7 @@ static uint64_t highest_term_shown(const struct sim_recorder *rec,
 {
     uint64_t highest = 0;
     SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
-        uint64_t term = sim_rec_get(rec, at)->view.hard_state.term;
-        highest = term > highest ? term : highest;
+        highest = sim_max(highest, sim_rec_get(rec, at)->view.hard_state.term);
     }
     return highest;
 }
@@ -256,8 +256,7 @@ static uint64_t newest_term(const struct sim_recorder *rec, sim_tip tip,
     uint64_t newest = 0;
     for (; log_length(rec, tip) > index;
          tip = sim_log_tree_parent(rec->tree, tip)) {
-        uint64_t term = sim_log_tree_position(rec->tree, tip).term;
-        newest = term > newest ? term : newest;
+        newest = sim_max(newest, sim_log_tree_position(rec->tree, tip).term);
     }
     return newest;
 }

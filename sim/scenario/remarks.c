@@ -1,6 +1,7 @@
 /* Warns of the parts of a scenario that test nothing, without running it. A
  * remark is such a warning; a nemesis is a random, recurring fault. */
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
 #include "sim/scenario/scenario.h"
@@ -81,9 +82,7 @@ static uint64_t shortest_us(const struct sim_distribution *distribution)
 static bool never_fires(const struct sim_scenario *scenario,
                         const struct sim_nemesis *nemesis)
 {
-    uint64_t end_us = nemesis->until_us < scenario->duration_us
-                          ? nemesis->until_us
-                          : scenario->duration_us;
+    uint64_t end_us = sim_min(nemesis->until_us, scenario->duration_us);
     return !nemesis->has_trigger &&
            nemesis->from_us + shortest_us(&nemesis->every) >= end_us;
 }

@@ -1,5 +1,7 @@
 #include "sim/stall/baseline.h"
 
+#include "sim/base/numbers.h"
+
 /* A part explains a wait that is at most this many times as long. */
 #define MAX_WAIT_RATIO 4u
 
@@ -95,8 +97,7 @@ uint64_t sim_baseline_round_trip_us(const struct sim_cluster *cluster)
     uint64_t link_us = 0;
     uint64_t disk_us = 0;
     for (uint32_t from = 1; from <= cluster->n; from++) {
-        uint64_t write_us = length_of_write(cluster, from, false);
-        disk_us = write_us > disk_us ? write_us : disk_us;
+        disk_us = sim_max(disk_us, length_of_write(cluster, from, false));
         for (uint32_t to = 1; to <= cluster->n; to++) {
             if (to == from) {
                 continue;
@@ -108,7 +109,7 @@ uint64_t sim_baseline_round_trip_us(const struct sim_cluster *cluster)
                           false) +
                 (bandwidth > 0 ? SMALL_BYTES * UINT64_C(1000000) / bandwidth + 1
                                : 0);
-            link_us = us > link_us ? us : link_us;
+            link_us = sim_max(link_us, us);
         }
     }
     return 2 * (length_of(&cluster->scenario->workload.delay, false) +
@@ -142,8 +143,8 @@ static struct part part_of_disks(const struct sim_cluster *cluster,
     measure_part(&part, us, cluster->leader, &cluster->members->voters);
     part.nodes = sim_set_without(&part.nodes, &down);
     SIM_SET_FOR_EACH (node, &part.nodes) {
-        uint64_t takes_us = length_of_write(cluster, node, true);
-        part.takes_us = takes_us > part.takes_us ? takes_us : part.takes_us;
+        part.takes_us =
+            sim_max(part.takes_us, length_of_write(cluster, node, true));
         by_fault = by_fault || sim_set_has(faulty, node);
     }
     part.takes_us = by_fault ? 0 : part.takes_us;
@@ -167,14 +168,13 @@ static struct part part_of_links(const struct sim_cluster *cluster,
             uint64_t back_us = length_of(back, true);
             us[node] = length_of(there, at_most) + length_of(back, at_most);
             max_us[node] = length_of(there, true);
-            max_us[node] = back_us > max_us[node] ? back_us : max_us[node];
+            max_us[node] = sim_max(max_us[node], back_us);
         }
     }
     measure_part(&part, us, wait->node, &cluster->members->voters);
     part.us += us[wait->node]; /* a follower asks first */
     SIM_SET_FOR_EACH (node, &part.nodes) {
-        part.takes_us =
-            max_us[node] > part.takes_us ? max_us[node] : part.takes_us;
+        part.takes_us = sim_max(part.takes_us, max_us[node]);
     }
     sim_set_add(&part.nodes, leader);
     return part;

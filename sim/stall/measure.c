@@ -135,8 +135,7 @@ static void measure_steps(const struct sim_recorder *rec,
         }
         appended =
             r->accepted && r->accepted_index > 0 ? r->accepted_index : appended;
-        committed =
-            r->view.commit_index > committed ? r->view.commit_index : committed;
+        committed = sim_max(committed, r->view.commit_index);
     }
     stall__close_gap(&activity->commands.gap, &commit_us, time.until_us);
     stall__close_gap(&activity->reads.gap, &read_us, time.until_us);
@@ -155,9 +154,7 @@ static void measure_client_waits(const struct sim_recorder *rec,
         const struct rec_operation *operation = &rec->operations[i];
         bool ended = operation->text != SIZE_MAX &&
                      operation->answered_us < time.until_us;
-        uint64_t from_us = operation->called_us > time.from_us
-                               ? operation->called_us
-                               : time.from_us;
+        uint64_t from_us = sim_max(operation->called_us, time.from_us);
         uint64_t until_us = ended ? operation->answered_us : time.until_us;
         if (until_us > from_us) {
             activity->operations++;

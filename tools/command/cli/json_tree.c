@@ -41,9 +41,7 @@ void json_move_all(cJSON *to, cJSON *from)
 
 bool json_list_has(const cJSON *list, const char *text)
 {
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         if (cJSON_IsString(item) && strcmp(item->valuestring, text) == 0) {
             return true;
         }

@@ -8,6 +8,12 @@
 #include <stdint.h>
 #include <stdio.h>
 
+/* Loops over the items of a list or the members of an object, or over nothing
+ * if it is NULL. */
+#define JSON_FOR_EACH(item, list)                                              \
+    for (cJSON *item = cJSON_GetArrayItem(list, 0); (item) != NULL;            \
+         (item) = (item)->next)
+
 /* Parses `size` bytes, which a zero byte follows. Returns NULL unless they are
  * exactly one value. */
 cJSON *json_parse(const char *text, size_t size);

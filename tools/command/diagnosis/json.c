@@ -164,9 +164,7 @@ static const char **read_lines(struct diagnosis_memory *memory,
 {
     const char **lines =
         diagnosis__new(memory, (size_t)cJSON_GetArraySize(list), sizeof *lines);
-    const cJSON *line;
-    cJSON_ArrayForEach(line, list)
-    {
+    JSON_FOR_EACH (line, list) {
         lines[(*count)++] = diagnosis__copy(
             memory, cJSON_IsString(line) ? line->valuestring : "");
     }
@@ -204,9 +202,8 @@ static struct diagnosis_location read_location(struct diagnosis_memory *memory,
                            sizeof *location.frames);
     }
     if (object != NULL && diagnosis__read_frame(memory, object, &location)) {
-        cJSON_ArrayForEach(object, callers)
-        {
-            diagnosis__read_frame(memory, object, &location);
+        JSON_FOR_EACH (caller, callers) {
+            diagnosis__read_frame(memory, caller, &location);
         }
     }
     return location;
@@ -233,7 +230,6 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
 static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
                                            const cJSON *object)
 {
-    const cJSON *node;
     struct diagnosis_thread thread = {
         .location = read_location(memory, object),
         .holder = read_location(memory, json_member(object, "holder")),
@@ -242,8 +238,7 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
         .panics = strcmp(json_text_or_empty(object, "what"), "panic") == 0,
         .is_stuck = cJSON_IsTrue(json_member(object, "stuck")),
         .is_suspect = cJSON_IsTrue(json_member(object, "suspect"))};
-    cJSON_ArrayForEach(node, json_member(object, "nodes"))
-    {
+    JSON_FOR_EACH (node, json_member(object, "nodes")) {
         if (node_id_or_none(node) != SIM_NONE) {
             sim_set_add(&thread.nodes, node_id_or_none(node));
         }
@@ -254,11 +249,9 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
 static void read_node_outputs(struct diagnosis *diagnosis, const cJSON *list)
 {
     struct diagnosis_memory *memory = &diagnosis->memory;
-    const cJSON *object;
     diagnosis->printed = diagnosis__new(
         memory, (size_t)cJSON_GetArraySize(list), sizeof *diagnosis->printed);
-    cJSON_ArrayForEach(object, list)
-    {
+    JSON_FOR_EACH (object, list) {
         struct diagnosis_printed *printed =
             &diagnosis->printed[diagnosis->n_printed++];
         printed->node = node_id_or_none(json_member(object, "node"));
@@ -271,7 +264,6 @@ struct diagnosis diagnosis_read(const cJSON *object)
 {
     object = json_member(object, "diagnosis");
     const cJSON *threads = json_member(object, "threads");
-    const cJSON *thread;
     struct diagnosis diagnosis = {
         .node = node_id_or_none(json_member(object, "node")),
         .step = number_or_zero(object, "step"),
@@ -285,8 +277,7 @@ struct diagnosis diagnosis_read(const cJSON *object)
         read_statement(memory, json_member(object, "statement"));
     diagnosis.threads = diagnosis__new(
         memory, (size_t)cJSON_GetArraySize(threads), sizeof *diagnosis.threads);
-    cJSON_ArrayForEach(thread, threads)
-    {
+    JSON_FOR_EACH (thread, threads) {
         diagnosis.threads[diagnosis.n_threads++] = read_thread(memory, thread);
     }
     read_node_outputs(&diagnosis, json_member(object, "printed"));

@@ -92,7 +92,6 @@ void tracing_add_step(struct source_trace *trace, struct traced_step step,
 {
     cJSON *object = cJSON_Parse(output);
     const cJSON *list = json_member(object, "watched");
-    const cJSON *item;
     if (cJSON_IsArray(list)) {
         size_t count =
             trace->items != NULL ? (size_t)(trace->end - trace->items) : 0;
@@ -101,8 +100,7 @@ void tracing_add_step(struct source_trace *trace, struct traced_step step,
                                 sizeof *trace->items);
         trace->end = trace->items + count;
         *trace->end++ = (struct traced_event){step, .what = TRACED_STEP};
-        cJSON_ArrayForEach(item, list)
-        {
+        JSON_FOR_EACH (item, list) {
             *trace->end++ = read_item(&trace->memory, step, item);
         }
         *trace->end = (struct traced_event){.what = TRACED_STEP};

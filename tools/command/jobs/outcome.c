@@ -96,9 +96,7 @@ static char *read_text(const cJSON *object, const char *key, int room)
 
 static void read_rule_violations(const cJSON *list, struct failed_run *failure)
 {
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         struct rule_violation breach = {.node = SIM_NONE};
         uint64_t node = SIM_NONE;
         copy_text(item, "rule", breach.rule, sizeof breach.rule);
@@ -166,9 +164,7 @@ static struct replay_facts read_replay(const cJSON *item)
 /* Reads the remarks, except those of unknown kinds. */
 static void read_remarks(const cJSON *list, struct sim_remarks *remarks)
 {
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         enum sim_remark_kind kind;
         const char *pointer = json_text(item, "pointer");
         const char *text = json_text(item, "text");

@@ -47,7 +47,6 @@ bool shards_read(struct shards *shards, const cJSON *report)
 {
     const cJSON *object = json_member(report, "shards");
     const cJSON *present = json_member(object, "present");
-    const cJSON *item;
     uint64_t count = 0;
     uint64_t shard = 0;
     if (!json_number(json_member(object, "of"), &count) || count < 1 ||
@@ -55,8 +54,7 @@ bool shards_read(struct shards *shards, const cJSON *report)
         return false;
     }
     *shards = (struct shards){.count = (uint32_t)count};
-    cJSON_ArrayForEach(item, present)
-    {
+    JSON_FOR_EACH (item, present) {
         if (!json_number(item, &shard) || shard < 1 || shard > count) {
             return false;
         }

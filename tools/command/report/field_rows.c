@@ -137,9 +137,7 @@ static bool read_text(const struct field *row, const char *text, void *field)
 
 static bool read_strings(const cJSON *list, struct strvec *strings)
 {
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         if (cJSON_IsString(item)) {
             strvec_add(strings, "%s", item->valuestring);
         }

@@ -34,9 +34,7 @@ void property_counts_put(struct sim_json_writer *json,
 struct property_counts property_counts_read(const cJSON *object)
 {
     struct property_counts counts = {.listed = 0};
-    const cJSON *item;
-    cJSON_ArrayForEach(item, json_member(object, "properties"))
-    {
+    JSON_FOR_EACH (item, json_member(object, "properties")) {
         const char *name = json_text_or_empty(item, "name");
         uint32_t i = 0;
         while (i < sim_property_count() &&

@@ -346,9 +346,7 @@ struct scope scope_read(const cJSON *object)
         scope.untested |=
             json_list_has(untested, parts[i].name) ? parts[i].bit : 0u;
     }
-    const cJSON *item;
-    cJSON_ArrayForEach(item, json_member(object, "rules_off"))
-    {
+    JSON_FOR_EACH (item, json_member(object, "rules_off")) {
         const struct sim_off_reason *reason;
         for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
             if (strcmp(json_text_or_empty(item, "reason"), reason->name) == 0) {

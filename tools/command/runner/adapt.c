@@ -213,10 +213,8 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us)
  * repeated entries for good. */
 static void widen_links(cJSON *network)
 {
-    cJSON *link = NULL;
     cJSON_DeleteItemFromObjectCaseSensitive(network, "bandwidth");
-    cJSON_ArrayForEach(link, json_member(network, "links"))
-    {
+    JSON_FOR_EACH (link, json_member(network, "links")) {
         if (json_member(link, "bandwidth") !=
             NULL) { /* It may have no other key. */
             cJSON_ReplaceItemInObjectCaseSensitive(
@@ -229,9 +227,7 @@ static void widen_links(cJSON *network)
  * of day. The steps stay, because later ones count their time from them. */
 static void steady_clocks(cJSON *steps)
 {
-    cJSON *step = NULL;
-    cJSON_ArrayForEach(step, steps)
-    {
+    JSON_FOR_EACH (step, steps) {
         cJSON *clock = json_member(step, "clock");
         if (!cJSON_IsObject(clock)) {
             continue;
@@ -248,7 +244,6 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
 {
     cJSON *expect = object_at(scenario, "expect");
     cJSON *network = json_member(scenario, "network");
-    cJSON *step;
     struct sim_keys of_windows; /* These are all counts and deadlines. */
     sim_keys_below(sim_key_find("expect.during"), &of_windows);
     for (size_t i = 0; i < of_windows.count; i++) {
@@ -256,8 +251,7 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
     }
     cJSON_DeleteItemFromObjectCaseSensitive(expect, "during");
     set_true(expect, "keeps_promises");
-    cJSON_ArrayForEach(step, json_member(scenario, "faults"))
-    {
+    JSON_FOR_EACH (step, json_member(scenario, "faults")) {
         set_true(step, "optional");
     }
     if ((type->assumes & SIM_ASSUMES_FIFO) != 0) {

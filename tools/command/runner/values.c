@@ -249,8 +249,7 @@ static void write_value(struct sim_text *text, const struct sim_key *key,
         sim_text_put(text, value->valuestring);
     } else if (is_object || cJSON_IsArray(value)) {
         sim_text_put(text, is_object ? "{" : "[");
-        for (const cJSON *each = value->child; each != NULL;
-             each = each->next) {
+        JSON_FOR_EACH (each, value) {
             struct sim_key below =
                 is_object ? key_of_member(key, each->string) : key_of_item(key);
             sim_text_add(text, "%s%s%s", each != value->child ? "," : "",

@@ -69,10 +69,8 @@ static void replace(cJSON *object, const char *key, cJSON *value)
 static cJSON *side_of(const cJSON *act, int side)
 {
     cJSON *nodes = cJSON_CreateArray();
-    const cJSON *each;
     int node = 0;
-    cJSON_ArrayForEach(each, get(act, "sides"))
-    {
+    JSON_FOR_EACH (each, get(act, "sides")) {
         node++;
         if (each->valueint == side) {
             cJSON_AddItemToArray(nodes, cJSON_CreateNumber(node));
@@ -302,11 +300,9 @@ struct cJSON *script_steps_of(const struct cJSON *from,
                               const struct script_manner *manner)
 {
     cJSON *steps = cJSON_CreateArray();
-    const cJSON *act;
     uint64_t n_operations = 0;
     uint64_t last_us = 0;
-    cJSON_ArrayForEach(act, acts)
-    {
+    JSON_FOR_EACH (act, acts) {
         if (get(act, "list") != NULL) {
             cJSON_AddItemToArray(steps,
                                  step_of_act(from, act, manner, &last_us));

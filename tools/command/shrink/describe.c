@@ -24,8 +24,7 @@ static void add_nodes(struct sim_text *out, const cJSON *nodes)
         sim_text_add(out, "node %.0f", nodes->valuedouble);
     } else if (cJSON_IsArray(nodes)) {
         sim_text_put(out, cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
-        for (const cJSON *each = nodes->child; each != NULL;
-             each = each->next) {
+        JSON_FOR_EACH (each, nodes) {
             if (each != nodes->child) {
                 sim_text_put(out, each->next == NULL ? " and " : ", ");
             }
@@ -172,9 +171,7 @@ static void add_script(struct sim_text *out, const cJSON *scenario)
                             get(scenario, "faults")};
     int n_described = 0;
     for (size_t i = 0; i < 2; i++) {
-        const cJSON *each;
-        cJSON_ArrayForEach(each, lists[i])
-        {
+        JSON_FOR_EACH (each, lists[i]) {
             if (n_described == MAX_DESCRIBED_ITEMS) {
                 sim_text_put(out, "; and so on.");
                 return;

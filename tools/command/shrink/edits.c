@@ -66,7 +66,7 @@ static cJSON *copy(const struct edits *edits, const bool *chosen, size_t *next,
         return cJSON_IsNull(value) ? NULL : cJSON_Duplicate(value, 1);
     }
     cJSON *made = cJSON_Duplicate(item, 0);
-    for (const cJSON *each = item->child; each != NULL; each = each->next) {
+    JSON_FOR_EACH (each, item) {
         cJSON *child = copy(edits, chosen, next, each, depth + 1);
         if (child != NULL && each->string != NULL) {
             cJSON_AddItemToObject(made, each->string, child);

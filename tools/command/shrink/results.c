@@ -120,7 +120,7 @@ void shrink_offer(struct shrink *shrink, bool is_confirmed)
 static uint64_t count_json_values(const cJSON *item)
 {
     uint64_t count = item->child == NULL ? 1 : 0;
-    for (const cJSON *each = item->child; each != NULL; each = each->next) {
+    JSON_FOR_EACH (each, item) {
         count += is_placeholder(each) ? 0 : count_json_values(each);
     }
     return count;

@@ -105,12 +105,10 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
 /* Adds rules after the existing ones, which may reach beyond the log. */
 static void set_messages(cJSON *network, const cJSON *rules)
 {
-    const cJSON *rule;
     drop(network, "drop");
     drop(network, "duplicate");
     put(network, "delay", cJSON_CreateString("1ms"));
-    cJSON_ArrayForEach(rule, rules)
-    {
+    JSON_FOR_EACH (rule, rules) {
         if (get(network, "messages") == NULL) {
             cJSON_AddArrayToObject(network, "messages");
         }

@@ -93,13 +93,11 @@ struct gaps {
 static void find_instants(struct gaps *gaps)
 {
     const cJSON *steps = get(gaps->script, "faults");
-    const cJSON *step;
     size_t n = 1;
     uint64_t *all =
         sim_calloc(2 * (size_t)cJSON_GetArraySize(steps) + 2, sizeof *all);
     all[n++] = duration_of(gaps->script);
-    cJSON_ArrayForEach(step, steps)
-    {
+    JSON_FOR_EACH (step, steps) {
         all[n++] = time_of(step, "at");
         all[n++] = time_of(step, "at") + time_of(step, "for");
     }
@@ -126,7 +124,6 @@ static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
     const struct gaps *gaps = (const struct gaps *)self;
     cJSON *script = cJSON_Duplicate(gaps->script, 1);
     uint64_t *times = sim_calloc(gaps->n_instants, sizeof *times);
-    cJSON *step;
     for (size_t i = 1; i < gaps->n_instants; i++) {
         uint64_t gap_us = gaps->instants[i] - gaps->instants[i - 1];
         if (gaps->wanted[i] != gap_us && *chosen++) {
@@ -134,8 +131,7 @@ static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
         }
         times[i] = times[i - 1] + gap_us;
     }
-    cJSON_ArrayForEach(step, get(script, "faults"))
-    {
+    JSON_FOR_EACH (step, get(script, "faults")) {
         uint64_t at_us = time_of(step, "at");
         uint64_t end_us = moved(gaps, times, at_us + time_of(step, "for"));
         at_us = moved(gaps, times, at_us);

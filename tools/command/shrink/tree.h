@@ -3,11 +3,10 @@
 #ifndef TOOLS_SHRINK_TREE_H
 #define TOOLS_SHRINK_TREE_H
 
-#include <cjson/cJSON.h>
-
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"
+#include "tools/command/cli/json_tree.h"
 
 static inline cJSON *get(const cJSON *object, const char *key)
 {

@@ -193,7 +193,7 @@ static bool halve(cJSON *value)
         cJSON_SetValuestring(
             value, with_length(value, us / 2 / LEAST_US * LEAST_US).text);
     }
-    for (cJSON *each = value->child; each != NULL; each = each->next) {
+    JSON_FOR_EACH (each, value) {
         any = halve(each) || any;
     }
     return any;

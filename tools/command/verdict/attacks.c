@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/units.h"
+#include "tools/command/shrink/tree.h"
 
 #define ABOUT_VOTES "one_vote", "no_vote_in_new_term", "term_never_falls"
 #define ABOUT_COMMITS                                                          \
@@ -55,22 +56,9 @@ static void substitute_nodes(cJSON *item, uint32_t offender, uint32_t rival)
     if (cJSON_IsNumber(item)) {
         cJSON_SetNumberValue(item, item->valueint == 1 ? offender : rival);
     }
-    for (cJSON *each = item->child; each != NULL; each = each->next) {
+    JSON_FOR_EACH (each, item) {
         substitute_nodes(each, offender, rival);
     }
-}
-
-static uint64_t duration_at(const cJSON *object, const char *key)
-{
-    uint64_t us = 0;
-    sim_read_duration(json_text_or_empty(object, key), UINT64_MAX, &us);
-    return us;
-}
-
-static void set_text(cJSON *object, const char *key, const char *text)
-{
-    cJSON_DeleteItemFromObjectCaseSensitive(object, key);
-    cJSON_AddStringToObject(object, key, text);
 }
 
 /* Returns false for a clock's jump with leases, which a correct Raft need not
@@ -85,7 +73,7 @@ static bool is_fair(const cJSON *step, const struct sim_scenario *base)
 /* Returns the text with this duration, or NULL if it is not valid then. */
 static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 {
-    set_text(tree, "duration", sim_duration(duration_us).text);
+    put_time(tree, "duration", duration_us);
     char *text = json_print(tree);
     struct sim_scenario *scenario =
         sim_scenario_parse(text, strlen(text), &seed, NULL);
@@ -121,14 +109,11 @@ char *test_attack_append(const char *base, uint64_t seed,
     uint64_t from_us = violation->time_us < scenario->duration_us
                            ? violation->time_us + 1
                            : scenario->duration_us;
-    const cJSON *each;
-    cJSON_ArrayForEach(each, json_member(plan, "faults"))
-    {
+    JSON_FOR_EACH (each, json_member(plan, "faults")) {
         if (is_fair(each, scenario)) {
             cJSON *step = cJSON_Duplicate(each, true);
             substitute_nodes(step, violation->node, rival_node);
-            set_text(step, "at",
-                     sim_duration(from_us + duration_at(each, "at")).text);
+            put_time(step, "at", from_us + time_of(each, "at"));
             cJSON_AddItemToArray(faults, step);
         }
     }
@@ -138,9 +123,9 @@ char *test_attack_append(const char *base, uint64_t seed,
         scenario->description, sim_seconds(from_us).text,
         (unsigned)violation->node, (unsigned)rival_node,
         json_text_or_empty(plan, "description"));
-    set_text(tree, "description", description);
+    put(tree, "description", cJSON_CreateString(description));
     /* The run ends with the attack, unless its other times forbid that. */
-    uint64_t end_us = from_us + duration_at(plan, "duration");
+    uint64_t end_us = from_us + time_of(plan, "duration");
     char *text = print_if_valid(tree, seed, end_us);
     if (text == NULL && end_us < scenario->duration_us) {
         text = print_if_valid(tree, seed, scenario->duration_us);

@@ -253,7 +253,6 @@ static enum test_omission read_omission(const char *name, const char *clause)
 static bool read_topic(struct test_verdict *verdict, const cJSON *item)
 {
     const char *name = json_text_or_empty(item, "name");
-    const cJSON *omitted;
     uint32_t topic = 0;
     while (strcmp(name, test_topics[topic].name) != 0) {
         if (++topic == test_n_topics) {
@@ -266,8 +265,7 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
     }
     verdict->skipped[topic] = read_omission(json_text(item, "skipped"),
                                             json_text_or_empty(item, "reason"));
-    cJSON_ArrayForEach(omitted, json_member(item, "omitted"))
-    {
+    JSON_FOR_EACH (omitted, json_member(item, "omitted")) {
         enum test_omission reason =
             read_omission(cJSON_GetStringValue(omitted), "");
         if (omitted->string != NULL && reason != TEST_NOT_OMITTED) {
@@ -289,7 +287,6 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
     const cJSON *findings = json_member(object, "findings");
-    const cJSON *item;
     json_number(json_member(json_member(object, "floor"), "made"),
                 &verdict->required_made);
     verdict->pairs = test_pairs_read(object);
@@ -300,12 +297,10 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
                 cJSON_IsArray(findings) && cJSON_GetArraySize(topics) > 0 &&
                 shards_read(&verdict->shards, object) &&
                 shards_present(&verdict->shards) > 0;
-    cJSON_ArrayForEach(item, topics)
-    {
+    JSON_FOR_EACH (item, topics) {
         good = good && read_topic(verdict, item);
     }
-    cJSON_ArrayForEach(item, findings)
-    {
+    JSON_FOR_EACH (item, findings) {
         good = good && read_finding(verdict, item);
     }
     test_verdict_sort(verdict);

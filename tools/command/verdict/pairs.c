@@ -54,11 +54,9 @@ void test_pairs_put(struct sim_json_writer *json,
 struct test_pairs test_pairs_read(const cJSON *report)
 {
     const cJSON *object = json_member(report, "pairs");
-    const cJSON *item;
     struct test_pairs pairs = {.n_kinds = 0};
     json_number(json_member(object, "runs_for_all"), &pairs.runs_for_all);
-    cJSON_ArrayForEach(item, json_member(object, "followers"))
-    {
+    JSON_FOR_EACH (item, json_member(object, "followers")) {
         if (pairs.n_kinds < COMPOSE_MAX_KINDS) {
             json_number(item, &pairs.followers[pairs.n_kinds++]);
         }

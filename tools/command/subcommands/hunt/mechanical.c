@@ -123,7 +123,7 @@ bool mechanical_init(struct mechanical *hunt,
     const cJSON *changes = json_member(hunt->manifest, "mutants");
     hunt->mutants =
         sim_calloc((size_t)cJSON_GetArraySize(changes), sizeof *hunt->mutants);
-    for (const cJSON *at = changes->child; at != NULL; at = at->next) {
+    JSON_FOR_EACH (at, changes) {
         init_mutant(&hunt->mutants[hunt->n_mutants++], hunt, at);
     }
     init_mutant(&hunt->control, hunt, NULL);

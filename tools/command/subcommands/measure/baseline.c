@@ -107,7 +107,7 @@ static const cJSON *matching_row(const cJSON *rows, const struct axes *axes,
     /* The first is a row of another node, and the second one of the same. */
     const cJSON *found[2] = {NULL, NULL};
     size_t counts[2] = {0, 0};
-    for (const cJSON *other = rows->child; other != NULL; other = other->next) {
+    JSON_FOR_EACH (other, rows) {
         bool is_same_node =
             strcmp(json_text_or_empty(other, "node"), row->request.node) == 0;
         if (settings_agree(axes, own, other)) {

@@ -238,12 +238,10 @@ bool sweep_publish(const struct report_files *files,
 
 static bool read_ranges(const cJSON *list, struct ranges *ranges)
 {
-    const cJSON *item;
     if (!cJSON_IsArray(list)) {
         return false;
     }
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         struct seeds seeds;
         if (cJSON_GetArraySize(item) != 2 ||
             !json_seed(cJSON_GetArrayItem(item, 0), &seeds.first) ||
@@ -342,10 +340,8 @@ static bool read_replayed(struct sweep_corpus *corpus, const cJSON *item)
 
 static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
 {
-    const cJSON *item;
     corpus->wanted = list != NULL;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         if (!read_replayed(corpus, item)) {
             return false;
         }
@@ -357,9 +353,7 @@ static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
 static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
                          uint32_t size)
 {
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         uint64_t seed = 0;
         struct sweep_digest digest = {0};
         if (!json_seed(cJSON_GetArrayItem(item, 0), &seed) ||
@@ -375,9 +369,7 @@ static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
 /* Reads the remarks, except those of unknown kinds. Older reports have none. */
 static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
 {
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
+    JSON_FOR_EACH (item, list) {
         enum sim_remark_kind kind;
         uint64_t seeds = 0;
         uint64_t first = 0;
@@ -401,14 +393,12 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
                           uint32_t size)
 {
     const cJSON *failures = json_member(item, "failures");
-    const cJSON *failure;
     if (!field_rows_read(item, sweep_scenario_fields, scenario) ||
         !read_ranges(json_member(item, "done"), &scenario->seeds_run) ||
         !cJSON_IsArray(failures)) {
         return false;
     }
-    cJSON_ArrayForEach(failure, failures)
-    {
+    JSON_FOR_EACH (failure, failures) {
         if (!read_failure(scenario, failure)) {
             return false;
         }
@@ -420,7 +410,6 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
 static bool read_report(struct sweep_report *report, const cJSON *object)
 {
     const cJSON *scenarios = json_member(object, "scenarios");
-    const cJSON *item;
     bool has_node = json_member(object, "node") != NULL;
     report->node = sim_strdup(has_node ? "" : NODE_BUILTIN);
     report->max_steps = SIM_UNLIMITED;
@@ -435,8 +424,7 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
     }
     report->scenarios = sim_calloc((size_t)cJSON_GetArraySize(scenarios) + 1,
                                    sizeof *report->scenarios);
-    cJSON_ArrayForEach(item, scenarios)
-    {
+    JSON_FOR_EACH (item, scenarios) {
         if (!read_scenario(&report->scenarios[report->n_scenarios++], item,
                            sweep_batch_size(report))) {
             return false;
