@@ -1,7 +1,6 @@
 #include "sim/run/availability.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"

@@ -1,7 +1,6 @@
 #include "sim/run/samples.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 

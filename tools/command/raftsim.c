@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 
@@ -19,15 +20,13 @@ static void report_unknown_command(const char *word)
     bool is_page = help_find(help_pages, word) != NULL ||
                    strvec_has(&manual, word) || manual_is_alias(word);
     if (!is_page && access(path, F_OK) == 0) {
-        fprintf(stderr,
-                "raftsim: unknown command '%s'; to run that scenario, use "
-                "'raftsim run %s'\n",
-                word, word);
+        complain(
+            "unknown command '%s'; to run that scenario, use 'raftsim run %s'",
+            word, word);
     } else if (is_page) {
-        fprintf(stderr,
-                "raftsim: unknown command '%s'; to print the page of that "
-                "name, use 'raftsim help %s'\n",
-                word, word);
+        complain("unknown command '%s'; to print the page of that name, use "
+                 "'raftsim help %s'",
+                 word, word);
     } else {
         help_refuse(word, true);
     }
@@ -67,6 +66,6 @@ int main(int argc, char **argv)
     if (!failed || code >= EXIT_BAD_INPUT) {
         return (int)code;
     }
-    fprintf(stderr, "raftsim: cannot write standard output: %s\n", reason);
+    complain("cannot write standard output: %s", reason);
     return EXIT_BAD_INPUT;
 }

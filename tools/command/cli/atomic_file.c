@@ -11,11 +11,11 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/terminal.h"
 
-static bool complain(const char *path)
+static bool cannot_write(const char *path)
 {
-    fprintf(stderr, "raftsim: cannot write %s: %s\n", path, strerror(errno));
-    return false;
+    return complain("cannot write %s: %s", path, strerror(errno));
 }
 
 static bool is_special(const char *path)
@@ -69,7 +69,7 @@ static bool sync_folder(const char *path)
 bool atomic_file_write(const char *path, const char *bytes, size_t size)
 {
     if (is_special(path)) {
-        return write_all(path, bytes, size, false) || complain(path);
+        return write_all(path, bytes, size, false) || cannot_write(path);
     }
     char *name = temporary_name(path);
     bool good = write_all(name, bytes, size, true) && rename(name, path) == 0 &&
@@ -78,7 +78,7 @@ bool atomic_file_write(const char *path, const char *bytes, size_t size)
         int error = errno;
         unlink(name);
         errno = error;
-        complain(path);
+        cannot_write(path);
     }
     free(name);
     return good;
@@ -87,14 +87,14 @@ bool atomic_file_write(const char *path, const char *bytes, size_t size)
 bool atomic_file_probe(const char *path)
 {
     if (is_special(path) && access(path, F_OK) == 0) {
-        return access(path, W_OK) == 0 || complain(path);
+        return access(path, W_OK) == 0 || cannot_write(path);
     }
     char *name = temporary_name(path);
     bool good = write_all(name, "", 0, false);
     if (good) {
         unlink(name);
     } else {
-        complain(path);
+        cannot_write(path);
     }
     free(name);
     return good;

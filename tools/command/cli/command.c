@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/mix_ups.h"
+#include "tools/command/cli/terminal.h"
 
 static enum exit_code run_with(const struct help_page *command,
                                const struct command_line *line)
@@ -11,8 +12,7 @@ static enum exit_code run_with(const struct help_page *command,
     if (command->needs != NULL &&
         (line->n_operands == 0 ||
          (command->needs_one && line->n_operands > 1))) {
-        fprintf(stderr, "raftsim: %s needs %s\n", command->name,
-                command->needs);
+        complain("%s needs %s", command->name, command->needs);
         options_suggest_help(command->name);
         return EXIT_BAD_INPUT;
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
 
 /* The runner shows nothing of a larger summary. All commands of a step add to
  * one file. */
@@ -38,18 +39,16 @@ void github_add_summary(const char *command, const char *text,
             fprintf(file, "%s%s", part,
                     (long)strlen(details) <= room ? details : "");
         } else {
-            fprintf(stderr,
-                    "raftsim: %s: the summary of this step is full; for the "
-                    "results of this %s, see its output\n",
-                    path, command);
+            complain("%s: the summary of this step is full; for the results of "
+                     "this %s, see its output",
+                     path, command);
         }
         free(part);
         good = ferror(file) == 0;
         good = fclose(file) == 0 && good;
     }
     if (!good) {
-        fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n", path,
-                strerror(errno));
+        complain("cannot add to the summary %s: %s", path, strerror(errno));
     }
 }
 

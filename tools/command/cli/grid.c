@@ -12,7 +12,7 @@
 struct grid {
     size_t columns;
     struct strvec cells; /* row by row, the titles first */
-    bool *right; /* by column */
+    bool *right;         /* by column */
 };
 
 struct grid *grid_new(const char *const *heads, size_t columns)

@@ -9,6 +9,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 
 /* So many problems of a file are printed, which fit on a screen. */
@@ -35,10 +36,10 @@ char *input_read_any(const char *path, size_t *size)
     char *text = text_file_read(path, size);
     int error = errno;
     if (text == NULL) {
-        fprintf(stderr, "raftsim: %s: %s\n", input_name(path),
-                error == EFBIG    ? SIM_JSON_TOO_LARGE
-                : error == ENOMEM ? "the file does not fit into memory"
-                                  : strerror(error));
+        complain("%s: %s", input_name(path),
+                 error == EFBIG    ? SIM_JSON_TOO_LARGE
+                 : error == ENOMEM ? "the file does not fit into memory"
+                                   : strerror(error));
     }
     if (text == NULL && error == ENOMEM) {
         sim_out_of_memory();
@@ -95,10 +96,9 @@ bool input_check_size(const char *path, const char *text, uint64_t size)
     if (size <= INPUT_SCENARIO_MIB << 20 && n_values <= INPUT_SCENARIO_VALUES) {
         return true;
     }
-    fprintf(stderr,
-            "raftsim: %s: the file is too large: a scenario may have %u MiB "
-            "and %u values; for a saved failure, use 'raftsim replay'\n",
-            input_name(path), INPUT_SCENARIO_MIB, INPUT_SCENARIO_VALUES);
+    complain("%s: the file is too large: a scenario may have %u MiB and %u "
+             "values; for a saved failure, use 'raftsim replay'",
+             input_name(path), INPUT_SCENARIO_MIB, INPUT_SCENARIO_VALUES);
     errno = EFBIG;
     return false;
 }

@@ -4,12 +4,12 @@
 #include <ctype.h>
 #include <getopt.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 
 /* getopt_long() returns this, which is above all letters, for row 0's name. */
 #define FIRST_ROW 256
@@ -141,13 +141,11 @@ static void explain(const struct option_table *table, int key, const char *word)
 {
     const struct option_row *row = find_row(table, optopt);
     if (key == ':' && row != NULL) {
-        fprintf(stderr, "raftsim: option '--%s' needs an argument: %s\n",
-                row->name, row->value);
+        complain("option '--%s' needs an argument: %s", row->name, row->value);
     } else if (row != NULL) {
-        fprintf(stderr, "raftsim: option '--%s' takes no argument\n",
-                row->name);
+        complain("option '--%s' takes no argument", row->name);
     } else if (optopt != 0) {
-        fprintf(stderr, "raftsim: unknown option '-%c'\n", optopt);
+        complain("unknown option '-%c'", optopt);
     } else {
         explain_long(table, word);
     }
@@ -375,7 +373,7 @@ void options_suggest_help(const char *page)
 
 bool options_usage_error(const char *command, const char *problem)
 {
-    fprintf(stderr, "raftsim: %s\n", problem);
+    complain("%s", problem);
     options_suggest_help(command);
     return false;
 }

@@ -2,6 +2,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/terminal.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -62,11 +63,9 @@ static bool may_replace(const char *option, const char *path,
         !S_ISREG(file.st_mode) || file.st_size == 0 || is_of(path, kind)) {
         return true;
     }
-    fprintf(stderr,
-            "raftsim: %s %s would overwrite a file that is not %s; choose "
-            "another name, or remove the file first\n",
-            option, path, file_kind_name(kind));
-    return false;
+    return complain("%s %s would overwrite a file that is not %s; choose "
+                    "another name, or remove the file first",
+                    option, path, file_kind_name(kind));
 }
 
 FILE *output_open(const char *path)
@@ -105,13 +104,10 @@ bool output_check_all(const struct output_file *files, size_t count)
             if (a->path != NULL && b->path != NULL &&
                 (strcmp(a->path, b->path) == 0 ||
                  input_is_same_file(a->path, b->path))) {
-                fprintf(stderr,
-                        "raftsim: %s and %s both write to %s; give each its "
-                        "own file\n",
-                        a->option, b->option,
-                        output_is_stdout(a->path) ? "standard output"
-                                                  : a->path);
-                return false;
+                return complain(
+                    "%s and %s both write to %s; give each its own file",
+                    a->option, b->option,
+                    output_is_stdout(a->path) ? "standard output" : a->path);
             }
         }
     }
@@ -148,8 +144,9 @@ FILE *output_open_trace(const char *path)
 
 void output_print_error(const char *path, int error)
 {
-    fprintf(stderr, "raftsim: cannot write %s: %s\n",
-            output_is_stdout(path) ? "standard output" : path, strerror(error));
+    complain("cannot write %s: %s",
+             output_is_stdout(path) ? "standard output" : path,
+             strerror(error));
 }
 
 void output_capture_begin(struct output_capture *capture)

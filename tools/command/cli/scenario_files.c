@@ -1,13 +1,13 @@
 #include "tools/command/cli/scenario_files.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
 
 bool scenario_files_is_folder(const char *path)
 {
@@ -23,18 +23,15 @@ bool scenario_files_add_folder(struct strvec *files, const char *folder,
     const char *between = size > 0 && folder[size - 1] == '/' ? "" : "/";
     struct strvec names;
     if (!folder_json_files(folder, &names)) {
-        fprintf(stderr, "raftsim: cannot read the folder %s: %s\n", folder,
-                strerror(errno));
-        return false;
+        return complain("cannot read the folder %s: %s", folder,
+                        strerror(errno));
     }
     for (size_t i = 0; i < names.count; i++) {
         strvec_add(files, "%s%s%s", folder, between, names.items[i]);
     }
     strvec_free(&names);
     if (files->count == first) {
-        fprintf(stderr, "raftsim: no %s (*.json) in the folder %s\n", what,
-                folder);
-        return false;
+        return complain("no %s (*.json) in the folder %s", what, folder);
     }
     return true;
 }

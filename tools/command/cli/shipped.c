@@ -1,6 +1,5 @@
 #include "tools/command/cli/shipped.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -9,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 
 static const char folder_name[] = "scenarios";
 static const char ending[] = ".json";
@@ -143,8 +143,7 @@ void shipped_suggest(const char *path)
         nearest = sim_json_nearest(stem, known->items, known->count);
     }
     if (nearest != NULL) {
-        fprintf(stderr, "raftsim: did you mean the shipped scenario '%s'?\n",
-                nearest);
+        complain("did you mean the shipped scenario '%s'?", nearest);
     }
     free(stem);
     strvec_free(&all);

@@ -1,9 +1,12 @@
 #include "tools/command/cli/terminal.h"
 
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
+
+#include "sim/base/text.h"
 
 #define MIN_WIDTH 40u
 #define DEFAULT_WIDTH 80u
@@ -55,6 +58,19 @@ void terminal_print(FILE *stream, enum terminal_style style, const char *text)
     } else {
         fputs(text, stream);
     }
+}
+
+bool complain(const char *format, ...)
+{
+    /* One write, so that the lines of several workers do not mix. */
+    struct sim_text text = {0};
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&text, format, list);
+    va_end(list);
+    fprintf(stderr, "raftsim: %s\n", text.bytes);
+    free(text.bytes);
+    return false;
 }
 
 /* Columns of `size` bytes of UTF-8: a character's further bytes take none. */

@@ -15,6 +15,7 @@
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
 
@@ -159,9 +160,8 @@ static bool make_directory(const char *directory)
          S_ISDIR(there.st_mode))) {
         return true;
     }
-    fprintf(stderr, "raftsim: cannot make the directory %s: %s\n", directory,
-            strerror(errno));
-    return false;
+    return complain("cannot make the directory %s: %s", directory,
+                    strerror(errno));
 }
 
 bool artifact_check_folder(const char *directory)
@@ -185,9 +185,8 @@ bool artifact_check_folder(const char *directory)
             return true;
         }
     }
-    fprintf(stderr, "raftsim: cannot keep failures in '%s': %s\n", directory,
-            strerror(errno));
-    return false;
+    return complain("cannot keep failures in '%s': %s", directory,
+                    strerror(errno));
 }
 
 /* Writes the file. Returns `path`, or frees it and returns NULL. */

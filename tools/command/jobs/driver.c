@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
@@ -31,10 +32,8 @@ bool driver_can_afford(uint32_t n_workers)
 {
     uint32_t most = pool_afford(n_workers);
     if (most < n_workers) {
-        fprintf(stderr,
-                "raftsim: --jobs %u: the limit on open files (ulimit -n) "
-                "allows %u\n",
-                n_workers, most);
+        complain("--jobs %u: the limit on open files (ulimit -n) allows %u",
+                 n_workers, most);
     }
     return most >= n_workers;
 }
@@ -65,7 +64,7 @@ void driver_give_up(struct driver *driver, const char *program,
     progress_bar_clear(&driver->bar);
     if (!driver->has_printed_problem && problem != NULL) {
         driver->has_printed_problem = true;
-        fprintf(stderr, "raftsim: %s: %s\n", program, problem);
+        complain("%s: %s", program, problem);
     }
     end_all(driver, DRIVER_GIVEN_UP);
 }

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 
 /* The first line comes this late, and each further one after a quarter of the
@@ -23,8 +24,8 @@ static void print_line(const struct progress *progress,
         runs = sim_phrase("%" PRIu64 " of %s", progress->n_done,
                           sim_count(progress->n_runs, "run").text);
     }
-    fprintf(stderr, "raftsim: %s, %s, %" PRIu64 " failed\n", runs.text,
-            progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
+    complain("%s, %s, %" PRIu64 " failed", runs.text,
+             progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
 }
 
 /* Draws the bar for runs or for time, whichever is nearer to its end. */
@@ -63,9 +64,8 @@ void progress_show(struct progress *progress, struct progress_bar *bar)
 void progress_print_total(const struct progress *progress,
                           const struct progress_bar *bar, uint32_t n_workers)
 {
-    fprintf(stderr, "raftsim: %s in %s, %s with %s\n",
-            sim_count(progress->n_done, "run").text,
-            sim_seconds_cut(gone_us(bar), 1).text,
-            progress_bar_pace(bar, progress->n_done).text,
-            sim_count(n_workers, "worker").text);
+    complain("%s in %s, %s with %s", sim_count(progress->n_done, "run").text,
+             sim_seconds_cut(gone_us(bar), 1).text,
+             progress_bar_pace(bar, progress->n_done).text,
+             sim_count(n_workers, "worker").text);
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tools/command/cli/terminal.h"
 #include "tools/command/process/child.h"
 
 /* How many digits of a hash are used, and how many it has to have. */
@@ -39,12 +40,12 @@ static bool read_commit(uint64_t *start)
     child_finish(&git, CHILD_SILENT);
     if (git.end.kind != CHILD_EXITED || git.end.code != 0 ||
         !start_from_commit(hash, start)) {
-        fprintf(stderr, "raftsim: --start-from git: %s, or give a seed\n",
-                git.end.kind == CHILD_NOT_STARTED
-                    ? "git cannot be started; install it"
-                    : "git cannot tell which commit is checked out; run this "
-                      "in a git repository");
-        return false;
+        return complain(
+            "--start-from git: %s, or give a seed",
+            git.end.kind == CHILD_NOT_STARTED
+                ? "git cannot be started; install it"
+                : "git cannot tell which commit is checked out; run this "
+                  "in a git repository");
     }
     return true;
 }

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "tools/command/cli/terminal.h"
+
 static void take_line(struct pool_client *self, uint32_t job, const char *line,
                       size_t size)
 {
@@ -23,8 +25,7 @@ static void take_end(struct pool_client *client, uint32_t job,
     } else if (end->kind != CHILD_INTERRUPTED) {
         self->has_error = true;
         if (self->complaint != NULL) {
-            fprintf(stderr, "raftsim: %s: %s\n", self->complaint,
-                    end->complaint);
+            complain("%s: %s", self->complaint, end->complaint);
         }
     }
 }
@@ -65,12 +66,10 @@ void subcommand_run(struct subcommand *self)
 bool subcommand_prepare_pages(const char *folder)
 {
     if (cmd_view_lacks != NULL) {
-        fprintf(stderr, "raftsim: --html: %s\n", cmd_view_lacks);
-        return false;
+        return complain("--html: %s", cmd_view_lacks);
     }
     if (mkdir(folder, 0777) != 0 && errno != EEXIST) {
-        fprintf(stderr, "raftsim: --html %s: %s\n", folder, strerror(errno));
-        return false;
+        return complain("--html %s: %s", folder, strerror(errno));
     }
     return true;
 }

@@ -14,6 +14,7 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/launch.h"
@@ -108,12 +109,12 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
     }
     if (library == NULL) {
         /* The linker's message usually begins with the path. */
-        fprintf(stderr, "raftsim: cannot load %s: %s\n", path, dlerror());
+        complain("cannot load %s: %s", path, dlerror());
         return EXIT_BROKEN;
     }
     const struct sim_node_type *found = dlsym(library, SYMBOL);
     if (found == NULL || !sim_node_type_check(found, problem)) {
-        fprintf(stderr, "raftsim: %s: %s\n", path, problem);
+        complain("%s: %s", path, problem);
         dlclose(library);
         return EXIT_BROKEN;
     }
@@ -156,11 +157,10 @@ static void explain_missing(const char *word, const char *reason)
         sim_text_put(&command, "tools/install");
     }
     quoting_add(&command, folder != NULL ? folder : location);
-    fprintf(stderr,
-            "raftsim: --node %s: raftsim was built without this adapter: %s\n"
-            "To add it, run this in a checkout of raftsim:\n"
-            "    tools/dependencies install %s && %s\n",
-            word, reason, word, command.bytes);
+    complain("--node %s: raftsim was built without this adapter: %s\n"
+             "To add it, run this in a checkout of raftsim:\n"
+             "    tools/dependencies install %s && %s",
+             word, reason, word, command.bytes);
     free(command.bytes);
     free(folder);
     free(location);
@@ -177,22 +177,18 @@ static enum exit_code refuse_name(const char *word)
     if (missing != NULL) {
         explain_missing(word, missing);
     } else if (options_number(word, &number)) {
-        fprintf(stderr,
-                "raftsim: --node %s: this option chooses which Raft runs; for "
-                "the size of the cluster, use --set nodes=%s\n",
-                word, word);
+        complain("--node %s: this option chooses which Raft runs; for the size "
+                 "of the cluster, use --set nodes=%s",
+                 word, word);
     } else if ((nearest = sim_json_nearest(word, names.items, names.count)) !=
                NULL) {
-        fprintf(stderr,
-                "raftsim: --node %s: unknown name, did you mean '%s'?\n", word,
-                nearest);
+        complain("--node %s: unknown name, did you mean '%s'?", word, nearest);
     } else {
-        fprintf(stderr,
-                "raftsim: --node %s: no %s.so in RAFTSIM_NODES or among the "
-                "adapters installed with raftsim; to load a file, give a path "
-                "with a '/', such as ./mine.so\n"
-                "'raftsim help nodes' lists the names.\n",
-                word, word);
+        complain("--node %s: no %s.so in RAFTSIM_NODES or among the adapters "
+                 "installed with raftsim; to load a file, give a path with a "
+                 "'/', such as ./mine.so\n"
+                 "'raftsim help nodes' lists the names.",
+                 word, word);
     }
     strvec_free(&names);
     return EXIT_BAD_INPUT;
@@ -214,7 +210,7 @@ static enum exit_code choose(const char *word,
         return advise_on_file(word);
     }
     if (path == NULL ? strchr(word, '.') != NULL : access(path, R_OK) != 0) {
-        fprintf(stderr, "raftsim: --node %s: %s\n", word, strerror(errno));
+        complain("--node %s: %s", word, strerror(errno));
         free(path);
         return EXIT_BAD_INPUT;
     }

@@ -12,6 +12,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/load/node.h"
@@ -408,10 +409,9 @@ bool run_request_is_fixed(const char *command, const char *path)
 {
     bool composes = run_request_composes(path);
     if (composes) {
-        fprintf(stderr,
-                "raftsim: %s is composed anew for each seed and node, so %s "
-                "cannot use it; run it with 'raftsim sweep'\n",
-                path, command);
+        complain("%s is composed anew for each seed and node, so %s cannot use "
+                 "it; run it with 'raftsim sweep'",
+                 path, command);
     }
     return !composes;
 }
@@ -527,10 +527,9 @@ bool run_request_fits_failure(const struct run_request *request,
     add_options(&rest, "run", FORWARD_TO_REPRO, &options);
     bool fits = options.count == 0;
     if (!fits) {
-        fprintf(stderr,
-                "raftsim: %s is a saved failure, which already holds the seed, "
-                "what was left out and what was expected; leave %s out\n",
-                input_name(path), options.items[0]);
+        complain("%s is a saved failure, which already holds the seed, what "
+                 "was left out and what was expected; leave %s out",
+                 input_name(path), options.items[0]);
     }
     strvec_free(&options);
     return fits;

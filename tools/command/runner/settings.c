@@ -307,7 +307,7 @@ static void refuse(struct attempt attempt, const char *file,
                  attempt.settings->items[attempt.index], problem);
     suggest(attempt, &line);
     terminal_make_plain(line.bytes, TERMINAL_ONE_LINE);
-    fprintf(stderr, "raftsim: %s\n", line.bytes);
+    complain("%s", line.bytes);
     free(line.bytes);
 }
 

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "sim/scenario/action_table.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
 #include "tools/command/shrink/script.h"

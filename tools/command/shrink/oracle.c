@@ -8,7 +8,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/run/symptoms.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/shrink/settings.h"
 
 /* The initial short wait for progress, in election timeouts. */

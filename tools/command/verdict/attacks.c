@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/scenario/units.h"
 #include "tools/command/shrink/tree.h"
 
 #define ABOUT_VOTES "one_vote", "no_vote_in_new_term", "term_never_falls"

@@ -163,10 +163,9 @@ const char *test_scratch_folder(struct test *test)
                    parent != NULL && *parent != '\0' ? parent : "/tmp");
     test->scratch = mkdtemp(path);
     if (test->scratch == NULL) {
-        fprintf(stderr,
-                "raftsim: cannot make the folder %s: %s; set TMPDIR to a "
-                "folder that can be written\n",
-                path, strerror(errno));
+        complain("cannot make the folder %s: %s; set TMPDIR to a folder that "
+                 "can be written",
+                 path, strerror(errno));
         free(path);
     }
     return test->scratch;

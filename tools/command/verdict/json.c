@@ -327,7 +327,7 @@ bool test_verdict_parse(struct test_verdict *verdict, const char *path,
         problem = "a damaged report";
     }
     if (problem != NULL) {
-        fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
+        complain("%s: %s", input_name(path), problem);
     }
     cJSON_Delete(object);
     return problem == NULL;

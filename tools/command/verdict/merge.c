@@ -33,8 +33,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
 {
     const char *problem = why_not_mergeable(verdict, other);
     if (problem != NULL) {
-        fprintf(stderr, "raftsim: %s: %s\n", path, problem);
-        return false;
+        return complain("%s: %s", path, problem);
     }
     shards_join(&verdict->shards, &other->shards);
     if (shards_present(&verdict->shards) == verdict->shards.count) {

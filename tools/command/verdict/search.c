@@ -110,11 +110,9 @@ static bool check_settings(const struct test *test)
         return check_request(test, last_fit);
     }
     check_request(test, first_unfit);
-    fprintf(stderr,
-            "raftsim: --set fits only %zu of the floor's %zu scenarios, but a "
-            "test needs half of them\n",
-            n_fit, n_fit + n_unfit);
-    return false;
+    return complain("--set fits only %zu of the floor's %zu scenarios, but a "
+                    "test needs half of them",
+                    n_fit, n_fit + n_unfit);
 }
 
 static bool rules_out_large_values(uint64_t limit_bytes)

@@ -7,6 +7,7 @@
 #include "sim/run/records.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/load/node.h"
@@ -266,10 +267,9 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
         return write_page(view, path, NULL);
     }
     if (failure_is_hang(&subject->artifact.failure)) {
-        fprintf(stderr,
-                "raftsim: %s: the node hung, so there are no records to show; "
-                "use 'raftsim explain'\n",
-                input_name(subject->path));
+        complain("%s: the node hung, so there are no records to show; use "
+                 "'raftsim explain'",
+                 input_name(subject->path));
         return EXIT_BAD_INPUT;
     }
     if (isolation_run(&work.base, &code, &death)) {
@@ -279,8 +279,8 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     if (isolation_run(&work.base, &code, &again)) {
         return code;
     }
-    fprintf(stderr, "raftsim: %s: %s; there are no steps to show before it\n",
-            input_name(subject->path), death_describe(&death, text));
+    complain("%s: %s; there are no steps to show before it",
+             input_name(subject->path), death_describe(&death, text));
     return EXIT_BROKEN;
 }
 

@@ -9,6 +9,7 @@
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
 
 struct option_values {
     const char *output_path; /* The program to write. */
@@ -51,7 +52,7 @@ static enum exit_code cmd_build_go(const struct command_line *line)
     strvec_add(&words, "--");
     strvec_add(&words, "%s", line->operands[0]);
     execv(kit, (char *const *)words.items);
-    fprintf(stderr, "raftsim: cannot run %s: %s\n", kit, strerror(errno));
+    complain("cannot run %s: %s", kit, strerror(errno));
     strvec_free(&words);
     free(kit);
     return EXIT_BAD_INPUT;

@@ -52,14 +52,12 @@ static bool take_nodes_and_seeds(struct option_values *values)
     struct compare_options *compare = &values->compare;
     compare->seeds = values->seeds.range;
     if (compare->seeds.last - compare->seeds.first >= COMPARE_MAX_SEEDS) {
-        fprintf(stderr, "raftsim: --seeds: compare runs %u seeds at most\n",
-                COMPARE_MAX_SEEDS);
-        return false;
+        return complain("--seeds: compare runs %u seeds at most",
+                        COMPARE_MAX_SEEDS);
     }
     if (values->nodes.count > COMPARE_MAX_NODES) {
-        fprintf(stderr, "raftsim: --node can be given %u times at most\n",
-                COMPARE_MAX_NODES);
-        return false;
+        return complain("--node can be given %u times at most",
+                        COMPARE_MAX_NODES);
     }
     for (; compare->n_nodes < values->nodes.count; compare->n_nodes++) {
         compare->nodes[compare->n_nodes].word =
@@ -120,10 +118,9 @@ static enum exit_code load_nodes(struct compare_options *compare)
         for (uint32_t k = 0; k < i; k++) {
             if (strcmp(compare->nodes[k].type->name,
                        compare->nodes[i].type->name) == 0) {
-                fprintf(stderr,
-                        "raftsim: two implementations are called \"%s\"; "
-                        "rename one in its adapter\n",
-                        compare->nodes[i].type->name);
+                complain("two implementations are called \"%s\"; rename one in "
+                         "its adapter",
+                         compare->nodes[i].type->name);
                 return EXIT_BAD_INPUT;
             }
         }

@@ -8,6 +8,7 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 
@@ -319,8 +320,8 @@ static enum exit_code print_topic(const struct option_values *values,
     if (!is_known) {
         help_refuse(name, false);
     } else if (!is_plain) {
-        fprintf(stderr, "raftsim: '%s' has only one format; leave %s out\n",
-                name, values->man ? "--man" : "--table");
+        complain("'%s' has only one format; leave %s out", name,
+                 values->man ? "--man" : "--table");
     } else {
         fputs(text, stdout);
     }
@@ -364,9 +365,7 @@ static enum exit_code cmd_help(const struct command_line *line)
     } else if (page->markdown != NULL) {
         page->markdown(stdout);
     } else {
-        fprintf(stderr,
-                "raftsim: the page '%s' has no table; leave --table out\n",
-                page->name);
+        complain("the page '%s' has no table; leave --table out", page->name);
         return EXIT_BAD_INPUT;
     }
     return EXIT_AS_EXPECTED;

@@ -12,6 +12,7 @@
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
 
 #define SUFFIX ".patch"
 
@@ -76,12 +77,6 @@ bool corpus_expects(const struct corpus_mutant *mutant, const char *what)
 
 /* --- one patch ------------------------------------------------------------ */
 
-static bool complain(const char *path, const char *problem)
-{
-    fprintf(stderr, "raftsim: %s: %s\n", path, problem);
-    return false;
-}
-
 /* "key: value" with this key: a copy of the value, in place of what was there
  * before. */
 static void take_value(const char *line, const char *key, char **value)
@@ -114,7 +109,7 @@ static bool check_expected(const char *path, const char *expected)
                        : other_ends[i - sim_property_count()];
     }
     if (has_unknown(expected, known, END_COUNT, word)) {
-        fprintf(stderr, "raftsim: %s: 'expected'\n", path);
+        complain("%s: 'expected'", path);
         options_unknown("property", word, known, END_COUNT);
         return false;
     }
@@ -130,20 +125,22 @@ static bool check(const char *path, const char *name,
                   const struct corpus_mutant *mutant)
 {
     if (mutant->name == NULL || strcmp(mutant->name, name) != 0) {
-        return complain(path, "expected a header with 'name:' and the name of "
-                              "the file");
+        return complain("%s: expected a header with 'name:' and the name of "
+                        "the file",
+                        path);
     }
     if (!has_words(mutant->happened) || !has_words(mutant->defect) ||
         !has_words(mutant->expected)) {
-        return complain(path, "expected 'happened:', 'defect:' and 'expected:' "
-                              "in the header");
+        return complain("%s: expected 'happened:', 'defect:' and 'expected:' "
+                        "in the header",
+                        path);
     }
     if (mutant->escapes != NULL && !has_words(mutant->escapes)) {
-        return complain(path, "expected a reason after 'escapes:'");
+        return complain("%s: expected a reason after 'escapes:'", path);
     }
     for (size_t i = 0; i < mutant->scenarios.count; i++) {
         if (!has_words(mutant->scenarios.items[i])) {
-            return complain(path, "expected a file after 'scenario:'");
+            return complain("%s: expected a file after 'scenario:'", path);
         }
     }
     return check_expected(path, mutant->expected);
@@ -154,7 +151,7 @@ static bool read_header(const char *path, struct corpus_mutant *mutant)
     char line[LINE_SIZE];
     FILE *file = fopen(path, "r");
     if (file == NULL) {
-        return complain(path, strerror(errno));
+        return complain("%s: %s", path, strerror(errno));
     }
     while (fgets(line, sizeof line, file) != NULL) {
         line[strcspn(line, "\r\n")] = '\0';
@@ -183,7 +180,7 @@ static bool load_one(struct corpus *corpus, const char *directory,
     mutant->executable = sim_format("%s/raftsim-%s", build, name);
     bool good = read_header(path, mutant) && check(path, name, mutant);
     if (good && access(mutant->executable, X_OK) != 0) {
-        good = complain(mutant->executable, strerror(errno));
+        good = complain("%s: %s", mutant->executable, strerror(errno));
         fputs("Build the mutants first.\n", stderr);
     }
     free(path);
@@ -195,10 +192,10 @@ static bool load_one(struct corpus *corpus, const char *directory,
 static bool list_names(const char *directory, struct strvec *names)
 {
     if (!folder_stems(directory, SUFFIX, names)) {
-        return complain(directory, strerror(errno));
+        return complain("%s: %s", directory, strerror(errno));
     }
     return names->count > 0 ||
-           complain(directory, "no mutants (*" SUFFIX ") in this folder");
+           complain("%s: no mutants (*" SUFFIX ") in this folder", directory);
 }
 
 /* Every word of `only` must be one of them. */

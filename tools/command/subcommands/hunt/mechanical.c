@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/subcommands/hunt/internal.h"
 
@@ -66,8 +67,8 @@ static cJSON *call_builder(const struct strvec *argv)
         }
     }
     if (child.end.kind == CHILD_NOT_STARTED) {
-        fprintf(stderr, "raftsim: python3, which builds the mutants: %s\n",
-                strerror(child.end.code));
+        complain("python3, which builds the mutants: %s",
+                 strerror(child.end.code));
     } else {
         child_finish(&child, CHILD_STOPPED);
     }

@@ -10,6 +10,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* The most seeds. All samples of a row stay in memory until it is done. */
@@ -105,9 +106,7 @@ static bool check_options(const struct measure_state *command)
     const struct measurement *measurement = &command->measurement;
     const struct seeds *seeds = &measurement->seeds.range;
     if (seeds->last - seeds->first >= MAX_SEEDS) {
-        fprintf(stderr, "raftsim: --seeds: measure runs %u seeds at most\n",
-                MAX_SEEDS);
-        return false;
+        return complain("--seeds: measure runs %u seeds at most", MAX_SEEDS);
     }
     if (scenario_files_is_stream(measurement->path)) {
         return options_usage_error(

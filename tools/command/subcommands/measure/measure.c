@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u
@@ -55,10 +56,8 @@ enum exit_code measure_prepare(struct measurement *measurement)
     size_t n_nodes = nodes->count > 0 ? nodes->count : 1;
     size_t n_rows = axes_count_rows(&measurement->axes) * n_nodes;
     if (n_rows > AXES_MAX_ROWS) {
-        fprintf(stderr,
-                "raftsim: --vary and --node make more than %u rows; give fewer "
-                "values\n",
-                AXES_MAX_ROWS);
+        complain("--vary and --node make more than %u rows; give fewer values",
+                 AXES_MAX_ROWS);
         return EXIT_BAD_INPUT;
     }
     axes_find_distinguishing(&measurement->axes);
@@ -212,10 +211,8 @@ static void look_for_changes(struct measurement *measurement)
     if ((now == NULL || strcmp(now, row->text) != 0) &&
         measurement->end != DRIVER_INTERRUPTED) {
         measurement->end = DRIVER_GIVEN_UP;
-        fprintf(stderr,
-                "raftsim: %s changed meanwhile, so the figures mix two "
-                "versions of it\n",
-                measurement->path);
+        complain("%s changed meanwhile, so the figures mix two versions of it",
+                 measurement->path);
     }
     free(now);
 }

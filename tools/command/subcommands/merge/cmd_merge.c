@@ -5,6 +5,7 @@
 
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/report.h"
@@ -106,10 +107,9 @@ static bool read_report(struct any_report *report, const char *path,
     bool is_test = is_first ? kind == FILE_VERDICT : report->is_test;
     bool good = text != NULL;
     if (kind == (is_test ? FILE_SWEEP_REPORT : FILE_VERDICT)) {
-        fprintf(stderr,
-                "raftsim: %s: reports of tests and of sweeps cannot be joined; "
-                "merge each kind separately\n",
-                input_name(path));
+        complain("%s: reports of tests and of sweeps cannot be joined; merge "
+                 "each kind separately",
+                 input_name(path));
         good = false;
     } else if (good && !is_test && files->lcov != NULL) {
         good = options_usage_error("merge",

@@ -178,7 +178,7 @@ static void start_gdb(const char *program, const char *path, const char *node,
               "PATH; install it\n",
               stderr);
     } else {
-        fprintf(stderr, "raftsim: cannot start gdb: %s\n", strerror(errno));
+        complain("cannot start gdb: %s", strerror(errno));
     }
     if (file != NULL) {
         fclose(file);
@@ -237,7 +237,7 @@ enum exit_code debug_begin(struct program_breakpoint *stop,
         return code;
     }
     if (problem != NULL) {
-        fprintf(stderr, "raftsim: --debug: %s\n", problem);
+        complain("--debug: %s", problem);
         return EXIT_BAD_INPUT;
     }
     if (program_is_type(*type)) {
@@ -267,12 +267,11 @@ bool debug_end(struct program_breakpoint *stop,
     }
     if (!has_stopped && !runner_is_interrupted()) {
         fflush(stdout);
-        fprintf(stderr,
-                "raftsim: --debug: %s step %" PRIu64
-                "; name an earlier one with --step N\n",
-                stop->is_sent ? "the node ran no line to stop at in or after"
-                              : "the run ended before",
-                stop->step);
+        complain("--debug: %s step %" PRIu64
+                 "; name an earlier one with --step N",
+                 stop->is_sent ? "the node ran no line to stop at in or after"
+                               : "the run ended before",
+                 stop->step);
     }
     free(stop->function);
     return has_stopped;

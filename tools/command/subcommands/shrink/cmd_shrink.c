@@ -14,6 +14,7 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/load/node.h"
@@ -174,34 +175,28 @@ static enum exit_code print_not_reproduced(const struct shrinker *command,
     const char *file = input_name(path);
     const struct shrink *shrink = &command->shrink;
     if (shrink->control_result == CONTROL_UNUSABLE) {
-        fprintf(stderr, "raftsim: --control %s: it cannot run this scenario\n",
-                command->control);
+        complain("--control %s: it cannot run this scenario", command->control);
         return EXIT_BAD_INPUT;
     }
     if (shrink->control_result == CONTROL_FAILS && shrink->needs_control) {
-        fprintf(stderr,
-                "raftsim: %s: cannot shrink this failure, because %s does not "
-                "meet the expectation either; name an implementation that "
-                "does with --control\n",
-                file, command->control);
+        complain("%s: cannot shrink this failure, because %s does not meet the "
+                 "expectation either; name an implementation that does with "
+                 "--control",
+                 file, command->control);
         return EXIT_BAD_INPUT;
     }
     if (oracle->error != 0) {
-        fprintf(stderr, "raftsim: cannot start a process: %s\n",
-                strerror(oracle->error));
+        complain("cannot start a process: %s", strerror(oracle->error));
         return EXIT_BAD_INPUT;
     }
     if (runner_is_interrupted()) {
-        fprintf(stderr,
-                "raftsim: %s: interrupted before the failure was reproduced\n",
-                file);
+        complain("%s: interrupted before the failure was reproduced", file);
         return EXIT_INTERRUPTED;
     }
     if (oracle_is_done(oracle)) {
-        fprintf(stderr,
-                "raftsim: %s: %s ran out before the failure was reproduced; "
-                "allow more with --%s\n",
-                file, limit_name(oracle), limit_name(oracle));
+        complain("%s: %s ran out before the failure was reproduced; allow more "
+                 "with --%s",
+                 file, limit_name(oracle), limit_name(oracle));
         return EXIT_UNEXPECTED;
     }
     fprintf(stderr,
@@ -324,9 +319,8 @@ static bool check_output(const struct shrinker *command, const char *path)
                                    "would go to standard output");
     }
     if (input_is_same_file(command->output, path)) {
-        fprintf(stderr, "raftsim: -o %s would overwrite the input file\n",
-                command->output);
-        return false;
+        return complain("-o %s would overwrite the input file",
+                        command->output);
     }
     return output_check("-o", command->output, FILE_SHRUNK);
 }

@@ -9,6 +9,7 @@
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/launch.h"
 
@@ -62,8 +63,7 @@ static enum control_result run_once(const struct oracle *oracle,
     lseek(fileno(input), 0, SEEK_SET);
     oracle_run_child(oracle, &child, &options);
     if (child.end.kind == CHILD_NOT_STARTED && shows_errors) {
-        fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
-                strerror(child.end.code));
+        complain("cannot run %s: %s", argv[0], strerror(child.end.code));
     }
     return result_of(&child.end);
 }
@@ -82,8 +82,7 @@ enum control_result control_run(const char *control, const char *program,
     char *text = json_print(scenario);
     FILE *input = tmpfile(); /* It has no name, so nothing is left behind. */
     if (input == NULL || fputs(text, input) < 0 || fflush(input) != 0) {
-        fprintf(stderr, "raftsim: cannot write a temporary file: %s\n",
-                strerror(errno));
+        complain("cannot write a temporary file: %s", strerror(errno));
     } else {
         /* If it did not run, a second run shows why. */
         for (int i = 0; i < 2 && result == CONTROL_UNUSABLE; i++) {

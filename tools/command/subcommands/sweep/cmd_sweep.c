@@ -9,6 +9,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/subcommands/sweep/sweep.h"
@@ -131,11 +132,10 @@ static bool check_scenarios(const struct sweep_options *sweep)
     for (uint32_t i = 0; i < sweep->n_scenarios; i++) {
         for (uint32_t k = 0; k < i; k++) {
             if (have_same_base_name(sweep->scenarios[k], sweep->scenarios[i])) {
-                fprintf(stderr,
-                        "raftsim: %s and %s have the same name, and so would "
-                        "the files of their failures; rename one of them\n",
-                        sweep->scenarios[k], sweep->scenarios[i]);
-                return false;
+                return complain(
+                    "%s and %s have the same name, and so would the files of "
+                    "their failures; rename one of them",
+                    sweep->scenarios[k], sweep->scenarios[i]);
             }
         }
     }

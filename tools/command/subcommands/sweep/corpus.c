@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/node.h"
 #include "tools/command/subcommands/sweep/sweep.h"
@@ -45,11 +46,9 @@ static bool read_corpus_file(const struct sweep_options *options,
     old->content = sim_hash_of(bytes, text.size);
     if (!artifact_recognize(&text)) {
         free(bytes);
-        fprintf(stderr,
-                "raftsim: %s is not a saved failure; remove it from the "
-                "corpus, whose .json files must all be saved failures\n",
-                old->path);
-        return false;
+        return complain("%s is not a saved failure; remove it from the corpus, "
+                        "whose .json files must all be saved failures",
+                        old->path);
     }
     char buffer[FAILURE_TEXT_SIZE];
     bool good = artifact_parse(old->path, &text, &artifact) &&
@@ -81,9 +80,8 @@ bool sweep__read_corpus(struct sweep *sweep)
     /* The folder is only made with the first failure. */
     if (options->corpus && !folder_json_files(folder, &names) &&
         errno != ENOENT) {
-        fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n", folder,
-                strerror(errno));
-        return false;
+        return complain("cannot read the corpus %s: %s", folder,
+                        strerror(errno));
     }
     sweep->corpus = sim_calloc(names.count + 1, sizeof *sweep->corpus);
     for (size_t i = 0; i < names.count; i++) {

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/report/release.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/sweep/report.h"
@@ -457,10 +458,9 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
     *report = (struct sweep_report){0};
     enum file_kind kind = file_kind_of(text, size);
     if (kind != FILE_OTHER && kind != FILE_SWEEP_REPORT) {
-        fprintf(stderr,
-                "raftsim: %s: this is %s, not a report of 'raftsim sweep'%s\n",
-                input_name(path), file_kind_name(kind), file_kind_advice(kind));
-        return false;
+        return complain("%s: this is %s, not a report of 'raftsim sweep'%s",
+                        input_name(path), file_kind_name(kind),
+                        file_kind_advice(kind));
     }
     cJSON *object = input_tree(path, text, size);
     if (object == NULL) {
@@ -469,7 +469,7 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
     json_make_plain(object);
     const char *problem = check_and_read(report, object);
     if (problem != NULL) {
-        fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
+        complain("%s: %s", input_name(path), problem);
     }
     cJSON_Delete(object);
     return problem == NULL;

@@ -7,6 +7,7 @@
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
 
 /* --- one ------------------------------------------------------------------ */
 
@@ -196,17 +197,15 @@ enum exit_code sweep_corpus_compare(const struct sweep_corpus *corpus,
         const struct sweep_kept *two = &other->items[i];
         const struct sweep_kept *one = sweep_corpus_find(corpus, two->file);
         if (one != NULL && one->content != two->content) {
-            fprintf(stderr,
-                    "raftsim: %s: the corpus file %s differs from that of the "
-                    "other reports\n",
-                    path, two->file);
+            complain(
+                "%s: the corpus file %s differs from that of the other reports",
+                path, two->file);
             return EXIT_BAD_INPUT;
         }
         if (one != NULL && !same_end(one, two)) {
-            fprintf(stderr,
-                    "raftsim: corpus, %s: the same replay ended in two ways, "
-                    "so it is not reproducible:\n",
-                    two->file);
+            complain("corpus, %s: the same replay ended in two ways, so it is "
+                     "not reproducible:",
+                     two->file);
             describe("another report", one);
             describe(path, two);
             return EXIT_BROKEN;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
@@ -11,8 +12,7 @@
 
 static bool refuse(const char *path, const char *problem, const char *what)
 {
-    fprintf(stderr, "raftsim: %s: %s%s\n", path, problem, what);
-    return false;
+    return complain("%s: %s%s", path, problem, what);
 }
 
 static bool same_scenarios(const struct sweep_report *report,
@@ -80,11 +80,9 @@ static bool contradicts(const struct sweep_scenario *a,
             (two != NULL && failed_run_same_end(one, two))) {
             continue;
         }
-        fprintf(stderr,
-                "raftsim: %s, seed %" PRIu64
-                ": the same run ended in two ways, so it is not "
-                "reproducible:\n",
-                a->path, one->seed);
+        complain("%s, seed %" PRIu64
+                 ": the same run ended in two ways, so it is not reproducible:",
+                 a->path, one->seed);
         describe(a_name, one);
         describe(b_name, two);
         return true;
@@ -106,11 +104,10 @@ static bool digests_contradict(const struct sweep_scenario *a,
         if (k < b->n_digests && b->digests[k].batch == one->batch &&
             b->digests[k].value != one->value) {
             struct seeds seeds = batch_seeds(one->batch, size);
-            fprintf(stderr,
-                    "raftsim: %s, seeds %" PRIu64 " to %" PRIu64
-                    ": the runs in %s differ from those in the other reports, "
-                    "so one of them is not reproducible\n",
-                    a->path, seeds.first, seeds.last, b_name);
+            complain("%s, seeds %" PRIu64 " to %" PRIu64
+                     ": the runs in %s differ from those in the other reports, "
+                     "so one of them is not reproducible",
+                     a->path, seeds.first, seeds.last, b_name);
             return true;
         }
     }

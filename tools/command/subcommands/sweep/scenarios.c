@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/program/program.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
@@ -68,10 +69,9 @@ void sweep__look_for_changes(struct sweep *sweep)
             memcmp(now, before->bytes, size) != 0) {
             sweep->end =
                 sweep->end == DRIVER_INTERRUPTED ? sweep->end : DRIVER_GIVEN_UP;
-            fprintf(stderr,
-                    "raftsim: %s changed during the sweep, so the report mixes "
-                    "two versions of it\n",
-                    sweep->options.scenarios[i]);
+            complain("%s changed during the sweep, so the report mixes two "
+                     "versions of it",
+                     sweep->options.scenarios[i]);
         }
         free(now);
     }

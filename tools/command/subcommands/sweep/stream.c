@@ -11,6 +11,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 static bool make_folder(struct sweep_streams *streams, const char *folder)
@@ -18,9 +19,8 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
     if (mkdir(folder, 0777) == 0) {
         streams->made_folder = true;
     } else if (errno != EEXIST) {
-        fprintf(stderr, "raftsim: cannot make the directory %s: %s\n", folder,
-                strerror(errno));
-        return false;
+        return complain("cannot make the directory %s: %s", folder,
+                        strerror(errno));
     }
     return true;
 }

@@ -123,10 +123,9 @@ static bool check_shipped_scenarios(const struct test *test)
     char *path = test_plan_path(&test->plan, 0, test_topics[0].scenarios->name);
     bool has = access(path, R_OK) == 0;
     if (!has) {
-        fprintf(stderr,
-                "raftsim: the shipped scenarios are not in %s; install raftsim "
-                "again, or use the command in its build folder\n",
-                test->plan.folder);
+        complain("the shipped scenarios are not in %s; install raftsim again, "
+                 "or use the command in its build folder",
+                 test->plan.folder);
     }
     free(path);
     return has;
@@ -242,10 +241,8 @@ static void advise_on_time(const struct test *test)
         uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
                             test_required_of_shards(verdict) /
                             verdict->required_made;
-        fprintf(
-            stderr,
-            "raftsim: at this pace, --time %s should be enough for the floor\n",
-            sim_duration((needs_us / 10000000 + 1) * 10000000).text);
+        complain("at this pace, --time %s should be enough for the floor",
+                 sim_duration((needs_us / 10000000 + 1) * 10000000).text);
     }
     if (program_is_type(test->type) &&
         !program_declared(test->type).stays_alive) {
