@@ -158,16 +158,13 @@ export class Window {
  * Returns the instants to label on the visible axis, with their x coordinates.
  * @param {Window} window
  * @param {number} room the least distance between two labels, in pixels
- * @returns {{x: number, time_us: number}[]}
  */
 export function ticksOf(window, room) {
   const { axis } = window;
-  const seen = axis.times.filter(
-    (time) => time >= window.from_us && time <= window.to_us,
-  );
+  const seen = axis.times.filter((time) => time >= window.from_us && time <= window.to_us);
+  /** @type {{x: number, time_us: number}[]} */
+  const ticks = [];
   if (axis.folded && seen.length >= 2) {
-    /** @type {{x: number, time_us: number}[]} */
-    const ticks = [];
     for (const time_us of seen) {
       const x = window.x(time_us);
       if (ticks.length === 0 || x - ticks[ticks.length - 1].x >= room) {
@@ -181,7 +178,6 @@ export function ticksOf(window, room) {
   const power = 10 ** Math.floor(Math.log10(least));
   const step = [1, 2, 5, 10].map((n) => n * power).find((n) => n >= least) ?? least;
   const size = Math.max(step, 1);
-  const ticks = [];
   for (let t = Math.ceil(window.from_us / size) * size; t <= window.to_us; t += size) {
     ticks.push({ x: window.x(t), time_us: t });
   }

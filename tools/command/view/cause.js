@@ -13,7 +13,7 @@ import { get, make } from "view/dom";
 import { countedBy, indexesOf, inputOf, operationsOf } from "view/evidence";
 import { barsOf, factList } from "view/facts";
 import { logGrid } from "view/grid";
-import { showSequence } from "view/sequence";
+import { Sequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
 import { faultNotes } from "view/spans";
 import { headlineOf, unmetOf } from "view/summary";
@@ -157,7 +157,7 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
  */
 function logsOf(scene, finding, marked, step, width) {
   const { recording } = scene;
-  if (recording.run.hidesLogs) {
+  if (recording.run.black_box) {
     return "";
   }
   const states = finding.nodes.flatMap((state) => state ?? []);
@@ -315,5 +315,5 @@ export function showCause(scene, found, choose) {
     cause === null ? source && make("section.card.cause", source) : causeCard(scene, cause, width),
     failureCard(scene, evidence, failed, width), threadsOf(scene.diagnosis), printedOf(scene.diagnosis),
   );
-  showSequence(get("sequence"), scene, rows, choose);
+  new Sequence(get("sequence"), scene, rows).build(choose);
 }

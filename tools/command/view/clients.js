@@ -47,7 +47,6 @@ export class Requests {
 function findSilences({ count, called_us, answered_us }) {
   const responses = answered_us.filter((time) => time > 0).sort();
   const silences = [];
-  const lengths = [];
   let next = 0;
   for (let i = 0; i + 1 < responses.length; i++) {
     while (next < count && called_us[next] <= responses[i]) {
@@ -56,13 +55,11 @@ function findSilences({ count, called_us, answered_us }) {
     const asked = next < count ? called_us[next] : Infinity;
     /* With clients that still wait, the silence began with the answer before. */
     const from_us = next > i + 1 ? responses[i] : Math.min(asked, responses[i + 1]);
-    lengths.push(responses[i + 1] - from_us);
     silences.push({ from_us, to_us: responses[i + 1] });
   }
-  const usual = lengths.sort((a, b) => a - b)[lengths.length >> 1] ?? 0;
-  return silences.filter(
-    ({ from_us, to_us }) => to_us - from_us > Math.max(usual * SILENCE_FACTOR, 1000),
-  );
+  const lengths = silences.map(({ from_us, to_us }) => to_us - from_us);
+  const usual = [...lengths].sort((a, b) => a - b)[lengths.length >> 1] ?? 0;
+  return silences.filter((_, i) => lengths[i] > Math.max(usual * SILENCE_FACTOR, 1000));
 }
 
 /**

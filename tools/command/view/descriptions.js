@@ -156,7 +156,7 @@ export function changesOf(recording, record) {
 function describeMessage(recording, message) {
   const { messages, names } = recording.run;
   const kind = names.message[messages.kind[message]];
-  if (recording.run.hidesMessages) {
+  if (recording.run.black_box) {
     return "a message";
   }
   const parts = [`${kind} of term ${messages.term[message]}`];
@@ -221,24 +221,16 @@ export function describeInput(recording, record) {
   }
   const input = names.input[records.input[record]];
   const asks = records.client[record] > 0 ? `client ${records.client[record] - 1}` : "a client";
-  switch (input) {
-    case "message":
-      return message < 0
-        ? "receives a message"
-        : `receives from ${messages.from[message]}: ${describeMessage(recording, message)}`;
-    case "timer":
-      return "its timer fires";
-    case "written":
-      return "learns that a write is durable";
-    case "failed":
-      return "a write failed";
-    case "proposal":
-      return `receives a command of ${asks}`;
-    case "read":
-      return `receives a read of ${asks}`;
-    case "start":
-      return "starts";
-    default:
-      return `receives a request: ${input}`;
-  }
+  const texts = {
+    message: message >= 0
+      ? `receives from ${messages.from[message]}: ${describeMessage(recording, message)}`
+      : "receives a message",
+    timer: "its timer fires",
+    written: "learns that a write is durable",
+    failed: "a write failed",
+    proposal: `receives a command of ${asks}`,
+    read: `receives a read of ${asks}`,
+    start: "starts",
+  };
+  return texts[/** @type {keyof texts} */ (input)] ?? `receives a request: ${input}`;
 }

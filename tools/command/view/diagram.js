@@ -186,7 +186,7 @@ export class Diagram {
           : "down";
         ctx.font = "10px system-ui, sans-serif";
         ctx.fillStyle = theme.muted;
-        const shows = !recording.run.hidesRoles;
+        const shows = !recording.run.black_box;
         ctx.fillText(isUp && !shows ? "up" : role, 8, lane.bar + 20);
         ctx.fillText(shows && state >= 0 ? `term ${records.term[state]}` : "", 8, lane.bar + 32);
       }
@@ -249,7 +249,7 @@ export class Diagram {
   /** Finds room for the numbers of the explained steps, before any other label. */
   #layOutBadges() {
     const { marks, laneOf, window, labels } = this.scene;
-    const sorted = [...marks].reverse().sort((a, b) => Number(b.violates) - Number(a.violates));
+    const sorted = [...marks].reverse().sort((a, b) => Number(b.breach) - Number(a.breach));
     this.badges = sorted.flatMap((mark) => {
       const middle = mark.node === 0 ? AXIS_HEIGHT - 16 : laneOf[mark.node]?.bar;
       const x = window.x(mark.time_us);
@@ -265,7 +265,7 @@ export class Diagram {
     ctx.font = "600 10px system-ui, sans-serif";
     ctx.textAlign = "center";
     for (const { mark, x, y } of this.badges) {
-      ctx.fillStyle = mark.violates ? scene.theme.wrong : scene.theme.ink;
+      ctx.fillStyle = mark.breach ? scene.theme.wrong : scene.theme.ink;
       ctx.beginPath();
       ctx.arc(x, y, BAR / 2, 0, 2 * Math.PI);
       ctx.fill();
@@ -319,10 +319,6 @@ export class Diagram {
    */
   find(x, y) {
     const lane = this.scene.lanes.find((one) => y >= one.top && y < one.top + one.height);
-    return {
-      x: x - GUTTER,
-      lane: lane === undefined ? 0 : lane.node,
-      overview: y >= this.overviewTop - 4,
-    };
+    return { x: x - GUTTER, lane: lane?.node ?? 0, overview: y >= this.overviewTop - 4 };
   }
 }

@@ -94,7 +94,7 @@ export function paintRoles(ctx, scene, lane) {
 export function paintWrites(ctx, scene, lane) {
   const writes = scene.writes[lane.node];
   const { window, theme } = scene;
-  if (writes === null || !lane.wide) {
+  if (!lane.wide) {
     return;
   }
   const first = Math.max(lastUpTo(writes.from, window.from_us), 0);
@@ -154,7 +154,7 @@ export function paintChanges(ctx, scene, lane) {
   const marks = scene.marks.filter((mark) => mark.node === lane.node).reverse();
   for (const record of new Set(marks.map((mark) => mark.record))) {
     const texts = changesOf(recording, record).map((change) => change.text);
-    const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.violates);
+    const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.breach);
     label(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
   }
   for (const { weight, steps } of LABEL_LIMITS) {

@@ -21,16 +21,6 @@ const MARGIN = 5; /* the pixels that must be free on each side of a sampled log 
 const X_OFFSET = 3;
 
 /**
- * Returns the ids of the last entries of the node's log after `record`, the oldest first.
- * @param {Scene} scene
- * @param {number} record
- */
-function lastEntriesAt(scene, record) {
-  const { recording } = scene;
-  return recording.tail(recording.run.records.log[record], MAX_ENTRIES);
-}
-
-/**
  * Draws the last entries of the log that a node has after `record`.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
@@ -42,7 +32,7 @@ function paintLog(ctx, scene, record, x, y) {
   const { recording, theme } = scene;
   const { log, disk, commit, role } = recording.run.records;
   const { index, term } = recording.run.entries;
-  const entries = lastEntriesAt(scene, record);
+  const entries = recording.tail(log[record], MAX_ENTRIES);
   const lacks = role[record] === recording.LEADER ? recording.missingRange(record) : null;
   ctx.textAlign = "center";
   entries.forEach((entry, i) => {
@@ -87,12 +77,12 @@ function paintLog(ctx, scene, record, x, y) {
  */
 export function paintLogs(ctx, scene, lane) {
   const { recording, window, marks, failed } = scene;
-  const { time_us } = recording.run.records;
+  const { time_us, log } = recording.run.records;
   const { changes } = recording.nodes[lane.node];
   const y = lane.bar + BAR / 2 + 15;
   /** @param {number} x @param {number} record @param {number} gap */
   const paintIfFree = (x, record, gap) => {
-    const width = Math.max(lastEntriesAt(scene, record).length, 1) * BOX_SIZE;
+    const width = Math.max(recording.tail(log[record], MAX_ENTRIES).length, 1) * BOX_SIZE;
     if (scene.labels.take({ x: x - gap, y: y - 11, width: width + 2 * gap, height: BOX_SIZE + 11 })) {
       paintLog(ctx, scene, record, x, y);
     }

@@ -38,18 +38,13 @@ export class Page {
     this.scene = new Scene(recording, this.window, marks, data); /* Shared by all views. */
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
     this.diagram = new Diagram(canvas, this.scene); /* The timeline's canvas. */
-    this.listeners = new AbortController(); /* Aborting it removes the event listeners. */
+    this.listeners = new AbortController(); /* Removes the event listeners, for another Page. */
     const { good, text } = headlineOf(data.explanation, data.evidence);
     this.headline = { text, look: good ? "good" : "wrong" }; /* How the run ended; `look` is a CSS class. */
     /** Whether the timeline has been zoomed to its initial span of time. */
     this.isFramed = false;
     /** @type {(record: number) => void} Is called when the user selects a record. */
     this.onChoice = () => {};
-  }
-
-  /** Removes the event listeners, so that another Page can take over. */
-  leave() {
-    this.listeners.abort();
   }
 
   /**
@@ -197,16 +192,12 @@ export class Page {
   step(by, node) {
     const { records } = this.recording.run;
     const { hiddenNodes } = this.scene;
-    let at = this.scene.record + by;
-    while (
-      at >= 0 && at < records.count &&
-      (records.kind[at] !== this.recording.STEP || hiddenNodes.has(records.node[at]) ||
-        (node > 0 && records.node[at] !== node))
-    ) {
-      at += by;
-    }
-    if (at >= 0 && at < records.count) {
-      this.choose(at);
+    for (let at = this.scene.record + by; at >= 0 && at < records.count; at += by) {
+      const isWanted = !hiddenNodes.has(records.node[at]) && (node === 0 || records.node[at] === node);
+      if (records.kind[at] === this.recording.STEP && isWanted) {
+        this.choose(at);
+        return;
+      }
     }
   }
 

@@ -3,28 +3,6 @@
 import { colourOf } from "view/theme";
 
 /**
- * Plots, for each instant, the fraction of reruns that still fail when they repeat the run up to
- * that instant and make other random choices after it. Draws nothing if there were no reruns.
- * @param {CanvasRenderingContext2D} ctx
- * @param {Scene} scene
- * @param {(time_us: number) => number} xOf Converts a virtual time to pixels.
- * @param {number} height The strip's height in pixels.
- */
-function paintFailureRate(ctx, { theme, explanation }, xOf, height) {
-  const { decided } = explanation;
-  if (decided === undefined) {
-    return;
-  }
-  ctx.strokeStyle = theme.wrong;
-  ctx.lineWidth = 1.5;
-  ctx.beginPath();
-  for (const { time_us, failed } of decided.moments) {
-    ctx.lineTo(xOf(time_us), 2 + (height - 5) * (1 - failed / decided.tries));
-  }
-  ctx.stroke();
-}
-
-/**
  * Draws the strip, with a thin row for each node's terms and roles.
  * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
@@ -60,7 +38,18 @@ export function paintOverview(ctx, scene, requests, height) {
   for (const { from_us, to_us } of requests.silences) {
     ctx.fillRect(xOf(from_us), height - 3, Math.max(xOf(to_us) - xOf(from_us), 1), 3);
   }
-  paintFailureRate(ctx, scene, xOf, height);
+  /* The curve is, for each instant, the fraction of reruns that still fail when they repeat the
+   * run up to that instant and make other random choices after it. */
+  if (explanation.decided !== undefined) {
+    const { moments, tries } = explanation.decided;
+    ctx.strokeStyle = theme.wrong;
+    ctx.lineWidth = 1.5;
+    ctx.beginPath();
+    for (const { time_us, failed } of moments) {
+      ctx.lineTo(xOf(time_us), 2 + (height - 5) * (1 - failed / tries));
+    }
+    ctx.stroke();
+  }
   if (explanation.violation) {
     ctx.fillStyle = theme.wrong;
     ctx.fillRect(xOf(explanation.violation.time_us) - 1, 0, 3, height);

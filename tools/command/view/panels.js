@@ -10,7 +10,6 @@ import { get, make } from "view/dom";
 import { countedBy, indexesOf } from "view/evidence";
 import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
-import { WHY_HIDDEN } from "view/records";
 import { faultNotes } from "view/spans";
 import { unmetOf } from "view/summary";
 
@@ -62,13 +61,12 @@ function factsNow({ evidence, recording, record, failed }) {
  */
 export function showLogs(scene) {
   const { recording, record } = scene;
-  if (recording.run.hidesLogs) {
-    get("logs").replaceChildren(make("p", WHY_HIDDEN));
+  if (recording.run.black_box) {
+    get("logs").replaceChildren(make("p", "A black box does not show its roles, terms and logs."));
     return;
   }
   const time_us = recording.run.records.time_us[record];
-  const states = recording.nodes
-    .map((_, node) => (node === 0 ? -1 : recording.stateAt(node, record)))
+  const states = recording.nodeIds.map((node) => recording.stateAt(node, record))
     .flatMap((at) => (at < 0 ? [] : [recording.state(at)]));
   const rows = states.map((state) => {
     const parts = [
@@ -98,32 +96,21 @@ export function buildNarrative(scene, choose) {
   const { violation, property, rule, contract, decided, repeat } = explanation;
   /** @type {(string | Node)[]} */
   const parts = [];
-  if (rule) {
-    parts.push(make("h2", "The rule"), make("p", rule));
+  /** @param {string} title @param {string | null} [text] Without it, there is no section. */
+  const add = (title, text) => text && parts.push(make("h2", title), make("p", text));
+  const guilty = scene.evidence?.cause?.step;
+  add("The rule", rule);
+  if (guilty) {
+    add(`The guilty step, ${guilty.step}`, `Node ${guilty.node} ${guilty.text}.`);
   }
-  if (scene.evidence?.cause) {
-    const { node, step, text } = scene.evidence.cause.step;
-    parts.push(make("h2", `The guilty step, ${step}`), make("p", `Node ${node} ${text}.`));
-  }
-  if (violation) {
-    parts.push(make("h2", "What was violated"), make("p", violation.text));
-  }
-  if (explanation.in_the_way) {
-    parts.push(make("h2", "In the way"), make("p", explanation.in_the_way));
-  }
-  if (property) {
-    parts.push(make("h2", "The property says"), make("p", property));
-  }
+  add("What was violated", violation?.text);
+  add("In the way", explanation.in_the_way);
+  add("The property says", property);
   for (const item of unmetOf(explanation)) {
-    parts.push(make("h2", `Expected: ${item.pointer}`), make("p", `${item.text}.`));
-    if (item.in_the_way) {
-      parts.push(make("h2", "In the way"), make("p", item.in_the_way));
-    }
+    add(`Expected: ${item.pointer}`, `${item.text}.`);
+    add("In the way", item.in_the_way);
   }
-  if (contract) {
-    const title = scene.evidence?.cause || explanation.headline ? "What went wrong" : "The node broke its contract";
-    parts.push(make("h2", title), make("p", contract));
-  }
+  add(guilty || explanation.headline ? "What went wrong" : "The node broke its contract", contract);
   if (marks.length > 0) {
     const items = marks.map((mark) => {
       const who = mark.node === 0 ? "" : `node ${mark.node} `;
@@ -132,7 +119,7 @@ export function buildNarrative(scene, choose) {
         make("span.number", `${mark.number}`),
         make("span", make("time", `${secondsOf(mark.time_us)} `), make("b", who), mark.text),
       );
-      button.classList.toggle("violation", mark.violates);
+      button.classList.toggle("violation", mark.breach);
       button.dataset.record = `${mark.record}`;
       button.addEventListener("click", () => choose(mark.record));
       return make("li", button);
@@ -141,13 +128,10 @@ export function buildNarrative(scene, choose) {
   }
   if (decided) {
     const always = decided.moments[0].failed === decided.tries;
-    parts.push(
-      make("h2", "When it was decided"),
-      make("p", always
-        ? "The faults alone lead to it, whatever chance does."
-        : `From ${secondsOf(decided.always_us)} on, it fails whatever chance does. The red curve ` +
-          "below shows how often it fails if chance goes another way from a moment on."),
-    );
+    add("When it was decided", always
+      ? "The faults alone lead to it, whatever chance does."
+      : `From ${secondsOf(decided.always_us)} on, it fails whatever chance does. The red curve ` +
+        "below shows how often it fails if chance goes another way from a moment on.");
   }
   if (repeat) {
     parts.push(make("h2", "To run it again"), make("code", repeat));

@@ -24,25 +24,20 @@ function recordNear({ scene }, x, node) {
   const { recording, window } = scene;
   const { time_us, kind } = recording.run.records;
   const after = recording.recordAt(window.time(x));
+  if (node === 0) {
+    return Math.max(after, 0);
+  }
+  const { records } = recording.nodes[node];
+  const position = lastUpTo(records, after) + 1;
   let best = -1;
   let distance = Infinity;
-  /** @param {number} record */
-  const weigh = (record) => {
+  for (const record of records.slice(Math.max(position - 60, 0), position + 60)) {
     const penalty = changesOf(recording, record).length > 0 ? 0 : 4;
     const away = Math.abs(window.x(time_us[record]) - x) + penalty;
     if (kind[record] === recording.STEP && away < distance) {
       best = record;
       distance = away;
     }
-  };
-  if (node === 0) {
-    weigh(Math.max(after, 0));
-    return best < 0 ? Math.max(after, 0) : best;
-  }
-  const { records } = recording.nodes[node];
-  const position = lastUpTo(records, after) + 1;
-  for (let i = Math.max(position - 60, 0); i < Math.min(position + 60, records.length); i++) {
-    weigh(records[i]);
   }
   return best;
 }

@@ -27,8 +27,8 @@ export function lastUpTo(list, value) {
 /**
  * The records of one node.
  * @typedef {Object} NodeRecords
- * @property {Int32Array} records All its records, ascending.
- * @property {Int32Array} changes Those that change its log, its commit index or whether it is up.
+ * @property {number[]} records All its records, ascending.
+ * @property {number[]} changes Those that change its log, its commit index or whether it is up.
  */
 
 /** A run, with indexes for looking things up in it. */
@@ -64,7 +64,8 @@ export class Recording {
     /** @type {Map<number, string>} The text of each client command, by entry. */
     this.commands = new Map();
     /** @type {NodeRecords[]} The records of each node, by node id. */
-    this.nodes = this.#sort();
+    this.nodes = Array.from({ length: run.nodes + 1 }, () => ({ records: [], changes: [] }));
+    this.#sort();
     /** By step number: the message that the step received, or -1. */
     this.received = new Int32Array(this.stepRecords.length).fill(-1);
     for (let i = 0; i < run.messages.count; i++) {
@@ -96,20 +97,16 @@ export class Recording {
 
   /** Sorts the records by node. */
   #sort() {
-    const { records, nodes, events } = this.run;
-    /** @type {number[][]} */
-    const all = Array.from({ length: nodes + 1 }, () => []);
-    /** @type {number[][]} */
-    const changes = Array.from({ length: nodes + 1 }, () => []);
+    const { records, events } = this.run;
     const texts = events[Symbol.iterator]();
     for (let i = 0; i < records.count; i++) {
-      const node = records.node[i];
       const kind = records.kind[i];
       if (kind === this.EVENT) {
         this.events.set(i, texts.next().value ?? "");
         continue;
       }
-      const before = all[node].length > 0 ? all[node][all[node].length - 1] : -1;
+      const own = this.nodes[records.node[i]];
+      const before = own.records.at(-1) ?? -1;
       this.previous[i] = before;
       this.up[i] =
         kind === this.CRASH ? 0 : kind === this.DURABLE ? this.up[before] ?? 0 : 1;
@@ -122,14 +119,10 @@ export class Recording {
         records.commit[i] !== records.commit[before] ||
         this.up[i] !== this.up[before]
       ) {
-        changes[node].push(i);
+        own.changes.push(i);
       }
-      all[node].push(i);
+      own.records.push(i);
     }
-    return all.map((list, node) => ({
-      records: Int32Array.from(list),
-      changes: Int32Array.from(changes[node]),
-    }));
   }
 
   #findCommitted() {
@@ -189,9 +182,8 @@ export class Recording {
     const { entries } = this.run;
     /** @type {number[]} */
     const tail = [];
-    for (let entry = log; entry > 0 && tail.length < count; ) {
+    for (let entry = log; entry > 0 && tail.length < count; entry = entries.parent[entry]) {
       tail.unshift(entry);
-      entry = entries.parent[entry];
     }
     return tail;
   }

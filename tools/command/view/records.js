@@ -96,9 +96,7 @@
  * @property {{record: string[], outcome: string[], entry: string[], input: string[],
  *   role: string[], message: string[]}} names The names of the codes in the tables' columns.
  * @property {number} nodes The number of nodes.
- * @property {boolean} hidesRoles     Whether the nodes hide their roles and terms.
- * @property {boolean} hidesLogs      Whether they hide their logs and commit indexes.
- * @property {boolean} hidesMessages  Whether their messages are opaque.
+ * @property {boolean} [black_box] Whether the nodes hide their roles, terms, logs and messages.
  * @property {number} from_us   The time of the first record.
  * @property {number} end_us    The time at which the records end.
  * @property {number} whole_us  When the run ended; later than `end_us` if its end is left out.
@@ -179,20 +177,12 @@ export function decodeDeltas(columns) {
   const table = { count: 0 };
   for (const [name, differences] of Object.entries(columns)) {
     const Values = WIDE_COLUMNS.has(name) ? Float64Array : Int32Array;
-    const values = new Values(differences.length);
     let value = 0;
-    for (let i = 0; i < differences.length; i++) {
-      value += differences[i];
-      values[i] = value;
-    }
-    table[name] = values;
-    table.count = values.length;
+    table[name] = new Values(differences).map((difference) => (value += difference));
+    table.count = differences.length;
   }
   return table;
 }
-
-/** The page shows this in place of the logs if the tested nodes do not report their state. */
-export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
 
 /**
  * Decodes the tables of a run.
@@ -200,12 +190,8 @@ export const WHY_HIDDEN = "A black box does not show its roles, terms and logs."
  * @returns {Run}
  */
 export function readRun(data) {
-  const isOpaque = data.black_box === true;
   return {
     ...data,
-    hidesRoles: isOpaque,
-    hidesLogs: isOpaque,
-    hidesMessages: isOpaque,
     records: decodeDeltas(data.records),
     messages: decodeDeltas(data.messages),
     repeats: decodeDeltas(data.repeats),

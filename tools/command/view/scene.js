@@ -17,14 +17,9 @@ import { readTheme } from "view/theme";
  */
 
 /**
- * A numbered step of the failure's explanation, as the timeline marks it.
- * @typedef {Object} Mark
- * @property {number} number Its position in the explanation, from 1.
- * @property {number} record The record of the step.
- * @property {number} time_us Its virtual time.
- * @property {number} node    0 for a fault or another event of the whole cluster
- * @property {boolean} violates Whether the step breaks a rule of Raft.
- * @property {string} text    the line of the explanation
+ * A line of the failure's explanation, as the timeline marks it: with its `number`, from 1, and
+ * the `record` of its step. `node` is 0 for a fault or another event of the whole cluster.
+ * @typedef {import("view/records").NarrativeLine & {number: number, record: number, node: number}} Mark
  */
 
 /** Heights in pixels. */
@@ -68,7 +63,7 @@ export class Scene {
     /** By node id: the time spans of its roles, its faults, and its unfinished disk writes. */
     this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(recording, node))];
     this.faults = [[], ...nodes.map((node) => faultsOf(recording, node))];
-    this.writes = [null, ...nodes.map((node) => writesOf(recording, node))];
+    this.writes = [{ from: [], to: [] }, ...nodes.map((node) => writesOf(recording, node))];
     /** The record of the step that violated a property, or -1. */
     this.failed = explanation.violation
       ? recording.stepRecords[explanation.violation.step] ?? -1

@@ -57,11 +57,11 @@ function textWidthOf(element) {
 }
 
 /** Lays out and draws one diagram. */
-class Sequence {
+export class Sequence {
   /**
    * @param {HTMLElement} container
    * @param {Scene} scene
-   * @param {Row[]} rows
+   * @param {Row[]} rows At least one row, sorted by time.
    */
   constructor(container, scene, rows) {
     this.container = container;
@@ -330,15 +330,4 @@ class Sequence {
       label.setAttribute("y", `${box.y + 10}`);
     }
   }
-}
-
-/**
- * Draws the diagram into `container`. A click on a row calls `choose`.
- * @param {HTMLElement} container
- * @param {Scene} scene
- * @param {Row[]} rows At least one row, sorted by time.
- * @param {(step: Step) => void} choose
- */
-export function showSequence(container, scene, rows, choose) {
-  new Sequence(container, scene, rows).build(choose);
 }

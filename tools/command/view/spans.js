@@ -70,7 +70,7 @@ export function writesOf(recording, node) {
   if (from.length > to.length) {
     to.push(recording.run.end_us);
   }
-  return { from: Float64Array.from(from), to: Float64Array.from(to) };
+  return { from, to };
 }
 
 /**
@@ -80,23 +80,12 @@ export function writesOf(recording, node) {
  */
 function describeCuts(blocked, node) {
   const to = new Set(blocked.filter(([from]) => from === node).map(([, other]) => other));
-  const from = new Set(
-    blocked.filter(([, other]) => other === node).map(([other]) => other),
-  );
-  const both = [...to].filter((other) => from.has(other));
-  const parts = [];
-  if (both.length > 0) {
-    parts.push(`cut off from ${both.join(", ")}`);
-  }
-  const deaf = [...from].filter((other) => !to.has(other));
-  if (deaf.length > 0) {
-    parts.push(`does not hear ${deaf.join(", ")}`);
-  }
-  const mute = [...to].filter((other) => !from.has(other));
-  if (mute.length > 0) {
-    parts.push(`not heard by ${mute.join(", ")}`);
-  }
-  return parts.join("; ");
+  const from = new Set(blocked.filter(([, other]) => other === node).map(([other]) => other));
+  return Object.entries({
+    "cut off from": [...to].filter((other) => from.has(other)),
+    "does not hear": [...from].filter((other) => !to.has(other)),
+    "not heard by": [...to].filter((other) => !from.has(other)),
+  }).flatMap(([text, others]) => (others.length > 0 ? `${text} ${others.join(", ")}` : [])).join("; ");
 }
 
 /**
@@ -110,28 +99,19 @@ function faultsIn(conditions, node, nodes) {
   if (conditions.down.includes(node)) {
     return [{ kind: "down", text: "down", severe: true }];
   }
-  /** @type {{kind: Fault["kind"], text: string, severe: boolean}[]} */
-  const faults = [];
-  if (conditions.paused.includes(node)) {
-    faults.push({ kind: "paused", text: "paused", severe: true });
-  }
-  const cuts = describeCuts(conditions.blocked, node);
-  if (cuts !== "") {
-    const lost = new Set(conditions.blocked.filter((link) => link.includes(node)).flat());
-    faults.push({ kind: "cut", text: cuts, severe: 2 * (lost.size - 1) >= nodes });
-  }
-  if (conditions.hung.includes(node)) {
-    faults.push({ kind: "disk", text: "disk hangs", severe: true });
-  } else if (conditions.disks.includes(node)) {
-    faults.push({ kind: "disk", text: "disk slow or failing", severe: false });
-  }
-  if (conditions.clocks.includes(node)) {
-    faults.push({ kind: "clock", text: "clock runs wrong", severe: false });
-  }
-  if (conditions.no_clients.includes(node)) {
-    faults.push({ kind: "clients", text: "no clients", severe: false });
-  }
-  return faults;
+  const { paused, blocked, hung, disks, clocks, no_clients } = conditions;
+  const lost = [...new Set(blocked.filter((link) => link.includes(node)).flat())];
+  /** @type {(Omit<Fault, "from_us" | "to_us"> & {at: number[]})[]} Each holds `at` some nodes. */
+  const faults = [
+    { at: paused, kind: "paused", text: "paused", severe: true },
+    { at: lost, kind: "cut", text: describeCuts(blocked, node), severe: 2 * (lost.length - 1) >= nodes },
+    hung.includes(node)
+      ? { at: hung, kind: "disk", text: "disk hangs", severe: true }
+      : { at: disks, kind: "disk", text: "disk slow or failing", severe: false },
+    { at: clocks, kind: "clock", text: "clock runs wrong", severe: false },
+    { at: no_clients, kind: "clients", text: "no clients", severe: false },
+  ];
+  return faults.filter(({ at }) => at.includes(node));
 }
 
 /**
@@ -154,28 +134,18 @@ export function faultNotes(recording, time_us, node) {
  */
 export function faultsOf(recording, node) {
   const { conditions, end_us } = recording.run;
-  /** @type {Fault[]} */
-  const faults = [];
-  /** @type {Map<string, Fault>} */
-  let open = new Map();
-  for (const next of conditions) {
-    /** @type {Map<string, Fault>} */
-    const now = new Map();
-    for (const found of faultsIn(next, node, recording.run.nodes)) {
-      const key = `${found.kind} ${found.text}`;
-      const known = open.get(key);
-      const fault = known ?? { from_us: next.time_us, to_us: end_us, ...found };
-      if (known === undefined) {
-        faults.push(fault);
-      }
-      now.set(key, fault);
-    }
-    for (const [key, fault] of open) {
-      if (!now.has(key)) {
-        fault.to_us = next.time_us;
-      }
-    }
-    open = now;
-  }
-  return faults.filter((fault) => fault.to_us > fault.from_us);
+  /** @type {Set<Fault>} */
+  const faults = new Set();
+  /** @type {Fault[]} The faults of the latest conditions, which the next ones may prolong. */
+  let open = [];
+  conditions.forEach((next, i) => {
+    const to_us = conditions[i + 1]?.time_us ?? end_us;
+    const earlier = open;
+    open = faultsIn(next, node, recording.run.nodes).map((found) => {
+      const known = earlier.find(({ text }) => text === found.text);
+      return Object.assign(known ?? { from_us: next.time_us, ...found }, { to_us });
+    });
+    open.forEach((fault) => faults.add(fault));
+  });
+  return [...faults].filter((fault) => fault.to_us > fault.from_us);
 }

@@ -40,14 +40,8 @@ export function recordOf(recording, line) {
  * @returns {Mark[]}
  */
 export function marksOf(recording, explanation) {
-  return (explanation.steps ?? []).map((line, i) => ({
-    number: i + 1,
-    record: recordOf(recording, line),
-    time_us: line.time_us,
-    node: line.node ?? 0,
-    violates: line.breach,
-    text: line.text,
-  }));
+  return (explanation.steps ?? []).map((line, i) =>
+    ({ ...line, number: i + 1, record: recordOf(recording, line), node: line.node ?? 0 }));
 }
 
 /**

@@ -220,26 +220,6 @@ static void print_result(const struct subject *subject,
     origin_print(origin_of_subject(subject, "view"), stderr);
 }
 
-static enum exit_code write_page(struct view *view, const char *path,
-                                 const struct death *death)
-{
-    struct runner_outcome outcome;
-    struct sim_json_writer json = {0};
-    struct excerpt excerpt = {.base = {write_excerpt},
-                              .limit = view->max_bytes};
-    size_t size;
-    put_run(&json, view, death, &excerpt, &outcome);
-    char *page = page_make(json.text, json.size, &size);
-    sim_json_writer_clear(&json);
-    bool written = atomic_file_write(path, page, size);
-    free(page);
-    if (!written) {
-        return EXIT_BAD_INPUT;
-    }
-    print_result(&view->subject, &excerpt, path, size);
-    return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
-}
-
 struct page_work {
     struct isolated_work base;
     struct view *view;
@@ -247,10 +227,25 @@ struct page_work {
     const struct death *death;
 };
 
-static enum exit_code write_page_in_child(struct isolated_work *self)
+static enum exit_code write_page(struct isolated_work *self)
 {
-    struct page_work *work = (struct page_work *)self;
-    return write_page(work->view, work->path, work->death);
+    const struct page_work *work = (struct page_work *)self;
+    struct view *view = work->view;
+    struct runner_outcome outcome;
+    struct sim_json_writer json = {0};
+    struct excerpt excerpt = {.base = {write_excerpt},
+                              .limit = view->max_bytes};
+    size_t size;
+    put_run(&json, view, work->death, &excerpt, &outcome);
+    char *page = page_make(json.text, json.size, &size);
+    sim_json_writer_clear(&json);
+    bool written = atomic_file_write(work->path, page, size);
+    free(page);
+    if (!written) {
+        return EXIT_BAD_INPUT;
+    }
+    print_result(&view->subject, &excerpt, work->path, size);
+    return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
 /* Writes the page in a child. If the node ends that process, the page shows the
@@ -258,13 +253,13 @@ static enum exit_code write_page_in_child(struct isolated_work *self)
 static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;
-    struct page_work work = {{write_page_in_child}, view, path, NULL};
+    struct page_work work = {{write_page}, view, path, NULL};
     struct death death;
     struct death again;
     char text[DEATH_TEXT_SIZE];
     enum exit_code code;
     if (!isolation_is_needed_for(&subject->artifact, &subject->runner)) {
-        return write_page(view, path, NULL);
+        return write_page(&work.base);
     }
     if (failure_is_hang(&subject->artifact.failure)) {
         complain("%s: the node hung, so there are no records to show; use "

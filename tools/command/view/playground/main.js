@@ -150,7 +150,7 @@ class Playground {
     this.now_us = Math.min(this.now_us, data.run.end_us);
     this.horizon_us = data.run.end_us;
     get("hash").textContent = this.isOver ? `hash ${data.hash}` : "";
-    this.page?.leave();
+    this.page?.listeners.abort();
     this.page = new Page(data);
     this.verdict = this.page.headline;
     this.page.headline = HINT;
