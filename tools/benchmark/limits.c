@@ -119,17 +119,6 @@ static void transmit(struct world *world, raft_id from, raft_id to,
     add_event(&world->events, &event, bytes);
 }
 
-static void count_applied(struct server *server,
-                          const struct raft_output *output)
-{
-    for (uint32_t i = 0; i < output->apply.n_entries; i++) {
-        if (output->apply.entries[i].kind == RAFT_ENTRY_COMMAND) {
-            server->commands++;
-        }
-    }
-    server->applied = output->apply.first_index + output->apply.n_entries - 1;
-}
-
 static void handle_output(struct world *world, raft_id id,
                           const struct raft_output *output)
 {
@@ -162,7 +151,12 @@ static void handle_output(struct world *world, raft_id id,
         add_event(&world->events, &event, NULL);
         break;
     case RAFT_OUTPUT_APPLY:
-        count_applied(server, output);
+        for (uint32_t i = 0; i < output->apply.n_entries; i++) {
+            server->commands +=
+                output->apply.entries[i].kind == RAFT_ENTRY_COMMAND;
+        }
+        server->applied =
+            output->apply.first_index + output->apply.n_entries - 1;
         break;
     case RAFT_OUTPUT_RESTORE:
         server->applied = output->restore.position.index;

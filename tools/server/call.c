@@ -21,29 +21,6 @@ static bool fail(struct buffer *reply, const char *why)
     return false;
 }
 
-static int connect_to(const char *text)
-{
-    struct sockaddr_storage address;
-    const struct timeval timeout = {.tv_sec = TIMEOUT_S};
-    if (!address_parse(text, &address)) {
-        errno = EINVAL;
-        return -1;
-    }
-    int file = socket(address.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (file >= 0 &&
-        (setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout) !=
-             0 ||
-         setsockopt(file, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout) !=
-             0 ||
-         connect(file, (struct sockaddr *)&address, sizeof address) != 0)) {
-        int reason = errno;
-        close(file);
-        errno = reason;
-        return -1;
-    }
-    return file;
-}
-
 /* Returns whether the reply is complete. If so, only its content is kept. */
 static bool unwrap_if_complete(struct buffer *reply)
 {
@@ -102,12 +79,21 @@ bool call_server(const char *address, struct buffer *reply, const char *format,
     if ((size_t)size >= sizeof request) {
         return fail(reply, "the request is too long");
     }
-    int file = connect_to(address);
+    struct sockaddr_storage to;
+    if (!address_parse(address, &to)) {
+        return fail(reply, strerror(EINVAL));
+    }
+    int file = socket(to.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (file < 0) {
         return fail(reply, strerror(errno));
     }
-    bool done = write(file, request, (size_t)size) == (ssize_t)size &&
-                write(file, "\r\n", 2) == 2;
+    const struct timeval limit = {.tv_sec = TIMEOUT_S};
+    bool done =
+        setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit) == 0 &&
+        setsockopt(file, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit) == 0 &&
+        connect(file, (struct sockaddr *)&to, sizeof to) == 0 &&
+        write(file, request, (size_t)size) == (ssize_t)size &&
+        write(file, "\r\n", 2) == 2;
     done = done ? receive(file, reply) : fail(reply, strerror(errno));
     close(file);
     return done;

@@ -9,19 +9,11 @@
 
 static const char *role_of(const struct server *server)
 {
-    if (server->raft == NULL) {
-        return "stopped";
-    }
-    switch (server->view.role) {
-    case RAFT_FOLLOWER:
-        return "follower";
-    case RAFT_PRE_CANDIDATE:
-    case RAFT_CANDIDATE:
-        return "candidate";
-    case RAFT_LEADER:
-        break;
-    }
-    return "leader";
+    static const char *const names[] = {[RAFT_FOLLOWER] = "follower",
+                                        [RAFT_PRE_CANDIDATE] = "candidate",
+                                        [RAFT_CANDIDATE] = "candidate",
+                                        [RAFT_LEADER] = "leader"};
+    return server->raft == NULL ? "stopped" : names[server->view.role];
 }
 
 /* Returns a server's state of membership. It joins with an entry of the state

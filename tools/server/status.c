@@ -15,12 +15,8 @@ static void value_of(const char *info, const char *name, char *value,
     char line[64];
     snprintf(line, sizeof line, "\n%s:", name);
     const char *begin = strstr(info, line);
-    size_t length = 0;
-    if (begin != NULL) {
-        begin += strlen(line);
-        length = strcspn(begin, "\r\n");
-    }
-    snprintf(value, size, "%.*s", (int)length, begin == NULL ? "" : begin);
+    begin = begin == NULL ? "" : begin + strlen(line);
+    snprintf(value, size, "%.*s", (int)strcspn(begin, "\r\n"), begin);
 }
 
 static void print_server(const char *id, const char *address, const char *kind)

@@ -41,13 +41,6 @@ static bool fail_with_sqlite_error(struct table *table)
     return false;
 }
 
-/* Returns 1 for the next row, 0 at the end, and -1 for an error. */
-static int next_row(sqlite3_stmt *rows)
-{
-    int result = sqlite3_step(rows);
-    return result == SQLITE_ROW ? 1 : result == SQLITE_DONE ? 0 : -1;
-}
-
 static bool load_metadata(struct table *table, sqlite3_stmt *row, void *to)
 {
     struct table_content *content = to;
@@ -111,10 +104,10 @@ static bool load_row(struct table *table, const char *query,
     if (sqlite3_prepare_v2(table->file, query, -1, &row, NULL) != SQLITE_OK) {
         return fail_with_sqlite_error(table);
     }
-    int found = next_row(row);
-    bool done = found == 1   ? load(table, row, to)
-                : found == 0 ? fail_as_damaged(table, "a row")
-                             : fail_with_sqlite_error(table);
+    int found = sqlite3_step(row);
+    bool done = found == SQLITE_ROW    ? load(table, row, to)
+                : found == SQLITE_DONE ? fail_as_damaged(table, "a row")
+                                       : fail_with_sqlite_error(table);
     sqlite3_finalize(row);
     return done;
 }
@@ -147,10 +140,10 @@ static bool load_entries(struct table *table, struct table_content *content,
     content->entries =
         memory_resize(content->entries, (n + 1) * sizeof *content->entries);
     for (uint64_t i = 0; i < n && sound; i++) {
-        int found = next_row(rows);
-        if (found < 0) {
+        int found = sqlite3_step(rows);
+        if (found != SQLITE_ROW && found != SQLITE_DONE) {
             sound = fail_with_sqlite_error(table);
-        } else if (found == 0 ||
+        } else if (found == SQLITE_DONE ||
                    !load_entry(rows, state->first_index + i,
                                &content->entries[i], &content->data)) {
             sound = fail_as_damaged(table, "an entry of the log");
