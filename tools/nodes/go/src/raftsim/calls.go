@@ -45,9 +45,7 @@ func (n *Node) Call(to int, request *Message, timeout time.Duration) *Message {
 func (n *Node) call(p *packet, timeout time.Duration) *Message {
 	c := &n.calls
 	if timeout == 0 {
-		if timeout = n.ElectionMin / 3; timeout < 2*c.slowest {
-			timeout = 2 * c.slowest
-		}
+		timeout = max(n.ElectionMin/3, 2*c.slowest)
 	}
 	if c.count++; c.waiting == nil {
 		c.waiting = map[uint64]*call{}
@@ -84,13 +82,8 @@ func (n *Node) receive(from int, p *packet) {
 	c := &n.calls
 	switch key := [2]uint64{uint64(from), p.Call}; {
 	case p.IsReply && p.Call/1e9 == uint64(n.Life):
-		trip := time.Duration(n.clock.now - int64(p.CalledAt)*1000)
-		if longest := longestTrip * n.ElectionMin; trip > longest {
-			trip = longest
-		}
-		if c.slowest -= c.slowest / 16; trip > c.slowest {
-			c.slowest = trip
-		}
+		trip := min(time.Duration(n.clock.now-int64(p.CalledAt)*1000), longestTrip*n.ElectionMin)
+		c.slowest = max(c.slowest-c.slowest/16, trip)
 		if waiting := c.waiting[p.Call]; waiting != nil {
 			waiting.reply = &p.Message
 			n.clock.ring(waiting.timeout)

@@ -56,20 +56,13 @@ func (c *clock) setDay(day int64) {
 func (c *clock) alarm(after time.Duration) *alarm {
 	a := &alarm{at: c.now + int64(after), rung: make(chan struct{})}
 	c.alarms = append(c.alarms, a)
-	c.noteWait(int64(after))
+	c.longest = max(c.longest, int64(after))
 	return a
-}
-
-// noteWait raises c.longest to this duration.
-func (c *clock) noteWait(wait int64) {
-	if wait > c.longest {
-		c.longest = wait
-	}
 }
 
 // longerWait returns the longest wait so far in microseconds, or 0 if that is already reported to raftsim.
 func (c *clock) longerWait() int64 {
-	if c.noteWait(longestTimer()); c.longest == c.reportedLongest {
+	if c.longest = max(c.longest, longestTimer()); c.longest == c.reportedLongest {
 		return 0
 	}
 	c.reportedLongest = c.longest
@@ -103,14 +96,9 @@ func (c *clock) runUntilIdle() { c.timer = awaitIdle() }
 
 // next returns the instant of the earliest timer or alarm, or never.
 func (c *clock) next() int64 {
-	next := never
-	if c.timer < next {
-		next = c.timer
-	}
+	next := min(never, c.timer)
 	for _, a := range c.alarms {
-		if a.at < next {
-			next = a.at
-		}
+		next = min(next, a.at)
 	}
 	return next
 }
@@ -144,10 +132,7 @@ func shortestSleep() int64 { return int64(theNode.ElectionMin/256) + 1 }
 // advance moves the clock to now. Deferred timers run at their own times; later ones late, as after a pause.
 func (c *clock) advance(now int64) {
 	for {
-		next := c.timer
-		if next < c.now+shortestSleep() {
-			next = c.now + shortestSleep()
-		}
+		next := max(c.timer, c.now+shortestSleep())
 		if next >= now || next >= c.deferredUntil {
 			break
 		}

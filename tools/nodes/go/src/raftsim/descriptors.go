@@ -255,10 +255,7 @@ func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to end
 func (k *kernel) writeStream(fd int, data []byte, blocks bool) (written uintptr, _ errno) {
 	for {
 		part := data[written:]
-		if len(part) > offeredBytes {
-			part = part[:offeredBytes]
-		}
-		size, err := k.ask("write", fd, part)
+		size, err := k.ask("write", fd, part[:min(len(part), offeredBytes)])
 		switch written += size; {
 		case err == syscall.EAGAIN && blocks:
 			k.await()

@@ -93,9 +93,7 @@ func (t *scheduler) maybePreempt(s *sites.Site) {
 	} else if role == mayOwnState { // all else may wait for it
 		longest /= 2
 	}
-	if p.shareUsedUntil < now {
-		p.shareUsedUntil = now
-	}
+	p.shareUsedUntil = max(p.shareUsedUntil, now)
 	p.isActive = true
 	p.shareUsedUntil += preemptionShare * t.delay(longest, 2<<t.draws.preemption.Intn(4), s.UsesChannel)
 	p.isActive = false
@@ -111,9 +109,7 @@ func (n *Node) Late(call string) time.Duration {
 		return 0
 	}
 	wait := 1 + chance.Int63n(int64(n.ElectionMin))
-	if wait > p.until-now { // the wait for progress begins then
-		wait = p.until - now
-	}
+	wait = min(wait, p.until-now) // the wait for progress begins then
 	p.serviceShareUsedUntil, n.step.output.Preempted = now+lateShare*wait, "the service's call of "+call
 	return time.Duration(wait)
 }

@@ -127,6 +127,21 @@ func contains[T comparable](list []T, item T) bool {
 	return false
 }
 
+// Go has min and max only from 1.21 on.
+func min[T ~int | ~int64 | ~uint64](a, b T) T {
+	if a < b {
+		return a
+	}
+	return b
+}
+
+func max[T ~int | ~int64 | ~uint64](a, b T) T {
+	if a > b {
+		return a
+	}
+	return b
+}
+
 // substituted describes each library that the build took in place of a module that was not downloaded.
 var substituted []string
 

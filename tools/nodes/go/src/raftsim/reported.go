@@ -66,10 +66,7 @@ func (s *reported) update(now State, hides []string, a *output) {
 
 // unchanged counts the entries at the start of s.log that the Raft still has.
 func (s *reported) unchanged() int {
-	same := len(s.log)
-	if length := int(s.state.Last - s.state.Snapshot.Index); length < same {
-		same = length
-	}
+	same := min(len(s.log), int(s.state.Last-s.state.Snapshot.Index))
 	compare := func(end int) {
 		for i := end - 1; i >= 0 && (i >= end-comparedEntries || same == i+1); i-- {
 			if entry := s.state.Entry(s.state.Snapshot.Index + uint64(i) + 1); !entry.equals(&s.log[i]) {

@@ -121,9 +121,7 @@ func (s *shadow) complete(output []byte, p *pipe) {
 		p.write(output[:end])
 		p.write(append(s.buffer[:0], `,"watched":`...))
 		for part := s.buffer[:]; s.size > 0; s.size -= uint64(len(part)) {
-			if s.size < uint64(len(part)) {
-				part = part[:s.size]
-			}
+			part = part[:min(s.size, uint64(len(part)))]
 			if !s.move(syscall.SYS_RECVFROM, part) {
 				exit(2)
 			}
@@ -151,9 +149,7 @@ func (n *Node) peek() tracing.State {
 	if state.Role == "" && state.Leads {
 		state.Role = "leader"
 	}
-	if state.Last < state.Snapshot.Index {
-		state.Last = state.Snapshot.Index
-	}
+	state.Last = max(state.Last, state.Snapshot.Index)
 	return tracing.State{Term: int64(state.Term), Vote: unlessHidden("vote", state.Vote),
 		Role: unlessHidden("role", role[state.Role]), Commit: unlessHidden("commit", int(state.Commit)),
 		Applied: int64(state.Applied), Snapshot: state.Snapshot.Index, Last: state.Last,

@@ -120,9 +120,7 @@ func (n *Node) skipTime(limit int64, complaint string) {
 	if next >= limit {
 		Fail("%s", complaint)
 	}
-	if next < n.clock.now+shortestSleep() {
-		next = n.clock.now + shortestSleep()
-	}
+	next = max(next, n.clock.now+shortestSleep())
 	if n.step.start.Day != 0 {
 		n.kernel.ask("skip", int(next/1000-n.clock.now/1000))
 	}
@@ -276,9 +274,7 @@ func (n *Node) state() State {
 	if state.Leader == n.ID || state.Leader < 0 || state.Leader > n.Nodes {
 		state.Leader = 0
 	}
-	if state.Last < state.Snapshot.Index {
-		state.Last = state.Snapshot.Index
-	}
+	state.Last = max(state.Last, state.Snapshot.Index)
 	return state
 }
 
