@@ -360,7 +360,10 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
         may_compact = role == "leader" or commit > self.commit or not sent_to
         self.read_log(self.elements_of(log), may_compact, output)
         if self.term <= 1 and self.node.first_start:
-            self.check_first(term, commit)
+            if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
+                problems.suspect(
+                    "commands", f"state() says that {commit} entries are committed in an "
+                    f"empty log. Subtract {commit} from its last value.")
             self.check_numbering(role, term, name, vote, sent_to)
         self.role, self.term, self.vote, self.commit = role, term, vote, commit
         self.shown.add("state")
@@ -374,13 +377,6 @@ class Observer:  # holds the last reported state, and puts changes in each outpu
             output["vote"] = self.vote
         if scheduler.unfinished:
             output["unfinished"] = True
-
-    def check_first(self, term: int, commit: int) -> None:
-        """Flags a commit index above 0 in an empty log before the first election."""
-        if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
-            problems.suspect("commands",
-                             f"state() says that {commit} entries are committed "
-                             f"in an empty log. Subtract {commit} from its last value.")
 
     def check_numbering(self, role: str, term: int, name: Any, vote: int,
                         sent_to: set[int]) -> None:
