@@ -16,7 +16,6 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/base/text.h"
 #include "sim/clients/internal.h"
 #include "sim/model/kv.h"
 
@@ -130,9 +129,7 @@ static bool take_call(struct client *client, uint32_t attempt,
         return false;
     }
     *call = client->calls[end - 1];
-    memmove(&client->calls[end - 1], &client->calls[end],
-            (client->n_calls - end) * sizeof *client->calls);
-    client->n_calls--;
+    SIM_REMOVE(client->calls, client->n_calls, end - 1, 1);
     return true;
 }
 

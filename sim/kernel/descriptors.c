@@ -1,7 +1,6 @@
 /* Keeps a simulated kernel's descriptor table, hands out poll() events and the
  * results of finished syncs, and implements close, dup, read and write. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/kernel/internal.h"
@@ -163,8 +162,7 @@ bool sim_kernel_next_synced(struct sim_kernel *kernel, int64_t *ticket,
     *ticket = kernel->syncs[0].ticket;
     *result = kernel->syncs[0].result;
     kernel->n_done--;
-    memmove(kernel->syncs, kernel->syncs + 1,
-            --kernel->n_syncs * sizeof *kernel->syncs);
+    SIM_REMOVE(kernel->syncs, kernel->n_syncs, 0, 1);
     return true;
 }
 

@@ -117,17 +117,14 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
     struct sim_fs_content *content = is_live ? &folder->live : &folder->durable;
     struct sim_inode *old = fs__look_up(content, name);
     size_t index = index_of(content, name);
-    content->names = sim_grow(content->names, &content->names_capacity,
-                              content->n_names + 1, sizeof *content->names);
-    struct sim_fs_name *at = &content->names[index];
     if (old == NULL && inode != NULL) {
-        memmove(at + 1, at, (content->n_names++ - index) * sizeof *at);
-        *at = (struct sim_fs_name){sim_strdup(name), inode};
+        SIM_INSERT(content->names, content->n_names, content->names_capacity,
+                   index, (struct sim_fs_name){sim_strdup(name), inode});
     } else if (old != NULL && inode == NULL) {
-        free(at->text);
-        memmove(at, at + 1, (--content->n_names - index) * sizeof *at);
+        free(content->names[index].text);
+        SIM_REMOVE(content->names, content->n_names, index, 1);
     } else if (old != NULL) {
-        at->inode = inode;
+        content->names[index].inode = inode;
     }
     if (is_live && inode != NULL) {
         inode->n_links++;

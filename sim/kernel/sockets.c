@@ -60,11 +60,11 @@ static void set_option(struct open_file *file, struct socket_option option)
 {
     struct socket_option *set = find_option(file, option.name);
     if (set == NULL) {
-        file->options = sim_grow(file->options, &file->options_capacity,
-                                 file->n_options + 1, sizeof *file->options);
-        set = &file->options[file->n_options++];
+        SIM_PUSH(file->options, file->n_options, file->options_capacity,
+                 option);
+    } else {
+        *set = option;
     }
-    *set = option;
 }
 
 static int64_t option_key(int64_t level, int64_t option)

@@ -2,7 +2,6 @@
  * /initial is that key of the scenario file; a tip is a log's last entry. */
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
 struct sim_configuration

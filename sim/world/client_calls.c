@@ -1,6 +1,5 @@
 /* Carries requests and answers between simulated clients and machines, unless a
  * fault has cut that path, and schedules the clients' timers (wake-ups). */
-#include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
 uint64_t cluster__client_delay_us(struct sim_cluster *cluster, uint32_t node)

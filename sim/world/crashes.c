@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
 const struct sim_crashes *sim_cluster_crashes(const struct sim_cluster *cluster)

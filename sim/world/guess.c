@@ -11,7 +11,6 @@
  * change of the store is a write. That is of a vote if no node seems to lead,
  * and else of entries.
  */
-#include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
 struct traffic {             /* One node's recent messages. */

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/world/cluster_internal.h"
 

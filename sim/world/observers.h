@@ -6,7 +6,6 @@
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
-#include "sim/node/program.h"
 #include "sim/world/cluster.h"
 
 /* Creates the observers that the options ask for, as fields of the cluster. */

@@ -1,6 +1,7 @@
 /* Tracks how far a program (a node in a child process) has committed and
  * applied its log, and when the simulator sees that. To "take" a key is to read
  * it from the program's JSON output for one input (a step) and act on it. */
+#include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
 
 /* Records the first apply or restore that is out of order, for the checker. */
@@ -162,15 +163,11 @@ void program__take_applied(const struct program_output *output)
     if (node->program->traits.hides_log) {
         program__take_snapshot_without_log(output, true);
     }
-    uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
-                                                         : log->restored;
-    log->reported_commit =
-        least > log->reported_commit ? least : log->reported_commit;
+    uint64_t least = sim_max(log->snapshot.index, log->restored);
+    log->reported_commit = sim_max(log->reported_commit, least);
     /* The node has acted on a commit index as far as it has applied entries. */
-    uint64_t used = log->applied < log->reported_commit ? log->applied
-                                                        : log->reported_commit;
-    least = used > least ? used : least;
-    node->commit = least > node->commit ? least : node->commit;
+    uint64_t used = sim_min(log->applied, log->reported_commit);
+    node->commit = sim_max(node->commit, sim_max(least, used));
 }
 
 /* Shows the simulator a commit index once earlier writes are durable. */
@@ -188,8 +185,7 @@ static void show_commit(struct program_node *node)
     /* Applying and committing wait for different writes. */
     if (node->shown_commit < answers->told && answers->told <= node->commit) {
         node->shown_commit = answers->told;
-        node->due_commit =
-            node->due_commit > answers->told ? node->due_commit : answers->told;
+        node->due_commit = sim_max(node->due_commit, answers->told);
     }
 }
 

@@ -2,11 +2,9 @@
  * simulated kernel, and writes that kernel's events and predicted results into
  * inputs. Calls are many and of fixed form, so the JSON parser is not used. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "sim/base/hex.h"
-#include "sim/base/memory.h"
 #include "sim/kernel/foresight.h"
 #include "tools/command/program/internal.h"
 

@@ -6,13 +6,11 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/command.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/pool.h"
@@ -234,10 +232,9 @@ void program_child_refuse(struct program_child *child, const char *text)
 {
     pass_on_errors(child);
     child->quiet = true;
-    fprintf(stderr, "raftsim: %s %u %s\n",
-            child->client_program > 0 ? "client program" : "node",
-            child->client_program > 0 ? child->client_program : child->node,
-            text);
+    complain("%s %u %s", child->client_program > 0 ? "client program" : "node",
+             child->client_program > 0 ? child->client_program : child->node,
+             text);
     print_stack(child);
     program_child_abandon(child);
 }
@@ -423,8 +420,7 @@ bool program_child_reuse_idle(struct program_child *child)
     while (idle.count > 0) {
         child->process = idle.processes[0];
         child->started = true;
-        memmove(idle.processes, idle.processes + 1,
-                --idle.count * sizeof *idle.processes);
+        SIM_REMOVE(idle.processes, idle.count, 0, 1);
         char *end = exchange(child, "", 0);
         if (end != NULL && end + 1 == child->text + child->size &&
             strncmp(child->text, "{}", 2) == 0) {

@@ -2,7 +2,6 @@
  * admin requests (snapshot, transfer, change of members). If they seem wrong,
  * it suspects the user's file, which says how to drive the server. A smoke run,
  * which has no faults, then checks that suspicion. */
-#include <stdio.h>
 
 #include "tools/command/program/internal.h"
 
@@ -125,8 +124,8 @@ static void take_admin_result(const struct program_output *output,
     size_t admin_request = fields_choice(json, about, names, SIM_ADMIN_COUNT);
     enum sim_outcome outcome = fields_outcome(json, word);
     if (admin_request == SIM_ADMIN_ADD || admin_request == SIM_ADMIN_REMOVE) {
-        node->claim.changed = fields_node(json, fields_get(json, item, "node"),
-                                          node->options.n_nodes);
+        node->claim.changed =
+            program__read_id(output, fields_get(json, item, "node"));
         node->claim.outcome = outcome;
     }
     if (outcome == SIM_OUTCOME_OK) {

@@ -8,8 +8,6 @@
 
 #include "sim/base/bytes.h"
 #include "sim/base/hex.h"
-#include "sim/base/intern.h"
-#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
 
@@ -82,8 +80,7 @@ const uint8_t *program__decode_hex(struct program_node *node, const char *text,
                                    uint32_t *size)
 {
     size_t n_digits = text == NULL ? 1 : strlen(text);
-    uint8_t *bytes =
-        sim_answers_own(&node->answers, sim_calloc(n_digits / 2 + 1, 1));
+    uint8_t *bytes = program__allocate(node, n_digits / 2 + 1);
     bool good = n_digits % 2 == 0;
     size_t n_lower = good ? 2 * sim_hex_read(text, bytes) : 0;
     for (size_t i = n_lower; good && i < n_digits; i++) {
@@ -98,6 +95,5 @@ const uint8_t *program__decode_hex(struct program_node *node, const char *text,
         return good ? bytes : NULL;
     }
     *size = long_size;
-    return sim_answers_own(
-        &node->answers, memcpy(sim_calloc(long_size, 1), command, long_size));
+    return memcpy(program__allocate(node, long_size), command, long_size);
 }

@@ -1,15 +1,11 @@
 /* Supports `replay --debug`. A node's process is not in the terminal's
  * foreground, so raftsim relays the I/O of its debugger, or starts gdb. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <inttypes.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "tools/command/cli/command.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/program/internal.h"
 

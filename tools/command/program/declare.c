@@ -1,10 +1,8 @@
 /* Reads the declaration of a program (a node in a child process): the features,
  * limits and storage that its first JSON output lists. take_X() checks keys and
  * stores them in struct program. A black box shows no Raft state. */
-#include <stdio.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/problems.h"
 #include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
@@ -447,8 +445,8 @@ bool program__take_declaration(struct program *program, const char *line)
     }
     sim_json_close(&json, &problems);
     for (size_t i = 0; is_json && i < problems.count; i++) {
-        fprintf(stderr, "raftsim: --node '%s': %s: %s\n", program->node_option,
-                problems.items[i].pointer, problems.items[i].message);
+        complain("--node '%s': %s: %s", program->node_option,
+                 problems.items[i].pointer, problems.items[i].message);
         good = false;
     }
     sim_scenario_problems_free(&problems);

@@ -1,6 +1,5 @@
 /* Parses the log entries that a node's process prints; encodes memberships. */
 
-#include "sim/base/memory.h"
 #include "tools/command/program/internal.h"
 
 /* An encoded membership has one byte for each node, a sum of these bits. */
@@ -45,7 +44,7 @@ static void encode_json_members(const struct program_output *output,
     uint32_t n_nodes = output->node->options.n_nodes;
     for (unsigned i = 0; i < sizeof names / sizeof *names; i++) {
         FIELDS_FOR_EACH (item, output->json, object, names[i]) {
-            uint32_t id = fields_node(output->json, item, n_nodes);
+            uint32_t id = program__read_id(output, item);
             if (id == SIM_NONE || id > n_nodes) {
                 sim_json_refuse(output->json, item, "nodes are 1 to %u",
                                 n_nodes);
@@ -90,8 +89,7 @@ struct sim_entry program__read_entry(const struct program_output *output,
     if (members == NULL || !node->program->has_declaration) {
         return (struct sim_entry){.kind = SIM_ENTRY_INTERNAL};
     }
-    uint8_t *bytes =
-        sim_answers_own(&node->answers, sim_calloc(PROGRAM_MEMBERS_SIZE, 1));
+    uint8_t *bytes = program__allocate(node, PROGRAM_MEMBERS_SIZE);
     encode_json_members(output, members, bytes);
     return (struct sim_entry){.kind = SIM_ENTRY_CONFIGURATION,
                               .data = bytes,

@@ -3,8 +3,6 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "sim/base/text.h"
-
 #define MAX_KEYS 64u
 
 const struct sim_json_value *fields_get(const struct sim_json *json,
@@ -63,20 +61,6 @@ uint64_t fields_number_or(struct sim_json *json,
     return fields_get(json, object, name) != NULL
                ? fields_number(json, object, name)
                : fallback;
-}
-
-uint32_t fields_node(struct sim_json *json, const struct sim_json_value *value,
-                     uint32_t n_nodes)
-{
-    int64_t number = 0;
-    if (value != NULL && (!sim_json_integer(value, &number) || number < 0 ||
-                          number > UINT32_MAX)) {
-        sim_json_unfit(
-            json, value, "a node",
-            sim_phrase("nodes are 1 to %u, and 0 is none", n_nodes).text);
-        return SIM_NONE;
-    }
-    return (uint32_t)number;
 }
 
 bool fields_boolean(struct sim_json *json, const struct sim_json_value *object,
@@ -167,8 +151,7 @@ void fields_check_keys(struct sim_json *json,
         assert(n < MAX_KEYS);
         names[n] = keys[n].term;
     }
-    for (const struct sim_json_value *each = sim_json_first(json, object);
-         each != NULL; each = sim_json_next(json, each)) {
+    SIM_JSON_FOR_EACH (each, json, object) {
         if (fields_find_choice(sim_json_key(each), names, n) == n) {
             const char *near = sim_json_nearest(sim_json_key(each), names, n);
             sim_json_refuse_key(json, each, "unknown key%s%s%s",

@@ -37,11 +37,6 @@ uint64_t fields_number_or(struct sim_json *json,
                           const struct sim_json_value *object, const char *name,
                           uint64_t fallback);
 
-/* Returns a node's id, or 0 for NULL or a bad value. `n_nodes` is only for the
- * error message: the simulator checks the upper bound. */
-uint32_t fields_node(struct sim_json *json, const struct sim_json_value *value,
-                     uint32_t n_nodes);
-
 /* Returns a required member that is a boolean, or else false. */
 bool fields_boolean(struct sim_json *json, const struct sim_json_value *object,
                     const char *name);

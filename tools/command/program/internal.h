@@ -11,6 +11,7 @@
 #ifndef TOOLS_PROGRAM_INTERNAL_H
 #define TOOLS_PROGRAM_INTERNAL_H
 
+#include "sim/base/memory.h"
 #include "sim/model/kv.h"
 #include "tools/command/program/fields.h"
 #include "tools/command/program/state.h"
@@ -28,6 +29,12 @@ struct program_output {
     struct sim_json *json;
     const struct sim_json_value *top; /* The object that is the whole line. */
 };
+
+/* Returns `size` zero bytes, which `node->answers` owns. */
+static inline uint8_t *program__allocate(struct program_node *node, size_t size)
+{
+    return sim_answers_own(&node->answers, sim_calloc(size, 1));
+}
 
 /* --- entries.c and messages.c --------------------------------------------- */
 
@@ -166,6 +173,11 @@ void program__end_debug(struct program_node *node);
  * false if it is wrong, with the reason in `node->child.problem`. */
 bool program__take_output(struct program_node *node,
                           const struct sim_input *input, const char *line);
+
+/* Returns a node's id, or 0 for NULL or a bad value. The simulator checks the
+ * upper bound. */
+uint32_t program__read_id(const struct program_output *output,
+                          const struct sim_json_value *value);
 
 /* Converts a time of the program's clock to virtual time, rounded up. */
 uint64_t program__virtual_us(const struct program_node *node, uint64_t us);

@@ -1,6 +1,3 @@
-/* wordexp() needs XOPEN. */
-#define _XOPEN_SOURCE 700
-
 #include "tools/command/program/launch.h"
 
 #include <poll.h>
@@ -11,7 +8,6 @@
 #include <unistd.h>
 #include <wordexp.h>
 
-#include "sim/base/text.h"
 #include "sim/scenario/server_file.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
@@ -19,6 +15,7 @@
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/process/child.h"
 
 static bool ends_with(const char *word, const char *end)
@@ -148,10 +145,9 @@ static struct strvec split(const char *line, size_t *program)
         ++*program;
     }
     if (*program == found.we_wordc) {
-        fprintf(stderr,
-                "raftsim: --node '%s': not a single command; put anything "
-                "more into a script\n",
-                line);
+        complain("--node '%s': not a single command; put anything more into a "
+                 "script",
+                 line);
     } else {
         if (*program > 0) {
             strvec_add(&command_line, "env");
@@ -189,11 +185,10 @@ static struct sim_text run_kit(char *const *argv)
     }
     child_finish(&child, CHILD_STOPPED);
     if (!started) {
-        fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
-                strerror(child.end.code));
+        complain("cannot run %s: %s", argv[0], strerror(child.end.code));
     } else if (child.end.kind == CHILD_EXITED && child.end.code == 0 &&
                text.size == 0) {
-        fprintf(stderr, "raftsim: %s printed no command\n", argv[0]);
+        complain("%s printed no command", argv[0]);
     }
     if (child.end.kind != CHILD_EXITED || child.end.code != 0) {
         text.bytes[0] = '\0';
@@ -206,10 +201,9 @@ static struct strvec ask_kit(const char *name, const char *folder)
     struct strvec command_line = {0};
     char *argv[] = {adapters_file(name, ".kit"), (char *)folder, NULL};
     if (argv[0] == NULL) {
-        fprintf(stderr,
-                "raftsim: --node %s: a folder is built as Go code, but this "
-                "raftsim was installed without its kit for Go\n",
-                folder);
+        complain("--node %s: a folder is built as Go code, but this raftsim "
+                 "was installed without its kit for Go",
+                 folder);
         return command_line;
     }
     struct sim_text text = run_kit(argv);
@@ -252,10 +246,9 @@ static struct strvec native_argv(const char *settings)
     }
     char *kit = adapters_file("native/kit", "");
     if (kit == NULL) {
-        fprintf(stderr,
-                "raftsim: --node %s: this raftsim was built without its native "
-                "kit, which needs Linux on x86-64 and no sanitizer\n",
-                settings);
+        complain("--node %s: this raftsim was built without its native kit, "
+                 "which needs Linux on x86-64 and no sanitizer",
+                 settings);
     } else {
         strvec_add(&command_line, "%s", kit);
         strvec_add(&command_line, "%s", settings);
@@ -278,20 +271,15 @@ static bool can_be_run(const char *program)
 static bool check(const char *word, const char *program)
 {
     if (!can_be_run(program)) {
-        fprintf(stderr, "raftsim: --node '%s': there is no program %s\n", word,
-                program);
-        return false;
+        return complain("--node '%s': there is no program %s", word, program);
     }
     /* The system would look for an interpreter whose name ends with a CR. */
     const char *line = first_line(strchr(program, '/') != NULL ? program : "");
     if (strncmp(line, "#!", 2) == 0 && ends_with(line, "\r\n")) {
-        fprintf(
-            stderr,
-            "raftsim: --node '%s': the first line of %s ends with CR LF, so "
-            "its interpreter is not found; convert the file, or name the "
-            "interpreter in --node\n",
-            word, program);
-        return false;
+        return complain("--node '%s': the first line of %s ends with CR LF, so "
+                        "its interpreter is not found; convert the file, or "
+                        "name the interpreter in --node",
+                        word, program);
     }
     return true;
 }

@@ -21,11 +21,8 @@ static struct lines_file *file_named(struct lines *lines, const char *name)
         at++;
     }
     if (at == lines->count || strcmp(lines->files[at].name, name) != 0) {
-        lines->files = sim_grow(lines->files, &lines->capacity,
-                                lines->count + 1, sizeof *lines->files);
-        memmove(lines->files + at + 1, lines->files + at,
-                (lines->count++ - at) * sizeof *lines->files);
-        lines->files[at] = (struct lines_file){.name = sim_strdup(name)};
+        SIM_INSERT(lines->files, lines->count, lines->capacity, at,
+                   (struct lines_file){.name = sim_strdup(name)});
     }
     return &lines->files[at];
 }

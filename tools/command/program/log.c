@@ -7,9 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "sim/base/text.h"
 #include "sim/model/phrases.h"
 #include "tools/command/program/internal.h"
 
@@ -143,7 +141,7 @@ const uint8_t *program__image_at(struct program_node *node, uint64_t index,
                    &log->entries[log->machine_index]);
     }
     *size = use->image_size(log->machine);
-    uint8_t *image = sim_answers_own(&node->answers, sim_calloc(*size + 1, 1));
+    uint8_t *image = program__allocate(node, *size + 1);
     use->image(log->machine, image);
     return image;
 }
@@ -153,8 +151,7 @@ static struct sim_snapshot snapshot_from_copy(struct program_node *node)
     const struct program_log *log = &node->log;
     struct sim_snapshot snapshot = {.position = log->snapshot};
     size_t size = log->data != NULL ? strlen(log->data) : 0;
-    uint8_t *meta = sim_answers_own(&node->answers,
-                                    sim_calloc(PROGRAM_MEMBERS_SIZE + size, 1));
+    uint8_t *meta = program__allocate(node, PROGRAM_MEMBERS_SIZE + size);
     const struct sim_entry *members =
         last_members(log->entries, log->snapshot.index);
     if (members != NULL) {
@@ -346,10 +343,10 @@ static struct sim_entry read_entry(const struct program_output *output,
         (node->base.type->features & SIM_FEATURE_MEMBERS) == 0) {
         return entry;
     }
-    uint32_t n = node->options.n_nodes;
     struct sim_json *json = output->json;
-    uint32_t added = fields_node(json, fields_get(json, item, "add"), n);
-    uint32_t removed = fields_node(json, fields_get(json, item, "remove"), n);
+    uint32_t added = program__read_id(output, fields_get(json, item, "add"));
+    uint32_t removed =
+        program__read_id(output, fields_get(json, item, "remove"));
     if ((added == SIM_NONE && removed == SIM_NONE) || json->n_problems > 0) {
         return entry;
     }
@@ -362,8 +359,7 @@ static struct sim_entry read_entry(const struct program_output *output,
         sim_set_remove(&members.voters, removed);
         sim_set_remove(&members.learners, removed);
     }
-    uint8_t *bytes =
-        sim_answers_own(&node->answers, sim_calloc(PROGRAM_MEMBERS_SIZE, 1));
+    uint8_t *bytes = program__allocate(node, PROGRAM_MEMBERS_SIZE);
     program__write_members(&members, bytes);
     return (struct sim_entry){.kind = SIM_ENTRY_CONFIGURATION,
                               .data = bytes,

@@ -1,6 +1,5 @@
 /* Parses the Raft messages of a node's process; describes them for traces. */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "sim/base/utf8.h"
 #include "tools/command/cli/terminal.h"

@@ -1,11 +1,10 @@
 /* Runs one incarnation (from start to crash) of a program, which is a node in a
  * child process, through the callbacks of sim_node_type and sim_program. A step
  * sends one input as a line of JSON, and reads the output. */
-#include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
 #define MAX_SPEED (UINT64_C(1) << 30) /* Limit of clock_speed(). */
@@ -212,11 +211,10 @@ static enum sim_node_status step_node(struct sim_node *base,
                               sim_kernel_had_disk_error(node->kernel);
         if ((has_disk_error || has_read_damage) &&
             program_settings.shows_errors) {
-            fprintf(stderr,
-                    "raftsim: node %u has ended after %s, which is allowed\n",
-                    (unsigned)node->options.id,
-                    has_disk_error ? "an error of its disk"
-                                   : "it read a corrupted byte");
+            complain("node %u has ended after %s, which is allowed",
+                     (unsigned)node->options.id,
+                     has_disk_error ? "an error of its disk"
+                                    : "it read a corrupted byte");
         }
         return has_disk_error || has_read_damage ? SIM_NODE_STOPPED
                                                  : SIM_NODE_REFUSED;

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 
 #include "tools/command/program/internal.h"
@@ -15,6 +14,21 @@ static const struct sim_json_value *member(const struct program_output *output,
                                            const char *name)
 {
     return fields_get(output->json, output->top, name);
+}
+
+uint32_t program__read_id(const struct program_output *output,
+                          const struct sim_json_value *value)
+{
+    int64_t number = 0;
+    if (value != NULL && (!sim_json_integer(value, &number) || number < 0 ||
+                          number > UINT32_MAX)) {
+        sim_json_unfit(output->json, value, "a node",
+                       sim_phrase("nodes are 1 to %u, and 0 is none",
+                                  output->node->options.n_nodes)
+                           .text);
+        return SIM_NONE;
+    }
+    return (uint32_t)number;
 }
 
 /* --- its own data --------------------------------------------------------- */
@@ -47,8 +61,7 @@ static void take_store_item(const struct program_output *output,
     }
     if (given != NULL) {
         change.size = 1 + given->end - given->begin;
-        uint8_t *bytes =
-            sim_answers_own(&node->answers, sim_calloc(change.size, 1));
+        uint8_t *bytes = program__allocate(node, change.size);
         bytes[0] = ',';
         memcpy(bytes + 1, json->text + given->begin, change.size - 1);
         change.bytes = bytes;
@@ -65,8 +78,7 @@ static void take_store_and_sync(const struct program_output *output)
             take_store_item(output, item, false);
             continue;
         }
-        for (const struct sim_json_value *part = sim_json_first(json, item);
-             part != NULL; part = sim_json_next(json, part)) {
+        SIM_JSON_FOR_EACH (part, json, item) {
             take_store_item(output, part, sim_json_next(json, part) != NULL);
         }
     }
@@ -95,9 +107,9 @@ static void take_sent_messages(const struct program_output *output)
         if (to == NULL) {
             sim_json_refuse(json, item, "\"to\" is missing");
         }
-        sim_answers_send(
-            &node->answers, fields_node(json, to, node->options.n_nodes),
-            (const uint8_t *)json->text + item->begin, item->end - item->begin);
+        sim_answers_send(&node->answers, program__read_id(output, to),
+                         (const uint8_t *)json->text + item->begin,
+                         item->end - item->begin);
     }
 }
 
@@ -170,9 +182,8 @@ static void take_rejected(const struct program_output *output, uint64_t tag)
         sim_answers_reject(&node->answers, tag,
                            is_later ? SIM_LATER : SIM_NEVER_SO, SIM_NONE);
     } else {
-        sim_answers_reject(
-            &node->answers, tag, SIM_NOT_LEADER,
-            fields_node(output->json, value, node->options.n_nodes));
+        sim_answers_reject(&node->answers, tag, SIM_NOT_LEADER,
+                           program__read_id(output, value));
     }
     if (node->n_requests > 0) {
         node->requests[node->n_requests - 1].is_open = false;
@@ -237,8 +248,8 @@ static void take_late_results(const struct program_output *output)
     FIELDS_FOR_EACH (item, json, output->top, "refused") {
         const struct program_request *request =
             close_request(output, fields_number(json, item, "id"));
-        uint32_t leader = fields_node(json, fields_get(json, item, "leader"),
-                                      node->options.n_nodes);
+        uint32_t leader =
+            program__read_id(output, fields_get(json, item, "leader"));
         uint64_t tag = 0;
         sim_input_asks(output->input, &tag);
         if (request != NULL &&

@@ -1,13 +1,10 @@
 #include "tools/command/program/program.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
-#include "sim/base/text.h"
-#include "tools/command/cli/options.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 #include "tools/command/program/launch.h"
 
@@ -101,9 +98,7 @@ static bool read_step_limit(struct program *program)
     const char *text = getenv("RAFTSIM_STEP_SECONDS");
     if (text != NULL && (!options_number(text, &program->timeout_s) ||
                          program->timeout_s == 0)) {
-        fputs("raftsim: RAFTSIM_STEP_SECONDS must be a number above 0\n",
-              stderr);
-        return false;
+        return complain("RAFTSIM_STEP_SECONDS must be a number above 0");
     }
     return true;
 }

@@ -6,8 +6,6 @@
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
 
-#include <stdbool.h>
-
 #include "sim/node.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/process/child.h"

@@ -3,12 +3,10 @@
  * file" in errors is the user's file that connects the Raft to raftsim. */
 #include <ctype.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/memory.h"
 #include "tools/command/program/internal.h"
 
 /* Returns whether `word` ends right before `found`, a position in `name`. */

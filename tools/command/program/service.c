@@ -7,9 +7,7 @@
 #include <stdlib.h>
 
 #include "sim/base/hash.h"
-#include "sim/base/text.h"
 
-#include "sim/model/kv.h"
 #include "tools/command/program/internal.h"
 
 /* The limits for suspecting a kind of call that has never worked in the run. */
@@ -198,8 +196,8 @@ static void take_call_result(const struct program_output *output,
     request->outcome = fields_outcome(json, outcome);
     struct sim_output *response =
         program__add_response(node, request->tag, request->outcome, is_read);
-    response->result.leader = fields_node(
-        json, fields_get(json, item, "leader"), node->options.n_nodes);
+    response->result.leader =
+        program__read_id(output, fields_get(json, item, "leader"));
     response->result.reason =
         program__one_line(output, fields_get(json, item, "reason"));
     if (request->outcome != SIM_OUTCOME_OK) {

@@ -1,8 +1,5 @@
 /* Starts a program (a node in a child process) outside any run, to learn what
  * it declares and whether it starts at all. */
-#define _POSIX_C_SOURCE 200809L
-
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

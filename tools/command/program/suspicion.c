@@ -1,9 +1,8 @@
 #include "tools/command/program/suspicion.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 
-#include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
 /* A wrong pattern of the leader has shown by the time of this many writes. */
@@ -93,8 +92,7 @@ void program_print_problem(const struct sim_node_type *type,
         fprintf(stderr, "%s%s", errors->bytes,
                 errors->bytes[errors->size - 1] == '\n' ? "" : "\n");
     }
-    fprintf(stderr, "raftsim: --node '%s': %s\n", program->node_option,
-            problem);
+    complain("--node '%s': %s", program->node_option, problem);
 }
 
 void program__refuse_file(struct program_node *node, const char *problem)

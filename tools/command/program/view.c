@@ -40,7 +40,7 @@ static void note_sent_messages(const struct program_output *output,
     struct sim_json *json = output->json;
     const struct sim_node_options *options = &output->node->options;
     FIELDS_FOR_EACH (item, json, output->top, "sent_to") {
-        uint32_t to = fields_node(json, item, options->n_nodes);
+        uint32_t to = program__read_id(output, item);
         if (to != SIM_NONE && to <= options->n_nodes) {
             sim_set_add(&report->sent_to, to);
         }
@@ -129,8 +129,8 @@ static struct report read_report(const struct program_output *output)
     } else if (sim_json_member(json, output->top, "vote") == NULL) {
         sim_json_refuse(json, output->top, "\"vote\" is missing");
     } else {
-        report.state.vote = fields_node(
-            json, fields_get(json, output->top, "vote"), node->options.n_nodes);
+        report.state.vote =
+            program__read_id(output, fields_get(json, output->top, "vote"));
     }
     report.state.role = read_role(output, report.state);
     report.commit = node->program->shows_variables
