@@ -345,17 +345,17 @@ static const struct sim_key turn_keys[] = {
 };
 
 static const struct sim_key form_keys[] = {
-    {"first", OBJECT(turn_keys), OF_FILE(form.first),
+    {"first", OBJECT(turn_keys), OF_FILE(form.first), OF_FILE(form.has_turns),
      .text =
          "For a cluster whose nodes have to join it: what node 1 does in its "
          "turn. raftsim forms the cluster once, without faults, by giving each "
          "node a turn in order. Every run then begins with the resulting "
          "disks, which are cached in `$XDG_CACHE_HOME/raftsim/formed`."},
-    {"others", OBJECT(turn_keys), OF_FILE(form.others),
+    {"others", OBJECT(turn_keys), OF_FILE(form.others), OF_FILE(form.has_turns),
      .text = "What each other node does in its turn."},
     {"program", &string, OF_FILE(form.program.command),
-     .text = "A command that has one more turn, on a machine of its own. Each "
-             "of `programs` gets the files that it leaves."},
+     .text = "A client program that runs once, after any turns of the nodes. "
+             "Each of `programs` gets the files that it leaves."},
     {"turn_ms", &number, OF_FILE(form.turn_ms), .min = 1,
      .text = "The length of a turn (default: four of the longest election "
              "timeouts)."},

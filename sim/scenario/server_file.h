@@ -129,8 +129,9 @@ struct sim_server_file {
     struct {
         bool is_given;                        /* The file has the key "form". */
         struct sim_server_turn first, others; /* `first` is for node 1. */
-        struct sim_server_program program;    /* It runs after the last turn. */
-        uint32_t turn_ms;                     /* How long one turn lasts. */
+        bool has_turns;                    /* It has one of those two keys. */
+        struct sim_server_program program; /* It runs after the last turn. */
+        uint32_t turn_ms;                  /* How long one turn lasts. */
     } form; /* How nodes join one by one, once, to make the first disks. */
     struct {
         const char *first, *others; /* `first` is for node 1. */

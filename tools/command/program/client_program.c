@@ -72,6 +72,20 @@ static void refuse_invalid(const struct verdict *verdict)
                    (int)strcspn(at, "\n"), at));
 }
 
+/* Makes one line of indented ones, with "; " between those of a list. */
+static void join_lines(struct sim_text *text)
+{
+    char *to = text->bytes;
+    for (const char *at = to + strspn(to, " "); at[1] != '\0'; at++) {
+        if (*at == '\n' && at[-1] != ':') {
+            *to++ = ';';
+        }
+        *to++ = (char)(*at == '\n' ? ' ' : *at);
+        at += *at == '\n' ? strspn(at + 1, " ") : 0;
+    }
+    *to = '\0';
+}
+
 void program__check_history(const char *history, struct sim_checker *checker)
 {
     struct verdict verdict;
@@ -83,6 +97,7 @@ void program__check_history(const char *history, struct sim_checker *checker)
         verdict.found.verdict != SIM_LINEARIZABILITY_UNDECIDED) {
         if (verdict.found.verdict == SIM_NOT_LINEARIZABLE) {
             verdict_add_contradiction(&text, &verdict);
+            join_lines(&text);
         }
         sim_checker_client_history(checker, verdict.operations.count,
                                    text.bytes);

@@ -129,14 +129,14 @@ static void take_black_box(const struct declaration *in)
     program->type.classify = NULL;
     program->type.bootstrap = NULL;
     program->type.promises = 0;
+    program->type.features |= traits->serves_writes ? 0u : SIM_FEATURE_READS;
     program->not_offered = ~(SIM_FEATURE_READS | SIM_FEATURE_FILES | admin);
     if (!traits->serves_reads &&
         (traits->serves_writes || traits->n_client_programs == 0)) {
         refuse_key(in, "shows",
                    "a black box is known by its answers alone, so it needs "
                    "\"service\": [\"write\", \"read\"]");
-    } else if ((program->type.features & ~admin) !=
-               (traits->serves_reads ? SIM_FEATURE_READS : 0u)) {
+    } else if ((program->type.features & ~admin) != SIM_FEATURE_READS) {
         sim_json_refuse(
             in->json, member(in, "shows"),
             "a black box cannot have \"features\", because no check "

@@ -103,6 +103,11 @@ void test_add_why_undecided(struct sim_text *text,
             text, "In most runs, no write was answered with OK before the "
                   "faults ended, so they tested little. Let the server start "
                   "sooner, or give it more time with --set duration=TIME.");
+        sim_text_put(text, verdict->properties.listed &
+                                   property_bit(SIM_CLIENT_PROGRAMS)
+                               ? " A run counts so too if no node answered a "
+                                 "client program, so check its addresses."
+                               : "");
         break;
     case TEST_EMPTY_SHARD:
         sim_text_put(text, "This shard made no run. Use fewer shards, or a "

@@ -131,9 +131,10 @@ static void plan_scenarios(struct test *test)
                              rules_out_large_values(limits.max_command_bytes);
     test->plan.set = &test->request.set;
     test->plan.target = (struct test_target){
-        .features = type->features |
-                    (traits.has_files ? SIM_FEATURE_FILES : 0u) |
-                    (traits.serves_writes ? SIM_FEATURE_SERVICE : 0u),
+        .features =
+            type->features | (traits.has_files ? SIM_FEATURE_FILES : 0u) |
+            (traits.serves_writes || traits.lacks_service ? SIM_FEATURE_SERVICE
+                                                          : 0u),
         .min_nodes = limits.min_nodes,
         .max_nodes = limits.max_nodes,
         .scope = verdict->scope,

@@ -137,7 +137,7 @@ static void run_client_program(void *disks)
         write_configured_files();
     }
     if (source.formed_into != NULL) {
-        forming_wait_for_turn(machine.nodes + 1);
+        forming_wait_for_turn(settings.form.has_turns ? machine.nodes + 1 : 0);
     }
     run_command(programs_own()->command);
 }

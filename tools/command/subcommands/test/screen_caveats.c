@@ -133,6 +133,9 @@ static void list_hidden_state_gaps(struct strvec *gaps,
     if ((scope->untested & SCOPE_READS) != 0) {
         strvec_add(gaps, "whether writes last");
     }
+    if ((scope->untested & SCOPE_PROGRESS) != 0) {
+        strvec_add(gaps, "progress");
+    }
     if ((scope->untested & SCOPE_FRESH_READS) != 0) {
         strvec_add(gaps, "whether its reads are up to date");
     }

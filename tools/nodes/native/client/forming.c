@@ -43,6 +43,13 @@ static uint64_t turn_ms(void)
                : TURN_TIMEOUTS * settings.election_timeout_ms[1];
 }
 
+uint64_t forming_day_shift_ns(void)
+{
+    return source.formed_into != NULL && settings.form.program.command != NULL
+               ? (machine.nodes + 4) * turn_ms() * NS_PER_MS
+               : 0;
+}
+
 static void write_real(const char *path, const struct sim_text *text)
 {
     FILE *file = fopen(path, "wb");

@@ -17,6 +17,10 @@ char *forming_disks(const char *fingerprint);
  * simulated disk. Call it in a simulated thread, because it blocks. */
 void forming_restore(const char *folder);
 
+/* Returns how far the time of day is set back in this run. Forming by a program
+ * lies in the past, so that the certificates that it makes are valid later. */
+uint64_t forming_day_shift_ns(void);
+
 /* In the run that forms the cluster, these wait for the turn with this number,
  * and save this machine's disk. Call them in a simulated thread. */
 void forming_wait_for_turn(uint32_t number);
