@@ -230,8 +230,8 @@ struct sim_program {
     struct sim_program_end (*end)(const struct sim_node *node);
     const struct sim_client_step *(*client_step)(const struct sim_node *node);
     /* Checks the operations that client programs have printed, and gives the
-     * result to sim_checker_client_history(). */
-    void (*check_history)(const char *history, struct sim_checker *checker);
+     * result to sim_checker_client_history(). False if it has none. */
+    bool (*check_history)(const char *history, struct sim_checker *checker);
     /* Before a lack of progress is reported, lets the node warn that the user's
      * patterns for its service's replies may be wrong. Returns the patterns
      * that the last failed read (`of_reads`) or write did not match, or "". */

@@ -150,11 +150,9 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         sim_remarks_add(remarks, SIM_REMARK_PILED_UP, "/expect/no_leaks", "%s",
                         simulation->leaks.remark);
     }
-    if (simulation->ended &&
-        sim_client_programs_are_idle(simulation->cluster)) {
-        sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
-                        "no node ever answered a client program, so it checked "
-                        "nothing; see whether it has the nodes' addresses");
+    const char *gap = sim_client_programs_gap(simulation->cluster);
+    if (simulation->ended && gap != NULL) {
+        sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration", "%s", gap);
     } else if (simulation->was_idle) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "

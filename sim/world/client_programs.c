@@ -30,6 +30,7 @@ struct client_programs {
     uint64_t deadline_us;    /* By when they then have to exit. */
     uint64_t day_offset_us;  /* Time of day minus the clock, for all of them. */
     struct sim_text history; /* The operations that they have printed. */
+    const char *gap; /* What the end of the run left unchecked, or NULL. */
     uint32_t count;
     struct client_machine machines[];
 };
@@ -107,8 +108,9 @@ static void take_exit(struct sim_cluster *cluster,
         cluster->client_exit_code = step->exit_code;
         sim_checker_client_exit(cluster->checker, machine->program, step);
     }
+    bool restarts = step->restarts; /* The process owns `step`. */
     end_process(cluster, machine);
-    if (step->restarts) {
+    if (restarts) {
         wake_at(cluster, machine,
                 sim_max(cluster->now_us, machine->clock_us) +
                     cluster->scenario->raft.heartbeat_interval_us,
@@ -222,13 +224,13 @@ void client_programs__post(struct sim_cluster *cluster,
                              cluster__client_delay_us(cluster, node),
                          SIM_QUEUE_KERNEL, is_request ? node : SIM_NONE,
                          EVENT_PACKET | slot);
-    if (!is_request && sent->is_new && cluster->traits.lacks_service) {
-        /* Scripts that wait for a commit have to do with any reply. */
+    if (is_request || !sent->is_new) {
+        return;
+    }
+    machine_of(cluster, sent->to)->was_answered = true;
+    if (cluster->traits.lacks_service) { /* Any reply stands in for a commit. */
         NOTE_EVENT(cluster, SIM_EVENT_COMMITTED, .node = node,
                    .index = ++cluster->counts.served.writes);
-    }
-    if (!is_request && sent->is_new) {
-        machine_of(cluster, sent->to)->was_answered = true;
     }
 }
 
@@ -285,7 +287,7 @@ bool client_programs__take_event(struct sim_cluster *cluster,
 
 /* --- the end of a run ----------------------------------------------------- */
 
-bool sim_client_programs_finish(struct sim_cluster *cluster)
+bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed)
 {
     struct client_programs *all = programs_of(cluster);
     uint64_t within_us = cluster->scenario->expect.progress_within_us;
@@ -294,9 +296,15 @@ bool sim_client_programs_finish(struct sim_cluster *cluster)
         bool runs = machine->hook_of == SIM_NONE &&
                     (machine->process != NULL || machine->wants_start);
         running = runs && running == NULL ? machine : running;
-        if (runs && !all->faults_are_over && machine->process != NULL) {
+        if (runs && has_healed && !all->faults_are_over &&
+            machine->process != NULL) {
             wake_at(cluster, machine, cluster->now_us, false);
         }
+    }
+    if (running != NULL && !has_healed) {
+        all->gap = "a client program was killed without its last checks, and "
+                   "no history was checked, because the run ended with faults";
+        return false;
     }
     if (running != NULL && !all->faults_are_over) {
         all->faults_are_over = true;
@@ -313,8 +321,11 @@ bool sim_client_programs_finish(struct sim_cluster *cluster)
         return false;
     } else if (running == NULL && all != NULL && all->history.size > 0 &&
                cluster->checker != NULL) {
-        cluster->type->program->check_history(all->history.bytes,
-                                              cluster->checker);
+        if (!cluster->type->program->check_history(all->history.bytes,
+                                                   cluster->checker)) {
+            all->gap =
+                "the history of the client programs was too hard to check";
+        }
         all->history.size = 0;
     }
     return running != NULL;
@@ -327,6 +338,15 @@ bool sim_client_programs_are_idle(const struct sim_cluster *cluster)
         is_idle |= machine->hook_of == SIM_NONE && !machine->was_answered;
     }
     return is_idle;
+}
+
+const char *sim_client_programs_gap(const struct sim_cluster *cluster)
+{
+    if (sim_client_programs_are_idle(cluster)) {
+        return "no node ever answered a client program, so it checked nothing; "
+               "see whether it has the nodes' addresses";
+    }
+    return programs_of(cluster) != NULL ? programs_of(cluster)->gap : NULL;
 }
 
 /* --- new and free --------------------------------------------------------- */

@@ -16,11 +16,15 @@ struct client_programs;
 
 /* Tells the testers that the faults are over, and returns whether one is still
  * running. After the last exit, it checks the history that they have printed.
- * Call it before each event until it returns false. */
-bool sim_client_programs_finish(struct sim_cluster *cluster);
+ * Call it before each event until it returns false. Unless the cluster
+ * `has_healed`, so that it has to work, no tester is told or waited for. */
+bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed);
 
 /* Returns whether there is a tester to which no node has sent any data. */
 bool sim_client_programs_are_idle(const struct sim_cluster *cluster);
+
+/* Returns a remark on what the testers have left unchecked, or NULL. */
+const char *sim_client_programs_gap(const struct sim_cluster *cluster);
 
 /* --- only for the files of sim/world -------------------------------------- */
 

@@ -57,6 +57,8 @@ def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
         nodes["native kit"] = f"{native}/with_state.json"
     if shutil.which("etcd") is not None and name == "own":
         nodes["etcd"] = "etcd-server"
+        if shutil.which("etcd-client") is not None:
+            nodes["etcd with its client"] = "etcd-with-client"
     return nodes
 
 
@@ -105,7 +107,7 @@ def kits(job: Job) -> Section:
         "`raftsim run --portable` with 3 to 5 nodes and 60 commands a second. The time "
         "is that of the whole command, with the starts of all processes. Steps are "
         "counted by the wall clock, so the machine has to be idle. etcd has rows "
-        "if it is on the `PATH`."
+        "if it is on the `PATH`, and more if `etcd-client` is too."
     )
     if job.against is not None:
         text += (" Brackets hold the ratio to the other raftsim. That may need other "

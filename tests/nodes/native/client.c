@@ -117,6 +117,15 @@ static int print_history(void)
     return 0;
 }
 
+static int print_stale_read(void)
+{
+    puts("{\"client\": 1, \"kind\": \"write\", \"value\": 1, \"start\": 0, "
+         "\"end\": 1}");
+    puts("{\"client\": 1, \"kind\": \"read\", \"value\": null, \"start\": 2, "
+         "\"end\": 3}");
+    return 0;
+}
+
 static int ask_once(void)
 {
     return ask("PUT", "once", "yes") == 200 ? 0 : 1;
@@ -169,6 +178,7 @@ static const struct {
 } modes[] = {
     {"check", check_last_write}, /* exits with 10 or 11 if a write is lost */
     {"history", print_history},  /* only prints its operations */
+    {"stale", print_stale_read}, /* makes up a history that fits no order */
     {"once", ask_once},          /* exits with 1 unless one write works */
     {"exit", exit_when_served}, /* prints ARGUMENT, and exits with its number */
     {"crash", crash},

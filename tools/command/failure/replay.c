@@ -68,8 +68,9 @@ static bool is_check_off(const struct failure *failure,
                          const struct sim_node_type *type,
                          const struct sim_result *result)
 {
-    if (strcmp(failure->what, sim_property_name(SIM_CLIENT_PROGRAMS)) == 0) {
-        return sim_result_evaluated(result, SIM_CLIENT_PROGRAMS) == 0;
+    if (strcmp(failure->what, sim_property_name(SIM_CLIENT_PROGRAMS)) == 0 ||
+        sim_check_named(failure->check) == SIM_CHECK_PRINTED_HISTORY) {
+        return !sim_traits_of(type).has_testers;
     }
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         if (strcmp(failure->what, sim_property_name((enum sim_property)i)) ==

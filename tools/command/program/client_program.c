@@ -7,17 +7,36 @@
 #include "sim/base/hex.h"
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/history/verdict.h"
 #include "tools/command/program/internal.h"
 
-/* Returns a copy of the member, or "". `node->answers` owns it. */
+/* Decodes a member in hexadecimal digits, or gives "". The step owns that. */
 static char *text_of(const struct program_output *output,
                      const struct sim_json_value *object, const char *name)
 {
     const struct sim_json_value *value = fields_get(output->json, object, name);
-    const char *text = value != NULL ? sim_json_string(value) : NULL;
-    return sim_answers_own(&output->node->answers,
-                           sim_strdup(text != NULL ? text : ""));
+    const char *digits = value != NULL ? sim_json_string(value) : NULL;
+    char *text = sim_strdup(digits != NULL ? digits : "");
+    text[sim_hex_read(text, (uint8_t *)text)] = '\0';
+    return sim_answers_own(&output->node->answers, text);
+}
+
+/* Joins the lines by `joint`, without their indentation. Returns the last, or
+ * NULL. */
+static const char *join_lines(struct sim_text *joined, char *lines,
+                              const char *joint)
+{
+    const char *last = NULL;
+    sim_text_put(joined, "");
+    for (char *line = strtok(lines, "\r\n"); line != NULL;
+         line = strtok(NULL, "\r\n")) {
+        terminal_make_plain(line, TERMINAL_ONE_LINE);
+        sim_text_put(joined, last != NULL ? joint : "");
+        last = line + strspn(line, " ");
+        sim_text_put(joined, last);
+    }
+    return last;
 }
 
 void program__take_client_step(const struct program_output *output)
@@ -29,8 +48,9 @@ void program__take_client_step(const struct program_output *output)
     if (object == NULL) {
         return;
     }
-    char *history = text_of(output, object, "history");
-    history[sim_hex_read(history, (uint8_t *)history)] = '\0';
+    struct sim_text lines = {0};
+    const char *last =
+        join_lines(&lines, text_of(output, object, "last_lines"), " | ");
     uint64_t wake_us = fields_number(json, output->top, "deadline_us");
     uint64_t clock_us = fields_number(json, object, "clock_us");
     node->client_step = (struct sim_client_step){
@@ -39,10 +59,9 @@ void program__take_client_step(const struct program_output *output)
         .has_exited = fields_get(json, object, "exit_code") != NULL,
         .exit_code = (uint32_t)fields_number_or(json, object, "exit_code", 0),
         .restarts = fields_is_true(json, object, "restarts"),
-        .last_line =
-            program__one_line(output, fields_get(json, object, "last_line")),
-        .last_lines = text_of(output, object, "last_lines"),
-        .history = history};
+        .last_line = last != NULL ? last : "",
+        .last_lines = sim_answers_own(&node->answers, lines.bytes),
+        .history = text_of(output, object, "history")};
 }
 
 const struct sim_client_step *program__client_step(const struct sim_node *base)
@@ -55,8 +74,7 @@ static void refuse_invalid(const struct verdict *verdict)
 {
     const struct operations *read = &verdict->operations;
     const char *at = read->text + read->problem_at;
-    if (verdict->is_read &&
-        (read->format == FORMAT_LINES || read->count == 0)) {
+    if (verdict->is_read && read->format == FORMAT_LINES) {
         return;
     }
     while (at > read->text && at[-1] != '\n') {
@@ -66,42 +84,31 @@ static void refuse_invalid(const struct verdict *verdict)
         &(struct program_node){.program = program__latest},
         sim_format("a client program has printed an invalid history: %s. The "
                    "line is: %.*s",
-                   !verdict->is_read
-                       ? read->problem
-                       : "write whole operations, with \"start\" and \"end\"",
+                   !verdict->is_read ? read->problem
+                                     : "write whole operations, in JSON Lines "
+                                       "with \"start\" and \"end\"",
                    (int)strcspn(at, "\n"), at));
 }
 
-/* Makes one line of indented ones, with "; " between those of a list. */
-static void join_lines(struct sim_text *text)
-{
-    char *to = text->bytes;
-    for (const char *at = to + strspn(to, " "); at[1] != '\0'; at++) {
-        if (*at == '\n' && at[-1] != ':') {
-            *to++ = ';';
-        }
-        *to++ = (char)(*at == '\n' ? ' ' : *at);
-        at += *at == '\n' ? strspn(at + 1, " ") : 0;
-    }
-    *to = '\0';
-}
-
-void program__check_history(const char *history, struct sim_checker *checker)
+bool program__check_history(const char *history, struct sim_checker *checker)
 {
     struct verdict verdict;
     struct sim_text text = {0};
+    struct sim_text line = {0};
     verdict_check(&verdict, history, strlen(history),
                   &(struct verdict_options){0});
     refuse_invalid(&verdict);
-    if (verdict.history != NULL &&
-        verdict.found.verdict != SIM_LINEARIZABILITY_UNDECIDED) {
+    bool is_decided = verdict.found.verdict != SIM_LINEARIZABILITY_UNDECIDED;
+    if (verdict.history != NULL && is_decided) {
         if (verdict.found.verdict == SIM_NOT_LINEARIZABLE) {
             verdict_add_contradiction(&text, &verdict);
-            join_lines(&text);
+            join_lines(&line, text.bytes, " | ");
         }
         sim_checker_client_history(checker, verdict.operations.count,
-                                   text.bytes);
+                                   line.bytes);
     }
     free(text.bytes);
+    free(line.bytes);
     verdict_free(&verdict);
+    return is_decided;
 }

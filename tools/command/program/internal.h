@@ -100,7 +100,7 @@ void program__take_client_step(const struct program_output *output);
 
 /* These are the callbacks of the same names in struct sim_program. */
 const struct sim_client_step *program__client_step(const struct sim_node *base);
-void program__check_history(const char *history, struct sim_checker *checker);
+bool program__check_history(const char *history, struct sim_checker *checker);
 
 /* --- commands.c ----------------------------------------------------------- */
 

@@ -91,8 +91,7 @@ bool report_has_property(const struct report *report,
                          enum sim_property property)
 {
     if (property == SIM_CLIENT_PROGRAMS) {
-        return sim_traits_of(report->options->simulation.node_type)
-                   .n_client_programs > 0;
+        return sim_traits_of(report->options->simulation.node_type).has_testers;
     }
     return !sim_property_is_promise(property) ||
            report->scenario->expect.keeps_promises;

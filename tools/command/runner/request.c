@@ -122,7 +122,7 @@ static bool read_allow(const struct option_row *row, const char *text,
 {
     struct strvec names = list_checks();
     const char *nearest = sim_json_nearest(text, names.items, names.count);
-    const char *exit_check = sim_check_name(SIM_CHECK_CLIENT_PROGRAM_FAILED);
+    const char *exit_check = "client_programs.exit_code: ";
     bool is_known =
         strvec_has(&names, text) ||
         strncmp(text, exit_check, strlen(exit_check)) == 0 ||

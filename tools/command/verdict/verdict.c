@@ -242,7 +242,10 @@ test_why_undecided(const struct test_verdict *verdict)
             return TEST_RUN_UNDECIDED;
         }
     }
-    if (!scope_tests_state(&verdict->scope) && verdict->shards.count == 1 &&
+    bool has_programs =
+        (verdict->properties.listed & property_bit(SIM_CLIENT_PROGRAMS)) != 0;
+    if ((!scope_tests_state(&verdict->scope) || has_programs) &&
+        verdict->shards.count == 1 &&
         2 * test_sum(verdict->counts[RUN_COUNT_NO_LASTING_FAULT]) >
             test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;

@@ -159,7 +159,7 @@ static bool is_allowed_exit(int code)
 
 static void handle_exit(int status)
 {
-    if (programs_own() != NULL && (status == 0 || !console_shows_crash())) {
+    if (programs_own() != NULL) {
         programs_take_exit(status);
     }
     if (is_allowed_exit(status)) {

@@ -43,6 +43,11 @@ static uint64_t turn_ms(void)
                : TURN_TIMEOUTS * settings.election_timeout_ms[1];
 }
 
+static uint64_t turn_begin_ns(uint32_t number)
+{
+    return incarnation.started_ns + number * turn_ms() * NS_PER_MS;
+}
+
 uint64_t forming_day_shift_ns(void)
 {
     return source.formed_into != NULL && settings.form.program.command != NULL
@@ -120,6 +125,9 @@ void forming_keep_disk(void)
 {
     struct sim_text disk = {0};
     struct sim_text paths = {0};
+    if (own_disk() == 0 && machine.now_ns >= turn_begin_ns(machine.nodes + 2)) {
+        kit_fail("/form/program: it takes too long; raise \"turn_ms\"");
+    }
     memory_write_back();
     bytes_add(&disk, &machine.process, sizeof machine.process);
     list_into(&paths, "/");
@@ -198,8 +206,7 @@ static const struct sim_server_turn *own_turn(void)
 
 void forming_wait_for_turn(uint32_t number)
 {
-    threads_wait(SLEEPS,
-                 incarnation.started_ns + number * turn_ms() * NS_PER_MS);
+    threads_wait(SLEEPS, turn_begin_ns(number));
 }
 
 static void ask_until_ok(uint32_t node, const char *key,

@@ -14,7 +14,7 @@ const char *leader_pattern(void);
 /* Begins to send status requests, if the settings have one. */
 void leader_begin(void);
 
-/* Scans printed bytes for a leader's line. `stream` is only an identity. */
+/* Scans printed bytes for a leader's line. It is a console_listener. */
 bool leader_take_output(int descriptor, const char *data, size_t size);
 
 /* Adds to `output` whether the node leads, if the server has newly said. */

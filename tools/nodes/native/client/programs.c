@@ -90,6 +90,11 @@ static bool restarts(void)
 void programs_take_exit(int code)
 {
     own.exit_code = code;
+    /* Runtimes use these codes after a panic or an uncaught exception. */
+    if ((code == 1 || code == 2 || code == 101) && console_shows_crash() &&
+        !restarts()) {
+        return;
+    }
     if (code != 0 && source.formed_into != NULL) {
         kit_fail("/form/program: it exits with %d. Its last line was: %.200s",
                  code, console_last_line());
@@ -117,13 +122,10 @@ void programs_report(uint64_t clock_us)
     sim_json_put_number(output, "clock_us", clock_us);
     if (incarnation.has_exited) {
         char *lines = console_last_lines();
-        for (char *end = lines; (end = strchr(end, '\n')) != NULL;) {
-            *end = end[1] != '\0' ? ' ' : '\0';
-        }
         sim_json_put_number(output, "exit_code", (uint64_t)own.exit_code);
         sim_json_put_bool(output, "restarts", restarts());
-        pipe_put_text(output, "last_line", console_last_line());
-        pipe_put_text(output, "last_lines", lines);
+        sim_json_put_bytes(output, "last_lines", (uint8_t *)lines,
+                           strlen(lines));
         sim_text_put(&own.history, own.history.size > 0 ? "\n" : "");
         sim_json_put_bytes(output, "history",
                            (const uint8_t *)own.history.bytes,

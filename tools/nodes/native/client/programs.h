@@ -27,7 +27,8 @@ void programs_take_input(const cJSON *input);
 /* Takes what the program prints, as a console_listener. */
 bool programs_take_output(int descriptor, const char *data, size_t size);
 
-/* Notes the program's exit, and stops its threads. */
+/* Notes the program's exit, and stops its threads. It returns only if the exit
+ * is a crash. */
 void programs_take_exit(int code);
 
 /* Adds any exit to the step's output, and the program's clock, `clock_us`. */

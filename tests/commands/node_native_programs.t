@@ -1,0 +1,175 @@
+Client programs under the native kit. tests/nodes/native/client.c says what each mode does.
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ native=../build/tests/nodes/native
+  $ ln -s $native/server $native/client .
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+
+`beside` writes a file with raftsim's own clients and these programs, and `alone` one without those clients.
+
+  $ program() { echo "{\"command\": \"./client $1 {nodes} $2\"${3:+, $3}}"; }
+  $ beside() { sed "1a\"programs\": [$1], $2" $native/black_box.json >mine.json; }
+  $ alone() { sed "s/\"programs\".*/$2 \"programs\": [${1//\//\\/}]/" ../tests/nodes/native/go/client/client.json >mine.json; }
+  $ stale='"environment": {"DEFECT": "stale_read"},'
+  $ scenario '"workload": {"clients": 0}' >calm.json
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "500ms", "crash": 2, "for": "100ms"}]' >crash.json
+  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED|holds|violated)'; }
+  $ failure() { run "$@" --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["failure"]["check"])'; }
+  $ error() { refused run "${1:-calm.json}" | sed "s/^raftsim: --node '[^']*': //"; }
+
+## A program passes a correct server, repeats its run, and learns when the faults are over
+
+  $ beside "$(program check)"; verdict crash.json --double-check 1
+  holds Progress (paper, 5.6) 3
+  holds Client Programs' Checks (with "programs") 1
+  AS EXPECTED
+  $ RAFTSIM_PRINTS=1 run calm.json --trace - | pick -o 'everything heals|learn that the faults are over|program 1: last check|exits with 0' | sort -u
+  exits with 0
+  learn that the faults are over
+  program 1: last check
+
+## Its exit code is a finding, in its own words
+
+  $ alone "$(program check)" "$stale"; run calm.json | pick -o '^Client program 1: .*|^FAILED: [a-z_ ]*'
+  Client program 1: the key own11 is missing
+  FAILED: client_programs was violated
+  [1]
+  $ failure calm.json
+  client_programs.exit_code: 10
+  [1]
+  $ alone "$(program check), $(program exit 7)"; run calm.json | unwrap | pick -o 'client program 2 exited with .* 7 FAILED'
+  client program 2 exited with 7: 7. Its last lines were: first line | 7 FAILED
+  [1]
+  $ for name in 'client_programs.exit_code: 7' client_programs.exit_code client_programs 'client_programs.exit_code: 8'; do
+  >   run calm.json --allow "$name" -q >/dev/null; echo $?; done
+  0
+  0
+  0
+  1
+
+## A finding is saved, shrunk, replayed and explained (all)
+
+  $ alone "$(program check)" "$stale"; raftsim test --node mine.json --runs 1 -q 2>&1 | pick -o '^UNSAFE: Client program 1: the key|^FAILED: 1 cause'
+  $ saved=$(ls raftsim-failures/*.json)
+  $ raftsim explain raftsim-failures/shrunk/*.json --node mine.json | pick -o 'client program 1 exits with 10'
+  $ raftsim replay $saved --node mine.json | unnamed | tail -n 1
+
+Without the program, the check is off, and the defect does not count as fixed.
+
+  $ replay() { raftsim replay $saved --node mine.json --search 3 --json 2>/dev/null | grep -c '"check_off":true'; }
+  $ sed "1a$stale" $native/black_box.json >mine.json; replay
+  $ alone "$(program check)"; replay
+
+## raftsim checks the operations that several programs print
+
+  $ both="$(program history '' '"history": true'), $(program history '' '"history": true')"
+  $ alone "$both"; verdict crash.json
+  holds Linearizability (dissertation, 6.3 and 6.4) 26
+  holds Client Programs' Checks (with "programs") 2
+  AS EXPECTED
+  $ alone "$both" "$stale"; failure crash.json --set duration=3s
+  linearizability.printed_history
+  [1]
+
+## A program is killed if the run ends with faults, but what has exited is checked
+
+  $ never=(--set expect.progress_within=never)
+  $ alone "$(program check)"; run calm.json "${never[@]}" | unwrap | pick -o 'killed without its last checks'
+  killed without its last checks
+  $ alone "$(program stale '' '"history": true')"; failure calm.json "${never[@]}"
+  linearizability.printed_history
+  [1]
+
+## A history that cannot be read is no finding
+
+  $ alone "$(program exit 0 '"history": true')"; error
+  a client program has printed an invalid history: write whole operations, in JSON Lines with "start" and "end". The line is: first line
+
+## Programs share the faults of clients
+
+  $ alone "$(program check)" "$stale"
+  $ cut='faults=[{at: 0s, cut: {from: clients, to: all}}]'
+  $ run calm.json --set "$cut" --trace - | pick -o 'is lost|everything heals|client program 1 <-' | uniq | sed 3q
+  is lost
+  everything heals
+  client program 1 <-
+  [1]
+
+## A program that no node answers has checked nothing
+
+  $ alone "$(program check)"; sed -i 's/, "127.0.0.1:{8000+node}"//' mine.json
+  $ run calm.json | unwrap | pick -o 'no node ever answered a client program'
+  no node ever answered a client program
+  $ alone "$(program wrong)"; error
+  /programs/0: it exits with 64 before any node has answered it. If it does so whenever a node is down, put that code into its "restart_on_exit". Its last line was: usage: client MODE NODES [ARGUMENT]
+
+## A test of such runs is no pass (all)
+
+  $ beside '{"command": "true"}' '"state": true,'
+  $ raftsim test --node mine.json --runs required -q 2>/dev/null | unwrap | pick -o 'no node answered a client program|UNDECIDED|PASSED'
+  no node answered a client program
+  UNDECIDED
+  [1]
+
+## A program that crashes or hangs does not accuse the server
+
+  $ alone "$(program crash)"; failure calm.json; run calm.json -q >/dev/null
+  contract.client_program_crashed
+  [3]
+  $ alone "$(program deaf)"; failure calm.json --set expect.progress_within=1s
+  contract.client_program_hangs
+  [3]
+
+## A short command starts again, until it works after the faults
+
+  $ alone "$(program once '' '"restart_on_exit": [0, 1]')"
+  $ run crash.json --trace - | pick -o 'exits with [01]|AS EXPECTED' >exits; sort -u exits; tail -n 2 exits
+  AS EXPECTED
+  exits with 0
+  exits with 1
+  exits with 0
+  AS EXPECTED
+
+## One program prepares the cluster, and another uses its files after each start
+
+  $ beside "$(program unseal '{node}' '"after_start": true')" '"form": {"program": "./client init {nodes}"},'
+  $ RAFTSIM_PRINTS=1 run crash.json --set duration=2s | pick -o '(same|other) secret [0-9]|^AS EXPECTED' | sort
+  AS EXPECTED
+  same secret 1
+  same secret 2
+  same secret 2
+  same secret 3
+  $ beside "$(program check)" '"form": {"program": "./client exit {nodes} 5"},'; error | pick -o '/form/program: .*'
+  /form/program: it exits with 5. Its last line was: 5
+  $ beside "$(program check)" '"form": {"program": "sleep 7"},'; error | pick -o '/form/program: .*'
+
+## Mistakes in the file
+
+  $ check() { raftsim check mine.json 2>&1 | sed -n 's/^mine.json:[0-9:]* //p'; }
+  $ alone "$(program check '' '"after_start": true')"; check
+  /programs: nothing could be checked; add a program without "after_start", or a "client"
+  [2]
+  $ alone '{"comand": "x"}'; check
+  /programs/0/comand: unknown key "comand"; did you mean "command"?
+  [2]
+  $ alone "$(program check)" '"leader": {"status": {"request": "x", "ok": "y"}},'; check
+  /leader/status: a request needs the protocol of a "client"
+  [2]
+  $ alone "$(for _ in $(seq 16); do program check | tr '\n' ,; done) $(program check)"; check
+  /programs: there can be at most 16 programs
+  [2]
+  $ alone '{"command": "./nowhere"}'; error
+  ./nowhere: No such file or directory. A path counts from the folder of this file.
+
+## The client in Go of the page (all)
+
+  $ command -v go >/dev/null || exit 80
+  $ example=../tests/nodes/native/go/client; rm client; CGO_ENABLED=0 go build -o client $example/client.go
+  $ [ "$(grep -c . $example/client.go)" -le 30 ]
+  $ cp $example/client.json mine.json; verdict crash.json
+  holds Client Programs' Checks (with "programs") 1
+  AS EXPECTED
+  $ sed -i "1a$stale" mine.json; run crash.json | pick -o 'key [0-9]+ was written, but is missing' | sed 's/[0-9][0-9]*/N/' | uniq
+  key N was written, but is missing
+  [1]
