@@ -70,3 +70,26 @@ if its server is neither there nor on the PATH.
 
   $ needs dqlite-demo; hashes dqlite-demo 30
   30 verdict:as_expected hash:* (glob)
+
+## A follower of Consul or Nomad that has missed some writes installs a snapshot (long)
+
+  $ needs consul; needs nomad
+  $ scenario '"workload": {"clients": 2, "rate": "100/s", "sessions": false},
+  >   "faults": [{"at": "1s", "crash": 3, "for": "1500ms"}]' | sed 's/"duration": "1s"/"duration": "3s"/' >behind.json
+  $ for server in consul nomad; do
+  >   RAFTSIM_PRINTS=1 raftsim run behind.json --portable --node $server 2>&1 | pick -o 'Installed remote snapshot|^AS EXPECTED' | uniq
+  > done
+  Installed remote snapshot
+  AS EXPECTED
+  Installed remote snapshot
+  AS EXPECTED
+
+## ZooKeeper repeats its run (long)
+
+The unpacked libraries come first, and Java skips those that are installed instead.
+
+  $ needs java; [ -e "$root/usr/share/java/zookeeper.jar" ] || [ -e /usr/share/java/zookeeper.jar ] || exit 80
+  $ jars=$(printf '%s:' "$root"/usr/share/java/{zookeeper{,-jute},slf4j-{api,simple},commons-io,metrics-core,snappy-java,netty-{buffer,common,handler,transport}}.jar)
+  $ sed "s#-cp #&$jars#" ../tools/nodes/servers/zookeeper.json >zookeeper.json
+  $ hashes zookeeper.json 2
+  2 verdict:as_expected hash:* (glob)
