@@ -119,11 +119,10 @@ DIFFERENCES = [
                 "missing_sequenced_packets": REFUSED}),
 
     # The process.
-    Difference(NATIVE, ACCUSATION, "Newer calls, such as `statx`, `memfd_create` and "
-               "io_uring's, give `ENOSYS`. `/proc` and `/sys` have only a few made-up "
-               "files. Addresses above 42 TiB are taken.",
-               {"files_in_memory_exist": "('OSError', 'ENOSYS')",
-                "missing_highest_addresses": "'EEXIST'",
+    Difference(NATIVE, ACCUSATION, "Newer calls, such as `statx` and io_uring's, give "
+               "`ENOSYS`. `/proc` and `/sys` have only a few made-up files. Addresses "
+               "above 42 TiB are taken.",
+               {"missing_highest_addresses": "'EEXIST'",
                 "newer_calls_exist": "('OSError', 'ENOSYS')",
                 "proc_describes_the_process": "False"}),
     Difference(NATIVE, ACCUSATION, "Processor time passes during a sleep, `signalfd` "

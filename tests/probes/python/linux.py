@@ -29,6 +29,7 @@ AT_FDCWD = -100
 RENAME_EXCHANGE = 2
 F_GETPIPE_SZ = 1032
 SIOCOUTQ = 0x5411
+TCGETS2 = 0x802c542a
 FALLOC_FL_ZERO_RANGE = 16
 SYS_FUTEX = 202
 SYS_IO_SETUP, SYS_IO_GETEVENTS = 206, 208
@@ -739,6 +740,12 @@ def servers_watch_their_configuration() -> object:
 
 
 @probe
+def servers_ask_for_a_terminal() -> object:
+    """isatty() does so in the newest versions of the C library."""
+    return call("ioctl", os.pipe()[0], ctypes.c_ulong(TCGETS2), bytes(64))
+
+
+@probe
 def servers_sync_with_a_write() -> object:
     file, room = new_file("written_with_flags", b"abcd"), bytearray(9)
     return (os.pwritev(file, [b"x"], 2, os.RWF_DSYNC),
@@ -883,7 +890,14 @@ def processor_time_stands_in_a_sleep() -> object:
 
 @probe
 def files_in_memory_exist() -> object:
-    return os.memfd_create("memory") >= 0
+    """dqlite shares such a file among its connections."""
+    file = os.memfd_create("memory")
+    os.ftruncate(file, PAGE)
+    os.posix_fallocate(file, 0, 2 * PAGE)
+    first, second = mmap.mmap(file, 0), mmap.mmap(file, 0)
+    first[:3] = b"abc"
+    written = os.write(file, b"1"), os.pwrite(file, b"3", 2)
+    return written, second[:4], os.read(file, 2), os.fstat(file).st_size
 
 
 @probe

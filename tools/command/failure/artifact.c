@@ -258,7 +258,7 @@ static void read_scenario(struct sim_json *json, const char *path,
     artifact->scenario = input_parse(path, text, size, &artifact->seed);
     if (artifact->scenario == NULL) {
         sim_json_refuse(json, value, "this scenario is not valid");
-    } else if (PROGRAM_HAS_ONE_STREAM(artifact->machine_version)) {
+    } else if (PROGRAM_DRAWS_AGAIN(artifact->machine_version)) {
         artifact->scenario->machine_version =
             (uint32_t)artifact->machine_version;
     }

@@ -159,6 +159,9 @@ static void put_declared(struct program_node *node,
     if (PROGRAM_HAS_ONE_STREAM(start->machine_version)) {
         sim_json_put_bool(line, "one_stream", true);
     }
+    if (PROGRAM_DRAWS_AGAIN(start->machine_version)) {
+        sim_json_put_bool(line, "draws_again", true);
+    }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {
         put_stored_data(line, start);
     }

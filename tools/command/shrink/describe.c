@@ -271,9 +271,10 @@ void shrink_describe(struct shrink *shrink, const char *file,
     json_number(get(result->scenario, "machine_version"), &version);
     drop(result->scenario, "machine_version");
     if (sim_traits_of(shrink->oracle.node_type).makes_calls) {
-        cJSON_AddNumberToObject(
-            result->scenario, "machine_version",
-            PROGRAM_HAS_ONE_STREAM(version) ? 4 : MACHINE_VERSION);
+        cJSON_AddNumberToObject(result->scenario, "machine_version",
+                                PROGRAM_HAS_ONE_STREAM(version) ? 4
+                                : version == 5                  ? 5
+                                               : MACHINE_VERSION);
     }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_ANY_SEED) {

@@ -90,6 +90,7 @@ static const struct help_line start_keys[] = {
      "Number, with `host.preempts`: until this time, by the clock of `now_us`, "
      "it may hold up threads that have no lock."},
     {"one_stream", "`true` in older failures, for Go."},
+    {"draws_again", "The same, for the native kit."},
     {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
                "in microseconds since 1970. A later input has it again if a "
                "fault has changed it."},

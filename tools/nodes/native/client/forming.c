@@ -174,7 +174,8 @@ void forming_restore(const char *folder)
     }
     /* The same id means the same seed, which would repeat the disk's UUIDs. */
     size_t at = sim_min(sizeof machine.process, disk.size);
-    if (memcmp(disk.bytes, &machine.process, at) == 0) {
+    if (memcmp(disk.bytes, &machine.process, at) == 0 &&
+        !incarnation.draws_again) {
         machine.random.state = ~machine.random.state;
     }
     while (at < disk.size) {

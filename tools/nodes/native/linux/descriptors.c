@@ -359,6 +359,7 @@ SYSCALL(ioctl, int descriptor, unsigned request, void *argument)
         memcpy(argument, &value, sizeof value);
         return value < 0 ? value : 0;
     case TCGETS:
+    case 0x802c542a: /* TCGETS2, which the C library does not declare */
     case TIOCGWINSZ:
     case TIOCGPGRP:
         return -ENOTTY;

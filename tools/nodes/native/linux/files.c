@@ -89,6 +89,11 @@ static long read_real(struct description *file, void *data, size_t size)
     return result_of(read(file->number, data, size));
 }
 
+static long write_real(struct description *file, const void *data, size_t size)
+{
+    return result_of(write(file->number, data, size));
+}
+
 static void close_real(struct description *file)
 {
     close(file->number);
@@ -101,8 +106,8 @@ const struct description_type file_type = {.read = read_file,
                                            .unread = unread_of_file,
                                            .close = close_file};
 
-const struct description_type real_type = {.read = read_real,
-                                           .close = close_real};
+const struct description_type real_type = {
+    .read = read_real, .write = write_real, .close = close_real};
 
 /* A descriptor with O_PATH only names a file, so it cannot even be synced. */
 static bool is_open(const struct description *description)
@@ -261,7 +266,9 @@ static long write_at(struct description *file, const void *data, size_t size,
 {
     long result = check(file, -ESPIPE);
     if (result != 0 || file->type == &real_type) {
-        return result != 0 ? result : -EBADF;
+        return result != 0
+                   ? result
+                   : result_of(pwrite(file->number, data, size, offset));
     }
     memory_write_back();
     struct stat status;
@@ -362,7 +369,9 @@ SYSCALL(ftruncate, int descriptor, long size)
     if (file == NULL) {
         return -EBADF;
     }
-    return file->type != &file_type ? -EINVAL : files_truncate(file, size);
+    return file->type == &file_type   ? files_truncate(file, size)
+           : file->type == &real_type ? result_of(ftruncate(file->number, size))
+                                      : -EINVAL;
 }
 
 SYSCALL(fallocate, int descriptor, int mode, long offset, long size)
@@ -376,7 +385,9 @@ SYSCALL(fallocate, int descriptor, int mode, long offset, long size)
         return -EBADF;
     }
     if (file->type != &file_type) {
-        return -ESPIPE;
+        return file->type == &real_type
+                   ? result_of(fallocate(file->number, mode, offset, size))
+                   : -ESPIPE;
     }
     if (size > LONG_MAX - offset) {
         return -EFBIG;

@@ -251,6 +251,19 @@ SYSCALL(openat, int folder, const char *path, int flags)
     return descriptors_add(file, flags);
 }
 
+/* It is not on the simulated disk, so no fault strikes it. */
+SYSCALL(memfd_create, const char *name, unsigned flags)
+{
+    int real = memfd_create(name, MFD_CLOEXEC);
+    if (real < 0) {
+        return -errno;
+    }
+    struct description *file =
+        description_new(&real_type, sizeof(struct file), O_RDWR);
+    file->number = real;
+    return descriptors_add(file, (flags & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
+}
+
 /* --- looking -------------------------------------------------------------- */
 
 static long stat_path(const struct resolved *resolved, struct stat *status)

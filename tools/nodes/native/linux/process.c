@@ -257,7 +257,6 @@ SYSCALL_RETURNS(get_mempolicy, -ENOSYS);
 SYSCALL_RETURNS(io_uring_setup, -ENOSYS);
 SYSCALL_RETURNS(landlock_create_ruleset, -ENOSYS);
 SYSCALL_RETURNS(membarrier, -ENOSYS);
-SYSCALL_RETURNS(memfd_create, -ENOSYS);
 SYSCALL_RETURNS(openat2, -ENOSYS);
 SYSCALL_RETURNS(perf_event_open, -ENOSYS);
 SYSCALL_RETURNS(pidfd_open, -ENOSYS);

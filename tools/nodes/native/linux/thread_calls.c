@@ -45,9 +45,8 @@ SYSCALL(futex, const int *futex, int flags, int value,
         return wait_for_futex(futex, value, bits,
                               clock_at_ns(timeout, is_of_day));
     case FUTEX_WAKE:
-        n_woken = threads_wake_futex(futex, value, UINT_MAX);
-        break;
     case FUTEX_WAKE_BITSET:
+        bits = operation == FUTEX_WAKE ? UINT_MAX : bits;
         n_woken = threads_wake_futex(futex, value, bits);
         break;
     case FUTEX_REQUEUE:
