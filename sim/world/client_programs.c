@@ -103,10 +103,9 @@ static void take_exit(struct sim_cluster *cluster,
     SIM_REPORT(cluster, SIM_WORLD_TEXT, .text = text);
     free(text);
     sim_text_put(&programs_of(cluster)->history, step->history);
-    if (!step->restarts && machine->hook_of == SIM_NONE &&
-        cluster->checker != NULL) {
+    if (!step->restarts && machine->hook_of == SIM_NONE) {
         cluster->client_exit_code = step->exit_code;
-        sim_checker_client_exit(cluster->checker, machine->program, step);
+        observers__client_exit(cluster, machine->program, step);
     }
     bool restarts = step->restarts; /* The process owns `step`. */
     end_process(cluster, machine);
@@ -246,9 +245,8 @@ static void deliver(struct sim_cluster *cluster, uint32_t slot)
                                : sim_cluster_is_heard(cluster, node));
     if (arrives) {
         uint32_t number = is_request ? packet->from : packet->to;
-        sim_trace_client_packet(cluster->trace, cluster->now_us,
-                                machine_of(cluster, number)->program, node,
-                                is_request, packet->bytes, packet->size);
+        observers__client_packet(cluster, machine_of(cluster, number)->program,
+                                 packet);
         sim_kernels_deliver(kernels, packet->from, packet->to, packet->bytes,
                             packet->size);
     } else {

@@ -56,6 +56,13 @@ void observers__clock_jump(struct sim_cluster *cluster, uint32_t node);
 void observers__client(struct sim_cluster *cluster,
                        const struct sim_client_action *action);
 
+/* Report the arrival of a packet from or to the client program with this
+ * number, and that program's last exit. */
+void observers__client_packet(struct sim_cluster *cluster, uint32_t program,
+                              const struct sim_packet *packet);
+void observers__client_exit(struct sim_cluster *cluster, uint32_t program,
+                            const struct sim_client_step *step);
+
 /* --- disks ---------------------------------------------------------------- */
 
 /* Reports a log on the disk that is committed before any node runs. */

@@ -41,7 +41,8 @@ PUBLIC = {
 }
 
 # Only these may read the field `program` of a node's type; the last one sets it.
-KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/command/program/program.c")
+KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "sim/world/client_programs.c",
+                 "tools/command/program/program.c")
 
 # Only these may know the term "black box": they own its released words. Other code
 # asks for the trait that it needs. The list must not grow beyond eight files.

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/builtin/raft_node.h"
+#include "sim/check/checks.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
 #include "tests/support/broken_node.h"
@@ -294,6 +295,9 @@ static void expect_readable(const struct defect *defect,
     }
 }
 
+/* The last property is that of client programs: see node_native_programs.t. */
+#define N_NODE_PROPERTIES ((int)SIM_CLIENT_PROGRAMS)
+
 Test(broken_nodes, each_defect_breaks_its_property_first)
 {
     for (size_t i = 0; i < N_DEFECTS; i++) {
@@ -473,8 +477,7 @@ Test(broken_nodes, defects_show_when_all_happens_at_once)
         cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED,
                      "seed %" PRIu64 ": %s %s", seed, result.contract,
                      result.violation.text);
-        for (int property = 0; property < (int)sim_property_count();
-             property++) {
+        for (int property = 0; property < N_NODE_PROPERTIES; property++) {
             cr_assert_gt(
                 sim_result_evaluated(&result, (enum sim_property)property), 0,
                 "seed %" PRIu64 ": %s is not evaluated", seed,
@@ -485,7 +488,7 @@ Test(broken_nodes, defects_show_when_all_happens_at_once)
 
 Test(broken_nodes, every_property_has_a_defect)
 {
-    for (int property = 0; property < (int)sim_property_count(); property++) {
+    for (int property = 0; property < N_NODE_PROPERTIES; property++) {
         bool found = false;
         for (size_t i = 0; i < N_DEFECTS; i++) {
             found = found || (int)defects[i].property == property;

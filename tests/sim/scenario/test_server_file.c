@@ -48,8 +48,8 @@ Test(server_file, nested_keys_reach_their_fields)
               "\"write\": {\"request\": \"{key}{value}\", \"ok\": \"+\"}, "
               "\"read\": {\"request\": \"{key}\", \"ok\": \"*\", "
               "\"encoding\": \"hex\"}}}");
-    cr_assert_eq(file.n_restart_on_exit, 2);
-    cr_assert_eq(file.restart_on_exit[1], 7);
+    cr_assert_eq(file.restart_on_exit.n_items, 2);
+    cr_assert_eq(file.restart_on_exit.items[1], 7);
     cr_assert_eq(file.client.protocol, SIM_SERVER_RAW);
     cr_assert_eq(file.client.frame.extra, -2);
     cr_assert_str_eq(file.client.frame.length, "le16");

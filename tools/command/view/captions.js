@@ -240,7 +240,7 @@ export function captionOf(recording, step) {
   if (operation !== undefined) {
     return [`client ${operation.client} ${describeOperation(operation)}`];
   }
-  if (!after || recording.run.black_box) {
+  if (!after || recording.run.hidesState) {
     return [describeCuts(recording, step) ?? step.caption ?? step.text];
   }
   if (about.length === 0) {

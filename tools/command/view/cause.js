@@ -157,7 +157,7 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
  */
 function logsOf(scene, finding, marked, step, width) {
   const { recording } = scene;
-  if (recording.run.black_box) {
+  if (recording.run.hidesState) {
     return "";
   }
   const states = finding.nodes.flatMap((state) => state ?? []);

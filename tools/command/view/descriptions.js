@@ -156,7 +156,7 @@ export function changesOf(recording, record) {
 function describeMessage(recording, message) {
   const { messages, names } = recording.run;
   const kind = names.message[messages.kind[message]];
-  if (recording.run.black_box) {
+  if (recording.run.hidesState) {
     return "a message";
   }
   const parts = [`${kind} of term ${messages.term[message]}`];

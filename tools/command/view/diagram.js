@@ -186,7 +186,7 @@ export class Diagram {
           : "down";
         ctx.font = "10px system-ui, sans-serif";
         ctx.fillStyle = theme.muted;
-        const shows = !recording.run.black_box;
+        const shows = !recording.run.hidesState;
         ctx.fillText(isUp && !shows ? "up" : role, 8, lane.bar + 20);
         ctx.fillText(shows && state >= 0 ? `term ${records.term[state]}` : "", 8, lane.bar + 32);
       }

@@ -10,6 +10,7 @@ import { get, make } from "view/dom";
 import { countedBy, indexesOf } from "view/evidence";
 import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
+import { WHY_HIDDEN } from "view/records";
 import { faultNotes } from "view/spans";
 import { unmetOf } from "view/summary";
 
@@ -61,8 +62,8 @@ function factsNow({ evidence, recording, record, failed }) {
  */
 export function showLogs(scene) {
   const { recording, record } = scene;
-  if (recording.run.black_box) {
-    get("logs").replaceChildren(make("p", "A black box does not show its roles, terms and logs."));
+  if (recording.run.hidesState) {
+    get("logs").replaceChildren(make("p", WHY_HIDDEN));
     return;
   }
   const time_us = recording.run.records.time_us[record];

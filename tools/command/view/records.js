@@ -96,7 +96,7 @@
  * @property {{record: string[], outcome: string[], entry: string[], input: string[],
  *   role: string[], message: string[]}} names The names of the codes in the tables' columns.
  * @property {number} nodes The number of nodes.
- * @property {boolean} [black_box] Whether the nodes hide their roles, terms, logs and messages.
+ * @property {boolean} hidesState Whether the nodes hide their roles, terms, logs and messages.
  * @property {number} from_us   The time of the first record.
  * @property {number} end_us    The time at which the records end.
  * @property {number} whole_us  When the run ended; later than `end_us` if its end is left out.
@@ -184,6 +184,9 @@ export function decodeDeltas(columns) {
   return table;
 }
 
+/** The page shows this in place of the logs if the tested nodes do not report their state. */
+export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
+
 /**
  * Decodes the tables of a run.
  * @param {any} data The object that the simulator wrote.
@@ -192,6 +195,7 @@ export function decodeDeltas(columns) {
 export function readRun(data) {
   return {
     ...data,
+    hidesState: data.black_box === true,
     records: decodeDeltas(data.records),
     messages: decodeDeltas(data.messages),
     repeats: decodeDeltas(data.repeats),

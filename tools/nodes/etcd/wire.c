@@ -1,6 +1,6 @@
 /* Decodes etcd's Raft messages and membership changes (protocol buffers, see
  * raft/raftpb/raft.proto) for raftsim, and encodes the first members. */
-#include "tools/nodes/describe.h"
+#include "sim/node/describe.h"
 #include "tools/nodes/etcd/node.h"
 
 /* --- protocol buffers ----------------------------------------------------- */

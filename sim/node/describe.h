@@ -1,6 +1,6 @@
 /* Puts a message into words, for the adapters of libraft and etcd. */
-#ifndef TOOLS_NODES_DESCRIBE_H
-#define TOOLS_NODES_DESCRIBE_H
+#ifndef SIM_NODE_DESCRIBE_H
+#define SIM_NODE_DESCRIBE_H
 
 #include <inttypes.h>
 #include <stdarg.h>
