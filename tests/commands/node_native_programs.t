@@ -51,15 +51,25 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
 ## A finding is saved, shrunk, replayed and explained (all)
 
   $ alone "$(program check)" "$stale"; raftsim test --node mine.json --runs 1 -q 2>&1 | pick -o '^UNSAFE: Client program 1: the key|^FAILED: 1 cause'
+  UNSAFE: Client program 1: the key
+  FAILED: 1 cause
+  [1]
   $ saved=$(ls raftsim-failures/*.json)
   $ raftsim explain raftsim-failures/shrunk/*.json --node mine.json | pick -o 'client program 1 exits with 10'
+  client program 1 exits with 10
   $ raftsim replay $saved --node mine.json | unnamed | tail -n 1
+    The run is identical to the recorded one, byte for byte.
+  [1]
 
 Without the program, the check is off, and the defect does not count as fixed.
 
   $ replay() { raftsim replay $saved --node mine.json --search 3 --json 2>/dev/null | grep -c '"check_off":true'; }
   $ sed "1a$stale" $native/black_box.json >mine.json; replay
+  1
+  [1]
   $ alone "$(program check)"; replay
+  0
+  [1]
 
 ## raftsim checks the operations that several programs print
 
@@ -143,6 +153,7 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ beside "$(program check)" '"form": {"program": "./client exit {nodes} 5"},'; error | pick -o '/form/program: .*'
   /form/program: it exits with 5. Its last line was: 5
   $ beside "$(program check)" '"form": {"program": "sleep 7"},'; error | pick -o '/form/program: .*'
+  /form/program: it takes too long; raise "turn_ms"
 
 ## Mistakes in the file
 
