@@ -32,6 +32,20 @@ Since version 1.3.10 such a node does not campaign, and the other one lacks an e
   $ { run removed.json || true; } | unwrap | grep -c "$ends"
   1
 
+## A former leader cannot be repaired if its own snapshot has replaced the last common entry (all)
+
+  $ hidden() {
+  >   scenario '"workload": {"clients": 0}, "snapshots": {"every": 0, "keep": '$1'}, "expect": {"progress_within": "1s"},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "250ms", "isolate": 1, "for": "700ms"}, {"at": "250ms", "compact": 1},
+  >       {"at": "260ms", "propose": {"to": 1, "key": "k", "value": "v"}}]' >hidden.json
+  >   run hidden.json | unwrap | pick -o 'node 1 has applied only|AS EXPECTED' | uniq
+  > }
+  $ hidden 0
+  node 1 has applied only
+  [1]
+  $ hidden 10
+  AS EXPECTED
+
 ## The scripts of 'raftsim test' show three of its defects (all)
 
   $ harm() { run test/$1 --portable --seeds 1..4 --until-failure --json "${@:2}" | pick -o '"headline":"[^"]*"' | sed -n 1p; }
