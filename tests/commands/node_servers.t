@@ -113,6 +113,7 @@ What packaged servers need of the native kit.
   raftsim: --node 'nats-server': there is no program nats-server on the PATH. Install Debian's nats-server.
   raftsim: --node 'nomad': there is no program nomad on the PATH. Install conda-forge's nomad.
   raftsim: --node 'ovsdb-server': there is no program ovsdb-server on the PATH. Install Debian's openvswitch-common.
+  raftsim: --node 'vault': there is no program vault on the PATH. Install conda-forge's vault, and Python 3.
   raftsim: --node 'zookeeper': there is no program java on the PATH. Install Debian's default-jre-headless and libzookeeper-java.
 
 ## A folder that is not synced is a deviation, and a file that is not is a failure (all)

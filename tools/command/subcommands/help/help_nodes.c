@@ -36,9 +36,10 @@ static const struct help_line description[] = {
      "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD_NOTE},
     {"hashicorp", "hashicorp/raft, if Go and that library are installed"},
     {"pysyncobj", "PySyncObj, if that library is installed"},
-    {"etcd-server, consul, nomad, nats-server, ovsdb-server, dqlite-demo, "
-     "vault, zookeeper",
+    {"etcd-server, consul, nomad, nats-server, ovsdb-server, dqlite-demo",
      "that server, as it is on your PATH; this needs Linux on x86-64"},
+    {"vault", "the same, with Python 3 to unseal it"},
+    {"zookeeper", "the same, with Java and Debian's libzookeeper-java"},
     {"FILE.so", "a shared object; the path must contain a '/', as in "
                 "./mine.so"},
     {"PROGRAM", "any other file that can be run, such as ./my_raft: each node "
