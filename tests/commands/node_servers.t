@@ -110,6 +110,7 @@ What packaged servers need of the native kit.
   raftsim: --node 'consul': there is no program consul on the PATH. Install conda-forge's consul.
   raftsim: --node 'dqlite-demo': there is no program dqlite-demo on the PATH. Install Debian's go-dqlite.
   raftsim: --node 'etcd-server': there is no program etcd on the PATH. Install Debian's etcd-server, or conda-forge's etcd.
+  raftsim: --node 'etcd-with-client': there is no program etcd on the PATH. Install Debian's etcd-server, and build the folder etcd-client beside this server's file, as its README.md says.
   raftsim: --node 'nats-server': there is no program nats-server on the PATH. Install Debian's nats-server.
   raftsim: --node 'nomad': there is no program nomad on the PATH. Install conda-forge's nomad.
   raftsim: --node 'ovsdb-server': there is no program ovsdb-server on the PATH. Install Debian's openvswitch-common.

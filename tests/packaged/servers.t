@@ -18,7 +18,7 @@ if its server is neither there nor on the PATH.
   2 verdict:as_expected hash:* (glob)
   $ lone_node etcd-server
   as expected
-  $ sed 's/--data-dir data/& --unsafe-no-fsync/' ../tools/nodes/servers/etcd-server.json >unsafe.json
+  $ sed 's/data-dir: data/&\\nunsafe-no-fsync: true/' ../tools/nodes/servers/etcd-server.json >unsafe.json
   $ lone_node unsafe.json
   FAILED: progress was violated
   [1]
@@ -36,6 +36,29 @@ if its server is neither there nor on the PATH.
   test/composed
   FAILED
   [1]
+
+## A follower of etcd that has missed some writes installs a snapshot (long)
+
+  $ needs etcd
+  $ scenario '"workload": {"clients": 2, "rate": "100/s", "sessions": false},
+  >   "faults": [{"at": "1s", "crash": 3, "for": "1s"}]' | sed 's/"duration": "1s"/"duration": "3s"/' >behind.json
+  $ RAFTSIM_PRINTS=1 raftsim run behind.json --portable --node etcd-server 2>&1 | pick -o 'restored snapshot|^AS EXPECTED' | uniq
+  restored snapshot
+  AS EXPECTED
+
+## etcd's client program repeats its run, and sees the watches of 3.4.23 lose events (long)
+
+  $ needs etcd; needs go; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
+  $ [ -d /usr/share/gocode/src/go.etcd.io/etcd/clientv3 ] || exit 80
+  $ CGO_ENABLED=0 GO111MODULE=off GOPATH=/usr/share/gocode go build -o bin/etcd-client ../tools/nodes/servers/etcd-client
+  $ PATH=$PWD/bin:$PATH
+  $ hashes etcd-with-client 2
+  2 verdict:* hash:* (glob)
+  $ raftsim sweep test/elections --seeds 1..40 --portable --stop-after 1 --node etcd-with-client \
+  >   --allow='client_programs.exit_code: '{10,12,13,15,16} >/dev/null 2>&1
+  [1]
+  $ grep -oh 'client_programs.exit_code: 14' raftsim-failures/*.json | uniq
+  client_programs.exit_code: 14
 
 ## etcd 3.4.16 answers before its log is synced (long)
 

@@ -1,0 +1,176 @@
+package main
+
+import (
+	"fmt"
+	"log"
+	"math/rand"
+	"os"
+	"sync"
+	"time"
+
+	etcd "go.etcd.io/etcd/clientv3"
+	"go.etcd.io/etcd/mvcc/mvccpb"
+)
+
+// A guarantee is one of etcd's promises, and the exit code if it is broken.
+type guarantee int
+
+const ( // from the strongest to the weakest
+	oneHistory guarantee = 10 + iota
+	linearizable
+	watchStart
+	watchOrdered
+	watchResumable
+	watchReliable
+	watchBookmarkable
+)
+
+// require notes a finding, which ends the program a little later. That leaves time to
+// see that the members disagree, which can break any other guarantee, and so is reported.
+func (g guarantee) require(holds bool, format string, arguments ...any) {
+	if !holds && (known.broken == 0 || g == oneHistory && known.broken != g) {
+		known.broken, known.finding = g, fmt.Sprintf(format, arguments...)
+		log.Print(known.finding)
+		time.AfterFunc(3*time.Second, exit)
+	}
+}
+
+func exit() {
+	known.Lock()
+	log.Print(known.finding)
+	os.Exit(int(known.broken))
+}
+
+var prefix, keys = "k", []string{"k1", "k2", "k3"}
+
+// A change is what a revision did to a key: one of these two, or the result of put().
+const unchanged, deleted = "no change", "deleted"
+
+func put(kv *mvccpb.KeyValue) string {
+	return fmt.Sprintf("%.7s (version %d since %d)", kv.Value, kv.Version, kv.CreateRevision)
+}
+
+type place struct {
+	revision int64
+	key      string
+}
+
+// A witness is a reply that tells of changes, with the guarantee that vouches for it.
+type witness struct {
+	name      string
+	guarantee guarantee
+}
+
+// known is the part of the store's history that replies have shown. It has nothing on
+// a request that failed, until another reply shows its effect.
+var known = struct {
+	sync.Mutex
+	change    map[place]string
+	witness   map[place]witness // the one with the strongest guarantee
+	latest    int64             // the highest revision in a reply to a transaction
+	compacted int64             // the revision of the last acknowledged compaction
+	broken    guarantee         // the one to report, or 0
+	finding   string            // how it was broken
+}{change: map[place]string{}, witness: map[place]witness{}, latest: 1, compacted: 1}
+
+// drawRevision returns the latest revision, and one that is not later. That is often
+// at an end of the history that etcd still has, and sometimes compacted.
+func drawRevision() (latest, past int64) {
+	known.Lock()
+	defer known.Unlock()
+	recent := known.latest - rand.Int63n(known.latest)%16
+	return known.latest, []int64{known.latest, known.compacted, recent}[rand.Intn(3)]
+}
+
+// tells records a change, which has to agree with what other witnesses have told.
+func (w witness) tells(at place, change string) {
+	first, told := known.witness[at]
+	if told && known.change[at] != change {
+		broken := max(first.guarantee, w.guarantee) // a gap in a watch is weaker evidence
+		broken.require(false, "%s at revision %d: %s says %s, but %s says %s",
+			at.key, at.revision, first.name, known.change[at], w.name, change)
+	}
+	if !told || w.guarantee < first.guarantee {
+		known.change[at], known.witness[at] = change, w
+	}
+}
+
+func max[T ~int | ~int64](a, b T) T {
+	if a > b {
+		return a
+	}
+	return b
+}
+
+// tellsOnly records that a range of revisions made no changes other than these.
+func (w witness) tellsOnly(first, last int64, changed map[place]bool) {
+	for revision := first; revision <= last; revision++ {
+		for _, key := range keys {
+			if at := (place{revision, key}); !changed[at] {
+				w.tells(at, unchanged)
+			}
+		}
+	}
+}
+
+// shows records which keys existed at a revision, with their values.
+func (w witness) shows(revision int64, state map[string]*mvccpb.KeyValue) {
+	for _, key := range keys {
+		at := place{revision, key}
+		if kv := state[key]; kv != nil {
+			for ; at.revision > kv.ModRevision; at.revision-- {
+				w.tells(at, unchanged)
+			}
+			w.tells(at, put(kv))
+			continue
+		}
+		for known.change[at] == unchanged {
+			at.revision--
+		}
+		if known.change[at] != "" {
+			w.tells(at, deleted)
+		}
+	}
+}
+
+// checkTransaction works out from its first read what a request of transact() must have
+// done. `latest` and `past` are the revisions that were drawn when it was sent.
+func checkTransaction(name string, ops []etcd.Op, reply *etcd.TxnResponse, latest, past int64) {
+	known.Lock()
+	defer known.Unlock()
+	result := func(i int) map[string]*mvccpb.KeyValue {
+		state := map[string]*mvccpb.KeyValue{}
+		for _, kv := range reply.Responses[i].GetResponseRange().Kvs {
+			state[string(kv.Key)] = kv
+		}
+		return state
+	}
+	w, revision, before := witness{name, oneHistory}, reply.Header.Revision, result(0)
+	holds := before[keys[0]] == nil || before[keys[0]].ModRevision != past
+	oneHistory.require(reply.Succeeded == holds, "%s took the wrong branch", name)
+	linearizable.require(revision >= latest, "%s saw revision %d, after %d had been reached",
+		name, revision, latest)
+	changed := map[place]bool{}
+	for i, op := range ops[1:len(reply.Responses)] {
+		at := place{revision, string(op.KeyBytes())}
+		kv := mvccpb.KeyValue{Value: op.ValueBytes(), Version: 1, CreateRevision: revision}
+		if old := before[at.key]; old != nil {
+			kv.Version, kv.CreateRevision = old.Version+1, old.CreateRevision
+		}
+		if op.IsGet() {
+			w.shows(past, result(1+i))
+		} else if op.IsPut() {
+			w.tells(at, put(&kv))
+			changed[at] = true
+		} else if before[at.key] != nil {
+			w.tells(at, deleted)
+			changed[at] = true
+		}
+	}
+	known.latest = max(known.latest, revision)
+	if len(changed) > 0 {
+		w.tellsOnly(revision, revision, changed)
+		revision--
+	}
+	w.shows(revision, before)
+}
