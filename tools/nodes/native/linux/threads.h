@@ -48,7 +48,6 @@ struct thread {
     const int *futex;    /* the int that it waits on; NULL once woken */
     unsigned futex_bits; /* the mask of FUTEX_WAIT_BITSET */
     uint32_t polls;      /* calls of threads_poll() since its last wait */
-    uint32_t n_calls;    /* calls of kernel_call() since then */
     uintptr_t creator;   /* the parent's stack pointer at clone() */
     uint64_t no_pause_until_ns;       /* no random pause before this time */
     void (*function)(void *argument); /* what the thread runs */
