@@ -7,15 +7,12 @@ The node misbehaves after its start, so that a worker meets the limit.
   > #include <arpa/inet.h>
   > #include <fcntl.h>
   > #include <stdio.h>
-  > #include <time.h>
   > #include <unistd.h>
   > static char block[1 << 20], name[16];
   > static void misbehave(char how) {
   >     for (int i = 0;; i++) {
   >         if (how == 'c') getpid();
   >         if (how == 'o') close(open("file", O_CREAT | O_WRONLY, 0644));
-  >         for (int k = 0; how == 'r' && k < 50; k++) access("file", F_OK);
-  >         if (how == 'r') time(NULL);
   >         if (how == 'd' && sprintf(name, "%d", i)) pwrite(creat(name, 0644), block, 1, 200 << 20);
   >     }
   > }
@@ -42,11 +39,6 @@ The node misbehaves after its start, so that a worker meets the limit.
   Repeat
   $ starts open; said run
   node 1 has a thread that has made 200000 system calls without blocking
-
-## A thread that tries a file again and again, and reads the clock, lets time pass (long)
-
-  $ starts retry; raftsim run idle.json --node mine.json | pick -o '^AS EXPECTED'
-  AS EXPECTED
 
 ## The thread is shown with its stack (long)
 

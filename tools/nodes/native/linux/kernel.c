@@ -141,9 +141,6 @@ long kernel_call(const char *name, const char *types, ...)
     va_end(list);
     sim_json_close_list(line);
     pipe_send(line);
-    if (current != NULL) {
-        current->n_calls++;
-    }
     long result = take_reply();
     return result == -EINPROGRESS && *kernel.rest == ','
                ? wait_for_disk(kernel_next_int())

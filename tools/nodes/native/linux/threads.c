@@ -18,8 +18,6 @@
  * then gets POLLS_PER_STEP in each step. */
 #define BUSY_POLLS 20000u
 #define POLLS_PER_STEP 20u
-#define BUSY_CALLS 150000u /* the same for calls to raftsim, below its limit   \
-                            */
 
 /* Go's monitor acts on what it sees at its second look. It looks each 20 us at
  * first, and in the end only each 10 ms. */
@@ -297,7 +295,7 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
     current->wait = wait;
     current->until_ns = until_ns;
     current->call_ns = sim_max(until_ns, machine.now_ns + threads_tick_ns());
-    current->polls = current->n_calls = 0;
+    current->polls = 0;
     threads_yield();
     return machine.now_ns < until_ns;
 }
@@ -328,8 +326,7 @@ void threads_wake(enum wait wait)
 void threads_poll(void)
 {
     assert(current != NULL);
-    if (++current->polls > BUSY_POLLS || current->n_calls > BUSY_CALLS) {
-        current->n_calls = 0;
+    if (++current->polls > BUSY_POLLS) {
         current->wait = SPINS;
         current->until_ns = current->call_ns =
             machine.now_ns + threads_tick_ns();
