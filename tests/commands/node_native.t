@@ -350,7 +350,7 @@ It is a violation if the log stays like that.
   $ wrong '1a"command": "./server",'
   mine.json:3:3: /command: the key "command" appears twice
   $ settings with_state -e 's/true/false/'; error
-  mine.json:1:1: nothing could be checked; give "state": true, a "client", or both
+  mine.json:1:1: nothing could be checked; give "state": true, a "client", or "programs"
   $ cp idle.json mine.json; error
   mine.json:1:1: this is a scenario, not a server's file; give it without --node
 
