@@ -41,7 +41,7 @@ func exit() {
 	os.Exit(int(known.broken))
 }
 
-var prefix, keys = "k", []string{"k1", "k2", "k3"}
+var prefix, keys = "p", []string{"p1", "p2", "p3"} // raftsim's own clients use k1 and so on
 
 // A change is what a revision did to a key: one of these two, or the result of put().
 const unchanged, deleted = "no change", "deleted"
@@ -55,7 +55,7 @@ type place struct {
 	key      string
 }
 
-// A witness is a reply that tells of changes, with the guarantee that vouches for it.
+// A witness is a reply that reports changes, with the guarantee that vouches for it.
 type witness struct {
 	name      string
 	guarantee guarantee
@@ -82,15 +82,15 @@ func drawRevision() (latest, past int64) {
 	return known.latest, []int64{known.latest, known.compacted, recent}[rand.Intn(3)]
 }
 
-// tells records a change, which has to agree with what other witnesses have told.
-func (w witness) tells(at place, change string) {
-	first, told := known.witness[at]
-	if told && known.change[at] != change {
+// reports records a change, which has to agree with what other witnesses have reported.
+func (w witness) reports(at place, change string) {
+	first, isKnown := known.witness[at]
+	if isKnown && known.change[at] != change {
 		broken := max(first.guarantee, w.guarantee) // a gap in a watch is weaker evidence
 		broken.require(false, "%s at revision %d: %s says %s, but %s says %s",
 			at.key, at.revision, first.name, known.change[at], w.name, change)
 	}
-	if !told || w.guarantee < first.guarantee {
+	if !isKnown || w.guarantee < first.guarantee {
 		known.change[at], known.witness[at] = change, w
 	}
 }
@@ -102,12 +102,12 @@ func max[T ~int | ~int64](a, b T) T {
 	return b
 }
 
-// tellsOnly records that a range of revisions made no changes other than these.
-func (w witness) tellsOnly(first, last int64, changed map[place]bool) {
+// reportsOnly records that a range of revisions made no changes other than these.
+func (w witness) reportsOnly(first, last int64, changed map[place]bool) {
 	for revision := first; revision <= last; revision++ {
 		for _, key := range keys {
 			if at := (place{revision, key}); !changed[at] {
-				w.tells(at, unchanged)
+				w.reports(at, unchanged)
 			}
 		}
 	}
@@ -119,16 +119,16 @@ func (w witness) shows(revision int64, state map[string]*mvccpb.KeyValue) {
 		at := place{revision, key}
 		if kv := state[key]; kv != nil {
 			for ; at.revision > kv.ModRevision; at.revision-- {
-				w.tells(at, unchanged)
+				w.reports(at, unchanged)
 			}
-			w.tells(at, put(kv))
+			w.reports(at, put(kv))
 			continue
 		}
 		for known.change[at] == unchanged {
 			at.revision--
 		}
 		if known.change[at] != "" {
-			w.tells(at, deleted)
+			w.reports(at, deleted)
 		}
 	}
 }
@@ -160,16 +160,16 @@ func checkTransaction(name string, ops []etcd.Op, reply *etcd.TxnResponse, lates
 		if op.IsGet() {
 			w.shows(past, result(1+i))
 		} else if op.IsPut() {
-			w.tells(at, put(&kv))
+			w.reports(at, put(&kv))
 			changed[at] = true
 		} else if before[at.key] != nil {
-			w.tells(at, deleted)
+			w.reports(at, deleted)
 			changed[at] = true
 		}
 	}
 	known.latest = max(known.latest, revision)
 	if len(changed) > 0 {
-		w.tellsOnly(revision, revision, changed)
+		w.reportsOnly(revision, revision, changed)
 		revision--
 	}
 	w.shows(revision, before)

@@ -17,7 +17,7 @@ type watch struct {
 	name  string
 	open  bool  // the server has created it, and not canceled it
 	start int64 // the first revision that it asked for
-	next  int64 // the first revision that it has not been told of
+	next  int64 // the first revision that it has not heard of
 }
 
 func (w *watch) check(reply *pb.WatchResponse) {
@@ -37,13 +37,13 @@ func (w *watch) check(reply *pb.WatchResponse) {
 		if event.Type == mvccpb.DELETE {
 			change = deleted
 		}
-		witness{w.name, oneHistory}.tells(at, change)
+		witness{w.name, oneHistory}.reports(at, change)
 		watchStart.require(at.revision >= w.start, "%s got revision %d", w.name, at.revision)
 		watchOrdered.require(at.revision >= last && !changed[at],
 			"%s went back from revision %d to %d", w.name, w.next-1, at.revision)
 		changed[at], last = true, at.revision
 	}
-	gaps.tellsOnly(w.next, last, changed)
+	gaps.reportsOnly(w.next, last, changed)
 	w.next = max(w.next, last+1)
 }
 
