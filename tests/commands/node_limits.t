@@ -37,8 +37,12 @@ The node misbehaves after its start, so that a worker meets the limit.
   $ starts clock; RAFTSIM_STEP_SECONDS=1 said sweep --seeds 1..9 -j 1
   node 1 has a thread that has run for 1 s without blocking
   Repeat
-  $ starts open; said run
-  node 1 has a thread that has made 200000 system calls without blocking
+
+## A thread that uses its files without end is slowed down, and the run repeats (all)
+
+  $ starts open; raftsim run idle.json --node mine.json --double-check 1 | unwrap | pick -o 'without blocking, and is slowed down|AS EXPECTED'
+  without blocking, and is slowed down
+  AS EXPECTED
 
 ## The thread is shown with its stack (long)
 

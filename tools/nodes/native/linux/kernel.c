@@ -8,11 +8,18 @@
 #include "sim/base/text.h"
 #include "tools/nodes/native/linux/descriptors.h"
 #include "tools/nodes/native/linux/pipe.h"
+#include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
 
 /* raftsim reads numbers of at most 18 digits. No size or offset that it accepts
  * is nearly as large, so a larger one can be cut to this. */
 #define MAX_NUMBER 999999999999999999L
+
+/* raftsim serves at most 200,000 calls in a step. Shortly before that, the
+ * machine slows down to CALLS_PER_TICK, until it has been quiet for a while. */
+#define BUSY_CALLS 190000u
+#define CALLS_PER_TICK 500u
+#define QUIET_TICKS 3u
 
 /* A ticket stands for a thread that waits for the disk. */
 struct ticket {
@@ -25,6 +32,8 @@ static struct {
     struct sim_json_writer call;
     char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;
+    uint32_t n_calls;       /* Calls that count towards BUSY_CALLS. */
+    uint64_t busy_until_ns; /* Until then, a step does not reset that count. */
 } kernel;
 
 /* --- replies -------------------------------------------------------------- */
@@ -109,6 +118,26 @@ void kernel_take_result(long ticket, long result)
 
 /* --- calls ---------------------------------------------------------------- */
 
+void kernel_begin_step(void)
+{
+    kernel.n_calls = machine.now_ns < kernel.busy_until_ns ? kernel.n_calls : 0;
+}
+
+void kernel_pace_thread(void)
+{
+    if (kernel.n_calls < BUSY_CALLS) {
+        return;
+    }
+    if (kernel.busy_until_ns == 0) {
+        process_warn(sim_format("a thread has made %u system calls without "
+                                "blocking, and is slowed down",
+                                BUSY_CALLS));
+    }
+    kernel.busy_until_ns = machine.now_ns + QUIET_TICKS * threads_tick_ns();
+    threads_wait(IS_PAUSED, machine.now_ns + threads_tick_ns());
+    kernel.n_calls = BUSY_CALLS - CALLS_PER_TICK;
+}
+
 static void put_signed(struct sim_json_writer *line, long number)
 {
     if (number >= 0) {
@@ -141,6 +170,7 @@ long kernel_call(const char *name, const char *types, ...)
     va_end(list);
     sim_json_close_list(line);
     pipe_send(line);
+    kernel.n_calls++;
     long result = take_reply();
     return result == -EINPROGRESS && *kernel.rest == ','
                ? wait_for_disk(kernel_next_int())

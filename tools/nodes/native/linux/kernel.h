@@ -16,6 +16,11 @@ long kernel_call(const char *name, const char *types, ...);
 long kernel_next_int(void);
 const char *kernel_next_data(size_t *size);
 
+/* Call these before each input, and before each system call. Calls take no
+ * time, but a thread that makes them without end has to wait now and then. */
+void kernel_begin_step(void);
+void kernel_pace_thread(void);
+
 /* Makes a kernel_call() that waits for the disk return `result`. `ticket` is
  * the id that the simulated kernel gave that call when it had to wait. */
 void kernel_take_result(long ticket, long result);

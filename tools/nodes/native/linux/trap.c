@@ -9,6 +9,7 @@
 
 #include "tools/nodes/native/linux/buffers.h"
 #include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/preemption.h"
 #include "tools/nodes/native/linux/signals.h"
 #include "tools/nodes/native/linux/sockets.h"
@@ -54,6 +55,7 @@ static void handle_syscall(int number, ucontext_t *context)
     if (trap.owes_stack) {
         hooks.dump_stack();
     }
+    kernel_pace_thread();
     preempt_at_call(number, a);
     trap.number = number;
     signals_make_call(number, a, make_call);
