@@ -103,7 +103,8 @@ static void take_exit(struct sim_cluster *cluster,
     SIM_REPORT(cluster, SIM_WORLD_TEXT, .text = text);
     free(text);
     sim_text_put(&programs_of(cluster)->history, step->history);
-    if (!step->restarts && machine->hook_of == SIM_NONE) {
+    if (!step->restarts && machine->hook_of == SIM_NONE &&
+        (machine->was_answered || step->exit_code != 0)) {
         cluster->client_exit_code = step->exit_code;
         observers__client_exit(cluster, machine->program, step);
     }
@@ -131,6 +132,8 @@ static void step_process(struct sim_cluster *cluster,
         sim_cluster_violate(cluster, SIM_CHECK_CLIENT_PROGRAM_CRASHED,
                             "client program %u: %s", machine->program,
                             type->reason(machine->process));
+        cluster->headline =
+            sim_phrase("Client program %u crashed", machine->program);
         return;
     }
     const struct sim_client_step *step =
@@ -316,6 +319,8 @@ bool sim_client_programs_finish(struct sim_cluster *cluster, bool has_healed)
             "had ended (\"progress_within\"). It ignores that input, or the "
             "cluster does not serve it",
             running->program, sim_duration(within_us).text);
+        cluster->headline =
+            sim_phrase("Client program %u does not finish", running->program);
         return false;
     } else if (running == NULL && all != NULL && all->history.size > 0 &&
                cluster->checker != NULL) {

@@ -39,7 +39,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   client_programs.exit_code: 10
   [1]
   $ alone "$(program check), $(program exit 7)"; run calm.json | unwrap | pick -o 'client program 2 exited with .* 7 FAILED'
-  client program 2 exited with 7: 7. Its last lines were: first line | 7 FAILED
+  client program 2 exited with 7: first line. Its last lines were: first line | 7 FAILED
   [1]
   $ for name in 'client_programs.exit_code: 7' client_programs.exit_code client_programs 'client_programs.exit_code: 8'; do
   >   run calm.json --allow "$name" -q >/dev/null; echo $?; done
@@ -96,6 +96,11 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ alone "$(program exit 0 '"history": true')"; error
   a client program has printed an invalid history: write whole operations, in JSON Lines with "start" and "end". The line is: first line
 
+## A history without operations gets a remark
+
+  $ alone "$(program check '' '"history": true')"; run calm.json | unwrap | pick -o 'has printed no operation'
+  has printed no operation
+
 ## Programs share the faults of clients
 
   $ alone "$(program check)" "$stale"
@@ -112,7 +117,11 @@ Without the program, the check is off, and the defect does not count as fixed.
   $ run calm.json | unwrap | pick -o 'no node ever answered a client program'
   no node ever answered a client program
   $ alone "$(program wrong)"; error
-  /programs/0: it exits with 64 before any node has answered it. If it does so whenever a node is down, put that code into its "restart_on_exit". Its last line was: usage: client MODE NODES [ARGUMENT]
+  /programs/0: it exits with 64 before it has addressed any node. Its last line was: usage: client MODE NODES [ARGUMENT]
+  $ alone "$(program wrong '' '"restart_on_exit": [64]')"; error | pick -o 'exits with 64'
+  exits with 64
+  $ alone "$(program once)"; refused run calm.json --set 'faults=[{at: 0s, cut: {from: clients, to: all}}]' | pick -o 'put that code into its "restart_on_exit"'
+  put that code into its "restart_on_exit"
 
 ## A test of such runs is no pass (all)
 

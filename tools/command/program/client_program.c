@@ -22,8 +22,9 @@ static char *text_of(const struct program_output *output,
     return sim_answers_own(&output->node->answers, text);
 }
 
-/* Joins the lines by `joint`, without their indentation. Returns the last, or
- * NULL. */
+/* Joins the lines by `joint`, without their indentation. Returns the last one
+ * that is more than a word, such as the "FAIL" of a test in Go; or else the
+ * first, or NULL. */
 static const char *join_lines(struct sim_text *joined, char *lines,
                               const char *joint)
 {
@@ -32,9 +33,9 @@ static const char *join_lines(struct sim_text *joined, char *lines,
     for (char *line = strtok(lines, "\r\n"); line != NULL;
          line = strtok(NULL, "\r\n")) {
         terminal_make_plain(line, TERMINAL_ONE_LINE);
-        sim_text_put(joined, last != NULL ? joint : "");
-        last = line + strspn(line, " ");
-        sim_text_put(joined, last);
+        line += strspn(line, " ");
+        sim_text_add(joined, "%s%s", last != NULL ? joint : "", line);
+        last = last == NULL || strchr(line, ' ') != NULL ? line : last;
     }
     return last;
 }

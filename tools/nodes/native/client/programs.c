@@ -100,13 +100,17 @@ void programs_take_exit(int code)
                  code, console_last_line());
     }
     /* It cannot have found anything yet, so its command is probably wrong. */
-    if (code != 0 && !restarts() && incarnation.is_first &&
-        !traffic.has_received) {
-        kit_fail("/programs/%u: it exits with %d before any node has answered "
-                 "it. If it does so whenever a node is down, put that code "
-                 "into its \"restart_on_exit\". Its last line was: %.200s",
-                 (unsigned)(programs_own() - settings.programs.items), code,
-                 console_last_line());
+    if (code != 0 && incarnation.is_first &&
+        (restarts() ? !traffic.has_reached_peer : !traffic.has_received)) {
+        kit_fail(
+            "/programs/%u: it exits with %d before %s. Its last line was: "
+            "%.200s",
+            (unsigned)(programs_own() - settings.programs.items), code,
+            !traffic.has_reached_peer
+                ? "it has addressed any node"
+                : "any node has answered it. If it does so whenever a node is "
+                  "down, put that code into its \"restart_on_exit\"",
+            console_last_line());
     }
     if (source.formed_into != NULL) {
         forming_keep_disk();
@@ -133,4 +137,12 @@ void programs_report(uint64_t clock_us)
         free(lines);
     }
     sim_json_close_object(output);
+    if (incarnation.has_exited && programs_own()->history &&
+        own.history.size == 0 && !restarts()) {
+        sim_json_open_list(output, "guesses");
+        pipe_put_text(
+            output, NULL,
+            "a client program with \"history\" has printed no operation");
+        sim_json_close_list(output);
+    }
 }
