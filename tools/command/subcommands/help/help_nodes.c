@@ -38,6 +38,7 @@ static const struct help_line description[] = {
     {"pysyncobj", "PySyncObj, if that library is installed"},
     {"etcd-server, consul, nomad, nats-server, ovsdb-server, dqlite-demo",
      "that server, as it is on your PATH; this needs Linux on x86-64"},
+    {"etcd-with-client", "the same, with a client in Go that you build first"},
     {"vault", "the same, with Python 3 to unseal it"},
     {"zookeeper", "the same, with Java and Debian's libzookeeper-java"},
     {"FILE.so", "a shared object; the path must contain a '/', as in "
