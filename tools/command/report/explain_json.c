@@ -1,6 +1,5 @@
 #include "tools/command/report/explain_json.h"
 
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/report/result_json.h"
 
 static void put_text_or_null(struct sim_json_writer *json, const char *name,
@@ -10,6 +9,15 @@ static void put_text_or_null(struct sim_json_writer *json, const char *name,
         sim_json_put_text(json, name, text);
     } else {
         sim_json_put_null(json, name);
+    }
+}
+
+/* Writes the text, unless it is NULL. */
+static void put_name(struct sim_json_writer *json, const char *name,
+                     const char *text)
+{
+    if (text != NULL) {
+        sim_json_put_text(json, name, text);
     }
 }
 
@@ -26,13 +34,13 @@ static void put_line(struct sim_json_writer *json, const char *name,
     }
     sim_json_put_bool(json, "breach", line->breach);
     sim_json_put_text(json, "text", line->text);
-    json_put_if_any(json, "rule", line->rule);
-    json_put_if_any(json, "role", line->role);
-    json_put_if_any(json, "input", line->input);
+    put_name(json, "rule", line->rule);
+    put_name(json, "role", line->role);
+    put_name(json, "input", line->input);
     if (line->from != SIM_NONE) {
         sim_json_put_number(json, "from", line->from);
     }
-    json_put_if_any(json, "message", line->message);
+    put_name(json, "message", line->message);
     sim_json_close_object(json);
 }
 
@@ -92,10 +100,14 @@ void explain_put_members(struct sim_json_writer *json, const char *path,
     result_json_put_unmet(json, "unmet", outcome);
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
-        json_put_if_any(json, "headline", result->headline);
+        if (result->headline[0] != '\0') {
+            sim_json_put_text(json, "headline", result->headline);
+        }
     }
-    json_put_if_any(json, "in_the_way",
-                    outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS]);
+    if (outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0') {
+        sim_json_put_text(json, "in_the_way",
+                          outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS]);
+    }
     if (narrative != NULL) {
         put_narrative(json, narrative);
     }

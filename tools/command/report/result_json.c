@@ -1,6 +1,6 @@
 #include "tools/command/report/result_json.h"
 
-#include "tools/command/cli/json_tree.h"
+#include "sim/check/stall_kind.h"
 
 const char *result_json_verdict(const struct sim_result *result)
 {
@@ -50,7 +50,9 @@ void result_json_put_unmet(struct sim_json_writer *json, const char *name,
         sim_json_open_object(json, NULL);
         sim_json_put_text(json, "pointer", result->unmet[i].pointer);
         sim_json_put_text(json, "text", result->unmet[i].text);
-        json_put_if_any(json, "in_the_way", outcome->obstacles[i]);
+        if (outcome->obstacles[i][0] != '\0') {
+            sim_json_put_text(json, "in_the_way", outcome->obstacles[i]);
+        }
         sim_json_close_object(json);
     }
     sim_json_close_list(json);
