@@ -41,7 +41,7 @@ static struct client_programs *programs_of(const struct sim_cluster *cluster)
 }
 
 #define FOR_EACH_MACHINE(each, cluster)                                        \
-    for (struct client_machine *each = next_machine(cluster, NULL);            \
+    for (struct client_machine * (each) = next_machine(cluster, NULL);         \
          (each) != NULL; (each) = next_machine(cluster, each))
 
 static struct client_machine *next_machine(const struct sim_cluster *cluster,

@@ -11,7 +11,7 @@
 /* Loops over the items of a list or the members of an object, or over nothing
  * if it is NULL. */
 #define JSON_FOR_EACH(item, list)                                              \
-    for (cJSON *item = cJSON_GetArrayItem(list, 0); (item) != NULL;            \
+    for (cJSON * (item) = cJSON_GetArrayItem(list, 0); (item) != NULL;         \
          (item) = (item)->next)
 
 /* Parses `size` bytes, which a zero byte follows. Returns NULL unless they are

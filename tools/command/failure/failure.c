@@ -119,7 +119,8 @@ bool failure_is_allowed(const struct failure *failure,
         return strvec_has(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
-    return strvec_has(names, failure->check) || strvec_has(names, failure->kind) ||
+    return strvec_has(names, failure->check) ||
+           strvec_has(names, failure->kind) ||
            (was_refused_input(failure) && (strvec_has(names, REFUSED_INPUT) ||
                                            strvec_has(names, "contract"))) ||
            (failure->is_crash && strvec_has(names, PROGRAM_CRASHED)) ||
