@@ -15,7 +15,7 @@ def ask(host: str, path: str, body: object = None, token: str = "") -> Any:
         connection = http.client.HTTPConnection(host, 8200, timeout=10)
         try:
             connection.request("GET" if body is None else "POST", "/v1/" + path,
-                               body and json.dumps(body),
+                               None if body is None else json.dumps(body),
                                {"X-Vault-Token": token})
             reply = connection.getresponse()
             if reply.status < 300:
@@ -47,5 +47,7 @@ def unseal(host: str) -> None:
     ask(host, "sys/unseal", {"key": KEY_FILE.read_text()})
 
 
-if __name__ == "__main__":
-    (init if sys.argv[1] == "init" else unseal)(*sys.argv[2:])
+if sys.argv[1] == "init":
+    init(*sys.argv[2:])
+else:
+    unseal(sys.argv[2])
