@@ -1093,6 +1093,43 @@ Test(linearizability, gives_up_at_the_limit)
     sim_history_free(history);
 }
 
+/* A leader that was stalled answers many writes at once, and nobody reads most
+ * of them. Their subsets are too many to try before the stale read. */
+Test(linearizability, overlapping_writes_that_nobody_reads_cost_little)
+{
+    enum { N_WRITES = 60 };
+    const struct sim_history_result done = {0};
+    struct sim_history *history = play("1:w1");
+    uint32_t ids[N_WRITES];
+    for (uint32_t i = 0; i < N_WRITES; i++) {
+        const struct sim_history_request write = {.kind = SIM_HISTORY_WRITE,
+                                                  .value = 10 + i};
+        ids[i] = sim_history_invoke(history, 10 + i, 100, &write);
+    }
+    sim_history_return(history, 0, 200, &done);
+    for (uint32_t i = 0; i < N_WRITES; i++) {
+        sim_history_return(history, ids[i], 200, &done);
+    }
+    const struct sim_history_request write = {.kind = SIM_HISTORY_WRITE,
+                                              .value = 3};
+    const struct sim_history_request read = {.kind = SIM_HISTORY_READ};
+    const struct sim_history_result stale = {.saw_value = true, .value = 1};
+    uint32_t write_id = sim_history_invoke(history, 1, 300, &write);
+    sim_history_return(history, write_id, 300, &done);
+    uint32_t read_id = sim_history_invoke(history, 1, 400, &read);
+    sim_history_return(history, read_id, 400, &stale);
+
+    struct sim_linearizability verdict;
+    sim_linearizability_check(history, 100000, &verdict);
+    cr_assert_eq(verdict.verdict, SIM_NOT_LINEARIZABLE);
+    cr_expect(verdict.smallest);
+    cr_assert_eq(verdict.n_window, 2);
+    cr_expect_eq(verdict.window[0], write_id);
+    cr_expect_eq(verdict.window[1], read_id);
+    sim_linearizability_free(&verdict);
+    sim_history_free(history);
+}
+
 Test(linearizability, knows_a_failure_beside_a_key_that_it_gives_up)
 {
     struct sim_history *history =
