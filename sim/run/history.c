@@ -114,7 +114,8 @@ static void report(const struct sim_cluster *cluster,
     const struct sim_history_operation *last =
         sim_history_get(history, last_id);
     struct sim_misread misread = sim_misread_of(clients, last);
-    bool is_plain = misread.kind == SIM_MISREAD_NONE &&
+    /* In a window that could not be narrowed, the last read may be innocent. */
+    bool is_plain = found->smallest && misread.kind == SIM_MISREAD_NONE &&
                     !sim_clients_is_list(clients, found->key);
     uint64_t newer = is_plain ? newer_value(history, &proof, last) : 0;
     struct sim_phrase headline = {""};
