@@ -134,6 +134,19 @@ static void check_promises_kept(struct sim_checker *checker, uint32_t id,
     }
 }
 
+/* A node may have been truncating when it crashed. Older entries that the
+ * leader of its term lacks were never committed, so no one can rely on them. */
+static void release_overruled(struct sim_checker *checker, uint32_t id,
+                              uint64_t term)
+{
+    const struct checker_election *election = checker__election(checker, term);
+    sim_tip promised = checker->nodes[id].promised_log;
+    if (election != NULL &&
+        sim_log_tree_position(checker->tree, promised).term < term) {
+        checker__release_log(checker, id, election->elected_tip);
+    }
+}
+
 void sim_checker_forgive(struct sim_checker *checker, uint32_t id, sim_tip tip)
 {
     struct checker_node *node = &checker->nodes[id];
@@ -159,6 +172,7 @@ void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
         withdraw_vote(checker, id);
     }
     checker->n_recoveries += node->promised.term > 0;
+    release_overruled(checker, id, found.term);
     check_promises_kept(checker, id, tip, found);
     node->hard_state = (struct sim_hard_state){.term = 0};
     node->had_snapshot = 0;

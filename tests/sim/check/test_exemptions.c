@@ -563,3 +563,35 @@ Test(exemptions, an_unshown_vote_counts_against_its_node_only_if_it_was_needed)
     vote(shown, 3, 1, 2);
     paper_finish(shown, SIM_ONE_VOTE_PER_TERM);
 }
+
+/* Node 3 acknowledges an entry of term 1, follows the leader of term 2, and
+ * restarts without that entry. */
+static const char *restart_without_entry(bool new_leader_has_it)
+{
+    const struct sim_node_type type = type_of(&synced_storage_program, 0);
+    struct paper *c = paper_start(5);
+    sim_checker_set_type(c->checker, &type);
+    vote(c, 3, 1, 1);
+    elect(c, 1, 1, 2);
+    paper_append(c, 1, "a");
+    paper_store(c, 1);
+    paper_replicate(c, 1, 3);
+    paper_acknowledge(c, 3, 1, 1, 1);
+    if (new_leader_has_it) {
+        paper_replicate(c, 1, 2);
+    }
+    vote(c, 4, 2, 2);
+    elect(c, 2, 2, 5);
+    paper_follow(c, 3, 2);
+    paper_store(c, 3);
+    paper_crash(c, 3);
+    sim_checker_recover(c->checker, 3, SIM_ROOT, c->servers[3].disk);
+    return finish(c);
+}
+
+Test(exemptions, a_restart_may_lack_only_entries_that_a_new_leader_overrules)
+{
+    cr_expect_str_eq(restart_without_entry(false), PASSES);
+    cr_expect_str_eq(restart_without_entry(true),
+                     "durable_before_acknowledged.entries_forgotten");
+}
