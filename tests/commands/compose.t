@@ -102,7 +102,7 @@ A composed run counts even if no fault could stay at its end.
 
 ## A failure names the faults that had struck, and is saved with the scenario of its seed (all)
 
-  $ mutant=../build/tests/mutants/raftsim-read-index-reused; [ -x $mutant ] || exit 80
+  $ mutant=../build/tests/mutants/raftsim-snapshot-term-unchecked; [ -x $mutant ] || exit 80
   $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
@@ -114,6 +114,26 @@ A composed run counts even if no fault could stay at its end.
   $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
   Faults: growing
   [1]
+
+## A Raft without a no-op gets a snapshot of a new term while its old leader is cut off (all)
+
+These are the first seeds with that prelude. It is over after a second.
+
+  $ command -v go >/dev/null || exit 80
+  $ slow; raftsim build-go ../tests/nodes/lab/raft -o lab 2>/dev/null
+  $ for seed in 6 12 26 53; do
+  >   raftsim run test/composed --seed $seed --portable --node ./lab --trace trace --json |
+  >     pick -o ': isolation of the leader, then partition of the leader with the clients, then snapshot of all' >/dev/null
+  >   pick -o '^\[ *0\..* writes .* snapshot up to [0-9]* of term [2-9]' <trace >/dev/null
+  > done
+
+## A lease that is measured by the time of day gives a stale read (all)
+
+  $ slow; leasing='--node ../tests/python/leasing.py'
+  $ DEFECT=lease_by_time_of_day raftsim run test/composed --portable --seed 3 $leasing -q 2>/dev/null | pick -o '^FAILED: [a-z]*'
+  FAILED: linearizability
+  [1]
+  $ raftsim run test/composed --portable --seed 3 $leasing -q >/dev/null 2>&1
 
 ## Composed faults of clocks do not accuse a Raft with leases (all)
 

@@ -9,6 +9,7 @@ from threaded_raft import DEFECT, ELECTION_TIMEOUT
 
 PROMISE = ELECTION_TIMEOUT[0]
 LEASE = 2 * ELECTION_TIMEOUT[1] if DEFECT == "long_lease" else 0.9 * PROMISE
+lease_clock = time.time if DEFECT == "lease_by_time_of_day" else time.monotonic
 
 
 class LeasingStore(Store):
@@ -33,10 +34,10 @@ class LeasingStore(Store):
         # The request has left after the reply to the one before it.
         if self.term == request["term"] and peer in self.asked:
             self.confirmed[peer] = self.asked[peer]
-        self.asked[peer] = time.monotonic()
+        self.asked[peer] = lease_clock()
 
     def has_lease(self):
-        recent = sum(time.monotonic() < at + LEASE for at in self.confirmed.values())
+        recent = sum(lease_clock() < at + LEASE for at in self.confirmed.values())
         return (self.role == "leader" and self.term_at(self.commit) == self.term
                 and self.is_majority(1 + recent))
 

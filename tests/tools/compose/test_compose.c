@@ -128,10 +128,10 @@ Test(compose, every_prelude_is_drawn)
 {
     const struct compose_prelude *preludes = compose_preludes.rows;
     for (size_t i = 0; i < compose_preludes.count; i++) {
-        const struct compose_fault *faults = preludes[i].faults;
-        if (faults[1].row.name != NULL) {
-            char *text = sim_format(": %s, then %s", faults[0].row.name,
-                                    faults[1].row.name);
+        const struct compose_timed_fault *faults = preludes[i].faults;
+        if (faults[1].fault.row.name != NULL) {
+            char *text = sim_format(": %s, then %s", faults[0].fault.row.name,
+                                    faults[1].fault.row.name);
             cr_expect_gt(count_seeds(150, text), 1, "%s", text);
             free(text);
         }

@@ -29,9 +29,6 @@
  */
 #define MAX_SHORT_WINDOW_MS 12u
 
-/* The duration of a prelude's second fault. */
-#define PRELUDE_SECOND_MS 450u
-
 /* Faults at events go on for so long after all else has healed, because that is
  * when nodes catch up. */
 #define AFTERMATH_MS 300u
@@ -415,15 +412,13 @@ static void add_prelude(struct composer *composer,
                         const struct compose_prelude *prelude,
                         uint64_t start_ms)
 {
-    uint64_t second_ms = start_ms + prelude->second_ms;
-    if (prelude->faults[0].row.json != NULL) {
-        start_at_time(composer, &prelude->faults[0], start_ms,
-                      start_ms + prelude->for_ms);
+    size_t count = sizeof prelude->faults / sizeof *prelude->faults;
+    for (size_t i = 0; i < count && prelude->faults[i].fault.row.name; i++) {
+        const struct compose_timed_fault *timed = &prelude->faults[i];
+        start_at_time(composer, &timed->fault, start_ms + timed->start_ms,
+                      start_ms + timed->end_ms);
     }
-    if (prelude->faults[1].row.json != NULL) {
-        start_at_time(composer, &prelude->faults[1], second_ms,
-                      second_ms + PRELUDE_SECOND_MS);
-    }
+    composer->support |= prelude->aim;
 }
 
 /* A step that has to wait for its node may come after the ending, so even one
@@ -470,7 +465,7 @@ static void add_script(struct composer *composer,
     bool shows_state = (composer->support & COMPOSE_STATE) != 0;
     uint64_t first_ms =
         shows_state ? FIRST_FAULT_MS : FIRST_FAULT_WITHOUT_STATE_MS;
-    draw_sequence(composer, first_ms + prelude->for_ms);
+    draw_sequence(composer, first_ms + prelude->faults[0].end_ms);
     uint32_t ending_index = add_ending(composer, ending, rotates);
     if (shows_state) {
         add_step_at(composer, 0, "'expire_timer': 1");

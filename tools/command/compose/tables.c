@@ -19,6 +19,7 @@
 #define ELECTIONS COMPOSE_FOR_ELECTIONS
 #define READS COMPOSE_FOR_READS
 #define WRITES COMPOSE_FOR_WRITES
+#define HANDOVERS COMPOSE_FOR_HANDOVERS
 
 /* --- faults --------------------------------------------------------------- */
 
@@ -68,6 +69,9 @@ static const struct compose_fault faults[] = {
           "'clock': {'nodes': $N, 'rate': '-80%'}"),
     FAULT(TIMER, INSTANT, "step back in the time of day", COMPOSE_TIME_OF_DAY,
           0, "'clock': {'nodes': $N, 'jump': '-2s'}"),
+    FAULT(TIMER, INSTANT, "step back in the time of day of the previous leader",
+          COMPOSE_TIME_OF_DAY | READS, 20,
+          "'clock': {'nodes': 'previous leader', 'jump': '-2s'}"),
     FAULT(SNAPSHOT, INSTANT, "snapshot", SNAPSHOTS, 1, "'compact': $N"),
     FAULT(SNAPSHOT, INSTANT, "snapshot of all", SNAPSHOTS, 1,
           "'compact': 'all'"),
@@ -104,32 +108,43 @@ const struct compose_table compose_faults = TABLE(faults);
     FAULT(PARTITION, MAY_LAST, "partition of the leader with the clients",     \
           ANY, 0,                                                              \
           "'partition': [['minority with leader', 'clients'], 'rest']")
+#define LEADER_ALONE                                                           \
+    FAULT(ISOLATION, MAY_LAST, "isolation of the leader", ANY, 0,              \
+          "'isolate': 'leader'")
 #define SNAPSHOT_OF_ALL                                                        \
     FAULT(SNAPSHOT, INSTANT, "snapshot of all", ANY, 0, "'compact': 'all'")
 
-#define PRELUDE(what, share, for_ms, second_ms, ...)                           \
-    {                                                                          \
-        {.needs = (what), .weight = (share)}, for_ms, second_ms,               \
-        {                                                                      \
-            __VA_ARGS__                                                        \
-        }                                                                      \
-    }
+#define TRANSFER_TO_ANY                                                        \
+    FAULT(TRANSFER, INSTANT, "transfer", ANY, 0, "'transfer': 'a follower'")
 
 static const struct compose_prelude preludes[] = {
     {.row = {.weight = 2}},
-    PRELUDE(READS, 2, 1700, 1000, LATE_REPLIES,
-            FAULT(CUT, MAY_LAST, "cut from the leader", ANY, 0,
-                  "'cut': {'from': 'leader', 'to': 'rest'}")),
-    PRELUDE(
-        READS, 1, 1700, 1000, LATE_REPLIES,
-        FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0, "'pause': 'leader'")),
-    PRELUDE(READS | SIM_FEATURE_TRANSFER, 1, 1700, 1000, LATE_REPLIES,
-            FAULT(TRANSFER, INSTANT, "transfer", ANY, 0,
-                  "'transfer': 'a follower'")),
-    PRELUDE(WRITES, 2, 800, 0, LAGGING_LOG),
-    PRELUDE(WRITES | SNAPSHOTS, 1, 500, 450, LAGGING_LOG, SNAPSHOT_OF_ALL),
-    PRELUDE(WRITES, 1, 700, 0, DIVERGED_LOG),
-    PRELUDE(WRITES | SNAPSHOTS, 2, 700, 650, DIVERGED_LOG, SNAPSHOT_OF_ALL),
+    {{.needs = READS, .weight = 2},
+     .faults = {{0, 1700, LATE_REPLIES},
+                {1000, 1450,
+                 FAULT(CUT, MAY_LAST, "cut from the leader", ANY, 0,
+                       "'cut': {'from': 'leader', 'to': 'rest'}")}}},
+    {{.needs = READS, .weight = 1},
+     .faults = {{0, 1700, LATE_REPLIES},
+                {1000, 1450,
+                 FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0,
+                       "'pause': 'leader'")}}},
+    {{.needs = READS | SIM_FEATURE_TRANSFER, .weight = 1},
+     .faults = {{0, 1700, LATE_REPLIES}, {1000, 1450, TRANSFER_TO_ANY}}},
+    /* A transfer replaces a leader whose lease has not run out. */
+    {{.needs = READS | STATE | SIM_FEATURE_TRANSFER, .weight = 3},
+     HANDOVERS,
+     {{100, 700, TRANSFER_TO_ANY}, {500, 700, TRANSFER_TO_ANY}}},
+    {{.needs = WRITES, .weight = 2}, .faults = {{0, 800, LAGGING_LOG}}},
+    {{.needs = WRITES | SNAPSHOTS, .weight = 1},
+     .faults = {{0, 500, LAGGING_LOG}, {450, 500, SNAPSHOT_OF_ALL}}},
+    {{.needs = WRITES, .weight = 1}, .faults = {{0, 700, DIVERGED_LOG}}},
+    /* The clients move on to the new leader. Without a no-op, its snapshot
+     * would otherwise have no entry that the old one lacks. */
+    {{.needs = WRITES | SNAPSHOTS, .weight = 2},
+     .faults = {{0, 800, LEADER_ALONE},
+                {0, 550, DIVERGED_LOG},
+                {770, 800, SNAPSHOT_OF_ALL}}},
 };
 
 const struct compose_table compose_preludes = TABLE(preludes);
@@ -145,6 +160,7 @@ static const struct compose_row event_targets[] = {
     {"of that node", ANY, 8, "'it'"},
     {"of the leader", ANY, 1, "'leader'"},
     {"of the leader", READS, 6, "'leader'"},
+    {"of the leader", HANDOVERS, 60, "'leader'"},
     {"of the previous leader", ELECTIONS, 1, "'previous leader'"},
 };
 
@@ -190,7 +206,8 @@ const uint32_t compose_delays_ms[COMPOSE_N_DELAYS] = {40, 120, 200, 400, 700};
     "'when': {'writing': 'any', 'what': 'vote'}, 'odds': '20%', 'after': "     \
     "'0ms..2ms'"
 #define RESTORED                                                               \
-    "'when': {'restored': 'any'}, 'odds': '50%', 'after': '0ms..6ms'"
+    "'when': {'restored': 'any'}, 'odds': '80%', 'after': {'exponential': "    \
+    "'2ms'}"
 
 /* An event that is rare has high odds, and is in more runs. */
 static const struct compose_event events[] = {
@@ -199,6 +216,11 @@ static const struct compose_event events[] = {
     EVENT(ISOLATION, LONG, "at elections", WRITES, 15, ELECTED),
     EVENT(ISOLATION, "'100ms..2s'", "at votes", ELECTIONS | STATE, 70, VOTED),
     EVENT(ISOLATION, LONG, "at votes", READS | STATE, 50, VOTED),
+    EVENT(ISOLATION, "'100ms..300ms'", "at votes", HANDOVERS, 100,
+          "'when': {'writing': 'any', 'what': 'vote'}, 'odds': '50%'"),
+    /* A step back renews a lease that is measured by the time of day. */
+    EVENT(TIMER, SHORT, "at elections", READS | COMPOSE_TIME_OF_DAY, 60,
+          "'when': {'leader_elected': 'any'}"),
     EVENT(CRASH, SHORT, "at votes", ELECTIONS, 30, VOTED),
     EVENT(CRASH, SHORT, "at writes", WRITES, 25,
           "'when': {'writing': 'any'}, 'odds': '2%', 'after': '0ms..3ms'"),
@@ -210,8 +232,8 @@ static const struct compose_event events[] = {
     EVENT(CRASH, SHORT, "at installs", WRITES | STATE | SNAPSHOTS, 60,
           RESTORED),
     EVENT(TIMER, LONG, "at installs", STATE | SNAPSHOTS, 40, RESTORED),
-    EVENT(CRASH, SHORT, "at backlogs", WRITES | STATE, 80,
-          "'when': {'committed': 1, 'backlog': 4}, 'odds': '70%', 'after': "
+    EVENT(CRASH, SHORT, "at backlogs", WRITES | STATE, 100,
+          "'when': {'committed': 1, 'backlog': 4}, 'odds': '60%', 'after': "
           "'0ms..15ms'"),
     EVENT(CRASH, SHORT, "at truncations", STATE, 50,
           "'when': {'writing': 'any', 'what': 'truncation'}, 'odds': '70%', "
@@ -273,7 +295,8 @@ const struct compose_table compose_sizes = TABLE(sizes);
 const char compose_settings[] =
     "'raft': {'pre_vote': {'one_of': [true, true, false]}, "
     "'check_quorum': {'one_of': [true, false]}, "
-    "'max_entries_per_message': {'one_of': [1, 2, 64, 64]}}, "
+    "'max_entries_per_message': {'one_of': [1, 2, 64, 64]}, "
+    "'max_bytes_per_message': {'one_of': [96, 65536, 65536]}}, "
     "'network': {'duplicate': {'one_of': ['0%', '0%', '10%']}}, "
     "'host': {'preempts': {'one_of': [true, false]}}, "
     "'disk': {'unfinished_writes': "

@@ -17,7 +17,10 @@
 #define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
 #define COMPOSE_FOR_READS (UINT64_C(1) << 49)
 #define COMPOSE_FOR_WRITES (UINT64_C(1) << 50)
-#define COMPOSE_AIMS (UINT64_C(7) << 48) /* Mask of all three. */
+
+/* A prelude of transfers adds this aim, for the rows that suit them. */
+#define COMPOSE_FOR_HANDOVERS (UINT64_C(1) << 51)
+#define COMPOSE_AIMS (UINT64_C(15) << 48) /* Mask of all aims. */
 
 /* Every row begins with this. */
 struct compose_row {
@@ -63,12 +66,18 @@ struct compose_fault {
     enum compose_span span;
 };
 
-/* Up to two faults before the sequence, which leave it a state to act on. */
+/* A fault of a prelude. Its times count from the prelude's start. */
+struct compose_timed_fault {
+    uint32_t start_ms, end_ms;
+    struct compose_fault fault;
+};
+
+/* Some faults before the sequence, which leave it a state to act on. */
 struct compose_prelude {
     struct compose_row row; /* Without a name or a `json`. */
-    uint32_t for_ms;    /* The duration of the prelude and its first fault. */
-    uint32_t second_ms; /* Delay from the first fault to the second. */
-    struct compose_fault faults[2];
+    uint64_t aim;           /* COMPOSE_FOR_..., or 0. */
+    /* The sequence starts at the first one's end. Unused ones have no name. */
+    struct compose_timed_fault faults[3];
 };
 
 /* An event, such as an election, that starts a fault each time. The `json` is a
