@@ -14,4 +14,4 @@ Saved failures are read back, however long the run was.
   at least 9000000 commits
   [1]
   $ refused raftsim check f/long-1.json
-  f/long-1.json:1:1: this is a saved failure, not a scenario; use 'raftsim replay'
+  raftsim: f/long-1.json: the file is too large: a scenario may have 16 MiB and 200000 values; for a saved failure, use 'raftsim replay'

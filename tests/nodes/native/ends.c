@@ -64,7 +64,8 @@ static void end(void)
         fputs("cannot join\n", stderr);
         exit(1);
     }
-    for (bool loops = is("loop"); loops && nothing == NULL;) {
+    for (volatile unsigned long laps = is("loop"); laps > 0;) {
+        laps++;
     }
 }
 
