@@ -421,6 +421,15 @@ static void check_transfer(struct sim_settings *settings, uint32_t id,
     }
 }
 
+/* A program is not told this setting, and so it has no such limit. */
+static uint64_t max_message_bytes(const struct sim_settings *settings,
+                                  const struct settings_node *node)
+{
+    return settings->checker->traits.has_text_outputs
+               ? UINT64_MAX
+               : node->options->max_bytes_per_message;
+}
+
 /* Checks limits. A single entry or message may exceed any number of bytes. */
 static void check_append(struct sim_settings *settings, uint32_t id,
                          struct settings_peer *peer,
@@ -443,7 +452,7 @@ static void check_append(struct sim_settings *settings, uint32_t id,
         check_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
                     "bytes of entries in a message",
                     message->n_entries > 1 ? bytes : 0, "max_bytes_per_message",
-                    options->max_bytes_per_message);
+                    max_message_bytes(settings, node));
     }
     if (promises(settings, SIM_PROMISES_INFLIGHT_LIMITS) && follows) {
         check_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
@@ -487,7 +496,6 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
                promises(settings, SIM_PROMISES_MESSAGE_LIMITS)) {
         check_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, from,
                     "bytes of a snapshot in a message", message->chunk_size,
-                    "max_bytes_per_message",
-                    node->options->max_bytes_per_message);
+                    "max_bytes_per_message", max_message_bytes(settings, node));
     }
 }

@@ -209,6 +209,13 @@ Node 2 names node 1 for ever. That one knows no leader, and a client then tries 
   "check":"linearizability.no_valid_order"
   [1]
 
+## It is not held to a limit of bytes that it is never told (all)
+
+  $ story '"raft": {"max_bytes_per_message": 20}, "snapshots": {"every": 7}, "expect": {"keeps_promises": true},
+  > "faults": [{"at": "300ms", "crash": "a follower", "for": "300ms"}]'
+  $ check promises
+  "verdict":"as_expected"
+
 ## It is held to what it promises (all)
 
   $ story '"raft": {"max_entries_per_message": 1}, "expect": {"keeps_promises": true},
