@@ -274,7 +274,8 @@ const char *why__rule_of_service(const struct why_walk *walk,
     const struct sim_history_operation *last =
         operation_of(walk, found->window[found->n_window - 1]);
     const char *rule = NULL;
-    *wrong = is_read(last) ? find_response(walk->rec, last) : NULL;
+    bool is_guilty = found->smallest && is_read(last);
+    *wrong = is_guilty ? find_response(walk->rec, last) : NULL;
     if (walk->rec->n_results == 0) {
         return NULL;
     }
@@ -304,7 +305,7 @@ const char *why__rule_of_service(const struct why_walk *walk,
                "then, another leader may replace the entry.";
     }
     uint32_t record = find_answer_step(walk->rec, last);
-    if (rule != NULL || record == REC_NONE || !is_read(last)) {
+    if (rule != NULL || record == REC_NONE || !is_guilty) {
         return rule;
     }
     if (misread == SIM_MISREAD_CAME_BACK) {
