@@ -134,8 +134,9 @@ static void check_promises_kept(struct sim_checker *checker, uint32_t id,
     }
 }
 
-/* A node may have been truncating when it crashed. Older entries that the
- * leader of its term lacks were never committed, so no one can rely on them. */
+/* A node may crash while it truncates. Older entries that the leader of its
+ * term lacks were not committed before that term, so no node relies on this
+ * copy. */
 static void release_overruled(struct sim_checker *checker, uint32_t id,
                               uint64_t term)
 {

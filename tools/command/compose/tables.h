@@ -12,7 +12,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Each workload has one of these aims, which a row can list in `needs`. A run
+/* Each workload has one of three aims, which a row can list in `needs`. A run
  * keeps to one, because faults that test elections would starve clients. */
 #define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
 #define COMPOSE_FOR_READS (UINT64_C(1) << 49)
