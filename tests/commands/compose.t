@@ -93,7 +93,7 @@ A file with "compose" is another scenario for each seed.
 
   $ tick='--node ../build/tests/tick.so'
   $ raftsim test $tick --runs required 2>/dev/null | pick '^The search'
-  The search reached 18 of 121 pairs of fault kinds; --runs 279 tries them all.
+  The search reached 17 of 121 pairs of fault kinds; --runs 279 tries them all.
 
 A composed run counts even if no fault could stay at its end.
 
@@ -106,13 +106,13 @@ A composed run counts even if no fault could stay at its end.
   $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
-  Faults: growing delay to the leader, then cut from the leader, then hanging disk of the leader, then delay to the leader, then early timeout of a follower, then all heals; meanwhile crash of that node at truncations
-  Repeat: raftsim run test/composed --seed 6 --portable
+  Faults: removal of the leader, then clog between the leader and a follower, then joint addition; meanwhile isolation of that node at elections, early timeout of the previous leader at elections
+  Repeat: raftsim run test/composed --seed 4 --portable
   $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
   STILL FAILING
   [1]
   $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
-  Faults: growing
+  Faults: removal
   [1]
 
 ## A Raft without a no-op gets a snapshot of a new term while its old leader is cut off (all)

@@ -25,7 +25,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
   Vote per Term, Monotonic Term, Durable before Acknowledged, Committed on a
   Quorum and Progress. These held, but were tested only in part: Exactly Once and
   Linearizability.
-  The search reached 18 of 121 pairs of fault kinds; --runs 279 tries them all.
+  The search reached 17 of 121 pairs of fault kinds; --runs 279 tries them all.
   Not tested: its reads, its answers to clients, its state machine, 13 features, 2
   properties and 4 rules. -v has the details.
   PASSED: 58 runs (--node ./tick.so)
