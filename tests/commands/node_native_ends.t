@@ -166,5 +166,6 @@ It has not begun to listen, so no wait is long enough to blame the port.
 ## An endless loop is refused with its place (long)
 
   $ needs_places
-  $ settings './ends loop'; refused run | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'It is at.*'
-  It is at ends.c:N, in end, called from ends.c:N, in main.
+  $ settings './ends loop'; RAFTSIM_STEP_SECONDS=2 refused run | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'at ends.*'
+  at ends.c:N, in end
+  at ends.c:N, in main
