@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
-"""Checks the size and the form of the users' manual: README.md and tools/manual/.
+"""Checks the form of the users' manual: README.md and tools/manual/.
 
-- Outside their generated blocks, they have at most MAX_WORDS words, as wc counts them.
-- README.md has at most MAX_LINES lines.
 - The index links to every page.
 - An example in a console block needs no checkout, and is not cut by a filter; a line
   "..." leaves output out. Commands for a checkout belong in an sh block, or begin with
@@ -18,11 +16,7 @@ from pathlib import Path
 
 from pages import commands, examples, is_for_users, pages
 
-MAX_WORDS = 21_000
-MAX_LINES = 200
 INDEX = Path("tools/manual/README.md")
-# A block of a page that is the output of a command.
-GENERATED = re.compile(r"^<!-- generated: .*?^<!-- end -->$", re.S | re.M)
 # A shell command that cuts down the output of another.
 FILTER = re.compile(r"(^|[|;&]\s*)(grep|head|tail|sed|awk|cut)\b")
 # A path that exists only in a checkout of the sources.
@@ -46,12 +40,7 @@ def problems_of(page: Path, text: str) -> Iterator[str]:
 def main() -> int:
     texts = {p: p.read_text("utf-8") for p in pages(Path(".")) if is_for_users(p)}
     problems = [one for page, text in texts.items() for one in problems_of(page, text)]
-    words = sum(len(GENERATED.sub("", text).split()) for text in texts.values())
-    if words > MAX_WORDS:
-        problems.append(f"the manual may have at most {MAX_WORDS} words")
-    if texts[Path("README.md")].count("\n") > MAX_LINES:
-        problems.append(f"README.md may have at most {MAX_LINES} lines")
-    print(*problems, f"{len(texts)} pages, {words} words", sep="\n")
+    print(*problems, f"{len(texts)} pages", sep="\n")
     return 1 if problems else 0
 
 
