@@ -82,6 +82,8 @@ grep -q 'Test suites *: no: Criterion is missing' "$scratch/plain/log" ||
     fail "the summary does not say that Criterion is missing"
 grep -q 'Mutants *: no: the program patch is missing' "$scratch/plain/log" ||
     fail "the summary does not say that patch is missing"
+grep -q 'Lines of machine code *: no: libdw is missing' "$scratch/plain/log" ||
+    fail "the summary does not say that libdw is missing"
 grep -q 'Server raftkv *: no: libuv or SQLite is missing' "$scratch/plain/log" ||
     fail "the summary does not say what raftkv needs"
 grep -q 'Adapter for libraft *: no: libraft is missing; install 0\.15 or 0\.22 (package' \

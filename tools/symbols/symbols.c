@@ -1,0 +1,115 @@
+#include "tools/symbols/symbols.h"
+
+#include <link.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/table.h"
+#include "tools/symbols/internal.h"
+
+/* The search for the loaded file that has an address. */
+struct file_search {
+    uintptr_t address;
+    const char *path; /* NULL until it is found; "" for the program. */
+    uintptr_t bias;   /* An address in memory minus that in the file. */
+};
+
+bool symbols_is_of_system(const char *path)
+{
+    static const char *const beginnings[] = {"/lib/", "/lib32/", "/lib64/",
+                                             "linux-vdso."};
+    static const char *const parts[] = {
+        "/usr/lib/",         "/usr/lib64/",      "/usr/include/",
+        "/include/c++/",     "/rustc/",          "/rust/deps/",
+        "/usr/src/rustc",    "/library/core/",   "/library/std/",
+        "/library/alloc/",   "/usr/share/go-",   "/usr/local/go/",
+        "/raftsim/native.h", "/sim/answers.h",   "/sim/configuration.h",
+        "/sim/node.h",       "/include/raftsim/"};
+    for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
+        if (strncmp(path, beginnings[i], strlen(beginnings[i])) == 0) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        if (strstr(path, parts[i]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct source_frames look_up(const char *path, uint64_t address)
+{
+    struct frame_list list = symbols__read(path, address);
+    if (list.count == 0) {
+        SIM_PUSH(list.items, list.count, list.capacity,
+                 (struct source_frame){.function = ""});
+    }
+    for (size_t i = 0; i < list.count; i++) {
+        struct source_frame *frame = &list.items[i];
+        frame->has_source = frame->file != NULL;
+        if (!frame->has_source) {
+            frame->file = sim_strdup(path);
+        }
+        frame->is_of_system =
+            symbols_is_of_system(path) || symbols_is_of_system(frame->file);
+    }
+    return (struct source_frames){list.items, list.count};
+}
+
+struct source_frames symbols_in_file(const char *path, uint64_t address)
+{
+    static struct sim_table cache;
+
+    /* The key is padded, so that a leak checker sees the pointer after it. */
+    size_t path_size = strlen(path);
+    size_t key_words = 2 + path_size / sizeof address;
+    uint32_t key_size = (uint32_t)(key_words * sizeof address);
+    uint64_t *key = sim_calloc(key_words, sizeof *key);
+    key[0] = address;
+    memcpy(key + 1, path, path_size + 1);
+
+    struct source_frames frames;
+    const uint8_t *value = NULL;
+    uint32_t size = 0;
+    if (sim_table_get(&cache, (uint8_t *)key, key_size, &value, &size)) {
+        memcpy(&frames, value, sizeof frames);
+    } else {
+        frames = look_up(path, address);
+        sim_table_put(&cache, (uint8_t *)key, key_size, (uint8_t *)&frames,
+                      sizeof frames);
+    }
+    free(key);
+    return frames;
+}
+
+/* Returns 0 to get the next file. */
+static int search_file(struct dl_phdr_info *file, size_t size, void *context)
+{
+    struct file_search *search = context;
+    (void)size;
+    for (size_t i = 0; i < file->dlpi_phnum; i++) {
+        const ElfW(Phdr) *segment = &file->dlpi_phdr[i];
+        uintptr_t start = file->dlpi_addr + segment->p_vaddr;
+        if (segment->p_type == PT_LOAD && search->address >= start &&
+            search->address - start < segment->p_memsz) {
+            search->path = file->dlpi_name;
+            search->bias = file->dlpi_addr;
+            return 1;
+        }
+    }
+    return 0;
+}
+
+struct source_frames symbols_in_process(uintptr_t address)
+{
+    struct file_search search = {address, .path = NULL};
+    dl_iterate_phdr(search_file, &search);
+    if (search.path == NULL) {
+        return (struct source_frames){.count = 0};
+    }
+    return symbols_in_file(search.path[0] != '\0' ? search.path
+                                                  : "/proc/self/exe",
+                           address - search.bias);
+}

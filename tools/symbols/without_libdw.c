@@ -1,0 +1,14 @@
+/* A build without libdw reads no file, and says what is missing. */
+#include "tools/symbols/internal.h"
+
+const char *symbols_missing(void)
+{
+    return "raftsim was built without libdw; install libdw-dev and build again";
+}
+
+struct frame_list symbols__read(const char *path, uint64_t address)
+{
+    (void)path;
+    (void)address;
+    return (struct frame_list){.count = 0};
+}
