@@ -63,6 +63,7 @@ struct diagnosis_printed {
     uint32_t node;
     const char **lines;
     size_t n_lines;
+    uint64_t *steps; /* The step of each line; NULL if they are not known. */
 };
 
 /* An arena, whose blocks are freed together. */

@@ -106,6 +106,13 @@ static void put_node_output(struct sim_json_writer *json,
     json_put_strings(
         json, "lines",
         &(struct strvec){.items = printed->lines, .count = printed->n_lines});
+    if (printed->steps != NULL) {
+        sim_json_open_list(json, "steps");
+        for (size_t i = 0; i < printed->n_lines; i++) {
+            sim_json_put_number(json, NULL, printed->steps[i]);
+        }
+        sim_json_close_list(json);
+    }
     sim_json_close_object(json);
 }
 
@@ -246,6 +253,20 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
     return thread;
 }
 
+/* Returns NULL unless the list has exactly `count` numbers. */
+static uint64_t *read_steps(struct diagnosis_memory *memory, const cJSON *list,
+                            size_t count)
+{
+    uint64_t *steps = diagnosis__new(memory, count, sizeof *steps);
+    size_t n_read = 0;
+    JSON_FOR_EACH (step, list) {
+        if (n_read == count || !json_number(step, &steps[n_read++])) {
+            return NULL;
+        }
+    }
+    return n_read == count ? steps : NULL;
+}
+
 static void read_node_outputs(struct diagnosis *diagnosis, const cJSON *list)
 {
     struct diagnosis_memory *memory = &diagnosis->memory;
@@ -257,6 +278,8 @@ static void read_node_outputs(struct diagnosis *diagnosis, const cJSON *list)
         printed->node = node_id_or_none(json_member(object, "node"));
         printed->lines =
             read_lines(memory, json_member(object, "lines"), &printed->n_lines);
+        printed->steps =
+            read_steps(memory, json_member(object, "steps"), printed->n_lines);
     }
 }
 

@@ -168,7 +168,11 @@ void diagnosis_print_printed(const struct diagnosis *diagnosis,
                             ? printed->n_lines - max_lines
                             : 0;
              k < printed->n_lines; k++) {
-            fprintf(out, "%*s%s\n", INDENT + 2, "", printed->lines[k]);
+            fprintf(out, "%*s", INDENT + 2, "");
+            if (printed->steps != NULL) {
+                fprintf(out, "step %" PRIu64 ": ", printed->steps[k]);
+            }
+            fprintf(out, "%s\n", printed->lines[k]);
         }
     }
 }

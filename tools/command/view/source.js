@@ -32,7 +32,7 @@ import { make } from "view/dom";
  *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
- * @property {{node: number, lines: string[]}[]} [printed] Each node's last lines of output.
+ * @property {{node: number, lines: string[], steps?: number[]}[]} [printed] Each node's last lines of output.
  */
 
 /** @param {Frame} frame Is returned as "FILE:LINE, in FUNCTION". */
@@ -150,9 +150,9 @@ export function threadsOf(diagnosis) {
  * @param {Diagnosis} [diagnosis]
  */
 export function printedOf(diagnosis) {
-  const blocks = (diagnosis?.printed ?? []).map(({ node, lines }) => make(
+  const blocks = (diagnosis?.printed ?? []).map(({ node, lines, steps }) => make(
     "div.location", make("p", `Node ${node} printed last:`),
-    make("div.lines", ...lines.map((line) => make("div", make("code", line)))),
+    make("div.lines", ...lines.map((line, i) => make("div", make("code", steps ? `step ${steps[i]}: ${line}` : line)))),
   ));
   return blocks.length === 0 ? "" : make("section.card", make("h2", "The last lines"), ...blocks);
 }
