@@ -72,6 +72,16 @@ static char *sentence_of(const struct outcome *outcome)
                       failure->problem);
 }
 
+/* Appends a sentence, unless that is NULL, to an allocated text. */
+static void add_sentence(char **text, const char *sentence)
+{
+    if (sentence != NULL) {
+        char *before = *text;
+        *text = sim_format("%s %s", before, sentence);
+        free(before);
+    }
+}
+
 static uint64_t hash_of(const char *name, const struct outcome *outcome)
 {
     const char *check = outcome->failure != NULL
@@ -149,12 +159,11 @@ void test_take_run(struct test *test, const struct test_source *source,
         failed_run_set(&finding.example.run.headline,
                        sim_strdup("A flood of messages stopped a run"));
     }
-    if (test_topics[topic].note != NULL) {
-        char *sentence = finding.example.text;
-        finding.example.text =
-            sim_format("%s %s", sentence, test_topics[topic].note);
-        free(sentence);
-    }
+    add_sentence(&finding.example.text, test_topics[topic].note);
+    add_sentence(&finding.example.text,
+                 program_is_type(test->type)
+                     ? test_topics[topic].program_advice
+                     : test_topics[topic].adapter_advice);
     if (finding.result == TEST_UNSAFE &&
         outcome->failure->n_rule_violations > 0) {
         memcpy(finding.first_rule, outcome->failure->rule_violations[0].rule,

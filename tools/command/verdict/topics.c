@@ -89,8 +89,12 @@ const struct test_topic test_topics[] = {
     {.name = "single-node",
      .about = "A cluster of one node commits, crashes and commits again.",
      SCENARIOS({"single-node", ON(1), EARLY}),
-     .note = "This run has one node. A program that is not meant to run alone "
-             "declares min_nodes."},
+     .note = "This run has one node.",
+     .program_advice =
+         "A program that is not meant to run alone declares min_nodes.",
+     .adapter_advice = "If its library blocks while it saves its vote, an "
+                       "adapter with its own step() must not let it lead until "
+                       "sim_answers_has_voted(); see 'raftsim help adapters'."},
     {.name = "pre-vote",
      .about =
          "Followers are cut off and return, and must not disturb the leader.",
@@ -190,9 +194,12 @@ const struct test_topic test_topics[] = {
                {"crowd", ON(3)},
                {"crowd-without-restarts", ON(3), WITHOUT_STATE},
                {"far-behind", .min_nodes = 3, ONCE}),
-     .note = "This topic has up to 82,000 characters in a command. A Raft that "
-             "is not meant for that has to refuse it, or to state its "
-             "max_command_length."},
+     .note = "This topic has up to 82,000 characters in a command.",
+     .program_advice = "A Raft that is not meant for that has to refuse it, or "
+                       "to state its max_command_length.",
+     .adapter_advice =
+         "If the library is not meant for that, its adapter has to reject such "
+         "a command; see max_command_bytes in 'raftsim help adapters'."},
     {.name = "composed",
      .kind = TOPIC_COMPOSED,
      .about =

@@ -70,6 +70,9 @@ struct test_topic {
     /* Whether it tests that the cluster works with a minority of nodes down. */
     bool proves_tolerance;
     const char *note; /* Text that is added to its failures, or NULL. */
+    /* A further sentence for each kind of node, on what its author can do about
+     * such a failure, or NULL. */
+    const char *program_advice, *adapter_advice;
 };
 
 /* Elsewhere, a `topic` is an index into this table. */
