@@ -30,7 +30,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
 ## The list of commands fits on a screen
 
   $ raftsim help | pick -o '^[a-z-]+ |.*:$' | xargs
-  raftsim Find failures: test run sweep Understand a failure: explain view shrink replay Other tools: check check-history measure compare merge build-go help Measure raftsim itself: hunt
+  raftsim Find failures: test run sweep Understand a failure: explain view shrink replay Other tools: check check-history measure compare merge init build-go help Measure raftsim itself: hunt
   $ raftsim help | sed -n 1p
   raftsim is a deterministic simulator for Raft.
   $ raftsim help | awk 'NR == 24 || length > 80'
@@ -48,7 +48,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   >     NR == 24 || length > 80 { print command, "does not fit:", $0 }
   >     /^Usual options:$/ { getline; has_options = /^    -/ }
   >     /^[A-Z].*:$/ { is_new = 1 }
-  >     is_new && $0 ~ "^    .*raftsim " command " " { examples++; is_new = 0 }
+  >     is_new && $0 ~ "^    .*raftsim " command "( |$)" { examples++; is_new = 0 }
   >     END { print has_options && examples == 2 ? "good" : command " lacks a part" }'
   >   raftsim $command --help >page; raftsim help $command >whole; cmp -n $(wc -c <page) page whole
   > done | uniq

@@ -61,6 +61,9 @@ KNOW_BLACK_BOXES = (
 # a kit's build script. A step of a run must not start another raftsim.
 KNOW_OWN_PATH = ("tools/command/cli/self.c", "tools/command/program/launch.c")
 
+# Users get a copy of these files, so they include each other without a path.
+EXAMPLE = "tools/nodes/example"
+
 # The folder of the native kit.
 KIT = "tools/nodes/native"
 
@@ -108,6 +111,8 @@ def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
     text = (top / path).read_text(encoding="utf-8")
     faults = []
     for match in INCLUDE.finditer(text):
+        if user == EXAMPLE and (top / EXAMPLE / match[1]).is_file():
+            continue
         used = module_of(match[1])
         place = f"{path}:{text.count(chr(10), 0, match.start(1)) + 1}"
         if used not in layers:

@@ -188,6 +188,7 @@ def shared_names() -> list[str]:
         path: read(path)
         for folder in FOLDERS
         for path in sorted((TOP / folder).rglob("*.[ch]"))
+        if path.stem != "my_raft"  # The example stands for a user's library.
     }
     named = defaultdict(set)
     for path, text in sources.items():

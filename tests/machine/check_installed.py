@@ -19,7 +19,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-TUTORIAL = "tools/manual/tutorial.md"
+TUTORIALS = "tools/manual/tutorial.md", "tools/manual/adapters.md"
 
 
 class Installed:
@@ -99,9 +99,9 @@ def check_links(at: Installed) -> None:
 
 
 def check_tutorial(at: Installed) -> None:
-    """Checks that the tutorial's commands print what it shows, in an empty folder."""
+    """Checks that the tutorials' commands print what they show, in an empty folder."""
     done = subprocess.run(
-        [sys.executable, "tests/docs/check_readme.py", at.raftsim, TUTORIAL],
+        [sys.executable, "tests/docs/check_readme.py", at.raftsim, *TUTORIALS],
         cwd=HERE.parents[1], env=at.environment, capture_output=True, text=True,
         check=False,
     )
@@ -193,7 +193,8 @@ def check_manual(at: Installed) -> None:
         title = file.read_text(encoding="utf-8").splitlines()[0]
         shown = at.run("raftsim", "help", file.name).splitlines()
         at.expect(file.name, True, title.removeprefix("# ").replace("`", "") in shown)
-    topics = set(help_pages(at)) - {"schema", "template", "example", "example-node"}
+    topics = {topic for topic in help_pages(at) if not topic.startswith("example")}
+    topics -= {"schema", "template"}
     topics.add("scenario")  # 'raftsim help' lists it as "format".
     pages = sorted(at.find("share/man").rglob("raftsim*.[157]"))
     names = {page.stem for page in pages}

@@ -1,9 +1,12 @@
-# The programs that 'raftsim help' writes out.
+# The programs that 'raftsim help' and 'raftsim init' write out.
 samples = []
 foreach name, file : {
   'template': '../nodes/template.py',
   'example': '../nodes/python/example/my_raft.py',
   'example_node': '../nodes/python/example/my_node.py',
+  'example_c': '../nodes/example/my_raft.c',
+  'example_c_header': '../nodes/example/my_raft.h',
+  'example_c_node': '../nodes/example/my_node.c',
 }
   samples += custom_target(name,
     input: file,
@@ -38,6 +41,7 @@ subdir('subcommands/explain')
 subdir('subcommands/help')
 subdir('subcommands/history')
 subdir('subcommands/hunt')
+subdir('subcommands/init')
 subdir('subcommands/measure')
 subdir('subcommands/merge')
 subdir('subcommands/replay')

@@ -5,7 +5,7 @@
 # can run what it builds.
 manual = {
   '1': ['', 'build-go', 'check', 'check-history', 'compare', 'explain', 'help', 'hunt',
-    'measure', 'merge', 'replay', 'run', 'shrink', 'sweep', 'test', 'view'],
+    'init', 'measure', 'merge', 'replay', 'run', 'shrink', 'sweep', 'test', 'view'],
   '5': ['scenario'],
   '7': ['native', 'nodes', 'properties', 'protocol', 'rules', 'situations'],
 }

@@ -9,21 +9,58 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/subcommands/help/installed_headers.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
+
+struct overview_values {
+    bool version;
+    bool includedir;
+};
 
 static const struct option_row overview_options[] = {
     {.name = "version",
      .letter = 'V',
-     .type = &option_flag,
+     OPTION_FIELD(struct overview_values, version),
      .help = "Print the version."},
+    {.name = "includedir",
+     OPTION_FIELD(struct overview_values, includedir),
+     .help =
+         "Print the folder that a compiler's -I needs to build an adapter."},
     {0},
 };
 
-/* Handles `raftsim --version`, the only option that needs no command. */
-static enum exit_code print_version(const struct command_line *line)
+/* Prints the top of the source tree, or the folder of the installed headers. */
+static enum exit_code print_include_folder(void)
 {
-    (void)line;
+    char *sources = self_sibling_path("raftsim-scenarios/..");
+    char *folder = realpath(sources, NULL);
+    if (folder == NULL) {
+        folder = self_installed(RAFTSIM_INCLUDE_DIRECTORY);
+    }
+
+    char *header = sim_format("%s/sim/answers.h", folder);
+    bool is_there = access(header, R_OK) == 0;
+    if (is_there) {
+        puts(folder);
+    } else {
+        complain("the headers are not in %s; install them with tools/install, "
+                 "or with the package libraftsim-dev",
+                 folder);
+    }
+    free(header);
+    free(folder);
+    free(sources);
+    return is_there ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+}
+
+/* Handles the options that need no command. */
+static enum exit_code run_overview_option(const struct command_line *line)
+{
+    const struct overview_values *values = line->values;
+    if (values->includedir) {
+        return print_include_folder();
+    }
     puts("raftsim " RAFTSIM_VERSION);
     return EXIT_AS_EXPECTED;
 }
@@ -54,6 +91,10 @@ static const struct help_line description[] = {
 };
 
 static const struct help_line examples[] = {
+    {NULL, "Test a Raft in C:"},
+    {"raftsim init", NULL},
+    {"cc -g -shared -fPIC -I\"$(raftsim --includedir)\" my_*.c -o my.so", NULL},
+    {"raftsim test --node ./my.so --runs required", NULL},
     {NULL, "Test a Raft in Python:"},
     {"raftsim help example > my_raft.py", NULL},
     {"raftsim help example-node > my_node.py", NULL},
@@ -173,7 +214,7 @@ static const struct help_line command_groups[] = {
 static void print_commands(FILE *out)
 {
     const struct help_line *group = command_groups;
-    fputs("raftsim is a deterministic simulator for Raft.\n\n", out);
+    fputs("raftsim is a deterministic simulator for Raft.\n", out);
     for (size_t i = 0; help_pages[i]->run != NULL; i++) {
         const struct help_page *command = help_pages[i];
         if (group->term != NULL && strcmp(group->term, command->name) == 0) {
@@ -189,10 +230,10 @@ static void print_commands(FILE *out)
 const struct help_page help_overview = {
     .name = "",
     .purpose = "a deterministic simulator for Raft",
-    .usage = "COMMAND [ARGUMENT]... | --version",
-    .run = print_version,
+    .usage = "COMMAND [ARGUMENT]... | --version | --includedir",
+    .run = run_overview_option,
     .options = overview_options,
-    .size = sizeof(bool),
+    .size = sizeof(struct overview_values),
     .sections = overview_sections,
     .more = print_generated_sections,
     .markdown = print_option_table,

@@ -1,10 +1,44 @@
-/* Help pages that print Python source for the user to save: the tutorial's
- * Raft, the file that runs it under raftsim, and a template for a node. */
+/* Help pages that print source for the user to save: the example Rafts in C and
+ * Python, the files that connect them, and a template for a node. */
 #include "tools/command/cli/help.h"
 
-/* The contents of the three Python files, embedded by the build. */
+/* The contents of those files, embedded by the build. */
 extern const char help_example_text[], help_example_node_text[],
-    help_template_text[];
+    help_template_text[], help_example_c_text[], help_example_c_header_text[],
+    help_example_c_node_text[];
+
+static void print_example_c(FILE *out)
+{
+    fputs(help_example_c_text, out);
+}
+
+const struct help_page help_example_c = {
+    .name = "example-c",
+    .purpose = "a small Raft in C, which 'init' saves as my_raft.c",
+    .verbatim = print_example_c,
+};
+
+static void print_example_c_header(FILE *out)
+{
+    fputs(help_example_c_header_text, out);
+}
+
+const struct help_page help_example_c_header = {
+    .name = "example-c-header",
+    .purpose = "its header, my_raft.h",
+    .verbatim = print_example_c_header,
+};
+
+static void print_example_c_node(FILE *out)
+{
+    fputs(help_example_c_node_text, out);
+}
+
+const struct help_page help_example_c_node = {
+    .name = "example-c-node",
+    .purpose = "its adapter, my_node.c",
+    .verbatim = print_example_c_node,
+};
 
 static void print_example_raft(FILE *out)
 {
@@ -18,7 +52,7 @@ static void print_example_node(FILE *out)
 
 const struct help_page help_example = {
     .name = "example",
-    .purpose = "a Raft with threads and sockets, to save as my_raft.py",
+    .purpose = "a Raft in Python with threads, to save as my_raft.py",
     .verbatim = print_example_raft,
 };
 

@@ -78,15 +78,15 @@ static const struct help_line writing_an_adapter[] = {
      "the table. It takes inputs (a message, a timer, a finished write, a "
      "command) and returns outputs (messages, one write, a deadline, entries "
      "to apply) as data. It does no I/O and reads no clock."},
-    {NULL, "After 'meson install', one line builds an adapter. It needs only "
-           "the headers, and links with nothing:"},
-    {"cc -shared -fPIC mine.c $(pkg-config --cflags raftsim) -o mine.so", NULL},
-    {NULL, "Without installing, use -I with the top folder of the source tree. "
-           "The headers:"},
+    {NULL, "One line builds an adapter, in a checkout and in an installation:"},
+    {"cc -g -shared -fPIC -I\"$(raftsim --includedir)\" mine.c -o mine.so",
+     NULL},
+    {NULL, "It links with nothing, and needs only these headers:"},
     {"sim/node.h", "the interface, and the contract that the simulator checks"},
-    {"sim/answers.h", "helps to put the outputs of a step together, also for "
-                      "libraries that wait for their disk"},
-    {NULL, "'raftsim help adapters' begins with a toy Raft."},
+    {"sim/answers.h", "implements that interface, given six short functions "
+                      "that call your library"},
+    {NULL, "'raftsim init' writes a small Raft with its adapter, and 'raftsim "
+           "help adapters' describes how to connect your own."},
     {NULL, NULL},
 };
 

@@ -11,3 +11,7 @@ command_sources += files(
   'markdown.c',
   'pages.c',
 )
+
+configure_file(output: 'installed_headers.h', configuration: {
+  'RAFTSIM_INCLUDE_DIRECTORY': '"@0@"'.format(prefix / get_option('includedir') / 'raftsim'),
+})

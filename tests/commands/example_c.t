@@ -1,0 +1,150 @@
+The example in C, `raftsim init`, and adapters that are a struct sim_library.
+
+  $ build() { cc -shared -fPIC -I"$(raftsim --includedir)" "$@" -o my.so; }
+  $ change() { # FILE SCRIPT: builds the example with one file edited
+  >   rm -f my_*; raftsim init >/dev/null; sed -i.old "$2" "$1"
+  >   ! cmp -s "$1" "$1.old" && build my_*.c
+  > }
+  $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
+  $ play() { raftsim run "$@" --portable --rules --node ./my.so; }
+
+## init writes what help prints, and the bug is one line
+
+  $ raftsim init --with-bug
+  Wrote my_raft.h and my_raft.c, a Raft with one bug, and its adapter my_node.c.
+  Build and test them:
+      cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
+      raftsim test --node ./my.so --stop-after 1
+  $ raftsim help example-c | diff - my_raft.c | pick '^[<>]'
+  < (raft->voted_for == 0 || raft->voted_for == candidate) &&
+  [1]
+  $ raftsim init >/dev/null
+  $ raftsim help example-c | cmp - my_raft.c
+  $ raftsim help example-c-header | cmp - my_raft.h
+  $ raftsim help example-c-node | cmp - my_node.c
+
+## init loses no file of the user
+
+  $ echo mine >my_node.c
+  $ refused raftsim init
+  raftsim: my_node.c exists and is not the example, so nothing was written; move it, or use another folder
+  $ cat my_*
+  mine
+  $ rm my_node.c; ln -s elsewhere my_raft.h
+  $ refused raftsim init
+  raftsim: my_raft.h exists and is not the example, so nothing was written; move it, or use another folder
+  $ refused raftsim init python
+  raftsim: init takes no argument; it writes a Raft in C into the current folder
+
+## The commands that init prints find the bug (all)
+
+  $ raftsim init --with-bug | sed -n 's/^    //p' | sh 2>/dev/null | pick -o 'votes a second time|^FAILED'
+  votes a second time
+  FAILED
+  [1]
+
+## The example keeps all rules, also on one node
+
+  $ raftsim init >/dev/null; build my_*.c
+  $ play test/single-node test/churn --quiet
+  2 of 2 scenarios as expected (--node ./my.so)
+
+## The example compiles without a warning, and passes (all)
+
+  $ raftsim init >/dev/null
+  $ for compiler in $(command -v clang cc); do
+  >   $compiler -std=c11 -O1 -Wall -Wextra -Wpedantic -Wconversion -shared -fPIC -I"$(raftsim --includedir)" my_*.c -o my.so
+  > done
+  $ verdict --rules | pick -o '^[A-Z]+:'
+  PASSED:
+  $ play test/replication --trace - | pick -o '(vote|append)_re[a-z]*: term.*' | sed 's/ (.*//; s/[0-9][0-9]*/N/g' | sort -u
+  append_request: term N, prev N/N, N entries, commit N
+  append_request: term N, prev N/N, N entry, commit N
+  append_response: term N, match N
+  vote_request: term N, last N/N
+  vote_response: term N, granted
+  vote_response: term N, refused
+
+## An adapter in C++ with ticks passes (all)
+
+  $ command -v c++ >/dev/null || exit 80
+  $ cc -c -fPIC ../tests/nodes/tick_raft.c
+  $ c++ -std=c++11 -Wall -Wextra -Wpedantic -fvisibility=hidden -shared -fPIC -I"$(raftsim --includedir)" \
+  >   ../tests/nodes/tick_library.cpp tick_raft.o -o my.so
+  $ verdict | pick -o '^[A-Z]+:'
+  PASSED:
+
+## A leader may send an entry before it saves it, but has to save it (all)
+
+  $ store='store_entry(raft, raft->last_index + 1.*'
+  $ early='raft_load(raft, raft->term, command, size); replicate(raft);'
+  $ change my_raft.c "s/$store/$early &/; s/\(; store_entry(raft, raft->last_index\) + 1/\1/"
+  $ verdict --rules | pick -o '^[A-Z]+:'
+  PASSED:
+  $ change my_raft.c "s/$store/$early/"
+  $ play test/single-node | pick '^(FAILED|BROKEN|AS EXP)'
+  FAILED: monotonic_commit was violated (--node ./my.so)
+  [1]
+
+## The only voter still has to save its vote (all)
+
+  $ change my_raft.c '/^static void campaign/,/^}/{/save_vote/d}'
+  $ play test/single-node | pick '^(FAILED|BROKEN|AS EXP)'
+  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+
+## Nothing waits for the disk if the library is told of finished writes (all)
+
+  $ change my_node.c 's/^static const struct sim_library/static void written(struct sim_adapter *n, uint64_t id) {}\n&/
+  >   s/.timeout = timeout/&, .written = written/'
+  $ play test/replication | pick '^(FAILED|BROKEN|AS EXP)'
+  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+
+## A library may save its disk again while it is loaded (all)
+
+  $ raftsim init >/dev/null; build my_*.c
+  $ play test/crashes --json | members hash >before
+  $ change my_node.c 's/raft_load(.*/& sim_adapter_save_vote(node, entry->term, 0); sim_adapter_save_entry(node, i + 1, 1, "", 0);/'
+  $ play test/crashes --json | members hash | cmp - before
+
+## Mistakes of an adapter are named (all)
+
+  $ mistake() { change my_node.c "$1"; play "${2:-test/replication}" 2>&1 | pick -o 'ode [0-9]: .*' | sed -n '1s/[^:]*: //p'; }
+  $ mistake '/view->commit_index/d'
+  inspect() has to set view->commit_index
+  [3]
+  $ mistake 's/, .timeout = timeout//'
+  its struct sim_library needs either timeout() or tick()
+  [3]
+  $ mistake 's/raft_receive(.*/& sim_adapter_get(node);/'
+  receive() gets more from a message than its sender has put
+  [3]
+  $ mistake 's/return raft;/sim_adapter_save_vote(node, 9, 0); &/'
+  create() changes the disk; do that in start()
+  [3]
+  $ mistake 's/raft_timeout(.*/sim_adapter_save_entry(node, 0, 1, "", 0);/'
+  it saved entry 0, but the next one on its disk is 1
+  [3]
+  $ mistake 's/raft_timeout(.*/sim_adapter_apply(node, 2, 1, "", 0);/'
+  it applied entry 2, but the next one to apply is 1
+  [3]
+  $ mistake 's/.timeout = timeout/&, .type.features = SIM_FEATURE_READS/' test/reads
+  its features need request()
+  [3]
+
+## An adapter gets advice that it can follow (all)
+
+  $ sed 's/!sim_answers_has_voted(&self->answers)/false/' ../tests/nodes/tick_node.c >naive.c
+  $ build -I../tests/nodes naive.c ../tests/nodes/tick_raft.c
+  $ verdict | unwrap | pick -o 'min_nodes|sim_answers_has_voted'
+  sim_answers_has_voted
+  [1]
+  $ cut='s/data, size);$/data, size > 40000 ? 40000 : size);/'
+  $ change my_node.c "$cut"
+  $ verdict | unwrap | pick -o 'max_command_[a-z]*'
+  max_command_bytes
+  [1]
+  $ change my_node.c "$cut; s/.timeout = timeout/&, .max_command_bytes = 40000/"
+  $ verdict | pick -o '^[A-Z]+:'
+  PASSED:
