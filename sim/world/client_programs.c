@@ -132,8 +132,10 @@ static void step_process(struct sim_cluster *cluster,
         sim_cluster_violate(cluster, SIM_CHECK_CLIENT_PROGRAM_CRASHED,
                             "client program %u: %s", machine->program,
                             type->reason(machine->process));
-        cluster->headline =
-            sim_phrase("Client program %u crashed", machine->program);
+        bool hangs = type->program->end(machine->process).is_silent;
+        cluster->program_end.is_silent = hangs;
+        cluster->headline = sim_phrase("Client program %u %s", machine->program,
+                                       hangs ? "hangs" : "crashed");
         return;
     }
     const struct sim_client_step *step =

@@ -146,6 +146,8 @@ void cluster__take_failed_step(struct sim_cluster *cluster, uint32_t node,
                                                           : "a crash");
     } else if (end.crash[0] != '\0') {
         cluster->headline = sim_phrase("Node %u crashed: %s", node, end.crash);
+    } else if (end.is_silent) {
+        cluster->headline = sim_phrase("A step of node %u does not end", node);
     }
 }
 

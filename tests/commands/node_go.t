@@ -262,9 +262,9 @@ One place is one cause, whatever the state in its text. That of an assertion is 
 ## A goroutine that never blocks is shown with its stack (long)
 
   $ build $rafts/odd -o odd
-  $ RAFTSIM_STEP_SECONDS=2 refused run idle.json --node './odd spins' | pick -o 'node 1 has .* without blocking|odd/main.go' | uniq
-  node 1 has a thread that has run for 2 s without blocking
+  $ RAFTSIM_STEP_SECONDS=2 refused run idle.json --node './odd spins' | pick -o 'has a thread .* without blocking|odd/main.go' | uniq
   odd/main.go
+  has a thread that has run for 2 s (RAFTSIM_STEP_SECONDS) without blocking
 
 ## The output replaces only an earlier one, and is written into what is not a regular file (all)
 

@@ -243,10 +243,11 @@ The same holds in a sweep, which saves no failure.
   child processes
   $ find . -path './saved/*.json'
 
-## A loop that counts without calls is refused (long)
+## A loop that counts without calls is a finding (long)
 
-  $ trick loop; RAFTSIM_STEP_SECONDS=1 error | pick -o 'has a thread .* without blocking'
-  has a thread that has run for 1 s without blocking
+  $ trick loop; RAFTSIM_STEP_SECONDS=1 run idle.json | unwrap | pick -o 'has a thread .* without blocking'
+  has a thread that has run for 1 s (RAFTSIM_STEP_SECONDS) without blocking
+  [3]
 
 ## A thread may poll under a lock, or wait in the middle of a compaction
 
@@ -270,13 +271,13 @@ It is a violation if the log stays like that.
 
 ## A crash is reported with its last words
 
-  $ crash() { trick "$1"; run idle.json | unnamed | pick '^my last|^node 1:|^what|^FAILED'; }
+  $ crash() { trick "$1"; run idle.json | unnamed | pick '^my last|^node 1:|^what|^FAILED' | sed 's/ (at.*//'; }
   $ crash null | sed 's/;.*//'
   my last words
   node 1: the program crashed: Segmentation fault (signal 11)
   FAILED: the program crashed
   [3]
-  $ run idle.json | unwrap | pick -o 'addr2line -Cfie PROGRAM 0x[0-9a-f]+' |
+  $ strip -o bare tricks; sed -i s/tricks/bare/ mine.json; run idle.json | unwrap | pick -o 'addr2line -Cfie PROGRAM 0x[0-9a-f]+' |
   >   sed s/PROGRAM/tricks/ | sh | pick -o 'read_nothing' | uniq
   read_nothing
   [3]

@@ -59,7 +59,7 @@ Glue is not asked after the exit.
   $ settings './ends abort'; run --allow contract.step_refused_input >out
   $ run --failures saved >out
   [3]
-  $ sed -i 's/contract.program_crashed: abort/contract.step_refused_input/; s/"machine_version": [0-9]*/"machine_version": 3/' saved/*.json
+  $ sed -i 's/contract.program_crashed: abort[^"]*/contract.step_refused_input/; s/"machine_version": [0-9]*/"machine_version": 3/' saved/*.json
   $ raftsim replay saved/*.json 2>&1 | pick -o 'STILL FAILING in the same way'
   STILL FAILING in the same way
   [3]
@@ -85,7 +85,7 @@ Glue is not asked after the exit.
   called from ends.c:N, in main
   The last lines
   Node 2 printed last:
-  node 2 is up
+  step N: node 2 is up
   $ place() { settings "./ends $1"; explain | pick 'In step|^at'; }
   $ place abort; place always; place handler
   In step N, node 2 aborts:
@@ -100,9 +100,9 @@ Glue is not asked after the exit.
   $ needs_places
   $ settings './ends abort'
   $ raftsim test --node mine.json --runs 1 -j 1 --json report.json 2>&1 |
-  >   pick -o 'crashed: abort$|[0-9] abort\(.*|printed last:' | sed 's/^[0-9] //' | sort -u
+  >   pick -o 'crashed: abort at ends.c|[0-9] abort\(.*|printed last:' | sed 's/^[0-9] //' | sort -u
   abort();
-  crashed: abort
+  crashed: abort at ends.c
   printed last:
   [3]
   $ raftsim merge report.json | pick -o 'Node 2 printed last'
@@ -163,9 +163,10 @@ It has not begun to listen, so no wait is long enough to blame the port.
   panics.go:N, in main.work
   at println(log[len(os.Args)])
 
-## An endless loop is refused with its place (long)
+## An endless loop is a finding with its place (long)
 
   $ needs_places
-  $ settings './ends loop'; RAFTSIM_STEP_SECONDS=2 refused run | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'at ends.*'
-  at ends.c:N, in end
-  at ends.c:N, in main
+  $ settings './ends loop'; RAFTSIM_STEP_SECONDS=1 run | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'ends.c:N, in .*'
+  ends.c:N, in end
+  ends.c:N, in main
+  [3]

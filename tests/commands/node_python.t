@@ -488,6 +488,6 @@ Its text does not tell causes apart.
 
   $ loop='import itertools, threading\n        def spin():\n            for _ in itertools.count(): pass'
   $ sed "s/^    def start(self):/&\n        $loop\n        threading.Thread(target=spin).start()/" $threaded >mine.py
-  $ RAFTSIM_STEP_SECONDS=3 node=./mine.py refused run short.json | pick -o 'node 1 has .* without blocking|mine.py:.*'
-  node 1 has a thread that has run for 3 s without blocking
+  $ RAFTSIM_STEP_SECONDS=3 node=./mine.py refused run short.json | pick -o 'has a thread .* without blocking|mine.py:.*, in .*'
   mine.py:11, in Threaded.start.<locals>.spin
+  has a thread that has run for 3 s (RAFTSIM_STEP_SECONDS) without blocking

@@ -90,14 +90,14 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   $ cat few/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+'
   "runs": 4, "failed": 4
 
-## Only a program that prints its stack is refused for a hang, and not in a replay (all)
+## A hang is the same finding whether or not the program prints its stack (all)
 
   $ declares() { sed "s/\"stays_alive/\"$1\": true, &/; s/^    \*'\"timer\"'\*)/& trap 'echo at main; exit' WINCH; read -r line;/" picky >$1; chmod +x $1; }
   $ declares watches; declares prints_stack; export RAFTSIM_STEP_SECONDS=1
   $ raftsim run one.json --node ./watches --failures hung >/dev/null 2>&1
   [3]
   $ raftsim run one.json --node ./prints_stack >/dev/null 2>&1
-  [2]
+  [3]
   $ raftsim replay hung --node ./prints_stack --json 2>/dev/null | members state
   "state":"still_failing"
   [3]

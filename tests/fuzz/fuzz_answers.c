@@ -75,14 +75,16 @@ void program_child_crashed(struct program_child *child, const char *crash)
     program_child_fail(child, "%s", crash);
 }
 
-void program_child_refuse(struct program_child *child, const char *text)
+bool program_child_refuse(struct program_child *child, const char *text)
 {
-    program_child_fail(child, "%s", text);
+    return program_child_fail(child, "%s", text);
 }
 
-void program_child_abandon(struct program_child *child)
+bool program_child_hangs(struct program_child *child, const char *done,
+                         bool sleeps)
 {
-    program_child_fail(child, "error");
+    (void)sleeps;
+    return program_child_fail(child, "%s", done);
 }
 
 bool program_child_reuse_idle(struct program_child *child)
@@ -148,6 +150,7 @@ static void free_type(void)
     }
     free(program->history.suspicions);
     free(program->declared.binary);
+    free(program->refusal.reason);
     free(program->load_stderr.bytes);
     free(program->node_option);
     free(program);

@@ -1,6 +1,7 @@
 /* Tests the limits on time and memory of a node that runs as a child
  * process. */
 #include <criterion/criterion.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/program/child.h"
@@ -24,26 +25,31 @@ Test(program_child, is_not_waited_for_without_end)
 }
 
 /* The shell that fills the memory is a child of the program, and never ends. */
-Test(program_child, is_refused_if_one_of_its_processes_fills_the_memory,
-     .exit_code = 2)
+Test(program_child, is_refused_if_one_of_its_processes_fills_the_memory)
 {
     char *const argv[] = {
         "sh", "-c", "(x=$(yes | head -c 30000000); sleep 1000; echo $x); exit",
         NULL};
+    struct program_refusal refusal = {0};
     struct program_child child = {
-        .timeout_s = 600, .memory_mib = 20, .quiet = true};
+        .timeout_s = 600, .refusal = &refusal, .memory_mib = 20, .quiet = true};
     char *line;
     cr_assert(program_child_start(&child, argv));
-    program_child_ask(&child, "{}\n", 3, &line);
+    cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
+    program_child_end(&child);
+    cr_assert(refusal.is_refused);
+    cr_expect_not_null(strstr(refusal.reason, "limit of 20 MiB"));
+    free(refusal.reason);
 }
 
-Test(program_child, is_refused_at_its_end_for_memory_that_it_has_freed,
-     .exit_code = 2)
+Test(program_child, is_refused_at_its_end_for_memory_that_it_has_freed)
 {
     char *const argv[] = {
         "sh", "-c",
         "x=$(yes | head -c 30000000); unset x; echo; read x; read x", NULL};
-    struct program_child child = {.timeout_s = 600, .quiet = true};
+    struct program_refusal refusal = {0};
+    struct program_child child = {
+        .timeout_s = 600, .refusal = &refusal, .quiet = true};
     char *line;
     cr_assert(program_child_start(&child, argv));
     cr_assert(program_child_ask(&child, "{}\n", 3, &line));
@@ -51,4 +57,6 @@ Test(program_child, is_refused_at_its_end_for_memory_that_it_has_freed,
     child.began_us = 1;
     child.memory_check_us = UINT64_MAX;
     program_child_end(&child);
+    cr_expect(refusal.is_refused);
+    free(refusal.reason);
 }

@@ -58,6 +58,8 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     struct source_trace trace = tracing_replay(scenario, options, outcome);
     struct diagnosis diagnosis = diagnosis__find(&outcome->blame, &trace);
     tracing_free(&trace);
+    diagnosis__add_notes(&diagnosis, options->simulation.node_type,
+                         &outcome->result);
     return diagnosis;
 }
 

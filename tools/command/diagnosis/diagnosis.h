@@ -98,6 +98,11 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);
 
+/* Returns what the last run of a program shows without being repeated: the
+ * stack of a crash or a hang, and the last lines. It is empty for a pass. */
+struct diagnosis diagnosis_of_notes(const struct sim_node_type *type,
+                                    const struct sim_result *result);
+
 /* Reads the member "diagnosis" of a JSON report. It skips invalid parts. */
 struct diagnosis diagnosis_read(const struct cJSON *object);
 

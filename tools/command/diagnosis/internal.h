@@ -65,4 +65,10 @@ void diagnosis__find_threads(struct diagnosis *diagnosis,
 void diagnosis__find_printed(struct diagnosis *diagnosis,
                              const struct source_trace *trace);
 
+/* Adds what the last run of a program has left: its nodes' last lines, and the
+ * stack of a crash or a hang, unless a statement is known already. */
+void diagnosis__add_notes(struct diagnosis *diagnosis,
+                          const struct sim_node_type *type,
+                          const struct sim_result *result);
+
 #endif

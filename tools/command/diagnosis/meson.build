@@ -1,6 +1,7 @@
 command_sources += files(
   'diagnosis.c',
   'json.c',
+  'notes.c',
   'printed.c',
   'renames.c',
   'source.c',

@@ -18,6 +18,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
+#include "tools/command/program/notes.h"
 
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)
@@ -266,11 +267,13 @@ static struct root_cause record_rerun(const struct sim_scenario *scenario,
     struct sim_simulation *simulation = sim_simulation_new(scenario, &rerun);
     /* The requests after a run matter only if something was broken there. */
     bool broken = first->violated || first->verdict == SIM_VERDICT_CONTRACT;
+    program_follow(rerun.node_type, simulation);
     tail->simulation = simulation;
     tail->last_step = broken ? UINT64_MAX : first->steps;
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
+    program_end_notes(rerun.node_type);
     *result = *sim_simulation_result(simulation);
     struct root_cause root_cause =
         rerun.explain ? root_cause_find(simulation) : (struct root_cause){0};
@@ -320,6 +323,12 @@ char *artifact_save(const char *directory, const char *file,
     struct failure failure;
     struct root_cause root_cause = record_rerun(
         scenario, options, &outcome->result, recording, &tail, &result);
+    if (program_report_refusal(options->simulation.node_type)) {
+        clear_tail(&tail);
+        sim_recording_free(recording);
+        sim_scenario_free(scenario);
+        return NULL;
+    }
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
 
 enum failure_type failure_type_of(const struct sim_result *result)
@@ -43,6 +44,11 @@ bool failure_is_hang(const struct failure *failure)
     return failure->death == DEATH_SILENCE || failure->death == DEATH_CPU_LIMIT;
 }
 
+bool failure_is_hung_program(const struct failure *failure)
+{
+    return strcmp(failure->check, PROGRAM_HUNG) == 0;
+}
+
 enum exit_code failure_exit_code(enum failure_type type)
 {
     if (type == FAILURE_CONTRACT || type == FAILURE_NOT_REPEATABLE ||
@@ -60,12 +66,25 @@ static bool both_known(const char *a, const char *b)
 
 #define REFUSED_INPUT "contract.step_refused_input"
 
+/* Returns whether one of the names is that of a crash without its site. */
+static bool is_named_without_site(const struct failure *failure,
+                                  const struct strvec *names)
+{
+    for (size_t i = 0; failure->is_crash && i < names->count; i++) {
+        if (error_line_extends(failure->check, names->items[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns whether earlier releases called this failure REFUSED_INPUT, with the
  * `what` "contract". Both still work in --allow, and in their files. */
 static bool was_refused_input(const struct failure *failure)
 {
     static const char *checks[] = {
         REFUSED_INPUT,
+        PROGRAM_HUNG,
         "node.ended",
         "node.cannot_restart",
         "node.invalid_state",
@@ -73,14 +92,18 @@ static bool was_refused_input(const struct failure *failure)
         "snapshot_of_committed.snapshot_has_wrong_term"};
     const struct strvec all = {.items = checks,
                                .count = sizeof checks / sizeof *checks};
-    return strvec_has(&all, failure->check);
+    return strvec_has(&all, failure->check) ||
+           is_named_without_site(failure, &all);
 }
 
-/* Only a failure that an earlier release has saved `may_be_any_crash`. */
+/* Only a failure that an earlier release has saved `may_be_any_crash`, or lacks
+ * a site that is known now. */
 static bool may_have_become(const struct failure *old,
                             const struct failure *now)
 {
-    return old->may_be_any_crash && (now->is_crash || was_refused_input(now));
+    return (old->may_be_any_crash &&
+            (now->is_crash || was_refused_input(now))) ||
+           (now->is_crash && error_line_extends(now->check, old->check));
 }
 
 bool failure_equal(const struct failure *a, const struct failure *b)
@@ -121,6 +144,7 @@ bool failure_is_allowed(const struct failure *failure,
     }
     return strvec_has(names, failure->check) ||
            strvec_has(names, failure->kind) ||
+           is_named_without_site(failure, names) ||
            (was_refused_input(failure) && (strvec_has(names, REFUSED_INPUT) ||
                                            strvec_has(names, "contract"))) ||
            (failure->is_crash && strvec_has(names, PROGRAM_CRASHED)) ||

@@ -108,6 +108,9 @@ void failure_of_death(struct failure *failure, const struct child_end *end);
 /* Returns whether the process was killed for taking too long. */
 bool failure_is_hang(const struct failure *failure);
 
+/* Returns whether a step of a program did not end. */
+bool failure_is_hung_program(const struct failure *failure);
+
 /* Returns the unmet expectation that stands for the result: a broken rule, or
  * else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);

@@ -136,6 +136,9 @@ void failure_of(struct failure *failure, const struct sim_result *result,
                 ? result->check
                 : sim_phrase("%s: %s", result->check, result->crash).text,
             result->violation.kind);
+    } else if (type == FAILURE_CONTRACT && result->is_silent) {
+        init_failure(failure, type, type_names[type], PROGRAM_HUNG,
+                     result->contract_kind);
     } else if (type == FAILURE_CONTRACT) {
         init_failure(
             failure, type, type_names[type],

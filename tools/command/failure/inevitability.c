@@ -163,7 +163,7 @@ void inevitability_find(const struct sim_scenario *scenario,
     uint64_t tries = steps / each / INEVITABILITY_POINTS;
     *inevitability = (struct inevitability){.count = 0};
     name_failure(result, &failure);
-    if (failure.what[0] == '\0' || tries < LEAST_TRIES) {
+    if (failure.what[0] == '\0' || result->is_silent || tries < LEAST_TRIES) {
         return;
     }
     inevitability->tries = tries < MOST_TRIES ? (uint32_t)tries : MOST_TRIES;

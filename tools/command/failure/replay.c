@@ -6,6 +6,7 @@
 
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
+#include "tools/command/program/notes.h"
 
 /* These runs take a Raft in Python a minute or two. */
 #define USUAL_SEARCH_RUNS 100u
@@ -106,7 +107,6 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         artifact->scenario->expect.keeps_rules = false;
     }
     artifact_prepare_replay(artifact, simulation);
-    program_settings.reports_hangs = true;
     simulation->recording = followed;
     if (twice) {
         replay->differs = runner_run_twice(artifact->scenario, options, NULL,
@@ -321,7 +321,8 @@ void replay_search(const struct artifact *artifact,
         return;
     }
     progress_bar_start(&bar);
-    while (!search->found && !runner_is_interrupted()) {
+    while (!search->found && !runner_is_interrupted() &&
+           !program_is_refused(options->simulation.node_type)) {
         uint64_t runs = max_runs != NULL ? *max_runs : usual_runs(replay);
         if (search->runs >= runs) {
             break;

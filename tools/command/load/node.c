@@ -18,6 +18,7 @@
 #include "tools/command/load/consent.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/launch.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 
 #define SYMBOL "raftsim_node_type"
@@ -244,7 +245,7 @@ enum exit_code node_check_start(const struct sim_node_type *type)
         return EXIT_AS_EXPECTED;
     }
     /* A program that has declared no name is named after its words. */
-    if (strstr(type->name, ".py") != NULL) {
+    if (strstr(type->name, ".py") != NULL && !program_is_refused(type)) {
         fputs(
             "An ordinary Raft in Python runs with the Python kit: give --node "
             "the file that starts it, such as my_node.py. See 'raftsim help "

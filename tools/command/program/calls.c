@@ -246,22 +246,26 @@ bool program__exchange(struct program_node *node, char **output)
         asks = true;
         if ((node->is_debugged && program__serve_debugger(node, *output)) ||
             program__answer_role_query(node, *output)) {
+            if (node->program->refusal.is_refused) {
+                return false;
+            }
             continue;
         }
         if (node->kernel == NULL || strncmp(*output, "[\"", 2) != 0) {
             return true;
         }
-        if (n_calls >= MAX_CALLS && node->child.refuses_hangs) {
-            program_child_refuse(&node->child,
-                                 sim_format("has a thread that has made %u "
-                                            "system calls" PROGRAM_NEVER_BLOCKS,
-                                            MAX_CALLS));
-        } else if (sim_kernel_exceeds_disk(node->kernel)) {
-            program_child_refuse(
+        if (n_calls >= MAX_CALLS && node->child.prints_stack) {
+            return program_child_hangs(
                 &node->child,
-                sim_format("has more than %u MiB of data in its files, which "
-                           "is all that raftsim's simulated disk holds.",
-                           SIM_KERNEL_DISK_MIB));
+                sim_phrase("made %u system calls", MAX_CALLS).text, false);
+        }
+        if (sim_kernel_exceeds_disk(node->kernel)) {
+            char text[PROGRAM_PROBLEM_SIZE];
+            snprintf(text, sizeof text,
+                     "has more than %u MiB of data in its files, which is all "
+                     "that raftsim's simulated disk holds.",
+                     SIM_KERNEL_DISK_MIB);
+            return program_child_refuse(&node->child, text);
         }
         if (n_calls >= MAX_CALLS) {
             return program_child_fail(

@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/process/stopwatch.h"
@@ -31,9 +30,15 @@
 
 #define SLOW_STEP_US UINT64_C(1000000)
 
-/* A kit has this long to print a stack, of which this many lines are shown. */
+/* A kit has this long to print a stack. */
 #define STACK_US UINT64_C(3000000)
-#define STACK_LINES 16u
+
+/* On its standard error, a kit puts what its Raft prints between these. */
+#define MARK_BEGIN '\016'
+#define MARK_END '\017'
+
+/* This many reads empty a pipe. A program may fill it again without end. */
+#define MAX_READS 32u
 
 #define FLUSH_ADVICE                                                           \
     "it must answer each line with one line, and flush its output"
@@ -79,44 +84,82 @@ bool program_child_start(struct program_child *child, char *const *argv)
 
 /* --- reading -------------------------------------------------------------- */
 
+static void keep_line(const struct program_child *child, const char *line)
+{
+    if (child->notes != NULL && child->client_program == 0) {
+        program_notes_add_line(child->notes, child->node, line);
+    }
+}
+
+static void end_marked_line(struct program_child *child)
+{
+    keep_line(child, child->marked_line.text);
+    child->marked_line.size = 0;
+    child->marked_line.text[0] = '\0';
+}
+
 /* Keeps the last line that states an error, or else the last line. In Python
  * these are the same; elsewhere, a stack or a version follows the error. */
 static void end_line(struct program_child *child)
 {
-    bool is_error = error_line_matches(child->line);
+    const char *line = child->line.text;
+    bool is_error = error_line_matches(line);
+    bool is_of_stack = traceback_take_line(&child->stack, line);
     char function[64];
-    if (sscanf(child->line, " File \"%*[^\"]\", line %*u, in %63s", function) ==
-        1) {
+    if (sscanf(line, " File \"%*[^\"]\", line %*u, in %63s", function) == 1) {
         snprintf(child->last_function, sizeof child->last_function, "%.40s",
                  function);
     }
-    if (child->n_line > 0 && (is_error || !child->states_error)) {
-        memcpy(child->last_line, child->line, sizeof child->last_line - 1);
+    if (line[0] != '\0' &&
+        (is_error || (!child->states_error && !is_of_stack))) {
+        memcpy(child->last_line, line, sizeof child->last_line - 1);
         child->states_error = is_error;
     }
-    child->n_line = 0;
-    child->line[0] = '\0';
+    if (!child->marks_prints && !is_of_stack) {
+        keep_line(child, line);
+    }
+    child->line.size = 0;
+    child->line.text[0] = '\0';
 }
 
-static void collect_lines(struct program_child *child, const char *bytes,
-                          size_t size)
+/* Takes in the bytes, and removes the marked ones. Returns how many remain. */
+static size_t collect_lines(struct program_child *child, char *bytes,
+                            size_t size)
 {
+    size_t n_unmarked = 0;
     for (size_t i = 0; i < size; i++) {
-        if (bytes[i] == '\n') {
+        char byte = bytes[i];
+        if (child->marks_prints && (byte == MARK_BEGIN || byte == MARK_END)) {
+            child->is_in_marks = byte == MARK_BEGIN;
+            continue;
+        }
+        if (!child->is_in_marks) {
+            bytes[n_unmarked++] = byte;
+        }
+
+        struct program_partial_line *line =
+            child->is_in_marks ? &child->marked_line : &child->line;
+        if (byte == '\n' && child->is_in_marks) {
+            end_marked_line(child);
+        } else if (byte == '\n') {
             end_line(child);
-        } else if (child->n_line + 1 < sizeof child->line) {
-            child->line[child->n_line++] = bytes[i];
-            child->line[child->n_line] = '\0';
+        } else if (line->size + 1 < sizeof line->text) {
+            line->text[line->size++] = byte;
+            line->text[line->size] = '\0';
         }
     }
+    return n_unmarked;
 }
 
 static void pass_on_errors(struct program_child *child)
 {
     char bytes[4096];
-    size_t got;
-    while ((got = child_read(&child->process.err, bytes, sizeof bytes)) > 0) {
-        collect_lines(child, bytes, got);
+    for (unsigned i = 0; i < MAX_READS; i++) {
+        size_t got = child_read(&child->process.err, bytes, sizeof bytes);
+        if (got == 0) {
+            return;
+        }
+        got = collect_lines(child, bytes, got);
         if (!child->quiet) {
             fwrite(bytes, 1, got, stderr);
         } else if (child->captured_stderr != NULL &&
@@ -124,6 +167,14 @@ static void pass_on_errors(struct program_child *child)
             sim_text_add(child->captured_stderr, "%.*s", (int)got, bytes);
         }
     }
+}
+
+/* Reads the last words of a program, which may lack the end of their line. */
+static void finish_errors(struct program_child *child)
+{
+    pass_on_errors(child);
+    end_marked_line(child);
+    end_line(child);
 }
 
 /* Reads what has arrived. Returns the first newline in that, or NULL. */
@@ -139,6 +190,35 @@ static char *read_output(struct program_child *child)
 }
 
 /* --- what went wrong ------------------------------------------------------ */
+
+/* Adds where the program has crashed to the name of the crash and to the
+ * problem, if its error alone does not tell it from other crashes. */
+static void add_crash_site(struct program_child *child)
+{
+    char *name = child->end.crash;
+    if (!error_line_needs_site(name, sizeof child->end.crash)) {
+        return;
+    }
+    const struct traceback_frame *site = traceback_site(
+        &child->stack, strstr(child->problem, "stack overflow") != NULL);
+    const char *advice = strstr(child->problem, "'addr2line ");
+    char address[20];
+    if (site != NULL) {
+        struct sim_phrase location = traceback_location(site);
+        size_t size = strlen(child->problem);
+        struct sim_text rest =
+            sim_text_in(child->problem + size, sizeof child->problem - size);
+        error_line_add_site(name, sizeof child->end.crash, location.text);
+        if (strstr(child->problem, location.text) == NULL) {
+            sim_text_add(&rest, " (at %s, in %s)", location.text,
+                         site->function);
+        }
+    } else if (advice != NULL &&
+               sscanf(advice, "%*[^0]%19[0-9a-fx]", address) == 1) {
+        /* A native server without debug information has only an address. */
+        error_line_add_site(name, sizeof child->end.crash, address);
+    }
+}
 
 /* Notes how a program ended after it closed its output. Returns false. */
 static bool fail_by_end(struct program_child *child)
@@ -162,7 +242,7 @@ static bool fail_by_end(struct program_child *child)
         child_add_signal(&how, end->code);
     }
     child->end.has_ended = ended;
-    end_line(child);
+    finish_errors(child);
     if (child->states_error) {
         error_line_signature(child->end.crash, sizeof child->end.crash,
                              child->last_line, child->last_function);
@@ -170,9 +250,11 @@ static bool fail_by_end(struct program_child *child)
         error_line_signature(child->end.crash, sizeof child->end.crash,
                              PROGRAM_ABORT, "");
     }
-    return program_child_fail(child, "%s%s%s", ending,
-                              child->last_line[0] == '\0' ? "" : ": ",
-                              child->last_line);
+    program_child_fail(child, "%s%s%s", ending,
+                       child->last_line[0] == '\0' ? "" : ": ",
+                       child->last_line);
+    add_crash_site(child);
+    return false;
 }
 
 bool program_child_give_up(struct program_child *child)
@@ -186,24 +268,14 @@ void program_child_crashed(struct program_child *child, const char *crash)
 {
     child->end.has_ended = true;
     error_line_signature(child->end.crash, sizeof child->end.crash, crash, "");
-    pass_on_errors(child);
+    finish_errors(child);
     program_child_fail(child, "crashed: %s", crash);
+    add_crash_site(child);
 }
 
-void program_child_abandon(struct program_child *child)
-{
-    if (child->started) {
-        pass_on_errors(child);
-        child_finish(&child->process, CHILD_STOPPED);
-    }
-    program_end_idle_processes();
-    fflush(NULL);
-    _exit(EXIT_BAD_INPUT);
-}
-
-/* Ends a kit, and prints the stack of its running thread. The signal is sent
+/* Ends a kit, and reads the stack of its running thread. The signal is sent
  * again, because it may come where the kit cannot unwind. */
-static void print_stack(struct program_child *child)
+static void take_stack(struct program_child *child)
 {
     struct child *process = &child->process;
     struct stopwatch stopwatch = stopwatch_at(wall_clock_us());
@@ -216,32 +288,75 @@ static void print_stack(struct program_child *child)
         read_output(child);
         child->text[child->size] = '\0';
     }
+    finish_errors(child);
+
     char *rest = child->size > 0 ? child->text : NULL;
-    for (unsigned count = 0; rest != NULL && count < STACK_LINES;) {
-        char *line = strsep(&rest, "\n");
-        if (strchr("[{", line[0]) == NULL) { /* Calls and answers begin so. */
-            line[0] = (char)(line[0] == '\t' ? ' ' : line[0]); /* As in Go. */
-            terminal_make_plain(line, TERMINAL_ONE_LINE);
-            fprintf(stderr, "  %.200s\n", line);
-            count++;
+    traceback_clear(&child->stack);
+    while (rest != NULL) {
+        const char *line = strsep(&rest, "\n");
+        /* Go's frames come without the line that names their goroutine. */
+        if (rest != NULL && rest[0] == '\t' &&
+            child->stack.state == TRACEBACK_OUTSIDE) {
+            child->stack.state = TRACEBACK_IN_GO;
+        }
+        /* A stack in another form counts as printed. Calls and answers begin
+         * with a bracket. */
+        if (!traceback_take_line(&child->stack, line) &&
+            strchr("[{", line[0]) == NULL) {
+            keep_line(child, line);
         }
     }
 }
 
-void program_child_refuse(struct program_child *child, const char *text)
+bool program_child_hangs(struct program_child *child, const char *done,
+                         bool sleeps)
 {
-    pass_on_errors(child);
-    child->quiet = true;
-    complain("%s %u %s", child->client_program > 0 ? "client program" : "node",
-             child->client_program > 0 ? child->client_program : child->node,
-             text);
-    print_stack(child);
-    program_child_abandon(child);
+    take_stack(child);
+    child->end.is_silent = true;
+    if (child->captured_stderr != NULL && child->stack.n_frames > 0) {
+        sim_text_put(child->captured_stderr, "The stack of the thread:");
+        traceback_add(child->captured_stderr, &child->stack);
+    }
+
+    struct sim_phrase where = {""};
+    if (child->stack.n_frames > 0) {
+        where =
+            sim_phrase(", at %s", traceback_location(child->stack.frames).text);
+    }
+    if (sleeps) {
+        return program_child_fail(child,
+                                  "has a thread that has %s in a call that "
+                                  "raftsim does not simulate%s",
+                                  done, where.text);
+    }
+    return program_child_fail(
+        child,
+        "has a thread that has %s without blocking%s. If it waits for another "
+        "thread, let it sleep, because raftsim runs one at a time",
+        done, where.text);
 }
 
-/* Refuses a node whose peak of memory is beyond the limit. That is no finding,
- * because a runtime may collect its garbage by the real machine's size. */
-static void check_memory(struct program_child *child, bool is_last)
+bool program_child_refuse(struct program_child *child, const char *text)
+{
+    if (!child->refusal->is_refused) {
+        struct sim_text reason = {0};
+        bool is_client = child->client_program > 0;
+        pass_on_errors(child);
+        child->quiet = true;
+        take_stack(child);
+        sim_text_add(&reason, "%s %u %s", is_client ? "client program" : "node",
+                     is_client ? child->client_program : child->node, text);
+        traceback_add(&reason, &child->stack);
+        *child->refusal = (struct program_refusal){.is_refused = true,
+                                                   .reason = reason.bytes};
+    }
+    return program_child_fail(child, "%s", text);
+}
+
+/* Refuses a node whose peak of memory is beyond the limit, and returns false.
+ * That is not a finding, because a runtime may collect its garbage by the real
+ * machine's size. */
+static bool check_memory(struct program_child *child, bool is_last)
 {
     uint64_t now_us = wall_clock_us();
     child->began_us = child->began_us > 0 ? child->began_us : now_us;
@@ -249,38 +364,32 @@ static void check_memory(struct program_child *child, bool is_last)
     if (child->memory_mib == 0 || !child->started ||
         now_us < child->began_us + STOPWATCH_SAMPLE_US ||
         (now_us < child->memory_check_us && !is_last)) {
-        return;
+        return true;
     }
     uint64_t kib = stopwatch_sample_of(child->process.pid, now_us).peak_kib;
     if (kib >> 10 >= child->memory_mib) {
-        program_child_refuse(
-            child,
-            sim_format(
-                "has used more than raftsim's limit of %u MiB of memory.",
-                child->memory_mib));
+        char text[PROGRAM_PROBLEM_SIZE];
+        snprintf(text, sizeof text,
+                 "has used more than raftsim's limit of %u MiB of memory. "
+                 "RAFTSIM_MEMORY_MIB sets this limit.",
+                 child->memory_mib);
+        return program_child_refuse(child, text);
     }
     child->memory_check_us =
         now_us + STOPWATCH_SAMPLE_US + 20 * (wall_clock_us() - now_us);
+    return true;
 }
 
 /* Returns whether a program that has not answered is within its limits. */
 static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
 {
     bool was_slow = stopwatch->taken_us >= SLOW_STEP_US;
-    bool is_late = stopwatch_has_reached(stopwatch, child->process.pid,
-                                         child->timeout_s * UINT64_C(1000000));
+    bool has_hung_before =
+        child->notes != NULL && program_notes_expect_hang(child->notes);
+    bool is_late = stopwatch_has_reached(
+        stopwatch, child->process.pid,
+        has_hung_before ? SLOW_STEP_US : child->timeout_s * UINT64_C(1000000));
     bool sleeps = stopwatch->asleep_us > stopwatch->taken_us / 2;
-    if (is_late && child->refuses_hangs) {
-        program_child_refuse(
-            child,
-            sim_format("has a thread that has %s for %u s%s "
-                       "RAFTSIM_STEP_SECONDS sets this limit.",
-                       sleeps ? "waited" : "run", child->timeout_s,
-                       sleeps ? " in a call that raftsim does not simulate."
-                              : PROGRAM_NEVER_BLOCKS));
-    } else if (is_late && !child->quiet) {
-        print_stack(child);
-    }
     if (!was_slow && stopwatch->taken_us >= SLOW_STEP_US &&
         child->node != SIM_NONE && child->client_program == 0 &&
         getenv(POOL_WORKER_VARIABLE) != NULL) {
@@ -293,6 +402,12 @@ static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
               "Python.\n",
               stderr);
         child->is_first = false;
+    }
+    if (is_late && child->prints_stack) {
+        struct sim_phrase done =
+            sim_phrase("%s for %u s (RAFTSIM_STEP_SECONDS)",
+                       sleeps ? "waited" : "run", child->timeout_s);
+        return program_child_hangs(child, done.text, sleeps);
     }
     return !is_late || program_child_give_up(child);
 }
@@ -334,8 +449,8 @@ static char *exchange(struct program_child *child, const char *text,
                                LINE_MAX_SIZE >> 20);
             return NULL;
         }
-        check_memory(child, false);
-        if (end == NULL && !may_wait(child, &stopwatch)) {
+        if (!check_memory(child, false) ||
+            (end == NULL && !may_wait(child, &stopwatch))) {
             return NULL;
         }
     }
@@ -349,6 +464,7 @@ bool program_child_ask(struct program_child *child, const char *text,
 {
     child->states_error = false;
     child->last_function[0] = '\0';
+    traceback_clear(&child->stack);
     if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
         read_output(child);
     }
@@ -401,10 +517,9 @@ static void own_idle_processes(void)
 void program_child_keep_idle(struct program_child *child)
 {
     static const char stop[] = "{\"input\":\"stop\"}\n";
-    check_memory(child, true);
     own_idle_processes();
-    if (child->started && child->size == child->n_consumed &&
-        idle.count < MAX_IDLE) {
+    if (check_memory(child, true) && child->started &&
+        child->size == child->n_consumed && idle.count < MAX_IDLE) {
         pass_on_errors(child);
         child_write(&child->process, stop, sizeof stop - 1, true);
         idle.processes[idle.count++] = child->process;

@@ -9,16 +9,25 @@
 #include "sim/base/text.h"
 #include "sim/node/program.h"
 #include "tools/command/process/child.h"
+#include "tools/command/program/notes.h"
 
 #define PROGRAM_PROBLEM_SIZE 224u /* Room for an error message, in bytes. */
 
 /* A worker prints "raftsim: node N" and this on stderr in a slow step. */
 #define PROGRAM_SLOW_STEP " has been in one step for a second\n"
 
-/* The end of the error message for a thread that busy-waits. */
-#define PROGRAM_NEVER_BLOCKS                                                   \
-    " without blocking, and raftsim runs one thread at a time. If it waits "   \
-    "for another thread, let it sleep."
+/* Why raftsim cannot go on with a program. Only the first reason counts. */
+struct program_refusal {
+    bool is_refused;
+    bool blames_file; /* The user's file is wrong; else a limit is reached. */
+    char *reason;     /* The message, until it has been printed; or NULL. */
+};
+
+/* The beginning of a line that is not finished yet. */
+struct program_partial_line {
+    char text[512];
+    size_t size;
+};
 
 /* The caller sets the members before `started`, and leaves the others zero. */
 struct program_child {
@@ -27,8 +36,10 @@ struct program_child {
     unsigned memory_mib;     /* Limit of each of its processes; 0 for none. */
     unsigned timeout_s;      /* Time limit for each step. */
     bool prints_stack;       /* Whether it prints its stack at SIGWINCH. */
-    bool refuses_hangs; /* Whether a timeout ends raftsim, and not the run. */
-    bool quiet;         /* Whether its standard error is not passed on. */
+    bool marks_prints; /* Whether only marked text is what its Raft prints. */
+    struct program_notes *notes;     /* Gets its lines; or NULL. */
+    struct program_refusal *refusal; /* Needed if it has a limit to reach. */
+    bool quiet; /* Whether its standard error is not passed on. */
     struct sim_text *captured_stderr; /* Gets stderr if `quiet`; or NULL. */
     /* Whether it is started only to ask what it supports. It then gets all
      * cores, because it may compile, and a hint is printed if it idles. */
@@ -45,8 +56,9 @@ struct program_child {
     struct sim_program_end end;         /* Why it stopped answering. */
 
     /* Notes from its standard error, which describe a crash. */
-    char line[512];      /* Beginning of the unfinished line. */
-    size_t n_line;       /* Bytes in `line`. */
+    struct program_partial_line line, marked_line;
+    bool is_in_marks; /* Whether the next byte belongs to `marked_line`. */
+    struct traceback stack; /* What it has printed of one since the input. */
     char last_line[128]; /* Last line that states an error, or else the last. */
     bool states_error;   /* Whether `last_line` is an error of this step. */
     char last_function[SIM_CAUSE_SIZE]; /* Python traceback's last function. */
@@ -72,11 +84,13 @@ bool program_child_give_up(struct program_child *child);
 /* Sets the problem for the error `crash`, which the program has reported. */
 void program_child_crashed(struct program_child *child, const char *crash);
 
-/* Prints "node N", `text` and its stack, then calls program_child_abandon(). */
-void program_child_refuse(struct program_child *child, const char *text);
+/* Ends a kit whose step does not end, and sets its problem and its stack.
+ * `done` says what its thread has done, as in "run for 20 s". Returns false. */
+bool program_child_hangs(struct program_child *child, const char *done,
+                         bool sleeps);
 
-/* Kills the program and all idle ones, and exits with EXIT_BAD_INPUT. */
-void program_child_abandon(struct program_child *child);
+/* Sets the refusal to "node N", `text` and its stack. Returns false. */
+bool program_child_refuse(struct program_child *child, const char *text);
 
 /* Sends the input "stop", and moves the process to a global list of idle ones,
  * if it can be reused. The caller must still call program_child_end(). */

@@ -81,14 +81,16 @@ static void refuse_invalid(const struct verdict *verdict)
     while (at > read->text && at[-1] != '\n') {
         at--;
     }
-    program__refuse_file(
-        &(struct program_node){.program = program__latest},
+    char *problem =
         sim_format("a client program has printed an invalid history: %s. The "
                    "line is: %.*s",
                    !verdict->is_read ? read->problem
                                      : "write whole operations, in JSON Lines "
                                        "with \"start\" and \"end\"",
-                   (int)strcspn(at, "\n"), at));
+                   (int)strcspn(at, "\n"), at);
+    program__refuse_file(&(struct program_node){.program = program__latest},
+                         problem);
+    free(problem);
 }
 
 bool program__check_history(const char *history, struct sim_checker *checker)
@@ -99,7 +101,8 @@ bool program__check_history(const char *history, struct sim_checker *checker)
     verdict_check(&verdict, history, strlen(history),
                   &(struct verdict_options){0});
     refuse_invalid(&verdict);
-    bool is_decided = verdict.found.verdict != SIM_LINEARIZABILITY_UNDECIDED;
+    bool is_decided = !program__latest->refusal.is_refused &&
+                      verdict.found.verdict != SIM_LINEARIZABILITY_UNDECIDED;
     if (verdict.history != NULL && is_decided) {
         if (verdict.found.verdict == SIM_NOT_LINEARIZABLE) {
             verdict_add_contradiction(&text, &verdict);

@@ -102,10 +102,17 @@ static void start_gdb(struct program_node *node, const char *line)
                               .argv = (char *const *)command_line.items,
                               .on_path = true,
                               .memory_bytes = CHILD_ALL_MEMORY})) {
-        fputs("raftsim: --debug needs gdb for this node, but it cannot be "
-              "started; install it\n",
-              stderr);
-        program_child_abandon(&node->child);
+        node->program->refusal = (struct program_refusal){
+            .is_refused = true,
+            .reason = sim_strdup("--debug needs gdb for this node, but it "
+                                 "cannot be started; install it")};
+        gdb->pid = 0;
+        if (file != NULL) {
+            fclose(file);
+        }
+        strvec_free(&command_line);
+        cJSON_Delete(list);
+        return;
     }
     quit_at_signals(node);
     signal(SIGINT, SIG_IGN); /* Ctrl-C is for gdb. */

@@ -394,6 +394,7 @@ static void take_all_keys(const struct declaration *in)
     program->declared.stays_alive = is_true(in, "stays_alive");
     program->declared.watches = is_true(in, "watches");
     program->declared.watches_ends = is_true(in, "watches_ends");
+    program->marks_prints = is_true(in, "marks_prints");
     program->declared.prints_stack = is_true(in, "prints_stack");
     program->declared.debugs = is_true(in, "debugs");
     take_size_limits(in);
@@ -432,7 +433,11 @@ bool program__take_declaration(struct program *program, const char *line)
     const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
     const struct sim_json_value *object =
         is_json ? fields_get(&json, top, "declare") : NULL;
-    bool good = !is_json || !program__print_error(program, &json);
+    const char *error = is_json ? program__error_of(&json) : NULL;
+    bool good = error == NULL;
+    if (error != NULL) {
+        program_print_problem(&program->type, error);
+    }
     if (object != NULL && object->kind != SIM_JSON_OBJECT) {
         sim_json_unfit(&json, object, "a declaration",
                        "write an object in { }");

@@ -121,3 +121,51 @@ void error_line_signature(char *signature, size_t capacity, const char *line,
     }
     terminal_make_plain(signature, TERMINAL_ONE_LINE);
 }
+
+#define SITE_JOINT " at "
+#define CUT_MARK "..."
+#define MAX_SITE_BYTES 24u
+
+/* A function's name is enough for an exception, and survives edits. But all
+ * assertions of a function raise the same one. */
+bool error_line_needs_site(const char *signature, size_t capacity)
+{
+    size_t size = 0;
+    if (strlen(signature) + 1 == capacity) {
+        return true; /* It may have lost its location. */
+    }
+    return signature[0] != '\0' && last_location(signature, &size) == NULL &&
+           (strstr(signature, " in ") == NULL ||
+            strstr(signature, "ssert") != NULL ||
+            strstr(signature, "panic") != NULL);
+}
+
+void error_line_add_site(char *signature, size_t capacity, const char *site)
+{
+    while (strlen(site) > MAX_SITE_BYTES || (*site & 0xc0) == 0x80) {
+        site++;
+    }
+    size_t room = capacity - sizeof SITE_JOINT - strlen(site);
+    size_t size = strlen(signature);
+    bool is_cut = size > room;
+    if (is_cut) {
+        size = room - strlen(CUT_MARK);
+        while (size > 0 && (signature[size] & 0xc0) == 0x80) {
+            size--;
+        }
+    }
+    struct sim_text rest = sim_text_in(signature + size, capacity - size);
+    sim_text_add(&rest, "%s" SITE_JOINT "%s", is_cut ? CUT_MARK : "", site);
+}
+
+bool error_line_extends(const char *name, const char *base)
+{
+    const char *cut = strstr(name, CUT_MARK SITE_JOINT);
+    if (cut != NULL) {
+        return strstr(base, SITE_JOINT) == NULL &&
+               strncmp(name, base, (size_t)(cut - name)) == 0;
+    }
+    size_t size = strlen(base);
+    return strncmp(name, base, size) == 0 &&
+           strncmp(name + size, SITE_JOINT, strlen(SITE_JOINT)) == 0;
+}

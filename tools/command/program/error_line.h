@@ -15,4 +15,14 @@ bool error_line_matches(const char *line);
 void error_line_signature(char *signature, size_t capacity, const char *line,
                           const char *function);
 
+/* Returns whether crashes at different lines can have this signature. */
+bool error_line_needs_site(const char *signature, size_t capacity);
+
+/* Appends " at " and `site`, such as "raft.c:120". If there is no room, the
+ * signature loses its end and the site its beginning. */
+void error_line_add_site(char *signature, size_t capacity, const char *site);
+
+/* Returns whether `name` is `base` with a site. Earlier releases added none. */
+bool error_line_extends(const char *name, const char *base);
+
 #endif

@@ -142,6 +142,9 @@ static void put_declared(struct program_node *node,
 {
     struct sim_json_writer *line = &node->line;
     sim_json_put_number(line, "life", start->incarnation);
+    if (node->program->marks_prints && node->program->notes.keeps_prints) {
+        sim_json_put_bool(line, "prints", true);
+    }
     if (start->generation > 0) {
         sim_json_put_number(line, "generation", start->generation);
     }

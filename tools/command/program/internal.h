@@ -182,9 +182,8 @@ uint32_t program__read_id(const struct program_output *output,
 /* Converts a time of the program's clock to virtual time, rounded up. */
 uint64_t program__virtual_us(const struct program_node *node, uint64_t us);
 
-/* Prints the output's "error" on stderr. Returns false if it has none. */
-bool program__print_error(const struct program *program,
-                          const struct sim_json *json);
+/* Returns the text of an output that has only the key "error", or NULL. */
+const char *program__error_of(const struct sim_json *json);
 
 /* --- suspicion.c ---------------------------------------------------------- */
 
@@ -205,7 +204,11 @@ void program__suspect(struct program_node *node, enum program_part part,
 void program__ask_smoke_run(const struct program_node *node,
                             enum program_part part);
 
-/* Prints a definite mistake in the user's file, and exits with code 2. */
+/* Notes the node and its stack, if it is the first that fails in the run. */
+void program__note_failure(const struct program_node *node);
+
+/* Refuses the program for a definite mistake in the user's file. The current
+ * step fails when it ends. */
 void program__refuse_file(struct program_node *node, const char *problem);
 
 /* Suspects that the user's file keeps membership changes out of the log. */

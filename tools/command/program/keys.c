@@ -101,7 +101,13 @@ const struct help_line program_declaration_keys[] = {
     {"watches_ends",
      "Boolean: the same, but `watched` has only `raise`, `wait`, `holds`, "
      "`panic` and `print`, and only the last steps of a run are watched."},
-    {"prints_stack", "Boolean: at `SIGWINCH`, it prints its stack and exits."},
+    {"prints_stack",
+     "Boolean: at `SIGWINCH`, it prints its stack and exits. Each frame is a "
+     "line `at FILE:LINE, in FUNCTION`, the innermost first."},
+    {"marks_prints",
+     "Boolean: if `start` has `\"prints\": true`, it writes what its Raft "
+     "prints to standard error, between the bytes 14 and 15. That text is "
+     "shown only with a failure."},
     {"debugs",
      "Boolean: with `replay --debug`, one input has `debug`, an object that "
      "may name the `function` and `line` of a `watched` statement to stop at. "

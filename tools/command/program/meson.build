@@ -19,6 +19,7 @@ command_sources += files(
   'log.c',
   'messages.c',
   'node.c',
+  'notes.c',
   'output.c',
   'program.c',
   'reply.c',
@@ -26,5 +27,6 @@ command_sources += files(
   'service.c',
   'start.c',
   'suspicion.c',
+  'traceback.c',
   'view.c',
 )

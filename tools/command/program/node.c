@@ -28,13 +28,15 @@ static void send_input(struct program_node *node, const struct sim_input *input)
     char *output;
     node->child.quiet = !program_settings.shows_errors;
     program__note_smoke_pass(node);
-    bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
+    bool answers = !node->program->refusal.is_refused &&
+                   (input->kind != SIM_INPUT_START || start_child(node)) &&
                    program__exchange(node, &output);
     if (answers && node->is_traced) {
         struct program_tracer *tracer = program_settings.tracer;
         tracer->take(tracer, node->options.id, output);
     }
-    node->has_failed = !answers || !program__take_output(node, input, output);
+    node->has_failed = !answers || !program__take_output(node, input, output) ||
+                       node->program->refusal.is_refused;
 }
 
 static struct sim_node *create_node(const struct sim_node_options *options,
@@ -47,16 +49,19 @@ static struct sim_node *create_node(const struct sim_node_options *options,
     node->options = *options;
     node->child.node = options->id;
     node->child.client_program = (options->id - 1) / options->n_nodes;
-    node->child.memory_mib = SIM_KERNEL_MEMORY_MIB;
+    node->child.memory_mib =
+        (unsigned)sim_min(program__latest->memory_mib, UINT32_MAX);
     node->child.prints_stack = program__latest->declared.prints_stack;
-    node->child.refuses_hangs =
-        node->child.prints_stack && !program_settings.reports_hangs;
+    node->child.marks_prints = program__latest->marks_prints;
+    node->child.notes = &program__latest->notes;
+    node->child.refusal = &program__latest->refusal;
     uint64_t most_s = program_settings.timeout_s > 0
                           ? program_settings.timeout_s
                           : UINT32_MAX;
     node->child.timeout_s =
         (unsigned)sim_min(program__latest->timeout_s, most_s);
     node->speed = PROGRAM_SPEED;
+    program__latest->notes.newest_node = options->id;
     return &node->base;
 }
 
@@ -107,7 +112,9 @@ static bool begin_incarnation(struct sim_node *base,
         return false;
     }
     sim_answers_begin(&node->answers);
+    node->program->notes.is_before_step = true;
     send_input(node, &(struct sim_input){.kind = SIM_INPUT_START});
+    node->program->notes.is_before_step = false;
     node->has_pending_start = true;
     if (!node->has_failed) {
         *found = program__recovered(node);
@@ -199,6 +206,9 @@ static enum sim_node_status step_node(struct sim_node *base,
     if (program_settings.breakpoint != NULL && !program__is_client(node)) {
         program_settings.breakpoint->steps_made++;
     }
+    if (node->program->refusal.is_refused) {
+        return SIM_NODE_REFUSED;
+    }
     if (node->has_failed) {
         /* After reading corrupted data, a start may fail in any way. */
         bool has_read_damage =
@@ -216,8 +226,11 @@ static enum sim_node_status step_node(struct sim_node *base,
                      has_disk_error ? "an error of its disk"
                                     : "it read a corrupted byte");
         }
-        return has_disk_error || has_read_damage ? SIM_NODE_STOPPED
-                                                 : SIM_NODE_REFUSED;
+        if (has_disk_error || has_read_damage) {
+            return SIM_NODE_STOPPED;
+        }
+        program__note_failure(node);
+        return SIM_NODE_REFUSED;
     }
     program__end_step(node, outputs);
     return SIM_NODE_OK;

@@ -316,16 +316,11 @@ static void take_all_keys(const struct program_output *output)
     take_deadline(output);
 }
 
-bool program__print_error(const struct program *program,
-                          const struct sim_json *json)
+const char *program__error_of(const struct sim_json *json)
 {
-    const char *error = fields_top_text(json, "error");
     /* A line with more keys is a stray one, such as a record of a log. */
-    if (error == NULL || sim_json_top(json)->n_values > 1) {
-        return false;
-    }
-    program_print_problem(&program->type, error);
-    return true;
+    return sim_json_top(json)->n_values > 1 ? NULL
+                                            : fields_top_text(json, "error");
 }
 
 /* Reports the line's first problem, or unless `is_output`, that it is stray. */
@@ -372,8 +367,10 @@ bool program__take_output(struct program_node *node,
     const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
     const char *crash = is_json ? fields_top_text(&json, "crashed") : NULL;
     const char *invalid = is_json ? fields_top_text(&json, "invalid") : NULL;
-    if (is_json && program__print_error(node->program, &json)) {
-        program_child_abandon(&node->child);
+    if (is_json && program__error_of(&json) != NULL) {
+        program__refuse_file(node, program__error_of(&json));
+        sim_json_close(&json, NULL);
+        return false;
     }
     if (is_json) {
         lines_take(&node->program->lines, &json, top);

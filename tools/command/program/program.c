@@ -22,6 +22,8 @@ void program_begin_smoke_run(const struct sim_node_type *type,
                              enum program_part part, uint32_t command_bytes)
 {
     program__latest = program__of(type);
+    program_end_notes(type);
+    program__latest->notes.hung_step = 0;
     program__latest->history = (struct program_history){0};
     program__latest->smoke = (struct program_smoke_run){
         .is_on = true, .part = part, .tries_length = command_bytes > 0};
@@ -93,12 +95,12 @@ static void name_after_argv(struct program *program)
     free(name.bytes);
 }
 
-static bool read_step_limit(struct program *program)
+/* Leaves `*limit` as it is if the variable is not set. */
+static bool read_limit(const char *variable, uint64_t *limit)
 {
-    const char *text = getenv("RAFTSIM_STEP_SECONDS");
-    if (text != NULL && (!options_number(text, &program->timeout_s) ||
-                         program->timeout_s == 0)) {
-        return complain("RAFTSIM_STEP_SECONDS must be a number above 0");
+    const char *text = getenv(variable);
+    if (text != NULL && (!options_number(text, limit) || *limit == 0)) {
+        return complain("%s must be a number above 0", variable);
     }
     return true;
 }
@@ -110,13 +112,16 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
                                 .traits = program__traits,
                                 .node_option = sim_strdup(word),
                                 .argv = argv,
+                                .memory_mib = SIM_KERNEL_MEMORY_MIB,
                                 .timeout_s = PROGRAM_STEP_TIMEOUT_S};
     program__latest = program;
     program->type.name = program->name;
     program->type.program = &program->traits;
     name_after_argv(program);
     program_end_idle_processes();
-    bool good = read_step_limit(program) && program__ask_declaration(program);
+    bool good = read_limit("RAFTSIM_STEP_SECONDS", &program->timeout_s) &&
+                read_limit("RAFTSIM_MEMORY_MIB", &program->memory_mib) &&
+                program__ask_declaration(program);
     if (!program->is_silent) {
         program->load_stderr.size = 0;
     }

@@ -24,6 +24,9 @@ bool program_check_start(void);
 /* The identifier of the failed check begins with this if a program crashed. */
 #define PROGRAM_CRASHED "contract.program_crashed"
 
+/* The identifier of the failed check if a step of a program does not end. */
+#define PROGRAM_HUNG "contract.program_hung"
+
 /* This follows PROGRAM_CRASHED if the program aborted without a message. */
 #define PROGRAM_ABORT "abort"
 
@@ -114,7 +117,6 @@ struct program_breakpoint {
 /* How this process runs the nodes of programs from now on. */
 extern struct program_settings {
     bool shows_errors;  /* Whether their standard error is passed on. */
-    bool reports_hangs; /* Whether a hung step only fails its run. */
     uint64_t timeout_s; /* A lower time limit for each step, or 0. */
     struct program_tracer *tracer; /* Traces statements; or NULL. */
     /* Where a program's debugger stops, or NULL. The debugger uses stdin and

@@ -34,6 +34,7 @@ bool program__ask_declaration(struct program *program)
         .speed = PROGRAM_SPEED,
         .child = {.timeout_s = PROGRAM_STEP_TIMEOUT_S,
                   .quiet = true,
+                  .refusal = &program->refusal,
                   .captured_stderr = &program->load_stderr,
                   .is_first = true}};
     char *output;
@@ -52,7 +53,7 @@ bool program__ask_declaration(struct program *program)
     sim_json_writer_clear(&node.line);
     free(node.call_bytes);
     sim_kernels_free(kernels);
-    return good;
+    return !program_report_refusal(&program->type) && good;
 }
 
 /* This environment variable has the --node of a program known to start. */
@@ -137,6 +138,9 @@ bool program_check_start(void)
      * a run has to report. */
     bool starts = try_start(program, 1, 3, &program->load_stderr, problem) ||
                   try_start(program, 2, 5, NULL, other);
+    if (program_report_refusal(&program->type)) {
+        return false;
+    }
     if (starts) {
         setenv(STARTED_VARIABLE, program->node_option, 1);
     } else {

@@ -62,11 +62,13 @@ struct program {
     struct sim_text load_stderr; /* What it printed while it was loaded. */
     bool is_silent;              /* Whether its start has timed out. */
     uint64_t timeout_s;          /* Wall-clock limit of one step. */
+    uint64_t memory_mib;         /* Limit of each process of a node. */
 
     /* Whether it declared anything. If not, it gets only basic inputs. */
     bool has_declaration;
     struct program_declared declared;
     bool shows_variables;      /* Outputs copy the Raft's raw variables. */
+    bool marks_prints;         /* It sends what its Raft prints if asked. */
     bool foresees;             /* Inputs may predict syscall results. */
     struct strvec substituted; /* Libraries that its build replaced. */
     struct program_limits limits;
@@ -77,6 +79,8 @@ struct program {
     struct lines lines;        /* Line coverage not yet collected. */
     struct program_history history;
     struct program_smoke_run smoke;
+    struct program_notes notes;
+    struct program_refusal refusal;
 };
 
 /* An input that the node has to respond to. Its "id" is its index plus 1. */

@@ -95,12 +95,6 @@ void program_print_problem(const struct sim_node_type *type,
     complain("--node '%s': %s", program->node_option, problem);
 }
 
-void program__refuse_file(struct program_node *node, const char *problem)
-{
-    program_print_problem(&node->program->type, problem);
-    program_child_abandon(&node->child);
-}
-
 static void record(const struct program_node *node, enum program_part part,
                    const char *problem)
 {

@@ -8,6 +8,7 @@
 
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/program/program.h"
@@ -463,6 +464,23 @@ static void print_verdict(FILE *out, const struct report *report)
     }
 }
 
+/* Prints the last lines of a program, and where it has crashed or hung. */
+static void print_notes(FILE *out, const struct report *report)
+{
+    struct diagnosis diagnosis = diagnosis_of_notes(
+        report->options->simulation.node_type, &report->outcome->result);
+    diagnosis_print_statement(&diagnosis, out);
+    bool is_quoted =
+        diagnosis.n_printed == 1 && diagnosis.printed->n_lines == 1 &&
+        strstr(report->outcome->result.contract, diagnosis.printed->lines[0]) !=
+            NULL;
+    if (!is_quoted && report_exit_code(report) != EXIT_AS_EXPECTED) {
+        diagnosis_print_printed(&diagnosis, diagnosis.n_printed > 1 ? 1 : 3,
+                                out);
+    }
+    diagnosis_clear(&diagnosis);
+}
+
 void report_print(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
@@ -491,6 +509,7 @@ void report_print(const struct report *report, FILE *out)
             program_guesses(report->options->simulation.node_type), out);
     }
     print_reasons(out, report); /* Last, so that they stay in sight. */
+    print_notes(out, report);
     print_verdict(out, report);
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {

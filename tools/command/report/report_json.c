@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/run/recording_json.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
@@ -361,6 +362,12 @@ static void put_ending(struct sim_json_writer *json,
     put_failure(json, &failure);
     if (result->n_breaches > 0) {
         put_rule_violations(json, result);
+    }
+    if (failure.type != FAILURE_NONE) {
+        struct diagnosis diagnosis =
+            diagnosis_of_notes(report->options->simulation.node_type, result);
+        diagnosis_put(json, &diagnosis);
+        diagnosis_clear(&diagnosis);
     }
     json_put_if_any(json, "kept", report->saved_path);
     if (report->replay != NULL) {

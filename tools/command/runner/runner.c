@@ -10,6 +10,7 @@
 
 #include "sim/run/records.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
 #include "tools/command/runner/smoke.h"
@@ -217,7 +218,8 @@ static bool live_run_goes_on(const struct live_run *live,
 {
     smoke_check_suspicions(live->options.node_type);
     return verdict == SIM_VERDICT_RUNNING && !runner_is_interrupted() &&
-           live->sink.error == 0;
+           live->sink.error == 0 &&
+           !program_is_refused(live->options.node_type);
 }
 
 static void live_run_end(struct live_run *live, const struct sim_result *result,
@@ -230,6 +232,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
         progress_bar_clear(bar);
     }
     program_settings.shows_errors = false;
+    program_end_notes(live->options.node_type);
     outcome->result = *result;
     outcome->checkpoint = live->checkpoint;
     outcome->wall_us = wall_clock_us() - live->start_us;
@@ -251,6 +254,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     struct live_run live;
     live_run_begin(&live, options);
     live.options.explain = live.options.explain || options->rule != NULL;
+    program_begin_notes(live.options.node_type, !options->is_brief);
     struct sim_simulation *simulation =
         sim_simulation_new(scenario, &live.options);
     if (options->is_brief) {
@@ -259,6 +263,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     if (options->samples != NULL) {
         sim_simulation_sample(simulation, options->samples);
     }
+    program_follow(live.options.node_type, simulation);
     bool is_program = program_is_type(live.options.node_type);
     death_watch_steps(simulation);
     while (live_run_goes_on(&live,
@@ -291,9 +296,11 @@ bool runner_run_twice(const struct sim_scenario *scenario,
 {
     struct live_run live;
     live_run_begin(&live, options);
+    program_begin_notes(live.options.node_type, false);
     struct sim_double_check *check =
         sim_double_check_new(scenario, &live.options);
     struct sim_simulation *first = sim_double_check_first(check);
+    program_follow(live.options.node_type, first);
     while (
         live_run_goes_on(&live, sim_double_check_advance(check, SLICE_STEPS))) {
         show_progress(bar, scenario, first);

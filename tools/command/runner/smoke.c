@@ -7,7 +7,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"
-#include "tools/command/program/child.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/program/suspicion.h"
 #include "tools/command/runner/death.h"
@@ -76,13 +76,19 @@ static enum smoke_result simulate(const struct smoke_run *run,
     struct program_suspicion found;
     bool is_running = true;
     while (!program_has_passed_smoke_run(run->type)) {
+        if (program_is_refused(run->type)) {
+            return SMOKE_REFUSED;
+        }
         if (program_take_suspicion(run->type, &found) &&
             run->command_bytes <= LONGEST_COMMAND_BYTES) {
             print_mistake(run->type, found.problem);
             return SMOKE_REFUSED;
         }
         if (!is_running) {
-            return SMOKE_INCONCLUSIVE;
+            /* A step that does not end says nothing against the file. */
+            return sim_simulation_result(simulation)->is_silent
+                       ? SMOKE_PASSED
+                       : SMOKE_INCONCLUSIVE;
         }
         is_running =
             sim_simulation_advance(simulation, 1) == SIM_VERDICT_RUNNING;
@@ -117,11 +123,11 @@ static int run_in_child(struct child_work *self)
     enum smoke_result result = simulate(run, simulation);
     sim_simulation_free(simulation);
     program_end_idle_processes();
-    return (int)result;
+    return program_report_refusal(run->type) ? SMOKE_REFUSED : (int)result;
 }
 
 /* Makes the run in a fork, because it must not disturb the run that waits for
- * it, and because a program that reaches a limit ends the process. */
+ * it. */
 static enum smoke_result make_run(struct smoke_run run)
 {
     struct child child;
@@ -144,7 +150,8 @@ static enum smoke_result make_run(struct smoke_run run)
 void smoke_check_suspicions(const struct sim_node_type *type)
 {
     struct program_suspicion suspicion;
-    while (program_take_suspicion(type, &suspicion)) {
+    while (!program_is_refused(type) &&
+           program_take_suspicion(type, &suspicion)) {
         enum smoke_result result =
             make_run((struct smoke_run){.type = type, .about = suspicion});
         /* Commands, writes and reads have to work. Any other part is wrong only
@@ -156,7 +163,7 @@ void smoke_check_suspicions(const struct sim_node_type *type)
             print_mistake(type, suspicion.problem);
         }
         if (is_unproved || result == SMOKE_REFUSED) {
-            program_child_abandon(&(struct program_child){.started = false});
+            program_set_refused(type);
         }
     }
 }

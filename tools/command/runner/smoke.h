@@ -9,7 +9,7 @@
 
 /* Makes a smoke run for each new suspicion, a sign in earlier runs of `type`
  * that the file has a mistake, as when an operation never works. If a mistake
- * is confirmed, prints it and ends the process with EXIT_BAD_INPUT. */
+ * is confirmed, prints it and refuses the program: see program_is_refused(). */
 void smoke_check_suspicions(const struct sim_node_type *type);
 
 /* Tests whether a native server truncates or refuses long client commands,

@@ -11,6 +11,7 @@
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/shrink/script.h"
@@ -124,6 +125,7 @@ struct first {
     const struct sim_scenario *scenario;
     struct runner_options runner;
     struct failure failure;
+    bool is_refused;
 };
 
 static int run_first(struct child_work *self)
@@ -133,6 +135,8 @@ static int run_first(struct child_work *self)
     signal(SIGINT, SIG_IGN); /* The parent ends this process. */
     runner_run(first->scenario, &first->runner, NULL, &outcome);
     failure_of(&first->failure, &outcome.result, false);
+    first->is_refused =
+        program_report_refusal(first->runner.simulation.node_type);
     program_end_idle_processes();
     return 0;
 }
@@ -150,6 +154,9 @@ bool oracle_find_failure(struct oracle *oracle,
     oracle_run_child(oracle, &child,
                      &(struct child_options){.work = &first->base});
     *failure = first->failure;
+    if (first->is_refused) {
+        program_set_refused(oracle->node_type);
+    }
     child_unshare(first, sizeof *first);
     if (!child.end.returned) {
         failure_of_death(failure, &child.end);
@@ -297,7 +304,8 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
     sim_simulation_free(simulation);
     free(times.us);
     /* An audit that was cut short might have found something worse. */
-    return failure_equal(&failure, &oracle->wanted) &&
+    return !program_forget_refusal(oracle->node_type) &&
+           failure_equal(&failure, &oracle->wanted) &&
            (!oracle->match_stall || oracle->stall == run->stall) &&
            (failure.type != FAILURE_EXPECTATION ||
             run->total_steps < max_steps);

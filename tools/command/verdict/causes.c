@@ -46,7 +46,8 @@ location_of(const struct test_verdict *verdict,
 }
 
 /* One statement, such as that of a setter, may serve two defects. Those differ
- * both in the broken rule and in the statement's caller. */
+ * both in the broken rule, or the name of the crash, and in the statement's
+ * caller. */
 static bool is_same_cause(const struct test_verdict *verdict,
                           const struct test_finding *first,
                           const struct test_finding *later)
@@ -57,10 +58,12 @@ static bool is_same_cause(const struct test_verdict *verdict,
         return later->example.rule != NULL ? is_same_rule(first, later)
                                            : is_same_exchange(first, later);
     }
+    bool may_differ =
+        (first->id.is_crash && later->id.is_crash) ||
+        (first->example.rule != NULL && later->example.rule != NULL &&
+         !is_same_rule(first, later));
     return a != NULL && diagnosis_is_same_line(a, b, 0) &&
-           (first->example.rule == NULL || later->example.rule == NULL ||
-            is_same_rule(first, later) ||
-            (a->n_frames == 1 && b->n_frames == 1) ||
+           (!may_differ || (a->n_frames == 1 && b->n_frames == 1) ||
             diagnosis_is_same_line(a, b, 1));
 }
 

@@ -173,6 +173,10 @@ void test_take_run(struct test *test, const struct test_source *source,
     /* test_note_broken_rules() takes this back if the run broke a new rule. */
     finding.follow_up.is_over = true;
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
+    /* Each further run might wait as long for the same step. */
+    if (failure_is_hung_program(id) && !finding.is_allowed) {
+        test->stop_after = test->progress.n_failed;
+    }
     size_t n_known = verdict->n_findings;
     test_verdict_add(verdict, finding);
     /* A run goes on after a broken rule, and can still find more. */

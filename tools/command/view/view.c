@@ -11,6 +11,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/load/node.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/explain_json.h"
 #include "tools/command/report/implementation.h"
@@ -237,6 +238,10 @@ static enum exit_code write_page(struct isolated_work *self)
                               .limit = view->max_bytes};
     size_t size;
     put_run(&json, view, work->death, &excerpt, &outcome);
+    if (program_report_refusal(view->subject.runner.simulation.node_type)) {
+        sim_json_writer_clear(&json);
+        return EXIT_BAD_INPUT;
+    }
     char *page = page_make(json.text, json.size, &size);
     sim_json_writer_clear(&json);
     bool written = atomic_file_write(work->path, page, size);

@@ -125,6 +125,7 @@ void declaration_put(struct sim_json_writer *line)
     sim_json_put_bool(line, "calls", true);
     sim_json_put_bool(line, "watches_ends", true);
     sim_json_put_bool(line, "prints_stack", true);
+    sim_json_put_bool(line, "marks_prints", true);
     sim_json_put_bool(line, "debugs", true);
     sim_json_put_bool(line, "upgrades", settings.upgrade != NULL);
     sim_json_put_bool(line, "detects_damage", settings.detects_damage);

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"raftsim"
 	"reflect"
+	"runtime/debug"
 	"sync"
 	"syscall"
 	"time"
@@ -152,6 +153,7 @@ var deeds = map[string]func(n *raftsim.Node){
 	},
 	"exits":    func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { log.Fatal("no more") }) },
 	"counts":   counts,
+	"recurses": func(*raftsim.Node) { debug.SetMaxStack(1 << 20); time.AfterFunc(time.Second/10, recurse) },
 	"gobs":     gobs,
 	"unlocks":  func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { mutex.Unlock() }) },
 	"locks":    func(*raftsim.Node) { mutex.Lock() },
@@ -218,3 +220,6 @@ func main() {
 		}
 	})
 }
+
+// recurse overflows the stack.
+func recurse() { recurse() }

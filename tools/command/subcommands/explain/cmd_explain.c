@@ -15,6 +15,7 @@
 #include "tools/command/failure/inevitability.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/subject.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/explain_json.h"
 #include "tools/command/report/features.h"
@@ -447,6 +448,13 @@ static enum exit_code explain(struct isolated_work *self)
         inevitability_find(subject->scenario, &subject->runner.simulation,
                            &explanation->outcome.result, WHEN_STEP_BUDGET,
                            &explanation->inevitability);
+    }
+    if (program_report_refusal(subject->runner.simulation.node_type)) {
+        if (is_explained) {
+            sim_why_story_free(&narrative);
+        }
+        diagnosis_clear(&explanation->diagnosis);
+        return EXIT_BAD_INPUT;
     }
     const struct sim_why_story *shown = is_explained ? &narrative : NULL;
     switch (explanation->format) {

@@ -117,7 +117,7 @@ static const struct help_line json_output[] = {
      "\"holder\". A place has \"file\", \"line\" and \"function\", the same "
      "for its \"callers\", and lines of \"source\" from \"source_from\" on, "
      "which the first caller of \"statement\" has too. Each of \"printed\" has "
-     "a \"node\" and its last \"lines\""},
+     "a \"node\" and its last \"lines\", with their \"steps\""},
     {"remarks", "as for 'raftsim run'; of a scenario only"},
     {"repeat", "the command that repeats the run"},
     {NULL, "If the run is as expected, the fields from \"traced\" to "

@@ -139,6 +139,8 @@ static const struct help_line environment[] = {
     {"RAFTSIM_STEP_SECONDS",
      "How long one step of a program may take, not counting waits for a busy "
      "machine (default: 20)."},
+    {"RAFTSIM_MEMORY_MIB",
+     "How much memory each process of a program may use (default: 4096)."},
     {NULL, NULL},
 };
 

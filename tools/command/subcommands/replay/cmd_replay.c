@@ -15,6 +15,7 @@
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
@@ -106,7 +107,9 @@ static void search_and_count(const struct replayer *replaying, const char *path,
         replay);
     free(copy);
     replay->is_strict = replaying->is_strict;
-    replaying->counts[replay_state(replay)]++;
+    if (!program_is_refused(replaying->runner.simulation.node_type)) {
+        replaying->counts[replay_state(replay)]++;
+    }
 }
 
 static enum exit_code replay_artifact(struct replayer *replaying,
@@ -159,8 +162,11 @@ static enum exit_code replay_artifact(struct replayer *replaying,
     }
     report.last_steps = last_steps;
     search_and_count(replaying, path, artifact, &replay);
-    print_report(replaying, path, artifact, &replay, &report);
-    enum exit_code code = report_exit_code(&report);
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (!program_report_refusal(replaying->runner.simulation.node_type)) {
+        print_report(replaying, path, artifact, &replay, &report);
+        code = report_exit_code(&report);
+    }
     free(last_steps);
     free(explain);
     free(repeat);
@@ -241,6 +247,10 @@ static enum exit_code debug_artifact(struct replayer *replaying,
         return code;
     }
     replay_run(artifact, runner, &outcome, &replay);
+    if (program_report_refusal(runner->simulation.node_type)) {
+        replay_clear(&replay);
+        return EXIT_BAD_INPUT;
+    }
     if (replay_has_failure(replay.end)) {
         printf("The run failed after %s%s:\n",
                sim_count(outcome.result.steps, "step").text,
@@ -281,32 +291,6 @@ static enum exit_code replay_file(const struct command_line *line,
 }
 
 /* --- all files ------------------------------------------------------------ */
-
-struct file_work {
-    struct isolated_work base;
-    const struct command_line *line;
-    const char *path;
-};
-
-static enum exit_code replay_file_in_child(struct isolated_work *self)
-{
-    struct file_work *work = (struct file_work *)self;
-    enum exit_code code = replay_file(work->line, work->path);
-    program_end_idle_processes();
-    return code;
-}
-
-/* Replays one of several files. It has a process of its own, because raftsim
- * exits when it refuses a node, as at the limit of memory. */
-static enum exit_code replay_file_isolated(const struct command_line *line,
-                                           const char *path)
-{
-    struct file_work work = {{replay_file_in_child}, line, path};
-    struct death death;
-    enum exit_code code;
-    bool has_returned = isolation_run(&work.base, &code, &death);
-    return has_returned || code == EXIT_BAD_INPUT ? code : EXIT_BROKEN;
-}
 
 /* Prints "3 saved failures: 1 still failing, 2 fixed". */
 static void print_totals(const struct replayer *replaying, uint64_t n_files)
@@ -349,17 +333,19 @@ static enum exit_code replay_all(const struct command_line *line)
     size_t shared = REPLAY_STATES * sizeof *replaying->counts;
     enum exit_code code =
         list_files(line, &files) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
-    /* A sweep has to see its worker end. */
-    bool is_apart = files.count > 1 && getenv(POOL_WORKER_VARIABLE) == NULL;
     replaying->counts = child_share(shared);
     for (size_t i = 0; i < files.count && code != EXIT_INTERRUPTED; i++) {
         if (replaying->is_brief) {
             terminal_hang(stdout, TERMINAL_TITLE, files.items[i], 0, UINT_MAX);
             fflush(stdout);
         }
-        enum exit_code one = is_apart
-                                 ? replay_file_isolated(line, files.items[i])
-                                 : replay_file(line, files.items[i]);
+        enum exit_code one = replay_file(line, files.items[i]);
+        /* A sweep would take the next line for this file's. */
+        if (program_forget_refusal(replaying->runner.simulation.node_type) &&
+            getenv(POOL_WORKER_VARIABLE) != NULL) {
+            code = EXIT_BAD_INPUT;
+            break;
+        }
         code = one > code ? one : code;
         fputs(replaying->is_brief ? "\n" : "", stdout);
     }

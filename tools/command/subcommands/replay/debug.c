@@ -13,6 +13,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/program/notes.h"
 
 /* --- the guilty step ------------------------------------------------------ */
 
@@ -79,6 +80,9 @@ static enum exit_code find(struct isolated_work *self)
     *finding->found =
         (struct stop_result){step > 0 ? step : step_to_blame(&outcome),
                              guilty_step, failure.type == FAILURE_NONE};
+    if (program_report_refusal(finding->options.simulation.node_type)) {
+        return EXIT_BAD_INPUT;
+    }
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -105,7 +109,9 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
         finding.found->step = death.at.step;
         code = EXIT_AS_EXPECTED;
     }
-    if (finding.found->has_passed) {
+    if (code == EXIT_BAD_INPUT) {
+        *problem = NULL; /* The refusal has been printed. */
+    } else if (finding.found->has_passed) {
         *problem = "this run no longer fails; name a step with --step N";
     } else if (finding.found->step == 0) {
         *problem = "no single step is to blame; name one with --step N";

@@ -7,6 +7,7 @@
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/run/run.h"
@@ -223,6 +224,11 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     for (int i = 0;
          i < count && !run->state->io_failed && code != EXIT_INTERRUPTED; i++) {
         enum exit_code one = run_file(run, files, i);
+        if (program_is_refused(run->runner.simulation.node_type)) {
+            add_junit_case(&suite, run->failures, files[i], EXIT_BAD_INPUT);
+            write_junit(run, &suite);
+            return EXIT_BAD_INPUT;
+        }
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
         add_junit_case(&suite, run->failures, files[i], one);

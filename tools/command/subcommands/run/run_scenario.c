@@ -8,6 +8,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
@@ -285,6 +286,13 @@ enum exit_code run_scenario(struct run *run, const char *path,
     }
     guide_learn(run->guide, &outcome.result);
     char *last_steps = rerun_failure(run, &report, &outcome);
+    if (program_report_refusal(simulation->node_type)) {
+        free(last_steps);
+        sim_remarks_clear(&remarks);
+        sim_samples_clear(&samples);
+        sim_difference_clear(&difference);
+        return EXIT_BAD_INPUT;
+    }
     report.last_steps = last_steps;
     bool surplus = is_surplus(run, path, &report);
     char *saved_path = surplus ? NULL : save_failure(run, path, text, &report);

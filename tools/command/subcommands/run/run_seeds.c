@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/subcommands/run/run.h"
 
 struct scenario_file {
@@ -288,7 +289,9 @@ static enum exit_code run_seeds_and_report(struct isolated_work *self)
     train_guide(loop);
     enum exit_code code = run_all_seeds(loop);
     progress_bar_clear(&loop->run->bar);
-    return print_end(loop, code);
+    return program_is_refused(loop->run->runner.simulation.node_type)
+               ? EXIT_BAD_INPUT
+               : print_end(loop, code);
 }
 
 /* Prints the totals after a node has killed the process of the runs. No seed

@@ -19,6 +19,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
@@ -227,7 +228,8 @@ static enum exit_code find_failure(struct shrinker *command, const char *path,
     if (!ended) {
         return print_not_reproduced(command, path);
     }
-    if (!can_shrink(command, path, &failure)) {
+    if (program_is_refused(command->shrink.oracle.node_type) ||
+        !can_shrink(command, path, &failure)) {
         return EXIT_BAD_INPUT;
     }
     char *expanded = sim_scenario_expand(text, size, command->seed);
@@ -238,7 +240,7 @@ static enum exit_code find_failure(struct shrinker *command, const char *path,
 
 /* Returns false, after printing why, if a saved stall is really a mistake in
  * the file that describes the node. Shrinking itself would not notice that. */
-static bool check_program_file(struct shrinker *command, const char *path)
+static bool check_program_file(struct shrinker *command)
 {
     struct oracle *oracle = &command->shrink.oracle;
     const struct artifact *artifact = &command->artifact;
@@ -248,7 +250,7 @@ static bool check_program_file(struct shrinker *command, const char *path)
                0 ||
            !oracle_find_failure(oracle, artifact->scenario, artifact->seed,
                                 &failure) ||
-           failure.type != FAILURE_DIED || can_shrink(command, path, &failure);
+           !program_is_refused(oracle->node_type);
 }
 
 static enum exit_code load_saved_failure(struct shrinker *command,
@@ -269,7 +271,7 @@ static enum exit_code load_saved_failure(struct shrinker *command,
     command->origin = origin_of_failure(
         command->request.node, command->shrink.oracle.node_type,
         command->line->program, "shrink", path, artifact);
-    if (!check_program_file(command, path) ||
+    if (!check_program_file(command) ||
         !can_shrink(command, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }

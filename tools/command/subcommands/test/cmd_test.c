@@ -254,12 +254,14 @@ static void advise_on_time(const struct test *test)
 }
 
 /* Returns whether an undeclared limit on the size of the server's commands may
- * explain the findings, and prints it. False if any finding violates safety. */
+ * explain the findings, and prints it. False if any finding violates safety
+ * or is a hang. */
 static bool is_explained_by_limit(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
     for (size_t i = 0; i < verdict->n_findings; i++) {
-        if (verdict->findings[i].result == TEST_UNSAFE) {
+        if (verdict->findings[i].result == TEST_UNSAFE ||
+            failure_is_hung_program(&verdict->findings[i].id)) {
             return false;
         }
     }

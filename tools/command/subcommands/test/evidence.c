@@ -15,6 +15,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
+#include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
@@ -75,6 +76,14 @@ static void run_item(struct evidence_runs *runs, const struct plan_item *item)
 
 /* --- saving --------------------------------------------------------------- */
 
+/* Spares the workers that repeat a hang the whole wait for it. */
+static void announce_hang(const struct test_finding *finding)
+{
+    if (failure_is_hung_program(&finding->id)) {
+        program_announce_hang(finding->example.run.steps);
+    }
+}
+
 static void take_last_steps(struct plan *self, const struct plan_batch *batch,
                             struct driver *driver)
 {
@@ -107,7 +116,9 @@ static bool save(struct test *test, struct test_finding *finding,
     text.bytes = run_request_read(&item.request, item.path, &text.size);
     if (text.bytes != NULL) {
         if (!failure_is_hang(&finding->id)) {
+            announce_hang(finding);
             run_item(&saver, &item);
+            program_announce_hang(0);
         }
         run->saved_path =
             artifact_path(directory, item.path, &text, run->seed, run->id.what);
@@ -213,6 +224,7 @@ static void measure_rates(struct test *test)
             !runner_is_interrupted() &&
             (test->budget.runs == 0 || is_saved_cause(test, finding)) &&
             verdict->election_timeout_us == 0 &&
+            !failure_is_hung_program(&finding->id) &&
             !failure_is_hang(&finding->id) &&
             finding->id.type != FAILURE_NOT_REPEATABLE) {
             measure_rate(test, finding->example.run.saved_path, runs,
@@ -312,16 +324,15 @@ static void explain(struct test *test, struct test_finding *finding)
     struct test_example *example = &finding->example;
     bool deviates = finding->result == TEST_DEVIATES;
     static const char *const argv_start[] = {"explain", "--json", NULL};
+    announce_hang(finding);
     char *output = run_subcommand(test, argv_start, example->run.saved_path,
                                   deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
                                   UINT64_MAX, "explaining failures");
+    program_announce_hang(0);
     cJSON *explanation = cJSON_Parse(output);
     example->diagnosis = diagnosis_read(explanation);
     if (deviates) {
         keep_only_rule(example);
-    }
-    if (finding->result == TEST_UNSAFE) { /* They came long after its cause. */
-        example->diagnosis.n_printed = 0;
     }
     if (example->diagnosis.clue != NULL) {
         failed_run_set(&example->text, sim_format("%s %s", example->text,
@@ -406,7 +417,8 @@ static void draw(struct test *test, struct test_example *example)
 static bool needs_shrinking(const struct test *test,
                             const struct test_finding *finding)
 {
-    return !test->no_shrink && is_saved_cause(test, finding) &&
+    return !test->no_shrink && !failure_is_hung_program(&finding->id) &&
+           is_saved_cause(test, finding) &&
            failure_unshrinkable(&finding->id, false) == NULL;
 }
 
@@ -490,7 +502,9 @@ void test_shrink_and_draw(struct test *test)
          i++) {
         if (is_saved_cause(test, &findings[i]) &&
             !failure_is_hang(&findings[i].id)) {
+            announce_hang(&findings[i]);
             draw(test, &findings[i].example);
+            program_announce_hang(0);
         }
     }
 }

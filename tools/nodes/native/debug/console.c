@@ -27,7 +27,7 @@ static struct {
     char *first_panic;
     console_listener *listener;
     struct description *streams[3]; /* stdin, stdout and stderr. */
-    bool has_input_ended, is_shown, is_in_line, has_crashed;
+    bool has_input_ended, is_shown, is_sent, is_in_line, has_crashed;
 } console;
 
 /* --- writing -------------------------------------------------------------- */
@@ -47,6 +47,24 @@ static void show(const char *text, size_t size)
     }
     fwrite(shown.bytes, 1, shown.size, stderr);
     bytes_free(&shown);
+}
+
+/* Writes the text between the protocol's two marks, which it must not have. */
+static void send_marked(const char *text, size_t size)
+{
+    struct sim_text marked = {0};
+    bytes_add(&marked, "\016", 1);
+    for (size_t i = 0; i < size; i++) {
+        bytes_add(&marked, text[i] == '\017' ? "?" : text + i, 1);
+    }
+    bytes_add(&marked, "\017", 1);
+    fwrite(marked.bytes, 1, marked.size, stderr);
+    bytes_free(&marked);
+}
+
+void console_send_prints(void)
+{
+    console.is_sent = true;
 }
 
 /* These runtimes end a crash with an exit code that servers use too. */
@@ -124,6 +142,9 @@ static long print(struct description *stream, const void *data, size_t size)
     if (is_traceback(data, size)) {
         keep_up_to(&console.traceback, data, size, TRACEBACK_BYTES);
         return (long)size;
+    }
+    if (console.is_sent) {
+        send_marked(data, size);
     }
     if (text->size > 2 * KEPT_BYTES) {
         bytes_drop(text, text->size - KEPT_BYTES);

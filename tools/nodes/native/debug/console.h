@@ -12,6 +12,9 @@ typedef bool console_listener(int descriptor, const char *data, size_t size);
 /* Opens the standard streams: stdin has no data, `listener` gets the rest. */
 void console_begin(console_listener *listener);
 
+/* Sends raftsim all that is printed from now on, as "marks_prints" says. */
+void console_send_prints(void);
+
 /* Lets stdin reach the end of its file. */
 void console_end_input(void);
 

@@ -14,6 +14,28 @@
 /* A program in Rust exits with this code if its main thread panics. */
 #define EXIT_OF_PANIC 101
 
+/* A fault this near to the stack pointer is beyond the end of the stack. */
+#define NEAR_STACK_BYTES 65536
+
+static bool has_overflowed_stack(void)
+{
+    const greg_t *registers = current->signalled->uc_mcontext.gregs;
+    uintptr_t above = (uintptr_t)registers[REG_CR2] -
+                      (uintptr_t)registers[REG_RSP] + NEAR_STACK_BYTES;
+    return above < 2 * (uintptr_t)NEAR_STACK_BYTES &&
+           stacks_of(current).count == STACK_MAX_CALLS;
+}
+
+/* Prints the frames in the form that raftsim reads. */
+static void print_stack(int descriptor, const struct locations *locations)
+{
+    for (size_t i = 0; i < locations->count; i++) {
+        const struct source_location *at = &locations->items[i];
+        dprintf(descriptor, "%s  at %s:%lu, in %s\n", i == 0 ? "\n" : "",
+                at->file, at->line, at->function);
+    }
+}
+
 /* An abort() follows the line that states its error, by which raftsim names the
  * crash. Before any other signal, the last lines do not tell the reason. */
 void crash_by_signal(int signal, uintptr_t fault)
@@ -26,10 +48,14 @@ void crash_by_signal(int signal, uintptr_t fault)
                                                signal, strsignal(signal))
                                         .text,
                 false);
+    struct locations locations = tracing_end_locations(false);
+    print_stack(STDERR_FILENO, &locations);
     if (signal != SIGABRT) {
         struct sim_text how = {0};
         sim_text_add(&how, "%s (signal %d)", strsignal(signal), signal);
-        if (location != 0) {
+        if (signal == SIGSEGV && fault != 0 && has_overflowed_stack()) {
+            sim_text_put(&how, ", by a stack overflow");
+        } else if (location != 0 && locations.count == 0) {
             sim_text_add(&how, "; 'addr2line -Cfie PROGRAM %#lx' tells where",
                          (unsigned long)location);
         }
@@ -56,9 +82,10 @@ void crash_by_exit(int code)
                          code)
                   .text,
         is_by_panic);
-    struct locations locations =
-        is_of_go ? tracing_end_locations(true) : (struct locations){.count = 0};
-    if (locations.count > 0) {
+    struct locations locations = is_by_panic ? tracing_end_locations(true)
+                                             : (struct locations){.count = 0};
+    print_stack(STDERR_FILENO, &locations);
+    if (is_of_go && locations.count > 0) {
         pipe_send_text("crashed", sim_format("panic%.120s at %s:%lu",
                                              console_panic() + strlen("panics"),
                                              basename(locations.items->file),
@@ -71,10 +98,6 @@ void crash_dump_stack(void)
     signal(SIGWINCH, SIG_IGN);
     struct call_stack stack = stacks_of(current);
     struct locations locations = stacks_locate(&stack);
-    dprintf(STDOUT_FILENO, "\n");
-    for (size_t i = 0; i < locations.count; i++) {
-        dprintf(STDOUT_FILENO, "at %s:%lu, in %s\n", locations.items[i].file,
-                locations.items[i].line, locations.items[i].function);
-    }
+    print_stack(STDOUT_FILENO, &locations);
     _exit(2);
 }

@@ -25,13 +25,14 @@ static struct {
     } calls[MAX_CALLS];
     size_t n_calls;
     bool is_on;
-    char *lines; /* Printed lines that were reported last. */
-
 } tracing;
 
 void tracing_take_input(const cJSON *input)
 {
     tracing.is_on = input_member(input, "watch") != NULL;
+    if (input_member(input, "prints") != NULL) {
+        console_send_prints();
+    }
 }
 
 void tracing_note_io(const char *what, uint32_t to, const char *path)
@@ -60,20 +61,6 @@ static void put_item(struct sim_json_writer *output, const char *what,
     }
     sim_json_close_list(output);
     sim_json_close_object(output);
-}
-
-static void put_lines(struct sim_json_writer *output)
-{
-    char *lines = console_last_lines();
-    if (tracing.lines == NULL || strcmp(lines, tracing.lines) != 0) {
-        for (const char *at = lines; *at != '\0'; at = strchr(at, '\n') + 1) {
-            char *line = sim_format("%.*s", (int)strcspn(at, "\n"), at);
-            put_item(output, "print", false, line, NULL);
-            free(line);
-        }
-    }
-    free(tracing.lines);
-    tracing.lines = lines;
 }
 
 /* --- threads -------------------------------------------------------------- */
@@ -169,7 +156,6 @@ void tracing_report(struct sim_json_writer *output)
         free(call->path);
     }
     tracing.n_calls = 0;
-    put_lines(output);
     if (console_panic_stack()->count > 0) {
         struct locations locations = stacks_locate(console_panic_stack());
         put_item(output, "panic", false, console_panic(), &locations);
@@ -202,7 +188,6 @@ void tracing_end(const char *action, bool is_by_panic)
     struct sim_json_writer *output = output_reset();
     pipe_put_text(output, "crashed", action);
     sim_json_open_list(output, "watched");
-    put_lines(output);
     put_item(output, "raise", true, action, &locations);
     sim_json_close_list(output);
     output_send();

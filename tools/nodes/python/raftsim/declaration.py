@@ -159,7 +159,7 @@ def declare(kind: Any) -> Json:  # checks the class, and returns the declaration
             "opaque_messages": True,
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
             "shows_variables": True, "calls": True, "foresees": True,
-            "watches": True, "debugs": True, "prints_stack": True,
+            "watches": True, "debugs": True, "prints_stack": True, "marks_prints": True,
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
             "detects_damage": kind.detects_damage is True,

@@ -82,6 +82,7 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
         # The least time between two wake-ups of a quiet node.
         self.quiet_us = min(shortest_us, self.longest_us - shortest_us) // QUIET_TICKS
         prints.Prints.node = me
+        prints.Prints.is_sent = "prints" in start
         wall.day_us = start["day_us"]
         threads.tolerated = node.tolerated
         entropy.begin(seed)

@@ -1,4 +1,5 @@
-"""Redirects the Raft's prints and logs: discarded, or shown with RAFTSIM_PRINTS=1."""
+"""Redirects the Raft's prints and logs. raftsim gets them if it asks, to show the last
+ones with a failure. RAFTSIM_PRINTS=1 shows them all."""
 
 import io
 import os
@@ -11,21 +12,28 @@ from .scheduler import scheduler
 
 
 class Prints(io.RawIOBase):
-    """Standard error, with the node and its clock before each line."""
+    """Standard error. A line that is shown begins with the node and its clock."""
 
     node = 0  # the id of this node
+    is_shown = bool(os.environ.get("RAFTSIM_PRINTS"))
+    is_sent = False  # whether raftsim has asked for the prints
+    nowhere = FileIO(os.devnull, "w")
     is_mid_line = False  # the last write did not end its line
 
     def writable(self) -> bool:
         return True
 
     def fileno(self) -> int:
-        return 2
+        return 2 if self.is_shown else self.nowhere.fileno()
 
     def close(self) -> None:
         """Does nothing, because all log files share this stream."""
 
     def write(self, data: Any) -> int:
+        if self.is_sent:  # between the marks of the protocol's "marks_prints"
+            write(2, b"\x0e" + bytes(data).replace(b"\x0f", b"?") + b"\x0f")
+        if not self.is_shown:
+            return len(data)
         seconds = (scheduler.now_us - scheduler.ahead_us) / 1e6
         for line in bytes(data).splitlines(keepends=True):
             label = b"" if self.is_mid_line else b"[%d %.6f] " % (self.node, seconds)
@@ -34,12 +42,11 @@ class Prints(io.RawIOBase):
         return len(data)
 
 
-shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None  # None: no output
+raw: Any = Prints()
 
 
 def stream() -> Any:  # returns a new text stream for stdout, stderr or a log file
-    raw: Any = shown or FileIO(os.devnull, "w")
-    return io.TextIOWrapper(raw, "utf-8", "backslashreplace", write_through=bool(shown))
+    return io.TextIOWrapper(raw, "utf-8", "backslashreplace", write_through=True)
 
 
 def install() -> None:  # redirects stdout and stderr

@@ -1,0 +1,157 @@
+#include "tools/command/program/notes.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/program/internal.h"
+
+#define HUNG_STEP_VARIABLE "RAFTSIM_HUNG_STEP"
+
+void program_begin_notes(const struct sim_node_type *type, bool keeps_prints)
+{
+    if (!program_is_type(type)) {
+        return;
+    }
+    struct program_notes *notes = &program__of(type)->notes;
+    const char *hung_step = getenv(HUNG_STEP_VARIABLE);
+    free(notes->printed);
+    memset(notes, 0, sizeof *notes);
+    notes->is_open = true;
+    notes->keeps_prints = keeps_prints;
+    notes->hung_step = hung_step != NULL ? strtoull(hung_step, NULL, 10) : 0;
+}
+
+void program_follow(const struct sim_node_type *type,
+                    const struct sim_simulation *simulation)
+{
+    program__of(type)->notes.simulation = simulation;
+}
+
+void program_end_notes(const struct sim_node_type *type)
+{
+    struct program_notes *notes = &program__of(type)->notes;
+    notes->simulation = NULL;
+    notes->is_open = false;
+    notes->keeps_prints = false;
+}
+
+const struct program_notes *program_notes(const struct sim_node_type *type)
+{
+    return &program__of(type)->notes;
+}
+
+void program_announce_hang(uint64_t step)
+{
+    if (step > 0) {
+        setenv(HUNG_STEP_VARIABLE, sim_phrase("%" PRIu64, step).text, 1);
+    } else {
+        unsetenv(HUNG_STEP_VARIABLE);
+    }
+}
+
+/* A program that recovers its own state is started just before its step. */
+static uint64_t current_step(const struct program_notes *notes)
+{
+    if (notes->simulation == NULL) {
+        return notes->newest_node; /* A new one starts its nodes in order. */
+    }
+    return sim_simulation_whereabouts(notes->simulation).step +
+           (notes->is_before_step ? 1 : 0);
+}
+
+bool program_notes_expect_hang(const struct program_notes *notes)
+{
+    return notes->hung_step > 0 && current_step(notes) >= notes->hung_step;
+}
+
+void program_notes_add_line(struct program_notes *notes, uint32_t node,
+                            const char *line)
+{
+    if (!notes->keeps_prints || line[strspn(line, " \t\r")] == '\0') {
+        return;
+    }
+    if (notes->printed == NULL) {
+        notes->printed = sim_calloc(SIM_MAX_NODES + 1, sizeof *notes->printed);
+    }
+    struct program_printed *printed = &notes->printed[node];
+    if (printed->n_lines == PROGRAM_LAST_LINES) {
+        SIM_REMOVE(printed->lines, printed->n_lines, 0, 1);
+    }
+
+    /* A long line is cut between two characters. */
+    size_t size = strnlen(line, PROGRAM_LINE_BYTES);
+    while (size > 0 && (line[size] & 0xc0) == 0x80) {
+        size--;
+    }
+    struct program_line *kept = &printed->lines[printed->n_lines++];
+    kept->step = current_step(notes);
+    snprintf(kept->text, sizeof kept->text, "%.*s%s", (int)size, line,
+             line[size] != '\0' ? "..." : "");
+}
+
+void program__note_failure(const struct program_node *node)
+{
+    struct program_notes *notes = &node->program->notes;
+    const struct program_child *child = &node->child;
+    if (!notes->is_open || notes->failed_node != SIM_NONE) {
+        return;
+    }
+    if (child->end.is_silent) {
+        notes->hung_step = current_step(notes);
+    }
+    if (child->client_program == 0) {
+        notes->failed_node = child->node;
+        notes->failed_step = current_step(notes);
+        if (child->end.is_silent || child->end.has_ended) {
+            notes->stack = child->stack;
+        }
+    }
+}
+
+/* --- refusals ------------------------------------------------------------- */
+
+void program__refuse_file(struct program_node *node, const char *problem)
+{
+    struct program_refusal *refusal = &node->program->refusal;
+    if (!refusal->is_refused) {
+        *refusal = (struct program_refusal){.is_refused = true,
+                                            .blames_file = true,
+                                            .reason = sim_strdup(problem)};
+    }
+}
+
+bool program_is_refused(const struct sim_node_type *type)
+{
+    return program__of(type)->refusal.is_refused;
+}
+
+bool program_report_refusal(const struct sim_node_type *type)
+{
+    struct program_refusal *refusal = &program__of(type)->refusal;
+    if (refusal->reason != NULL && refusal->blames_file) {
+        program_print_problem(type, refusal->reason);
+    } else if (refusal->reason != NULL) {
+        complain("%s", refusal->reason);
+    }
+    free(refusal->reason);
+    refusal->reason = NULL;
+    return refusal->is_refused;
+}
+
+void program_set_refused(const struct sim_node_type *type)
+{
+    program__of(type)->refusal.is_refused = true;
+}
+
+bool program_forget_refusal(const struct sim_node_type *type)
+{
+    struct program_refusal *refusal = &program__of(type)->refusal;
+    bool was_refused = refusal->is_refused;
+    free(refusal->reason);
+    *refusal = (struct program_refusal){.is_refused = false};
+    return was_refused;
+}

@@ -1,0 +1,82 @@
+/* What a run of programs leaves besides its result: the last lines of each
+ * node, the stack of a crash or a hang, and a refusal. The type keeps them,
+ * because the processes of the nodes end before the run is reported. */
+#ifndef TOOLS_PROGRAM_NOTES_H
+#define TOOLS_PROGRAM_NOTES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "sim/simulation.h"
+#include "tools/command/program/traceback.h"
+
+#define PROGRAM_LAST_LINES 6u
+#define PROGRAM_LINE_BYTES 240u
+
+struct program_printed {
+    struct program_line {
+        uint64_t step;
+        char text[PROGRAM_LINE_BYTES + sizeof "..."];
+    } lines[PROGRAM_LAST_LINES]; /* Oldest first. */
+    size_t n_lines;
+};
+
+struct program_notes {
+    /* The run, or the repetition of it, that is going on; or NULL. */
+    const struct sim_simulation *simulation;
+    uint32_t newest_node; /* The node that was started last. */
+    bool is_open;         /* Whether it is the run itself, which takes notes. */
+    bool is_before_step;  /* Whether a node works ahead of its next step. */
+    bool keeps_prints;    /* Whether `printed` is being filled. */
+    struct program_printed *printed; /* By node; NULL before the first line. */
+
+    /* The first node that has ended the run, or SIM_NONE; when and where. */
+    uint32_t failed_node;
+    uint64_t failed_step;
+    struct traceback stack;
+    uint64_t hung_step; /* The step that is known not to end, or 0. */
+};
+
+/* Forgets the last run, and takes notes of the next. Like all functions here,
+ * it accepts a type that is not a program, which has no notes. */
+void program_begin_notes(const struct sim_node_type *type, bool keeps_prints);
+
+/* Names the simulation of that run, or after its end that of a repetition. A
+ * repetition takes no notes, and waits only briefly for a step that has hung.
+ */
+void program_follow(const struct sim_node_type *type,
+                    const struct sim_simulation *simulation);
+
+/* Ends the run or the repetition. Call it before the simulation is freed. */
+void program_end_notes(const struct sim_node_type *type);
+
+const struct program_notes *program_notes(const struct sim_node_type *type);
+
+/* Tells the processes that this one starts from now on that they only repeat a
+ * run which has hung in this step. 0 takes that back. */
+void program_announce_hang(uint64_t step);
+
+/* Returns whether the step that is being made has been seen to hang. */
+bool program_notes_expect_hang(const struct program_notes *notes);
+
+/* Keeps a line of a node, unless it is blank. */
+void program_notes_add_line(struct program_notes *notes, uint32_t node,
+                            const char *line);
+
+/* raftsim refuses a program that reaches one of raftsim's own limits, or whose
+ * file for a kit has a mistake. From then on each step of its nodes fails, and
+ * no result says anything about the Raft. So ask before you report a run. */
+bool program_is_refused(const struct sim_node_type *type);
+
+/* Prints why the program is refused, but only once. Returns whether it is; the
+ * command then ends with EXIT_BAD_INPUT. */
+bool program_report_refusal(const struct sim_node_type *type);
+
+/* Refuses the program, for a reason that has been printed already. */
+void program_set_refused(const struct sim_node_type *type);
+
+/* Lets the program run again. Returns whether it was refused. */
+bool program_forget_refusal(const struct sim_node_type *type);
+
+#endif

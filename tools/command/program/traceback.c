@@ -1,0 +1,204 @@
+#include "tools/command/program/traceback.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/terminal.h"
+
+static bool matches(const char *text, const char *pattern)
+{
+    return fnmatch(pattern, text, 0) == 0;
+}
+
+static bool is_of_library(const struct traceback_frame *frame)
+{
+    const char *file = frame->file;
+    return file[0] == '<' || matches(file, "*/libsanitizer/*") ||
+           matches(file, "../sysdeps/*") || matches(file, "../csu/*") ||
+           (matches(file, "*/lib/python3*") &&
+            !matches(file, "*-packages/*")) ||
+           matches(
+               file,
+               "*/root-[0-9a-f][0-9a-f][0-9a-f][0-9a-f]*/src/*") || /* the Go
+                                                                       kit's
+                                                                       GOROOT */
+           matches(frame->function, "runtime.*");
+}
+
+static void add_frame(struct traceback *traceback, struct traceback_frame frame,
+                      const char *digits)
+{
+    struct traceback_frame *frames = traceback->frames;
+    bool has_room = traceback->n_frames < TRACEBACK_MAX_FRAMES;
+    frame.line = strtoul(digits, NULL, 10);
+    if (frame.line == 0 || is_of_library(&frame)) {
+        return;
+    }
+    terminal_make_plain(frame.file, TERMINAL_ONE_LINE);
+    terminal_make_plain(frame.function, TERMINAL_ONE_LINE);
+
+    if (traceback->state == TRACEBACK_IN_PYTHON) {
+        traceback->n_frames += has_room ? 1 : 0;
+        memmove(frames + 1, frames, (traceback->n_frames - 1) * sizeof *frames);
+        frames[0] = frame;
+    } else if (has_room) {
+        frames[traceback->n_frames++] = frame;
+    }
+}
+
+static void take_python_line(struct traceback *traceback, const char *line)
+{
+    struct traceback_frame frame;
+    char digits[10];
+    if (sscanf(line, " File \"%399[^\"]\", line %9[0-9], in %111s", frame.file,
+               digits, frame.function) == 3) {
+        add_frame(traceback, frame, digits);
+    }
+}
+
+static void take_go_line(struct traceback *traceback, const char *line)
+{
+    struct traceback_frame frame;
+    char digits[10];
+    const char *arguments = strrchr(line, '(');
+    if (line[0] == '\0' || matches(line, "created by *")) {
+        traceback->state = TRACEBACK_COMPLETE;
+    } else if (line[0] != '\t') {
+        snprintf(traceback->go_function, sizeof traceback->go_function, "%.*s",
+                 arguments != NULL ? (int)(arguments - line) : 0, line);
+    } else if (sscanf(line, " %399[^:]:%9[0-9]", frame.file, digits) == 2) {
+        memcpy(frame.function, traceback->go_function, sizeof frame.function);
+        add_frame(traceback, frame, digits);
+    }
+}
+
+static void take_sanitizer_line(struct traceback *traceback, const char *line)
+{
+    struct traceback_frame frame;
+    char digits[10];
+    if (line[0] == '\0') {
+        traceback->state = TRACEBACK_COMPLETE;
+    } else if (sscanf(line, " #%*s %*s in %111[^ (]", frame.function) == 1 &&
+               strchr(line, ' ') != NULL &&
+               sscanf(strrchr(line, ' '), " %399[^:]:%9[0-9]", frame.file,
+                      digits) == 2) {
+        add_frame(traceback, frame, digits);
+    }
+}
+
+static bool take_kit_line(struct traceback *traceback, const char *line)
+{
+    struct traceback_frame frame;
+    char digits[10];
+    if (sscanf(line, " at %399[^:]:%9[0-9], in %111[^\n]", frame.file, digits,
+               frame.function) != 3) {
+        return false;
+    }
+    add_frame(traceback, frame, digits);
+    return true;
+}
+
+/* Returns the kind of stack that begins in the line, or TRACEBACK_OUTSIDE. */
+static enum traceback_state state_begun_by(const char *line)
+{
+    if (strcmp(line, "Traceback (most recent call last):") == 0) {
+        return TRACEBACK_IN_PYTHON;
+    }
+    if (matches(line, "goroutine [0-9]*]:")) {
+        return TRACEBACK_IN_GO;
+    }
+    return matches(line, "    #0 0x*") ? TRACEBACK_IN_SANITIZER
+                                       : TRACEBACK_OUTSIDE;
+}
+
+void traceback_clear(struct traceback *traceback)
+{
+    traceback->n_frames = 0;
+    traceback->state = TRACEBACK_OUTSIDE;
+}
+
+bool traceback_take_line(struct traceback *traceback, const char *line)
+{
+    if (traceback->state == TRACEBACK_IN_PYTHON && line[0] != ' ') {
+        traceback->state = TRACEBACK_OUTSIDE;
+    }
+    if (traceback->state == TRACEBACK_OUTSIDE) {
+        traceback->state = state_begun_by(line);
+        if (traceback->state != TRACEBACK_OUTSIDE) {
+            traceback->n_frames = 0;
+        }
+    }
+
+    switch (traceback->state) {
+    case TRACEBACK_OUTSIDE:
+        return take_kit_line(traceback, line);
+    case TRACEBACK_IN_PYTHON:
+        take_python_line(traceback, line);
+        break;
+    case TRACEBACK_IN_GO:
+        take_go_line(traceback, line);
+        break;
+    case TRACEBACK_IN_SANITIZER:
+        take_sanitizer_line(traceback, line);
+        break;
+    case TRACEBACK_COMPLETE:
+        break;
+    }
+    return true;
+}
+
+static bool is_helper(const char *function)
+{
+    return matches(function, "*[Aa]ssert*") ||
+           matches(function, "*[Pp]anic*") || matches(function, "*[Ff]atal*") ||
+           strcmp(function, "die") == 0;
+}
+
+/* Returns the frame with the lowest line of those that occur twice, or NULL. */
+static const struct traceback_frame *
+find_recursion(const struct traceback *traceback)
+{
+    const struct traceback_frame *end = traceback->frames + traceback->n_frames;
+    const struct traceback_frame *found = NULL;
+    for (const struct traceback_frame *a = traceback->frames; a < end; a++) {
+        for (const struct traceback_frame *b = a + 1; b < end; b++) {
+            if (a->line == b->line && strcmp(a->file, b->file) == 0 &&
+                (found == NULL || a->line < found->line)) {
+                found = a;
+            }
+        }
+    }
+    return found;
+}
+
+const struct traceback_frame *traceback_site(const struct traceback *traceback,
+                                             bool is_overflow)
+{
+    if (is_overflow && find_recursion(traceback) != NULL) {
+        return find_recursion(traceback);
+    }
+    for (size_t i = 0; i < traceback->n_frames; i++) {
+        if (!is_helper(traceback->frames[i].function)) {
+            return &traceback->frames[i];
+        }
+    }
+    return traceback->n_frames > 0 ? traceback->frames : NULL;
+}
+
+struct sim_phrase traceback_location(const struct traceback_frame *frame)
+{
+    const char *slash = strrchr(frame->file, '/');
+    return sim_phrase("%.80s:%lu", slash != NULL ? slash + 1 : frame->file,
+                      frame->line);
+}
+
+void traceback_add(struct sim_text *text, const struct traceback *traceback)
+{
+    for (size_t i = 0; i < traceback->n_frames; i++) {
+        const struct traceback_frame *frame = &traceback->frames[i];
+        sim_text_add(text, "\n  at %s:%lu, in %s", frame->file, frame->line,
+                     frame->function);
+    }
+}
