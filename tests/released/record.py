@@ -5,6 +5,7 @@
 
 BUILD is a build folder of a clean checkout of the release, with tools/raftsim built. The
 release gets a line in releases.txt, and a folder with all that the earlier ones lack.
+The sources that it installs are added to tools/share/released_files.txt.
 This needs Debian's python3-clang.
 """
 
@@ -19,6 +20,7 @@ from pathlib import Path
 import declarations
 import facts
 from facts import HERE
+from installed_sources import record_sources
 
 
 def git(build, *arguments):
@@ -61,6 +63,7 @@ def main():
         known = facts.recorded(kind.__name__, earlier)
         write(HERE / release / f"{kind.__name__}.txt", kind(build) - known)
     record_headers(build, release, earlier)
+    record_sources(build)
     if release not in facts.releases():
         with open(HERE / "releases.txt", "a", encoding="utf-8") as file:
             print(commit, file=file)

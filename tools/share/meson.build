@@ -119,3 +119,7 @@ install_symlink('guide',
   install_dir: get_option('datadir') / 'doc' / 'raftsim',
   install_tag: 'doc',
 )
+
+meson.add_install_script('remove_old_files.py', prefix / node_directory, guide_directory,
+  install_tag: 'runtime',
+)
