@@ -2,7 +2,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
   $ python=$(python3 -c 'import sys; print(sys.executable)')
   $ box="'$python' -S ../tests/nodes/complete.py black-box"
-  $ run() { raftsim run "$1" "${@:3}" --node "$box $2" 2>&1; }
+  $ run() { raftsim run --details "$1" "${@:3}" --node "$box $2" 2>&1; }
   $ says() { unwrap | pick -o "$1"; }
   $ writes='"workload": {"clients": 2, "rate": "20/s", "timeout": "100ms", "operations": {"set": 1}}'
   $ scenario "$writes" >writes.json

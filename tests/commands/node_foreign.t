@@ -1,6 +1,6 @@
 Another Raft, the toy of tests/nodes, behind an adapter.
 
-  $ tick() { raftsim run "$@" --node ../build/tests/tick.so 2>&1; }
+  $ tick() { raftsim run --details "$@" --node ../build/tests/tick.so 2>&1; }
   $ run() { tick "../scenarios/$1.json" "${@:2}"; }
 
 ## It keeps its promises through elections, conflicts, crashes, disks and clocks (long)

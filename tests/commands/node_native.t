@@ -11,7 +11,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ settings() { sed -e '' "${@:2}" "$native/$1.json" >mine.json; }
   $ plant() { settings "$1" -e '1a"environment": {"DEFECT": "'"$2"'"},' "${@:3}"; }
   $ both='1a"state": true,'
-  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
   $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED|[0-9]+ of [0-9]+ runs)'; }
 
 `finds` tries seeds in turn, because the run of a seed differs between compilers and C libraries.

@@ -8,7 +8,7 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   >   sed -e "1a\"leader\": {$1}, \"environment\": {\"VERBOSE\": \"1\", \"DEFECT\": \"$defect\"}," \
   >     $native/black_box.json >mine.json
   > }
-  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
   $ line='"line": "elected in term {term}"'
   $ status='"status": {"request": "GET /status", "ok": "200 leads {term}"}'
   $ writes='"workload": {"clients": 2, "rate": "10/s", "sessions": false, "operations": {"set": 1}}'

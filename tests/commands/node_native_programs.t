@@ -13,7 +13,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   $ stale='"environment": {"DEFECT": "stale_read"},'
   $ scenario '"workload": {"clients": 0}' >calm.json
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "500ms", "crash": 2, "for": "100ms"}]' >crash.json
-  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
   $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED|holds|violated)'; }
   $ failure() { run "$@" --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["failure"]["check"])'; }
   $ error() { refused run "${1:-calm.json}" | sed "s/^raftsim: --node '[^']*': //"; }

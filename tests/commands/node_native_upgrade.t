@@ -6,7 +6,7 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
   $ ln -s $native/server $native/replies .
   $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
   $ upgrade() { sed '1a"upgrade": "./server {node} {nodes} '"$2"'",' "$native/$1.json" >mine.json; }
-  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
   $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED)'; }
 
 ## A node keeps its new version, and "a node" is one that has the old one

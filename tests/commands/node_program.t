@@ -159,10 +159,12 @@ Releases saved such failures.
   $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/d; /^\[/d; /^FAILED/,$d' | uniq
   KeyError: 3
   x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
-    x
   
     Node 1 crashed: KeyError
       node 1: the program ended with exit code 1: KeyError: 3
+    The run ended in step 4, at 0.000500 s.
+  
+    --details prints the whole summary, and -v the trace too.
   
   [3]
 
@@ -254,7 +256,7 @@ If it ends at some time of its own, that is what is wrong with it.
   $ sed 's/randint(least, most)/uniform(least, most)/; s/"term": self.term})/"term": self.term, "command": None})/
   > s/"kind": kind,/& "own": "\\0\\ud800",/; s/"vote": self.vote,/"vote": self.vote or None, "commit": self.commit,/
   > s/ and "life" not in event/ and False/' $template >loose.py
-  $ raftsim run first-election --node "$(interpreter) loose.py" 2>&1 | pick -o 'holds Monotonic Commit|AS EXPECTED'
+  $ raftsim run --details first-election --node "$(interpreter) loose.py" 2>&1 | pick -o 'holds Monotonic Commit|AS EXPECTED'
   holds Monotonic Commit
   AS EXPECTED
 

@@ -5,7 +5,7 @@ it; its arguments choose variants and plant defects.
   $ complete="'$python' -S ../tests/nodes/complete.py"
   $ load='"workload": {"clients": 2, "rate": "40/s", "keys": 1, "timeout": "100ms", "sessions": false}'
   $ story() { echo "{\"description\": \"x\", \"duration\": \"1500ms\", $load, $1}" >x.json; }
-  $ run() { raftsim run x.json --node "$complete $1" "${@:2}" 2>&1 | unnamed; }
+  $ run() { raftsim run --details x.json --node "$complete $1" "${@:2}" 2>&1 | unnamed; }
   $ check() { run "$1" --json "${@:2}" | grep -Eo '"check":"[^"]*"|"verdict":"as_expected"' | sed -n 1p; }
   $ power='"faults": [{"at": "700ms", "crash": "all", "for": "50ms", "unfinished_writes": "lost"}]'
 

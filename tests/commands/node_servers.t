@@ -8,7 +8,7 @@ What packaged servers need of the native kit.
   $ scenario '"workload": {"clients": 2, "rate": "40/s", "sessions": false}' >short.json
   $ settings() { sed -e '' "$@" $native/black_box.json >mine.json; }
   $ starts() { settings -e "s#./server {node} {nodes}#$1#" -e '1a"nodes": [1, 5],' "${@:2}"; }
-  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
   $ prints() { RAFTSIM_PRINTS=1 run idle.json -q | pick '^node 1:'; }
 
 ## A static program runs, and no clock of it is real

@@ -5,7 +5,7 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
   > fi
   $ cp ../tests/python/*_raft.py ../tests/python/store.py ../tests/python/compacting.py .
-  $ run() { raftsim run "$@" --node "${node:-./store.py}" 2>&1 | unnamed; }
+  $ run() { raftsim run --details "$@" --node "${node:-./store.py}" 2>&1 | unnamed; }
   $ explain() {
   >   raftsim explain "${1:-deposed.json}" "${@:2}" --node "${node:-./store.py}" 2>&1 | tee told | unwrap >story
   >   pick -o 'The rule [^.(]*' <story

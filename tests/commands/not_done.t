@@ -6,7 +6,7 @@ What raftsim did not do is not reported as done.
 ## The data that a program stores itself is not corrupted in its place (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "corrupt": 2, "what": "hard_state"}, {"at": "700ms", "restart": 2}]' >s.json
-  $ raftsim run s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|the step .*|^(FAILED|AS EXPECTED)'
+  $ raftsim run --details s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|the step .*|^(FAILED|AS EXPECTED)'
   corruption (required)
   the step "corrupt" never happened: the program stores its data itself, and does not declare detects_damage
   FAILED

@@ -4,7 +4,7 @@ What tested nothing is said, and is a failure with --strict.
 those of one with this script. The exit code is that of --strict.
 
   $ with() { printf '{"description": "x", "duration": "5s", %s}' "$1"; }
-  $ run() { with "$1" | raftsim run - --strict | squeeze | sed -n '/^Remarks/,/^$/{/^\//p}'; }
+  $ run() { with "$1" | raftsim run --details - --strict | squeeze | sed -n '/^Remarks/,/^$/{/^\//p}'; }
   $ steps() { run '"faults": ['"$1"']'"${2:+, $2}"; }
   $ nemesis() { echo '"nemeses": [{"crash": 1, "for": "9ms", '"$1"'}]'; }
 

@@ -35,7 +35,7 @@ Two nemeses, each of which acts in any seed.
 
 ## The summary tells how it went
 
-  $ good | pick -o 'AS EXPECTED|times evaluated|^history| of [0-9]+ points reached$'
+  $ good --details | pick -o 'AS EXPECTED|times evaluated|^history| of [0-9]+ points reached$'
   history
   of \d+ points reached (re)
   times evaluated
@@ -52,7 +52,7 @@ Two nemeses, each of which acts in any seed.
   To reproduce it with the same input: raftsim run - --seed 9
   To explain it with the same input: raftsim explain - --seed 9
   [1]
-  $ violated | pick '^(The last steps|FAILED|To )'
+  $ violated --details | pick '^(The last steps|FAILED|To )'
   The last steps before the failure:
   FAILED: progress was violated (raftsim's built-in library)
   To reproduce it with the same input: raftsim run - --seed 1

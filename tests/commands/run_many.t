@@ -39,7 +39,7 @@ In the order of names, and only what may be a scenario.
 ## It says what its figures cover
 
   $ scenario '"disk": {"fsync": "400ms"}, "expect": {"progress_within": "3s"}' |
-  > run - | pick -B 1 '^in the first'
+  > run - --details | pick -B 1 '^in the first'
   * without a leader, (glob)
   in the first 1.000000 s, before the wait for progress
   [1]

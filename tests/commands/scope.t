@@ -14,7 +14,7 @@ that are off, and the features that the node lacks.
 
 ## The library in raft/ decides everything itself
 
-  $ raftsim run reads.json --rules >out; service <out
+  $ raftsim run --details reads.json --rules >out; service <out
   holds State Machine Safety
   holds Exactly Once
   holds Linearizability
@@ -28,7 +28,7 @@ that are off, and the features that the node lacks.
 
 ## The Python kit applies, reads and answers for its Raft (long)
 
-  $ raftsim run reads.json --node $python >out; service <out
+  $ raftsim run --details reads.json --node $python >out; service <out
   partly State Machine Safety
   for its log; raftsim applies the entries
   partly Exactly Once
@@ -48,7 +48,7 @@ that are off, and the features that the node lacks.
 
 ## A program that lists what it applies decides the order (all)
 
-  $ raftsim run reads.json --node $template >out; service <out
+  $ raftsim run --details reads.json --node $template >out; service <out
   holds State Machine Safety
   partly Exactly Once
   for its log; raftsim drops repeated commands
@@ -59,14 +59,14 @@ that are off, and the features that the node lacks.
 
 ## Declared reads count only if they were called (all)
 
-  $ raftsim run reads.json --node $complete >out; service <out
+  $ raftsim run --details reads.json --node $complete >out; service <out
   holds State Machine Safety
   partly Exactly Once
   for its log; raftsim drops repeated commands
   holds Linearizability
   $ paragraph 'Not tested' <out
   Not tested: its answers to clients and its state machine. raftsim puts the entries into a state machine of its own, and answers the clients from that.
-  $ raftsim run writes.json --node $complete >out; service <out
+  $ raftsim run --details writes.json --node $complete >out; service <out
   holds State Machine Safety
   partly Exactly Once
   for its log; raftsim drops repeated commands

@@ -248,7 +248,7 @@ The restart of all nodes finds the learner's disk corrupted. Before, each burst 
 
   $ waits() {
   >   scenario '"duration": "3s", "workload": {"clients": 0}, "nemeses": [{'"$1"', "isolate": "a follower", "for": "100ms"}]' >waits.json
-  >   raftsim run waits.json | awk '/holds +Progress/ { print ($NF >= 10 ? "many waits" : "few waits") }'
+  >   raftsim run --details waits.json | awk '/holds +Progress/ { print ($NF >= 10 ? "many waits" : "few waits") }'
   > }
   $ waits '"every": "200ms"'; waits '"when": {"progress": "any"}'
   few waits

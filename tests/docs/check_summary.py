@@ -31,7 +31,7 @@ def printed_labels(raftsim: str, *arguments: str, scenario: str = "") -> set[str
     """Calls `raftsim run` with `scenario` as its input, and returns the labels of the
     lines in its summary."""
     summary = subprocess.run(
-        [raftsim, "run", *arguments],
+        [raftsim, "run", "--details", *arguments],
         input=scenario,
         capture_output=True,
         text=True,

@@ -3,7 +3,7 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
 
   $ PATH=$PWD/../build/tools/server:$PWD/../build/tests/server:$PATH
   $ cp ../tests/server/raftkv.json state.json; sed '/"state"/d' state.json >box.json
-  $ run() { raftsim run "test/$1" --portable --set nodes=3 --node "${@:2}"; }
+  $ run() { raftsim run --details "test/$1" --portable --set nodes=3 --node "${@:2}"; }
   $ verdict() { raftsim test -j 1 --no-shrink --quiet --verbose --node "$@" 2>/dev/null; }
   $ found() { # DEFECT SETTINGS SCENARIO
   >     [ -z "$(command -v "raftkv-$1")" ] && exit 80

@@ -1,7 +1,7 @@
 The native kit's examples in Rust, Node.js and Java. Each has glue of at most 20 lines.
 
   $ example() { command -v "$2" >/dev/null || exit 80; cp -r "../tests/nodes/native/$1/." .; }
-  $ run() { raftsim run "test/$1" --portable --set nodes=3 --node raft.json "${@:2}" 2>/dev/null; }
+  $ run() { raftsim run --details "test/$1" --portable --set nodes=3 --node raft.json "${@:2}" 2>/dev/null; }
   $ passes() { # twice with one hash, and then with disks that fail
   >     [ "$(cat [Gg]lue.* | wc -l)" -le 20 ] || unexpected "the glue is too long"
   >     run crashes --double-check 1 | pick -o '^AS EXPECTED|^holds (Election|Log M|Committed)' | unwrap

@@ -20,6 +20,7 @@ command_sources += files(
   'progress_bar.c',
   'quoting.c',
   'scenario_files.c',
+  'screenful.c',
   'seeds.c',
   'self.c',
   'shipped.c',

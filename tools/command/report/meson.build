@@ -15,6 +15,7 @@ command_sources += files(
   'report_drawn.c',
   'report_json.c',
   'report_metrics.c',
+  'report_properties.c',
   'result_json.c',
   'run_counts.c',
   'samples_json.c',

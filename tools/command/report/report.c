@@ -6,7 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/faults/asks.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
@@ -14,7 +17,6 @@
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
-#include "tools/command/report/scope.h"
 
 /* Returns the exit code of the run itself. */
 static enum exit_code code_of_run(const struct report *report)
@@ -53,99 +55,13 @@ enum exit_code report_exit_code(const struct report *report)
                                   : code;
 }
 
-static void print_property(FILE *out, const struct report *report,
-                           enum sim_property property)
+/* Prints each coverage point, and how often the run reached it, on request. */
+static void print_coverage(FILE *out, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
-    const char *hidden =
-        sim_property_hidden(property, report->options->simulation.node_type);
-    const char *limit =
-        scope_limit(property, report->options->simulation.node_type, result);
-    bool violated = result->violated && result->violation.property == property;
-    uint64_t evaluated = sim_result_evaluated(result, property);
-    fputs("    ", out);
-    if (violated) {
-        terminal_print(out, TERMINAL_BAD, "violated");
-    } else if (evaluated == 0) {
-        terminal_print(out, TERMINAL_CAUTION, "?       ");
-    } else if (limit != NULL) {
-        terminal_print(out, TERMINAL_CAUTION, "partly  ");
-    } else {
-        terminal_print(out, TERMINAL_GOOD, "holds   ");
-    }
-    fprintf(out, "  %-50s", sim_property_title(property));
-    if (hidden != NULL && !violated) {
-        terminal_print(out, TERMINAL_CAUTION, "   not evaluated: ");
-        fputs(hidden, out);
-    } else if (evaluated == 0) {
-        terminal_print(out, TERMINAL_CAUTION, " never evaluated");
-    } else {
-        fprintf(out, "%16s", report_with_commas(evaluated).text);
-        if (limit != NULL && !violated) {
-            fprintf(out, "\n%16s%s", "", limit);
-        }
-    }
-    fputc('\n', out);
-}
-
-bool report_has_property(const struct report *report,
-                         enum sim_property property)
-{
-    if (property == SIM_CLIENT_PROGRAMS) {
-        return sim_traits_of(report->options->simulation.node_type).has_testers;
-    }
-    return !sim_property_is_promise(property) ||
-           report->scenario->expect.keeps_promises;
-}
-
-/* Prints the text under the table of properties, and frees it. */
-static void print_paragraph(FILE *out, struct sim_text *text)
-{
-    if (text->bytes != NULL) {
-        fputc('\n', out);
-        terminal_wrap(out, text->bytes, 2, terminal_width(out));
-    }
-    free(text->bytes);
-}
-
-static void print_scope(FILE *out, const struct report *report)
-{
-    const struct sim_node_type *type = report->options->simulation.node_type;
-    struct scope scope = scope_of_run(type, &report->outcome->result);
-    struct sim_text untested = {0};
-    struct sim_text rules = {0};
-    /* If only reads were untested, the line "clients" has already said so. */
-    if (scope.untested != SCOPE_READS) {
-        scope_add_untested(&untested, &scope);
-    }
-    if (report->scenario->expect.keeps_rules) {
-        scope_add_rules_off(&rules, &scope);
-    }
-    print_paragraph(out, &untested);
-    print_paragraph(out, &rules);
-}
-
-static void print_properties(FILE *out, const struct report *report)
-{
-    if (!report->options->simulation.checks) {
-        fputs("\n  ", out);
-        terminal_print(out, TERMINAL_CAUTION,
-                       "CHECKS WERE OFF (--no-checks): nothing was verified.");
-        fputc('\n', out);
+    if (!report->options->situations || !report->options->simulation.checks) {
         return;
     }
-    fprintf(out, "\n  %-62s%16s\n", "property", "times evaluated");
-    for (unsigned i = 0; i < sim_property_count(); i++) {
-        if (report_has_property(report, (enum sim_property)i)) {
-            print_property(out, report, (enum sim_property)i);
-        }
-    }
-    print_scope(out, report);
-}
-
-/* Prints each coverage point, and how often the run reached it. */
-static void print_coverage(const struct sim_result *result, FILE *out)
-{
     fprintf(out, "\n  %-60s%18s\n", "coverage point", "times reached");
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
         enum sim_situation situation = (enum sim_situation)i;
@@ -164,24 +80,33 @@ static void print_coverage(const struct sim_result *result, FILE *out)
     }
 }
 
-void report_print_obstacle(const char *obstacle, FILE *out)
+static void print_obstacle(FILE *out, const char *obstacle, unsigned width)
 {
     if (obstacle[0] != '\0') {
         char *text = sim_format("In the way: %s.", obstacle);
-        terminal_wrap(out, text, 6, terminal_width(out));
+        terminal_wrap(out, text, 6, width);
         free(text);
     }
 }
 
-/* Prints the violation briefly. The checker's paragraph says the rest. */
-static void print_violation(FILE *out, const struct runner_outcome *outcome)
+void report_print_obstacle(const char *obstacle, FILE *out)
 {
-    const struct sim_violation *violation = &outcome->result.violation;
-    fputs("\n  ", out);
-    terminal_print(out, TERMINAL_BAD, outcome->result.headline);
-    fprintf(out, "\n  In step %" PRIu64 ":\n", violation->step);
-    terminal_wrap(out, violation->text, 4, terminal_width(out));
-    report_print_obstacle(outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS], out);
+    print_obstacle(out, obstacle, terminal_width(out));
+}
+
+/* Names a violation or a broken contract in one line. */
+static void print_headline(FILE *out, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    if (result->violated || result->verdict == SIM_VERDICT_CONTRACT) {
+        fputs("\n  ", out);
+        terminal_print(
+            out, TERMINAL_BAD,
+            result->headline[0] != '\0'
+                ? result->headline
+                : "The contract between node and simulator was broken");
+        fputc('\n', out);
+    }
 }
 
 /* Returns whether the history failed, so that the last steps say nothing. */
@@ -202,14 +127,11 @@ static void print_last_steps(FILE *out, const struct report *report)
     }
 }
 
-static void print_difference(FILE *out, const struct report *report)
+static void print_difference(FILE *out, const struct report *report,
+                             unsigned width)
 {
     if (report->difference != NULL) {
-        report_print_difference(
-            report->difference,
-            sim_traits_of(report->options->simulation.node_type)
-                .has_text_outputs,
-            out);
+        report_print_difference(report, width, out);
     } else if (report->differs) {
         fputc('\n', out);
         terminal_wrap(out,
@@ -217,7 +139,7 @@ static void print_difference(FILE *out, const struct report *report)
                       "its last steps, ended differently. A run must be "
                       "reproducible: the node or the simulator depends on "
                       "something besides the scenario and the seed.",
-                      2, terminal_width(out));
+                      2, width);
     }
 }
 
@@ -230,16 +152,23 @@ static bool is_redundant(const struct sim_result *result, uint32_t number)
                : result->rule != NULL && number + 1 == result->n_unmet;
 }
 
-void report_print_unmet(const struct runner_outcome *outcome, bool for_explain,
-                        FILE *out)
+enum unmet_form {
+    UNMET_ALL,
+    UNMET_DUE,       /* It leaves out redundant expectations. */
+    UNMET_EXPLAINED, /* It does so too, in the layout of `raftsim explain`. */
+};
+
+static void print_unmet(FILE *out, const struct runner_outcome *outcome,
+                        enum unmet_form form, unsigned width)
 {
+    bool for_explain = form == UNMET_EXPLAINED;
     const struct sim_result *result = &outcome->result;
     const char *obstacle = NULL; /* That of the one before. */
     /* In a first pass, steps that never happened: they may cause the others. */
     for (uint32_t k = 0; k < 2 * result->n_unmet; k++) {
         uint32_t i = k % result->n_unmet;
         if ((result->unmet_kinds[i] == SIM_UNMET_STEP) != (k == i) ||
-            (for_explain && is_redundant(result, i))) {
+            (form != UNMET_ALL && is_redundant(result, i))) {
             continue;
         }
         if (obstacle == NULL) {
@@ -253,32 +182,41 @@ void report_print_unmet(const struct runner_outcome *outcome, bool for_explain,
         }
         char *text = sim_format("%s: %s", result->unmet[i].pointer,
                                 result->unmet[i].text);
-        terminal_wrap(out, text, 4,
-                      for_explain ? terminal_width(out) : UINT_MAX);
+        terminal_wrap(out, text, 4, for_explain ? width : UINT_MAX);
         free(text);
         bool is_same = obstacle != NULL && obstacle[0] != '\0' &&
                        strcmp(obstacle, outcome->obstacles[i]) == 0;
         obstacle = outcome->obstacles[i];
-        report_print_obstacle(is_same ? "the same" : obstacle, out);
+        print_obstacle(out, is_same ? "the same" : obstacle, width);
     }
 }
 
-static void print_reasons(FILE *out, const struct report *report)
+void report_print_unmet(const struct runner_outcome *outcome, FILE *out)
 {
-    const struct sim_result *result = &report->outcome->result;
-    unsigned width = terminal_width(out);
+    print_unmet(out, outcome, UNMET_EXPLAINED, terminal_width(out));
+}
+
+/* Prints what went wrong, below the headline. */
+static void print_reasons(FILE *out, const struct report *report,
+                          unsigned width)
+{
+    const struct runner_outcome *outcome = report->outcome;
+    const struct sim_result *result = &outcome->result;
     if (result->verdict == SIM_VERDICT_CONTRACT) {
-        fprintf(out, "\n  %s\n",
-                result->headline[0] != '\0'
-                    ? result->headline
-                    : "The contract between node and simulator was broken");
         terminal_wrap(out, result->contract, 4, width);
     }
     if (result->violated) {
-        print_violation(out, report->outcome);
+        fprintf(out, "  In step %" PRIu64 ":\n", result->violation.step);
+        terminal_wrap(out, result->violation.text, 4, width);
+        print_obstacle(out, outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS],
+                       width);
     }
-    report_print_unmet(report->outcome, false, out);
-    print_difference(out, report);
+
+    /* An expected violation fails only by the expectations that it cut off. */
+    const struct sim_expect *expect = &report->scenario->expect;
+    bool skips = report->is_short && result->violated && !expect->violation;
+    print_unmet(out, outcome, skips ? UNMET_DUE : UNMET_ALL, width);
+    print_difference(out, report, width);
 }
 
 /* A seed may leave out many nemeses. This many are named. */
@@ -470,6 +408,12 @@ static void print_notes(FILE *out, const struct report *report)
     struct diagnosis diagnosis = diagnosis_of_notes(
         report->options->simulation.node_type, &report->outcome->result);
     diagnosis_print_statement(&diagnosis, out);
+    const struct sim_result *result = &report->outcome->result;
+    if (report->is_short && result->verdict == SIM_VERDICT_CONTRACT &&
+        result->steps > 0 && diagnosis.statement.location.text == NULL) {
+        fprintf(out, "  The run ended in step %" PRIu64 ", at %s.\n",
+                result->steps, sim_seconds(result->time_us).text);
+    }
     bool is_quoted =
         diagnosis.n_printed == 1 && diagnosis.printed->n_lines == 1 &&
         strstr(report->outcome->result.contract, diagnosis.printed->lines[0]) !=
@@ -481,35 +425,16 @@ static void print_notes(FILE *out, const struct report *report)
     diagnosis_clear(&diagnosis);
 }
 
-void report_print(const struct report *report, FILE *out)
+static void print_title(FILE *out, const struct report *report)
 {
-    const struct sim_result *result = &report->outcome->result;
-    const char *description = report->scenario->description;
     terminal_print(out, TERMINAL_TITLE, input_name(report->path));
-    fprintf(out, ", seed %" PRIu64, result->seed);
+    fprintf(out, ", seed %" PRIu64, report->outcome->result.seed);
     implementation_end_line(report->options->node, NULL, out);
-    if (description != NULL && !report->is_quiet) {
-        terminal_wrap(out, description, 2, terminal_width(out));
-    }
-    /* If a node broke the run off, its metrics would only hide the error. */
-    if (!runner_is_ended_by_node(result) && !report->is_quiet) {
-        fputc('\n', out);
-        report_print_metrics(report, out);
-        print_properties(out, report);
-    }
-    if (report->options->situations && report->options->simulation.checks) {
-        print_coverage(result, out);
-    }
-    print_last_steps(out, report);
-    if (!report->is_quiet || report_fails_strict(report)) {
-        report_print_remarks(report->remarks, out);
-    }
-    if (!report->is_quiet || report_exit_code(report) != EXIT_AS_EXPECTED) {
-        implementation_print_guesses(
-            program_guesses(report->options->simulation.node_type), out);
-    }
-    print_reasons(out, report); /* Last, so that they stay in sight. */
-    print_notes(out, report);
+}
+
+/* Prints the verdict, and the commands that follow it. */
+static void print_ending(FILE *out, const struct report *report)
+{
     print_verdict(out, report);
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
@@ -523,4 +448,119 @@ void report_print(const struct report *report, FILE *out)
     if (report->saved_path != NULL) {
         fprintf(out, "Saved in: %s\n", report->saved_path);
     }
+}
+
+static void print_guesses(FILE *out, const struct report *report)
+{
+    if (!report->is_quiet || report_exit_code(report) != EXIT_AS_EXPECTED) {
+        implementation_print_guesses(
+            program_guesses(report->options->simulation.node_type), out);
+    }
+}
+
+/* Prints what happened in the run, between the title and the verdict. */
+static void print_summary(FILE *out, const struct report *report)
+{
+    const char *description = report->scenario->description;
+    if (description != NULL && !report->is_quiet) {
+        terminal_wrap(out, description, 2, terminal_width(out));
+    }
+    /* If a node broke the run off, its metrics would only hide the error. */
+    if (!runner_is_ended_by_node(&report->outcome->result) &&
+        !report->is_quiet) {
+        fputc('\n', out);
+        report_print_metrics(report, out);
+        report_print_properties(report, out);
+    }
+    print_coverage(out, report);
+    print_last_steps(out, report);
+    if (!report->is_quiet || report_fails_strict(report)) {
+        report_print_remarks(report->remarks, out);
+    }
+    print_guesses(out, report);
+
+    /* These come last, so that they stay in sight. */
+    print_headline(out, report);
+    print_reasons(out, report, terminal_width(out));
+    print_notes(out, report);
+}
+
+/* --- a failure on one screen ---------------------------------------------- */
+
+/* A failure gets this many rows even if long commands fill the screen. */
+#define MIN_FAILURE_ROWS 10u
+
+/* Returns whether the run has a failure to show. An undecided one does not. */
+static bool has_failed(const struct report *report)
+{
+    enum sim_verdict verdict = report->outcome->result.verdict;
+    return report->differs || verdict == SIM_VERDICT_UNEXPECTED ||
+           verdict == SIM_VERDICT_CONTRACT || report_fails_strict(report);
+}
+
+/* Returns the lines below the headline, to be freed. The most important come
+ * first, because the end may be cut off. */
+static char *describe_failure(const struct report *report, unsigned width)
+{
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    struct output_capture text;
+    output_capture_begin(&text);
+    print_reasons(text.file, report, width);
+    print_notes(text.file, report);
+    if (sim_scenario_lacks(report->scenario, type) != 0 && !report->is_quiet) {
+        report_print_missing_features(report, text.file);
+    }
+    print_guesses(text.file, report);
+    if (!report->is_quiet || report_fails_strict(report)) {
+        report_print_remarks(report->remarks, text.file);
+    }
+    return output_capture_end(&text);
+}
+
+/* Returns how many rows the screen has left for describe_failure(). */
+static unsigned rows_for_failure(const struct report *report, unsigned width)
+{
+    struct output_capture frame;
+    output_capture_begin(&frame);
+    print_title(frame.file, report);
+    print_headline(frame.file, report);
+    fputs("\n\n", frame.file); /* The advice on -v takes two rows. */
+    print_ending(frame.file, report);
+    char *text = output_capture_end(&frame);
+    unsigned taken = screenful_rows(text, width);
+    free(text);
+    return taken + MIN_FAILURE_ROWS < SCREENFUL_ROWS ? SCREENFUL_ROWS - taken
+                                                     : MIN_FAILURE_ROWS;
+}
+
+static void print_failure(FILE *out, const struct report *report)
+{
+    unsigned width = terminal_width(out);
+    char *text = describe_failure(report, width);
+    size_t size =
+        screenful_prefix(text, width, rows_for_failure(report, width));
+    unsigned n_left_out = screenful_rows(text + size, width);
+
+    print_coverage(out, report);
+    print_headline(out, report);
+    fwrite(text, 1, size, out);
+    if (n_left_out > 0) {
+        fprintf(out, "  ... and %s", sim_count(n_left_out, "more line").text);
+    }
+    if (n_left_out > 0 || !report->is_quiet) {
+        fputs("\n  --details prints the whole summary, and -v the trace too.\n",
+              out);
+    }
+    free(text);
+}
+
+void report_print(const struct report *report, FILE *out)
+{
+    print_title(out, report);
+    if (report->is_short && has_failed(report)) {
+        print_failure(out, report);
+    } else {
+        print_summary(out, report);
+    }
+    print_ending(out, report);
 }

@@ -46,6 +46,7 @@ struct report {
     bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
+    bool is_short;   /* A failure fits on a screen, and a pass has no table. */
 };
 
 /* Returns the command's exit code for this run, with --strict and --allow. */
@@ -76,10 +77,9 @@ bool report_has_property(const struct report *report,
 /* Prints "In the way: " and what blocked progress, unless `obstacle` is "". */
 void report_print_obstacle(const char *obstacle, FILE *out);
 
-/* Prints the scenario's unmet expectations, if any. `for_explain` selects the
- * layout of `raftsim explain`, which leaves out redundant ones. */
-void report_print_unmet(const struct runner_outcome *outcome, bool for_explain,
-                        FILE *out);
+/* Prints the scenario's unmet expectations, if any, for `raftsim explain`. It
+ * leaves out redundant ones. */
+void report_print_unmet(const struct runner_outcome *outcome, FILE *out);
 
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
@@ -120,6 +120,13 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 /* Prints the run's measurements, such as latencies (report_metrics.c). */
 void report_print_metrics(const struct report *report, FILE *out);
 
+/* Prints the metric "lacks", if the scenario uses features that the node lacks.
+ */
+void report_print_missing_features(const struct report *report, FILE *out);
+
+/* Prints what was checked, and what was not (report_properties.c). */
+void report_print_properties(const struct report *report, FILE *out);
+
 /* Prints the values that the seed chose from ranges, among the metrics. */
 void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
 /* Prints those values as comments at the head of a trace. */
@@ -135,10 +142,9 @@ bool report_has_waits(const struct sim_result *result, uint32_t kind);
 /* Returns 1234567 as "1,234,567". */
 struct sim_quantity report_with_commas(uint64_t number);
 
-/* Prints how two runs of one seed differ. With `of_programs`, the advice is for
- * nodes that run as child processes. */
-void report_print_difference(const struct sim_difference *difference,
-                             bool of_programs, FILE *out);
+/* Prints how two runs of one seed differ: the report's `difference`. */
+void report_print_difference(const struct report *report, unsigned width,
+                             FILE *out);
 
 /* Returns that difference without the advice, to be freed. */
 char *report_difference_text(const struct sim_difference *difference);

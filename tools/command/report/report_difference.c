@@ -26,13 +26,35 @@ static void add_first_difference(struct sim_text *text,
     sim_text_put(text, ".");
 }
 
+/* Adds the first line of `trace` that differs from `other`, or its very first
+ * line if none does. */
+static void add_differing_line(struct sim_text *text, const char *trace,
+                               const char *other)
+{
+    size_t start = 0;
+    if (strcmp(trace, other) != 0) {
+        for (size_t i = 0; trace[i] == other[i]; i++) {
+            start = trace[i] == '\n' ? i + 1 : start;
+        }
+    }
+    const char *line = trace[start] != '\0' ? trace + start : "(nothing more)";
+    sim_text_add(text, "%.*s\n", (int)strcspn(line, "\n"), line);
+}
+
 static void add_both_traces(struct sim_text *text,
-                            const struct sim_difference *difference)
+                            const struct sim_difference *difference,
+                            bool is_short)
 {
     static const char *const names[2] = {"In the first run:",
                                          "In the second run:"};
     for (int i = 0; i < 2; i++) {
-        sim_text_add(text, "%s\n%s", names[i], difference->sides[i].trace);
+        const char *trace = difference->sides[i].trace;
+        sim_text_add(text, "%s\n", names[i]);
+        if (is_short) {
+            add_differing_line(text, trace, difference->sides[1 - i].trace);
+        } else {
+            sim_text_put(text, trace);
+        }
     }
     if (!difference->at_end &&
         strcmp(difference->sides[0].trace, difference->sides[1].trace) == 0) {
@@ -47,17 +69,20 @@ char *report_difference_text(const struct sim_difference *difference)
     struct sim_text text = {0};
     add_first_difference(&text, difference);
     sim_text_put(&text, "\n");
-    add_both_traces(&text, difference);
+    add_both_traces(&text, difference, false);
     return text.bytes;
 }
 
-void report_print_difference(const struct sim_difference *difference,
-                             bool of_programs, FILE *out)
+void report_print_difference(const struct report *report, unsigned width,
+                             FILE *out)
 {
+    const struct sim_difference *difference = report->difference;
+    bool of_programs =
+        sim_traits_of(report->options->simulation.node_type).has_text_outputs;
     struct sim_text heading = {0};
     struct sim_text sides = {0};
     add_first_difference(&heading, difference);
-    add_both_traces(&sides, difference);
+    add_both_traces(&sides, difference, report->is_short);
     fputc('\n', out);
     terminal_wrap(
         out,
@@ -71,9 +96,9 @@ void report_print_difference(const struct sim_difference *difference,
               "simulator depends on something besides the scenario and the "
               "seed, such as an address, uninitialised memory or static "
               "state.",
-        2, terminal_width(out));
+        2, width);
     fputc('\n', out);
-    terminal_wrap(out, heading.bytes, 2, terminal_width(out));
+    terminal_wrap(out, heading.bytes, 2, width);
     fputc('\n', out);
     fputs(sides.bytes, out);
     free(heading.bytes);

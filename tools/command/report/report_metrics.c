@@ -254,7 +254,7 @@ static const char *print_features(FILE *out, const char *before,
 
 /* Prints the features that the node does not have: those that the scenario
  * requires, then those that it would only use. */
-static void print_missing_features(FILE *out, const struct report *report)
+void report_print_missing_features(const struct report *report, FILE *out)
 {
     uint32_t has = report->options->simulation.node_type->features;
     struct scope scope = scope_of(report->options->simulation.node_type);
@@ -322,7 +322,7 @@ void report_print_metrics(const struct report *report, FILE *out)
                   shows_state ? report->options->simulation.node_type->features
                               : 0);
     report_print_drawn(scenario, out);
-    print_missing_features(out, report);
+    report_print_missing_features(report, out);
     print_label(out, "virtual time");
     fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
             report_with_commas(r->steps).text);

@@ -251,7 +251,8 @@ static const struct option_row run_request_rows[] = {
      OPTION_FIELD(struct run_request, verbose),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run replay",
-     .help = "Print the trace on standard error during the run."},
+     .help = "Print the trace on standard error during the run, and the whole "
+             "summary after it."},
     {.name = "json",
      .abbreviations = {"j"},
      .letter = 'j',

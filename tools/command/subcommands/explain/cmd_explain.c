@@ -262,7 +262,7 @@ static void print_narrative(const struct explanation *explanation,
                             : "The node broke its contract with the simulator",
                         result->contract, out);
     }
-    report_print_unmet(&explanation->outcome, true, out);
+    report_print_unmet(&explanation->outcome, out);
     if (narrative->rule != NULL &&
         (narrative->has_breach || result->violated || !is_contract)) {
         print_rule(narrative, result->violated, out);

@@ -39,6 +39,11 @@ static const struct option_row options[] = {
      .hint = HINT_FILE,
      .help = "Write a report as JUnit XML, with a test case for each scenario. "
              "For many seeds, use 'raftsim sweep --junit'."},
+    {.name = "details",
+     OPTION_FIELD(struct run, details),
+     .help = "Print the whole summary: the table of properties and, after a "
+             "failure, the metrics and the last steps. Unlike --verbose, it "
+             "prints no trace."},
     {.name = "situations",
      OPTION_FIELD(struct run, runner.situations),
      .help = "List every coverage point in the summary, with the number of "

@@ -5,15 +5,14 @@ static const struct help_line description[] = {
     {NULL,
      "Runs each FILE ('-' is standard input, a folder stands for the *.json "
      "files in it) to its end and prints a summary: "
-     "what happened, how often each property was evaluated, a hash over every "
+     "what happened, which properties were checked, a hash over every "
      "step, and whether the run met the scenario's expectations."},
     {NULL,
-     "The first violation of a property ends a run. The summary then names the "
-     "violated property, prints the last 20 steps before the violation (the "
-     "run is repeated to get them) and gives the command that reproduces it. "
-     "Client histories are checked at the end of a run, if nothing was "
-     "violated "
-     "before."},
+     "The first violation of a property ends a run. A failed run prints one "
+     "screen: what went wrong, where, and the commands that reproduce and "
+     "explain it. --details and -v add the rest of the summary, with the last "
+     "20 steps before the violation. Client histories are checked at the end "
+     "of a run, if nothing was violated before."},
     {NULL,
      "With several files, the last lines name each failure, with the command "
      "that reproduces it. If GITHUB_ACTIONS is 'true', the first 10 failures "
@@ -139,6 +138,7 @@ static const struct help_line common_options[] = {
     {"seed", "use this seed instead of the scenario's own"},
     {"seeds", "run each of these seeds"},
     {"set", "change a key of the scenario, such as nodes=3"},
+    {"details", "print the whole summary; -v adds the trace"},
     {"trace", "write every step to FILE; '-' prints them"},
     {"json", "print the summary as JSON"},
     {NULL, NULL},

@@ -31,6 +31,7 @@ struct run {
     struct run_request request; /* The current run's command-line options. */
     enum sim_trace_format trace_format;
     const char *junit;   /* Path of the JUnit report to write, or NULL. */
+    bool details;        /* Whether --details was given. */
     bool many_seeds;     /* Whether --seeds or --until-failure was given. */
     struct guide *guide; /* State of a coverage-guided search, or NULL. */
     FILE *trace;         /* File of --trace, opened with the first run. */

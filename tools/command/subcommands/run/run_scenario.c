@@ -92,6 +92,7 @@ static void print_report(struct run *run, const struct report *report,
                                           report->path, report->scenario);
         noted.origin_warning = origin;
         noted.is_quiet = run->request.quiet;
+        noted.is_short = !run->details && !run->request.verbose;
         report_print(&noted, stdout);
         free(origin);
     }
