@@ -60,11 +60,16 @@ struct sim_action_type {
     const char *idle;       /* the message for when it had no effect */
     struct {
         const char *before, *after; /* the words before and after its nodes */
-    } phrase; /* {"", " crashes"} gives a text like "node 2 crashes" */
+    } phrase; /* {"", " crash[es|]"} gives "node 2 crashes" and "nodes 2 and 3
+                 crash": brackets hold the forms for one node and for several */
 };
 
 /* The rows, indexed by enum sim_action_kind. */
 extern const struct sim_action_type sim_action_types[SIM_ACTION_KIND_COUNT];
+
+/* Returns whether a word that selects nodes, such as "followers", can mean more
+ * than one. */
+bool sim_selector_is_plural(const char *word);
 
 /* Returns the action that `key` names, or SIM_ACTION_KIND_COUNT. */
 enum sim_action_kind sim_action_named(const char *key);

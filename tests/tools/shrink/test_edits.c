@@ -155,6 +155,30 @@ Test(edits, a_swarm_without_its_choices_is_the_same_run)
     free(text);
 }
 
+Test(edits, a_description_counts_repeats_and_has_plurals)
+{
+    struct shrink shrink = {.oracle.node_type = &sim_raft_node_type};
+    shrink.result.form = SHRINK_ANY_SEED;
+    shrink.result.scenario = tree_of(
+        "{'workload': {'clients': 0},"
+        " 'network': {'messages': [{'number': [1, 3], 'lost': true}]},"
+        " 'faults': [{'crash': [2, 3]}, {'restart': [2]},"
+        "  {'propose': {'to': 1, 'key': '[k'}},"
+        "  {'propose': {'to': 1, 'key': '[k'}},"
+        "  {'isolate': 'followers'}, {'pause': ['leader', 2]},"
+        "  {'stop': 'leader'}, {'disk': {'nodes': [1, 2], 'full': true}}]}");
+    shrink_describe(&shrink, "x.json", 1, "builtin");
+    const char *text = get(shrink.result.scenario, "description")->valuestring;
+    cr_expect_not_null(
+        strstr(text,
+               ": the messages number 1 to 3 are lost; nodes 2 and 3 "
+               "crash; node 2 restarts; a client writes [k at node 1 (2 "
+               "times); followers are isolated; leader and node 2 pause; "
+               "leader stops cleanly; the disks of nodes 1 and 2 are full."),
+        "%s", text);
+    cJSON_Delete(shrink.result.scenario);
+}
+
 Test(edits, what_comes_after_the_new_end_goes)
 {
     cJSON *scenario = tree_of(

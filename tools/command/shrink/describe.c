@@ -22,18 +22,45 @@ static void add_nodes(struct sim_text *out, const cJSON *nodes)
     } else if (cJSON_IsNumber(nodes)) {
         sim_text_add(out, "node %.0f", nodes->valuedouble);
     } else if (cJSON_IsArray(nodes)) {
-        sim_text_put(out, cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
+        bool are_numbers = cJSON_GetArraySize(nodes) > 1;
+        JSON_FOR_EACH (each, nodes) {
+            are_numbers = are_numbers && cJSON_IsNumber(each);
+        }
+        sim_text_put(out, are_numbers ? "nodes " : "");
         JSON_FOR_EACH (each, nodes) {
             if (each != nodes->child) {
                 sim_text_put(out, each->next == NULL ? " and " : ", ");
             }
-            if (cJSON_IsNumber(each)) {
+            if (are_numbers) {
                 sim_text_add(out, "%.0f", each->valuedouble);
             } else {
                 add_nodes(out, each);
             }
         }
     }
+}
+
+static bool are_several(const cJSON *nodes)
+{
+    if (cJSON_IsArray(nodes) && cJSON_GetArraySize(nodes) == 1) {
+        nodes = nodes->child;
+    }
+    return cJSON_IsString(nodes) ? sim_selector_is_plural(nodes->valuestring)
+                                 : cJSON_IsArray(nodes);
+}
+
+/* Appends the words, with one form of each "[singular|plural]" in them. */
+static void add_inflected(struct sim_text *out, const char *words,
+                          bool is_plural)
+{
+    for (const char *open = strchr(words, '['); open != NULL;
+         open = strchr(words, '[')) {
+        const char *form = (is_plural ? strchr(open, '|') : open) + 1;
+        sim_text_add(out, "%.*s%.*s", (int)(open - words), words,
+                     (int)strcspn(form, "|]"), form);
+        words = strchr(open, ']') + 1;
+    }
+    sim_text_put(out, words);
 }
 
 static void add_client_request(struct sim_text *out, const cJSON *what,
@@ -93,12 +120,12 @@ static void add_action_targets(struct sim_text *out, enum sim_operands operands,
 static const char *disk_fault_text(const cJSON *disk)
 {
     if (cJSON_IsTrue(get(disk, "full"))) {
-        return " is full";
+        return " [is|are] full";
     }
     if (cJSON_IsTrue(get(disk, "hangs"))) {
-        return " hangs";
+        return " hang[s|]";
     }
-    return get(disk, "fsync_errors") != NULL ? " fails" : NULL;
+    return get(disk, "fsync_errors") != NULL ? " fail[s|]" : NULL;
 }
 
 /* Returns the words for a change to the time of day alone, or NULL. */
@@ -109,10 +136,10 @@ static const char *time_jump_text(const cJSON *clock)
         return NULL;
     }
     if (*jump == '-') {
-        return " is set to an earlier time of day";
+        return " [is|are] set to an earlier time of day";
     }
     return cJSON_IsTrue(get(clock, "only_time_of_day"))
-               ? " is set to a later time of day"
+               ? " [is|are] set to a later time of day"
                : NULL;
 }
 
@@ -123,13 +150,16 @@ static void add_script_step(struct sim_text *out, const cJSON *step)
     const char *trouble = type->effect == SIM_EFFECT_CLOCK
                               ? time_jump_text(value)
                               : disk_fault_text(get(step, "disk"));
+    bool is_plural = are_several(
+        type->operands == SIM_OPERANDS_SETTINGS ? get(value, "nodes") : value);
     if (type->effect == SIM_EFFECT_CLIENT) {
         add_client_request(out, value, type->phrase.before);
     } else {
-        sim_text_put(out, type->phrase.before);
+        add_inflected(out, type->phrase.before, is_plural);
     }
     add_action_targets(out, type->operands, value);
-    sim_text_put(out, trouble != NULL ? trouble : type->phrase.after);
+    add_inflected(out, trouble != NULL ? trouble : type->phrase.after,
+                  is_plural);
 }
 
 /* Appends "from node 1", or nothing if the rule is for any node. */
@@ -157,12 +187,37 @@ static void add_message_rule(struct sim_text *out, const cJSON *rule)
     add_endpoint(out, " from ", get(rule, "from"));
     add_endpoint(out, " to ", get(rule, "to"));
     const char *arrival =
-        get(rule, "again") != NULL ? " arrives twice" : " arrives late";
-    sim_text_put(out, cJSON_IsTrue(get(rule, "lost")) ? " is lost" : arrival);
+        get(rule, "again") != NULL ? " arrive[s|] twice" : " arrive[s|] late";
+    add_inflected(out,
+                  cJSON_IsTrue(get(rule, "lost")) ? " [is|are] lost" : arrival,
+                  cJSON_IsArray(number));
 }
 
-/* A description names at most this many steps and rules. */
+/* A description names at most this many steps and rules. Those in a row that
+ * read alike count as one. */
 #define MAX_DESCRIBED_ITEMS 12
+
+/* Appends `item`, and how many in a row read alike. Returns the next other. */
+static const cJSON *add_repeated(struct sim_text *out, const cJSON *item,
+                                 void (*add)(struct sim_text *, const cJSON *))
+{
+    size_t start = out->size;
+    unsigned times = 1;
+    add(out, item);
+    for (item = item->next; item != NULL; item = item->next, times++) {
+        struct sim_text next = {0};
+        add(&next, item);
+        bool is_same = strcmp(next.bytes, out->bytes + start) == 0;
+        free(next.bytes);
+        if (!is_same) {
+            break;
+        }
+    }
+    if (times > 1) {
+        sim_text_add(out, " (%u times)", times);
+    }
+    return item;
+}
 
 static void add_script(struct sim_text *out, const cJSON *scenario)
 {
@@ -170,17 +225,15 @@ static void add_script(struct sim_text *out, const cJSON *scenario)
                             get(scenario, "faults")};
     int n_described = 0;
     for (size_t i = 0; i < 2; i++) {
-        JSON_FOR_EACH (each, lists[i]) {
+        const cJSON *item = cJSON_GetArrayItem(lists[i], 0);
+        while (item != NULL) {
             if (n_described == MAX_DESCRIBED_ITEMS) {
                 sim_text_put(out, "; and so on.");
                 return;
             }
             sim_text_put(out, n_described++ == 0 ? " " : "; ");
-            if (i == 0) {
-                add_message_rule(out, each);
-            } else {
-                add_script_step(out, each);
-            }
+            item = add_repeated(out, item,
+                                i == 0 ? add_message_rule : add_script_step);
         }
     }
     sim_text_put(out, n_described == 0 ? " no fault is needed." : ".");
