@@ -29,6 +29,15 @@ bool sim_show_headline(struct sim_evidence *evidence, const char *format, ...)
 
 /* --- entries -------------------------------------------------------------- */
 
+uint64_t sim_evidence_index(const struct sim_evidence *evidence)
+{
+    const struct sim_evidence_item *first = &evidence->items[0];
+    return evidence->count > 0 && (first->kind == SIM_EVIDENCE_ENTRY ||
+                                   first->kind == SIM_EVIDENCE_NO_ENTRY)
+               ? first->position.index
+               : 0;
+}
+
 bool sim_show_entry(struct sim_evidence *evidence, const char *label,
                     struct sim_position position)
 {

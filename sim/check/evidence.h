@@ -51,12 +51,26 @@ struct sim_evidence_item {
 /* Room for a headline, its NUL included. */
 #define SIM_HEADLINE_SIZE 96u
 
+/* What the headline and the text of a violation name, besides its own nodes and
+ * the items. An explanation shows these too. */
+struct sim_mentions {
+    struct sim_set nodes;
+    struct sim_set crashed; /* nodes that crashed or lost durable writes */
+    uint32_t crash_node;    /* the one of those whose crash is described */
+    uint64_t crash_us;      /* the time of that crash */
+};
+
 struct sim_evidence {
     char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
     enum sim_stall_kind stall;        /* how liveness failed, if it did */
     uint32_t count;                   /* the number of `items` */
     struct sim_evidence_item items[SIM_MAX_EVIDENCE];
+    struct sim_mentions mentions;
 };
+
+/* Returns the log index of the first item, which a headline may name, or 0 if
+ * that item is not about an entry. */
+uint64_t sim_evidence_index(const struct sim_evidence *evidence);
 
 SIM_RARE bool sim_show_headline(struct sim_evidence *evidence,
                                 const char *format, ...)

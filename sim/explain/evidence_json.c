@@ -327,6 +327,7 @@ static void put_step(const struct why_case *failure,
     sim_json_put_number(json, "time_us", line->time_us);
     sim_json_put_number(json, "node", line->node);
     sim_json_put_bool(json, "violates", line->breach);
+    sim_json_put_bool(json, "named", line->is_named);
     sim_json_put_text(json, "text", line->text);
     put_fact_kinds(line, json);
     if (describes(line, REC_FACT_OPERATION)) {

@@ -9,6 +9,10 @@
 #define MAX_COST 6u
 #define MAX_COST_NEAR_VIOLATION 3u /* The limit if a fact breaks a rule. */
 
+/* When lines are chosen, named facts have this cost, and others so much more.
+ */
+#define NAMED_COST 1u
+
 /* --- lines ---------------------------------------------------------------- */
 
 /* Returns whether the fact has its own line, before that of its record. The
@@ -81,6 +85,7 @@ void why__note_fact(struct sim_why_line *line, const struct why_fact *fact)
 {
     line->record = fact->record;
     line->number = fact->number;
+    line->is_named = line->is_named || fact->is_named;
     line->aspects |= 1u << fact->kind;
     if (fact->kind == REC_FACT_LOG && fact->entry != SIM_NO_TIP) {
         line->entry = fact->entry;
@@ -200,7 +205,7 @@ static struct choice choose(const struct why_walk *walk, size_t max)
     if (max == 0) {
         return (struct choice){UINT32_MAX, 0, 0};
     }
-    while (choice.limit < cap) {
+    while (choice.limit < cap + NAMED_COST) {
         size_t more = count_lines(walk, choice.limit + 1);
         if (more > max) {
             choice.spare = n < max ? max - n : 0;
@@ -253,27 +258,51 @@ static bool takes_blame(const struct why_walk *walk,
            strcmp(why__rule_of(walk->rec, fact, NULL)->name, broken->rule) == 0;
 }
 
+/* Sets the step to blame, if the path has one, and marks it as named. */
+static void find_blame(struct why_walk *walk, struct sim_why_story *story)
+{
+    struct why_fact *blamed = NULL;
+    sim_sort(walk->facts, walk->n, sizeof *walk->facts, compare_facts);
+    for (size_t i = 0, end; i < walk->n; i = end) {
+        uint32_t cost;
+        end = line_end(walk, i, &cost);
+        if (story->has_breach
+                ? takes_blame(walk, &walk->facts[i], cost, &story->breach)
+                : any_is_to_blame(walk, &walk->facts[i], end - i)) {
+            blamed = &walk->facts[i];
+            const struct sim_rule *rule = why__rule_of(walk->rec, blamed, NULL);
+            make_violation_line(walk, rule, blamed, end - i, &story->breach);
+            story->has_breach = story->breach_on_path = true;
+            story->rule = rule->text;
+        }
+    }
+    if (blamed != NULL) {
+        blamed->is_named = true;
+    }
+}
+
+/* Makes room for the named facts between the roots and all others. */
+static void rank_named(struct why_walk *walk)
+{
+    for (size_t i = 0; i < walk->n; i++) {
+        struct why_fact *fact = &walk->facts[i];
+        if (fact->cost > 0) {
+            fact->cost = fact->is_named ? NAMED_COST : fact->cost + NAMED_COST;
+        }
+    }
+}
+
 static void make_lines(struct why_walk *walk, size_t max,
                        struct sim_why_story *story)
 {
     size_t capacity = 0;
     sim_sort(walk->facts, walk->n, sizeof *walk->facts, compare_facts);
+    rank_named(walk);
     struct choice choice = choose(walk, max);
     for (size_t i = 0, end; i < walk->n; i = end) {
         uint32_t cost;
         end = line_end(walk, i, &cost);
-        bool shown = is_shown(&choice, cost);
-        if (story->has_breach
-                ? takes_blame(walk, &walk->facts[i], cost, &story->breach)
-                : any_is_to_blame(walk, &walk->facts[i], end - i)) {
-            const struct sim_rule *rule =
-                why__rule_of(walk->rec, &walk->facts[i], NULL);
-            make_violation_line(walk, rule, &walk->facts[i], end - i,
-                                &story->breach);
-            story->has_breach = story->breach_on_path = true;
-            story->rule = rule->text;
-        }
-        if (!shown) {
+        if (!is_shown(&choice, cost)) {
             story->n_left_out++;
             continue;
         }
@@ -333,6 +362,7 @@ void why__explain_first_violation(const struct sim_recorder *rec,
     depend_on_violation(&walk, &broken);
     why__walk(&walk);
     why__find_world(&walk);
+    find_blame(&walk, story);
     make_lines(&walk, max_lines, story);
     free(walk.facts);
 }
@@ -351,7 +381,8 @@ bool why__is_same_step(const struct sim_why_line *a,
            (is_of_message(a) ? a->number == b->number : a->record == b->record);
 }
 
-/* If there is no room, the first line that breaks no rule is left out. */
+/* If there is no room, the first line that breaks no rule and is not named is
+ * left out. */
 void why__list_rule_violation(size_t max_lines, struct sim_why_story *story)
 {
     bool is_missing = story->has_breach;
@@ -365,7 +396,7 @@ void why__list_rule_violation(size_t max_lines, struct sim_why_story *story)
     bool is_full = max_lines > 0 && story->n_lines >= max_lines;
     size_t n = 0;
     for (size_t i = 0; i < story->n_lines; i++) {
-        if (is_full && !story->lines[i].breach) {
+        if (is_full && !story->lines[i].breach && !story->lines[i].is_named) {
             is_full = false;
             story->n_left_out++;
         } else {
@@ -396,6 +427,7 @@ static void add_last_step(struct why_walk *walk)
 
 void why__explain(const struct sim_recorder *rec,
                   const struct sim_violation *violation,
+                  const struct sim_evidence *evidence,
                   const struct sim_clients *clients, size_t max_lines,
                   struct sim_why_story *story)
 {
@@ -405,14 +437,21 @@ void why__explain(const struct sim_recorder *rec,
     if (violation != NULL) {
         walk.violating_node =
             violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
-        why__find_roots(&walk, violation);
+        why__find_roots(&walk, violation, evidence);
     } else {
         add_last_step(&walk);
     }
     story->told = walk.n > 0;
     why__walk(&walk);
     why__find_world(&walk);
+
+    /* The blame comes first, so that it does not depend on the named facts. */
+    find_blame(&walk, story);
+    if (violation != NULL && story->told) {
+        why__find_named(&walk, violation, evidence);
+    }
     make_lines(&walk, max_lines, story);
+
     if (!story->has_breach && walk.service_rule != NULL) {
         story->rule = walk.service_rule;
     } else {

@@ -9,9 +9,11 @@
 #include "sim/rules/rules.h"
 
 /* Explains `violation`, or the last step if it is NULL, in about `max_lines`
- * lines (0: no limit). Call all functions here after sim_recorder_end(). */
+ * lines (0: no limit). A violation needs `evidence`, which may be empty. Call
+ * all functions here after sim_recorder_end(). */
 void why__explain(const struct sim_recorder *rec,
                   const struct sim_violation *violation,
+                  const struct sim_evidence *evidence,
                   const struct sim_clients *clients, size_t max_lines,
                   struct sim_why_story *story);
 

@@ -25,28 +25,32 @@ static void leave_out(struct why_event_log *log, size_t max)
     while (log->n > max) {
         size_t least = 0;
         for (size_t i = 0; i < log->n; i++) {
-            least =
-                log->lines[i].weight >= log->lines[least].weight ? i : least;
+            const struct why_event_line *line = &log->lines[i];
+            const struct why_event_line *other = &log->lines[least];
+            bool matters_less = line->line.is_named != other->line.is_named
+                                    ? other->line.is_named
+                                    : line->weight >= other->weight;
+            least = matters_less ? i : least;
         }
         SIM_REMOVE(log->lines, log->n, least, 1);
     }
 }
 
-/* Returns whether one of the first lines says the same about the same
- * moment. */
-static bool has_line(const struct why_event_log *log, size_t count,
-                     const struct sim_why_line *line)
+/* Returns the one of the first lines that says the same about the same moment,
+ * or NULL. */
+static struct sim_why_line *find_line(struct why_event_log *log, size_t count,
+                                      const struct sim_why_line *line)
 {
     for (size_t i = count; i > 0; i--) {
-        const struct sim_why_line *other = &log->lines[i - 1].line;
+        struct sim_why_line *other = &log->lines[i - 1].line;
         if (other->time_us != line->time_us) {
             break;
         }
         if (other->node == line->node && strcmp(other->text, line->text) == 0) {
-            return true;
+            return other;
         }
     }
-    return false;
+    return NULL;
 }
 
 static void give_lines(struct why_event_log *log, size_t max_lines,
@@ -56,9 +60,11 @@ static void give_lines(struct why_event_log *log, size_t max_lines,
     size_t n = 0;
     sim_sort(log->lines, log->n, sizeof *log->lines, compare_lines);
     for (size_t i = 0; i < log->n; i++) {
-        if (!has_line(log, n, &log->lines[i].line)) {
+        struct sim_why_line *same = find_line(log, n, &log->lines[i].line);
+        if (same == NULL) {
             log->lines[n++] = log->lines[i];
         } else {
+            same->is_named = same->is_named || log->lines[i].line.is_named;
             all--;
         }
     }
@@ -132,7 +138,7 @@ void why__add_symptom(const struct sim_stall_observer *observer,
     }
     for (size_t i = 0; i < story->n_lines; i++) {
         if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS &&
-            !story->lines[i].breach &&
+            !story->lines[i].breach && !story->lines[i].is_named &&
             story->lines[i].time_us < symptom->time.until_us) {
             continue; /* the elections have their lines already */
         }

@@ -72,6 +72,12 @@ static void show_headline(const struct sim_lost_write *lost,
     if (lost->write != NULL) {
         sim_show_headline(evidence, "An acknowledged write was lost%s",
                           lost->is_clear ? "" : ", or a read was stale");
+        if (lost->crash != NULL && evidence->mentions.crash_node == SIM_NONE) {
+            evidence->mentions =
+                (struct sim_mentions){.crashed = lost->crashed,
+                                      .crash_node = lost->crash->node,
+                                      .crash_us = lost->crash->time_us};
+        }
     } else if (newer != 0) {
         sim_show_headline(
             evidence, "Stale read: client %u got %s instead of v%" PRIu64,

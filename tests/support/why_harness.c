@@ -1,9 +1,12 @@
 #include "tests/support/why_harness.h"
 
 #include <criterion/criterion.h>
+#include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tests/support/sim_harness.h"
 
 struct told why_told(const char *body, const struct sim_node_type *type,
@@ -41,4 +44,71 @@ const struct sim_why_line *why_line(const struct sim_why_story *story,
         }
     }
     return NULL;
+}
+
+/* Returns whether `word` is followed by the number, or by a range with it. */
+static bool has_number(const char *text, const char *word, uint64_t number)
+{
+    for (const char *at = strstr(text, word); at != NULL;
+         at = strstr(at + 1, word)) {
+        char *end;
+        uint64_t first = strtoull(at + strlen(word), &end, 10);
+        uint64_t last =
+            strncmp(end, "..", 2) == 0 ? strtoull(end + 2, NULL, 10) : first;
+        if (end > at + strlen(word) && first <= number && number <= last) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool shows(const struct sim_why_story *story, const char *word,
+                  uint64_t number)
+{
+    for (size_t i = 0; i < story->n_lines; i++) {
+        const struct sim_why_line *line = &story->lines[i];
+        if (has_number(line->text, word, number) ||
+            (strcmp(word, "node ") == 0 && line->node == number) ||
+            (strcmp(word, "entry ") == 0 &&
+             has_number(line->text, "entries ", number))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Expects each number after `word` in `text` to be shown after `shown_as`. */
+static void expect_numbers(const struct told *told, const char *title,
+                           const char *text, const char *word,
+                           const char *shown_as)
+{
+    for (const char *at = strstr(text, word); at != NULL;
+         at = strstr(at + 1, word)) {
+        const char *digits = at + strlen(word);
+        cr_expect(!isdigit((unsigned char)*digits) ||
+                      shows(&told->story, shown_as, strtoull(digits, NULL, 10)),
+                  "%s: no line for '%.24s' of: %s", title, at, text);
+    }
+}
+
+void why_expect_named(const struct told *told, const char *title)
+{
+    static const char *const words[][2] = {
+        {"Node ", "node "},   {"Entry ", "entry "},   {"entry ", "entry "},
+        {"index ", "entry "}, {"client ", "client "}, {" v", " v"},
+    };
+    const struct sim_violation *violation = &told->result.violation;
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+        expect_numbers(told, title, told->result.headline, words[i][0],
+                       words[i][1]);
+    }
+    for (uint32_t i = 0; i < violation->n_nodes; i++) {
+        expect_numbers(told, title,
+                       sim_phrase("node %u", violation->nodes[i]).text, "node ",
+                       "node ");
+    }
+    if (strstr(violation->text, "had reported as durable") != NULL) {
+        expect_numbers(told, title, violation->text, ": the disk of node ",
+                       "lost writes: the disk of node ");
+    }
 }

@@ -2,8 +2,8 @@
 #ifndef TESTS_WHY_HARNESS_H
 #define TESTS_WHY_HARNESS_H
 
-#include "sim/simulation.h"
 #include "sim/explain/why.h"
+#include "sim/simulation.h"
 
 struct told {
     struct sim_result result;
@@ -20,5 +20,10 @@ struct told why_told(const char *body, const struct sim_node_type *type,
 /* The first line whose words hold `words`; NULL: none does. */
 const struct sim_why_line *why_line(const struct sim_why_story *story,
                                     const char *words);
+
+/* Expects the lines to show each node, entry, client and value of the headline,
+ * the violation's nodes, and the lost writes that its text describes. It reads
+ * the words, as a user does. `title` is for the message of a failure. */
+void why_expect_named(const struct told *told, const char *title);
 
 #endif

@@ -396,12 +396,16 @@ static void expect_story(const struct defect *defect, const struct told *told)
 Test(broken_nodes, each_defect_has_a_story)
 {
     for (size_t i = 0; i < N_DEFECTS; i++) {
+        const struct sim_node_type *type = &defects[i].type->base;
         char body[4096];
         snprintf(body, sizeof body, "%s, 'expect': {'keeps_promises': true}",
                  defects[i].body);
-        struct told told = why_told(body, &defects[i].type->base, 1, 24);
-        expect_story(&defects[i], &told);
-        sim_why_story_free(&told.story);
+        for (uint64_t seed = 1; seed <= effort(N_SEEDS); seed++) {
+            struct told told = why_told(body, type, seed, 24);
+            expect_story(&defects[i], &told);
+            why_expect_named(&told, type->name);
+            sim_why_story_free(&told.story);
+        }
     }
 }
 

@@ -203,7 +203,8 @@ static void expect_blame(const struct row *row)
     struct sim_blame blame;
     struct sim_text text = {0};
     sim_recorder_end(stage.rec, row->check, &violation);
-    why__explain(stage.rec, &violation, NULL, 0, &story);
+    why__explain(stage.rec, &violation, &(struct sim_evidence){.count = 0},
+                 NULL, 0, &story);
     why__list_rule_violation(0, &story);
     sim_why_blame(stage.rec, &story, &violation, &blame);
     describe(&blame, &text);

@@ -100,18 +100,18 @@ function rowsOf(scene, evidence) {
   }
   failedRow(scene, evidence, rows).tags.push(scene.explanation.violation ? "violation" : "failure");
   /* Single messages are dropped first, then faults, the earliest of each first.
-   * If no step is to blame for a violation, a fault is. */
+   * If no step is to blame for a violation, a fault is. Steps that the violation names go last. */
   const ofFault = cause === null && evidence.failure.until_us === undefined ? 3 : 1;
   /** @param {Row} row */
-  const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.violates || step.operation ? 3
-    : step.sent ? 0 : step.node === 0 ? ofFault : 2;
+  const worth = ({ step, tags }) => tags.length > 0 ? 5 : step.named || step.operation ? 4
+    : step.violates ? 3 : step.sent ? 0 : step.node === 0 ? ofFault : 2;
   const since_us = beginningOf(scene, evidence);
   /** @param {Step} step */
   const endOf = ({ about, time_us, until_us = Infinity }) => (about.includes("event") ? until_us : time_us);
   /* The logs show how the followers stand at the end. */
   const recent = rows
     .filter((row) => endOf(row.step) >= since_us || worth(row) > 2)
-    .filter(({ step }) => !step.about.includes("state") || step.after?.role === "leader");
+    .filter(({ step }) => !step.about.includes("state") || step.named || step.after?.role === "leader");
   const faults = recent.filter((row) => worth(row) === 1);
   const shown = recent.filter((row) => !faults.slice(0, -MAX_FAULTS).includes(row));
   const spare = [...shown].sort((a, b) => worth(a) - worth(b)).slice(0, -MAX_STEPS);

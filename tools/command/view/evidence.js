@@ -70,6 +70,7 @@
  * @property {number} time_us
  * @property {number} node  0 for a fault or a client's operation.
  * @property {boolean} violates Whether the step breaks a rule of Raft.
+ * @property {boolean} [named] Whether it shows a node, entry or fault that the violation names.
  * @property {string} text What happened, in the words of the explanation.
  * @property {string[]} about The kinds of fact that it shows, such as "role" or "log".
  * @property {State | null} [before] The node's state before the step.
