@@ -78,8 +78,8 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   $ refused raftsim test --lcov a.c
   raftsim: --lcov a.c would overwrite a file that is not an LCOV tracefile of 'raftsim test'; choose another name, or remove the file first
   $ for _ in 1 2; do raftsim test --node builtin --runs 1 --lcov none.info >/dev/null; done
-  raftsim: --lcov: this node did not tell which of its lines ran, so the file has none
-  raftsim: --lcov: this node did not tell which of its lines ran, so the file has none
+  raftsim: --lcov: this node did not tell which of its lines ran, so the file has none; build an adapter with --coverage
+  raftsim: --lcov: this node did not tell which of its lines ran, so the file has none; build an adapter with --coverage
   [1]
   $ raftsim sweep swarm --seeds 1..1 --json s.json >/dev/null 2>&1; refused raftsim merge s.json --lcov none.info
   raftsim: --lcov needs reports of 'raftsim test'

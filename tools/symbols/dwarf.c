@@ -212,3 +212,27 @@ struct frame_list symbols__read(const char *path, uint64_t address)
     }
     return list;
 }
+
+/* --- whole files ---------------------------------------------------------- */
+
+uint64_t symbols__address_of(const char *path, const char *name)
+{
+    Dwfl_Module *module = libdw_module(path);
+    int count = module != NULL ? libdw.dwfl_module_getsymtab(module) : 0;
+    for (int i = 0; i < count; i++) {
+        GElf_Sym symbol;
+        const char *found = libdw.dwfl_module_getsym(module, i, &symbol, NULL);
+        if (found != NULL && symbol.st_shndx != SHN_UNDEF &&
+            strcmp(found, name) == 0) {
+            return symbol.st_value;
+        }
+    }
+    return 0;
+}
+
+bool symbols_has_source(const char *path)
+{
+    Dwfl_Module *module = libdw_module(path);
+    Dwarf_Addr bias = 0;
+    return module != NULL && libdw.dwfl_module_getdwarf(module, &bias) != NULL;
+}

@@ -13,6 +13,9 @@ struct frame_list {
  * `function`, `line` and `file`, which is NULL without debug information. */
 struct frame_list symbols__read(const char *path, uint64_t address);
 
+/* Returns the address of a symbol that the file defines, or 0. */
+uint64_t symbols__address_of(const char *path, const char *name);
+
 /* Returns the name of a symbol's function as its source has it, with its scopes
  * but without types. Returns NULL if it is mangled and cannot be decoded. The
  * caller frees it. */

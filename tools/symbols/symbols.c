@@ -113,3 +113,32 @@ struct source_frames symbols_in_process(uintptr_t address)
                                                   : "/proc/self/exe",
                            address - search.bias);
 }
+
+struct symbol_search {
+    const char *name;
+    struct symbol_addresses *list;
+};
+
+static int search_symbol(struct dl_phdr_info *file, size_t size, void *context)
+{
+    const struct symbol_search *search = context;
+    struct symbol_addresses *list = search->list;
+    const char *path = file->dlpi_name;
+    (void)size;
+    uint64_t address = path[0] != '\0' && !symbols_is_of_system(path)
+                           ? symbols__address_of(path, search->name)
+                           : 0;
+    if (address != 0) {
+        SIM_PUSH(list->items, list->count, list->capacity,
+                 file->dlpi_addr + (uintptr_t)address);
+    }
+    return 0;
+}
+
+void symbols_find_in_libraries(const char *name, struct symbol_addresses *list)
+{
+    /* This also loads libdw, before the list of libraries is in use. */
+    if (symbols_missing() == NULL) {
+        dl_iterate_phdr(search_symbol, &(struct symbol_search){name, list});
+    }
+}

@@ -37,6 +37,19 @@ struct source_frames symbols_in_file(const char *path, uint64_t address);
  * not within the program or one of its loaded libraries. */
 struct source_frames symbols_in_process(uintptr_t address);
 
+/* A zeroed list is empty. Its owner frees `items`. */
+struct symbol_addresses {
+    uintptr_t *items;
+    size_t count, capacity;
+};
+
+/* Appends the address of the symbol in each of this process's libraries that
+ * defines it, even without exporting it. Those of the system are left out. */
+void symbols_find_in_libraries(const char *name, struct symbol_addresses *list);
+
+/* Returns whether any of the file's code was built with -g. */
+bool symbols_has_source(const char *path);
+
 /* Returns whether a source or a library belongs to the system or to the runtime
  * of a language, or is a header that raftsim gives to users. */
 bool symbols_is_of_system(const char *path);

@@ -12,3 +12,16 @@ struct frame_list symbols__read(const char *path, uint64_t address)
     (void)address;
     return (struct frame_list){.count = 0};
 }
+
+uint64_t symbols__address_of(const char *path, const char *name)
+{
+    (void)path;
+    (void)name;
+    return 0;
+}
+
+bool symbols_has_source(const char *path)
+{
+    (void)path;
+    return false;
+}

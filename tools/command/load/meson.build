@@ -1,4 +1,6 @@
 command_sources += files(
   'consent.c',
+  'gcov.c',
+  'line_counters.c',
   'node.c',
 )

@@ -16,6 +16,7 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/consent.h"
+#include "tools/command/load/line_counters.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/notes.h"
@@ -113,6 +114,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
         complain("cannot load %s: %s", path, dlerror());
         return EXIT_BROKEN;
     }
+    line_counters_adopt(library);
     const struct sim_node_type *found = dlsym(library, SYMBOL);
     if (found == NULL || !sim_node_type_check(found, problem)) {
         complain("%s: %s", path, problem);

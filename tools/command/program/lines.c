@@ -14,7 +14,7 @@
 /* Each line takes a byte, so a wrong number must not be too large. */
 #define MAX_LINE 1000000
 
-static struct lines_file *file_named(struct lines *lines, const char *name)
+struct lines_file *lines_file_named(struct lines *lines, const char *name)
 {
     size_t at = 0;
     while (at < lines->count && strcmp(lines->files[at].name, name) < 0) {
@@ -27,8 +27,11 @@ static struct lines_file *file_named(struct lines *lines, const char *name)
     return &lines->files[at];
 }
 
-static void note(struct lines_file *file, size_t line, uint8_t state)
+void lines_note(struct lines_file *file, size_t line, uint8_t state)
 {
+    if (line > MAX_LINE) {
+        return;
+    }
     if (line >= file->end) {
         file->states = sim_grow(file->states, &file->capacity, line + 1, 1);
         memset(file->states + file->end, 0, line + 1 - file->end);
@@ -53,8 +56,8 @@ static void take_list(struct lines *lines, const char *name,
                            "write a number from 1 to a million");
             return;
         }
-        file = file != NULL ? file : file_named(lines, name);
-        note(file, (size_t)line->integer, (uint8_t)state);
+        file = file != NULL ? file : lines_file_named(lines, name);
+        lines_note(file, (size_t)line->integer, (uint8_t)state);
     }
 }
 
@@ -101,9 +104,9 @@ void lines_add(struct lines *lines, const struct lines *other)
 {
     for (size_t i = 0; i < other->count; i++) {
         const struct lines_file *from = &other->files[i];
-        struct lines_file *to = file_named(lines, from->name);
+        struct lines_file *to = lines_file_named(lines, from->name);
         for (size_t line = 1; line < from->end; line++) {
-            note(to, line, from->states[line]);
+            lines_note(to, line, from->states[line]);
         }
     }
 }

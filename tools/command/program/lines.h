@@ -1,5 +1,5 @@
-/* Line coverage of a Raft that runs as a child process: which source lines have
- * code, and which have run. Its outputs and raftsim's reports have it as the
+/* Line coverage of a Raft in a child process or an adapter: which source lines
+ * have code, and which have run. A program's outputs and reports have it as the
  * JSON member "lines": [{"file": "a.py", "code": [3, 4], "ran": [3]}]. The
  * order of merges is irrelevant. */
 #ifndef TOOLS_LINES_H
@@ -38,6 +38,12 @@ struct lines_count {
     uint64_t code; /* Lines with code. */
     uint64_t ran;  /* Lines that have run. */
 };
+
+/* Returns a file, valid until the next call. A new one has to get a line. */
+struct lines_file *lines_file_named(struct lines *lines, const char *name);
+
+/* Raises a line to an enum line_state. Ignores those after the millionth. */
+void lines_note(struct lines_file *file, size_t line, uint8_t state);
 
 /* Merges an object's member "lines", if any, into `lines`. What is wrong with
  * it is noted as a problem of `json`. */

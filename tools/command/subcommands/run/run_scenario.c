@@ -8,6 +8,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/load/line_counters.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
@@ -300,6 +301,9 @@ enum exit_code run_scenario(struct run *run, const char *path,
     report.saved_path = saved_path;
     /* Repeats of the run come before this, so none counts for the next run. */
     struct lines lines = program_take_lines(simulation->node_type);
+    if (run->request.lines) {
+        line_counters_take(&lines);
+    }
     report.line_coverage = run->request.lines ? &lines : NULL;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);

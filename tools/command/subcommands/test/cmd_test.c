@@ -13,6 +13,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
+#include "tools/command/load/line_counters.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/program.h"
@@ -331,6 +332,7 @@ static enum exit_code cmd_test(const struct command_line *line)
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);
     }
     if (code == EXIT_AS_EXPECTED) {
+        line_counters_prepare();
         code = run_and_report(test);
     }
     test_clear(test);

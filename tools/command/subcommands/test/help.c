@@ -41,8 +41,9 @@ static const struct help_line description[] = {
      "out, and a run does not count for its topic if no write was answered "
      "with OK before its faults ended."},
     {NULL,
-     "For a Raft in Python or Go, a pass says how many of its own lines have "
-     "run. Those are the lines of its functions in which a statement begins, "
+     "For a Raft in Python or Go, and for an adapter that was built with "
+     "--coverage, a pass says how many of its own lines have "
+     "run. Those are the lines of its functions that have a statement, "
      "in the files that it has loaded. -v lists the others, and --html shows "
      "their text. A defect there cannot be found, so lower any threshold that "
      "keeps the runs out. With --json, \"lines_ran\" and \"lines_with_code\" "

@@ -43,7 +43,8 @@ bool test_publish(const struct test_verdict *verdict,
     if (files->lcov != NULL) {
         if (verdict->lines.count == 0) {
             fputs("raftsim: --lcov: this node did not tell which of its lines "
-                  "ran, so the file has none\n",
+                  "ran, so the file has none; build an adapter with "
+                  "--coverage\n",
                   stderr);
         }
         good = output_put(files->lcov, lines_lcov(&verdict->lines)) && good;
