@@ -17,7 +17,7 @@ and node 2 ends.
   $ run() { raftsim run calm.json --node mine.json "$@" 2>&1; }
   $ verdict() { run | unnamed | pick '^(FAILED|AS EXPECTED|node 2: the program)'; }
   $ explain() { raftsim explain calm.json --node mine.json | sed -E 's,/[^ ]*/,,; s/(step |[a-z]:)[0-9]+/\1N/; s/^ *> +[0-9]+/at/'; }
-  $ needs_places() { command -v addr2line >/dev/null && /sbin/ldconfig -p | grep libdw.so.1 >/dev/null || exit 80; }
+  $ needs_places() { [ -z "$(left_out symbols)" ] || exit 80; }
 
 ## A server that exits on purpose is restarted, and keeps what it wrote before
 
@@ -109,10 +109,10 @@ Glue is not asked after the exit.
   Node 2 printed last
   [3]
 
-## Without addr2line, the last lines remain
+## Without debug information, the last lines remain
 
-  $ settings './ends null'
-  $ PATH=/nowhere $(command -v raftsim) explain calm.json --node mine.json | pick 'In the source|printed last'
+  $ strip -o stripped ends; settings './stripped null'
+  $ explain | pick 'In the source|printed last'
   Node 2 printed last:
 
 ## The threads of a deadlock are shown, each with the holder of its lock

@@ -6,7 +6,7 @@ symbols = declare_dependency(
   link_with: static_library('symbols',
     'names.c',
     'symbols.c',
-    libdw.found() ? ['dwarf.c', 'libdw.c'] : 'without_libdw.c',
+    libdw.found() ? ['dwarf.c', 'libdw.c', 'unwind.c'] : 'without_libdw.c',
     c_args: '-D_GNU_SOURCE',
     implicit_include_directories: false,
     dependencies: [sim, dl, libdw_headers],

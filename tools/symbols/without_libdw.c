@@ -1,5 +1,6 @@
 /* A build without libdw reads no file, and says what is missing. */
 #include "tools/symbols/internal.h"
+#include "tools/symbols/unwind.h"
 
 const char *symbols_missing(void)
 {
@@ -24,4 +25,14 @@ bool symbols_has_source(const char *path)
 {
     (void)path;
     return false;
+}
+
+/* NOLINTNEXTLINE(readability-non-const-parameter) */
+size_t symbols_unwind(struct unwinder *unwinder, uintptr_t *addresses,
+                      size_t room)
+{
+    (void)unwinder;
+    (void)addresses;
+    (void)room;
+    return 0;
 }

@@ -48,6 +48,12 @@ native_programs += executable('ends', 'ends.c',
   override_options: ['b_coverage=false', 'b_lto=false', 'optimization=0', 'debug=true'],
 )
 
+native_programs += executable('guilty', 'guilty.c',
+  include_directories: top,
+  dependencies: dependency('threads'),
+  override_options: ['b_coverage=false', 'b_lto=false', 'optimization=0', 'debug=true'],
+)
+
 native_programs += executable('needs', 'needs.c',
   dependencies: dependency('threads'),
   override_options: 'b_coverage=false',
@@ -68,7 +74,7 @@ native_programs += executable('single', 'single.c',
 native_programs += executable('kit', native_sources,
   c_args: native_arguments + ['-fsanitize=undefined', '-fsanitize-undefined-trap-on-error'],
   link_args: '-Wl,-z,now',
-  dependencies: [sim, cjson, dl],
+  dependencies: [sim, symbols, cjson, dl],
   override_options: ['optimization=1', 'werror=false'],
   pie: true,
 )

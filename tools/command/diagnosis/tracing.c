@@ -43,6 +43,24 @@ static bool wants(struct program_tracer *self, uint32_t node)
             step <= blame->step);
 }
 
+static unsigned suspects(struct program_tracer *self, uint32_t node)
+{
+    const struct replay *replay = (struct replay *)self;
+    const struct sim_blame *blame = replay->blame;
+    uint64_t step = now_of(replay).step;
+    unsigned kinds = 0;
+    if (step >= blame->from_step && step <= blame->change_step) {
+        for (size_t i = 0; i < blame->n_changes; i++) {
+            kinds |= 1u << blame->changes[i].kind;
+        }
+    }
+    if (blame->voted.vote != SIM_NONE && step >= blame->voted_step &&
+        step <= blame->vote_until_step) {
+        kinds |= 1u << SIM_STATE_CHANGE_VOTE | 1u << SIM_STATE_CHANGE_TERM;
+    }
+    return node == blame->node ? kinds : 0;
+}
+
 static unsigned what_named(const char *name)
 {
     static const char *const names[TRACED_OTHER] = {
@@ -130,13 +148,14 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
                                    const struct runner_outcome *outcome)
 {
     const struct sim_result *first = &outcome->result;
-    struct replay replay = {{wants, take}, &outcome->blame, .simulation = NULL};
+    struct replay replay = {
+        {wants, take, suspects}, &outcome->blame, .simulation = NULL};
     struct sim_options rerun = options->simulation;
     bool has_ending = program_declared(rerun.node_type).watches_ends &&
                       first->verdict != SIM_VERDICT_AS_EXPECTED;
     replay.last_step = has_ending ? first->steps : UINT64_MAX;
     if (first->is_silent ||
-        !(has_ending || (program_declared(rerun.node_type).watches &&
+        !(has_ending || (program_traces_changes(rerun.node_type) &&
                          has_steps_to_trace(&outcome->blame)))) {
         return replay.trace;
     }

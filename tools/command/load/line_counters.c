@@ -117,9 +117,8 @@ static void find_writers(void)
     symbols_find_in_libraries("__gcov_dump", &counters.writers);
     if (counters.writers.count == 0) {
         const char *missing = symbols_missing();
-        give_up(sim_strdup(missing != NULL
-                               ? missing
-                               : "it has no symbols; do not strip it"));
+        give_up(sim_strdup(
+            missing != NULL ? missing : "it has no symbols; do not strip it"));
     }
 }
 
@@ -175,10 +174,9 @@ static int take_file(const char *path, const struct stat *status, int kind,
         "%.*sgcno", (int)(strlen(original) - strlen("gcda")), original);
     struct gcov_graph *graph = graph_at(graph_path);
     if (graph == NULL || !gcov_add_lines(graph, path, &counters.lines)) {
-        give_up(sim_format("%s %s; build the adapter again, and keep that file",
-                           graph_path,
-                           graph == NULL ? "cannot be read"
-                                         : "is from another build"));
+        give_up(sim_format(
+            "%s %s; build the adapter again, and keep that file", graph_path,
+            graph == NULL ? "cannot be read" : "is from another build"));
     }
     free(graph_path);
     unlink(path);

@@ -395,6 +395,7 @@ static void take_all_keys(const struct declaration *in)
     program->declared.watches = is_true(in, "watches");
     program->declared.watches_ends = is_true(in, "watches_ends");
     program->marks_prints = is_true(in, "marks_prints");
+    program->declared.watches_changes = is_true(in, "watches_changes");
     program->declared.prints_stack = is_true(in, "prints_stack");
     program->declared.debugs = is_true(in, "debugs");
     take_size_limits(in);

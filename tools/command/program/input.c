@@ -1,5 +1,6 @@
 /* Writes the simulator's inputs as lines of JSON for a program: a node in a
  * child process, which may list its abilities in a first "declaration". */
+#include "sim/explain/blame.h"
 #include "sim/node/set_json.h"
 #include "tools/command/program/internal.h"
 
@@ -16,6 +17,27 @@ static uint64_t put_time(struct program_node *node, const char *name,
     return us;
 }
 
+/* The search for a change's statement may take longer than any usual step. */
+#define SEARCH_TIMEOUT_S 120u
+
+static void put_suspects(struct program_node *node, unsigned kinds)
+{
+    struct sim_json_writer *line = &node->line;
+    if (kinds == 0) {
+        return;
+    }
+    if (node->child.timeout_s < SEARCH_TIMEOUT_S) {
+        node->child.timeout_s = SEARCH_TIMEOUT_S;
+    }
+    sim_json_open_list(line, "changes");
+    for (unsigned kind = 0; kind < SIM_STATE_CHANGE_KINDS; kind++) {
+        if ((kinds >> kind & 1u) != 0) {
+            sim_json_put_text(line, NULL, sim_state_change_name(kind));
+        }
+    }
+    sim_json_close_list(line);
+}
+
 /* Writes what any input may have: whether it is watched or debugged, the time,
  * and the time of day if the program does not know that. */
 static void put_common_keys(struct program_node *node, uint64_t us)
@@ -26,6 +48,9 @@ static void put_common_keys(struct program_node *node, uint64_t us)
         is_node && tracer != NULL && tracer->wants(tracer, node->options.id);
     if (node->is_traced) {
         sim_json_put_bool(&node->line, "watch", true);
+    }
+    if (node->is_traced && node->program->declared.watches_changes) {
+        put_suspects(node, tracer->suspects(tracer, node->options.id));
     }
     if (node->exempt != NULL && node->exempt->removed) {
         sim_json_put_bool(&node->line, "removed", true);

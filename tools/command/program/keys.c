@@ -101,6 +101,9 @@ const struct help_line program_declaration_keys[] = {
     {"watches_ends",
      "Boolean: the same, but `watched` has only `raise`, `wait`, `holds`, "
      "`panic` and `print`, and only the last steps of a run are watched."},
+    {"watches_changes",
+     "Boolean, beside `watches_ends`: a watched input may have `changes`, a "
+     "list of kinds such as `vote`, which `watched` should then have too."},
     {"prints_stack",
      "Boolean: at `SIGWINCH`, it prints its stack and exits. Each frame is a "
      "line `at FILE:LINE, in FUNCTION`, the innermost first."},

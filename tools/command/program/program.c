@@ -53,6 +53,12 @@ bool program_uses_native_kit(const struct sim_node_type *type)
            launch_kind_of(program__of(type)->node_option) == LAUNCH_NATIVE;
 }
 
+bool program_traces_changes(const struct sim_node_type *type)
+{
+    struct program_declared declared = program_declared(type);
+    return declared.watches || declared.watches_changes;
+}
+
 struct program_declared program_declared(const struct sim_node_type *type)
 {
     return program__of(type)->declared;

@@ -38,15 +38,19 @@ bool program_uses_native_kit(const struct sim_node_type *type);
 
 /* What a program says of itself in its first output. */
 struct program_declared {
-    bool stays_alive;  /* Its process can be reused. */
-    bool watches;      /* It can trace the statements of any step. */
-    bool watches_ends; /* It can trace errors and waits at a run's end. */
-    bool debugs;       /* It has a debugger. */
-    bool prints_stack; /* It prints its stack at SIGWINCH. */
-    char *binary;      /* Printable id of its build (a hash), or NULL. */
+    bool stays_alive;     /* Its process can be reused. */
+    bool watches;         /* It can trace the statements of any step. */
+    bool watches_ends;    /* It can trace errors and waits at a run's end. */
+    bool watches_changes; /* And changes of its state, if asked by kind. */
+    bool debugs;          /* It has a debugger. */
+    bool prints_stack;    /* It prints its stack at SIGWINCH. */
+    char *binary;         /* Printable id of its build (a hash), or NULL. */
 };
 
 struct program_declared program_declared(const struct sim_node_type *type);
+
+/* Returns whether it can name the statement that changes its state. */
+bool program_traces_changes(const struct sim_node_type *type);
 
 /* A program declares these limits. 0 means no limit. */
 struct program_limits {
@@ -98,6 +102,9 @@ struct program_tracer {
     /* Gets the output for such an input. */
     void (*take)(struct program_tracer *self, uint32_t node,
                  const char *output);
+    /* Returns the changes that are suspect in such an input's step, as a bit
+     * for each enum sim_state_change_kind. */
+    unsigned (*suspects)(struct program_tracer *self, uint32_t node);
 };
 
 /* Where the debugger of a program is to stop. */

@@ -124,6 +124,7 @@ void declaration_put(struct sim_json_writer *line)
     sim_json_put_bool(line, "stays_alive", true);
     sim_json_put_bool(line, "calls", true);
     sim_json_put_bool(line, "watches_ends", true);
+    sim_json_put_bool(line, "watches_changes", shows);
     sim_json_put_bool(line, "prints_stack", true);
     sim_json_put_bool(line, "marks_prints", true);
     sim_json_put_bool(line, "debugs", true);

@@ -74,6 +74,12 @@ static enum exit_code find(struct isolated_work *self)
         diagnosis_make(scenario, &finding->options, &outcome);
     uint64_t step = take_statement(finding->stop, &diagnosis);
     uint64_t guilty_step = diagnosis.led_there ? diagnosis.step : 0;
+    /* The native kit stops at a crash, or else before the step. */
+    if (program_uses_native_kit(finding->options.simulation.node_type) &&
+        diagnosis.statement.kind != SIM_STATE_CHANGE_RAISE) {
+        free(finding->stop->function);
+        finding->stop->function = NULL;
+    }
     diagnosis_clear(&diagnosis);
     struct failure failure;
     failure_of(&failure, &outcome.result, false);

@@ -353,7 +353,7 @@ static bool needs_explanation(const struct test *test,
     return finding->id.type == FAILURE_VIOLATION ||
            finding->id.type == FAILURE_CONTRACT ||
            (finding->result == TEST_DEVIATES &&
-            program_declared(test->type).watches);
+            program_traces_changes(test->type));
 }
 
 /* Shrinks into a subfolder, so that the saved failures can be a corpus. A

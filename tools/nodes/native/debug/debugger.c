@@ -45,7 +45,8 @@ static char *script_with(const char *last)
                  "handle SIGSYS nostop noprint\n"
                  "attach %d\n",
                  getpid());
-    for (const struct object *at = stacks_objects(); at->path != NULL; at++) {
+    for (const struct loaded_file *at = stacks_objects(); at->path != NULL;
+         at++) {
         sim_text_add(&script,
                      "pipe add-symbol-file \"%s\" -o %#lx | cat >/dev/null\n",
                      at->path, at->bias);

@@ -1,12 +1,12 @@
 /* The call stacks of the server under test, and their source locations.
  *
- * libdw unwinds them, and addr2line names the locations. Both are used only
- * after a failure. Without the first, a stack has one frame; without the
- * second, or without debug information, it has no location. */
+ * They are used only after a failure. Without libdw, or without debug
+ * information, a stack has no location. */
 #ifndef NATIVE_STACKS_H
 #define NATIVE_STACKS_H
 
 #include "tools/nodes/native/linux/threads.h"
+#include "tools/symbols/unwind.h"
 
 #define STACK_MAX_CALLS 64u    /* Frames that a call_stack keeps. */
 #define STACK_MAX_LOCATIONS 8u /* Source lines that are reported. */
@@ -29,15 +29,11 @@ struct locations {
     size_t count;
 };
 
-/* A loaded ELF file. */
-struct object {
-    char *path;          /* NULL ends a list. */
-    uintptr_t from, end; /* The addresses that it occupies in memory. */
-    uintptr_t bias;      /* An address in memory minus that in the file. */
-};
-
 /* Returns the server's executable and libraries, as of the first call. */
-const struct object *stacks_objects(void);
+const struct loaded_file *stacks_objects(void);
+
+/* Returns whether one of those that are the user's was built with -g. */
+bool stacks_have_source(void);
 
 /* Returns the stack of a thread that has entered raftsim's code. If the thread
  * handles a signal, this is where the signal came. */

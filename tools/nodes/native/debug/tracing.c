@@ -10,20 +10,17 @@
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/debug/console.h"
 
-/* A mutex of glibc has the id of its owner at this index from its futex. */
-#define OWNER_OF_MUTEX 2
-
 /* A step reports only this number of calls, because each has to be unwound. */
 #define MAX_CALLS 64u
 
 static struct {
-    struct traced_io {
+    struct traced_item {
         const char *what;
-        uint32_t to;
+        uint64_t value;
         char *path;
         struct call_stack stack;
-    } calls[MAX_CALLS];
-    size_t n_calls;
+    } * items; /* The step's calls and changes of the state, in order. */
+    size_t n_items, capacity, n_calls;
     bool is_on;
 } tracing;
 
@@ -38,13 +35,22 @@ void tracing_take_input(const cJSON *input)
 void tracing_note_io(const char *what, uint32_t to, const char *path)
 {
     if (tracing.is_on && settings.state && tracing.n_calls < MAX_CALLS) {
-        tracing.calls[tracing.n_calls++] =
-            (struct traced_io){what, to, sim_strdup(path), stacks_of(current)};
+        tracing.n_calls++;
+        SIM_PUSH(tracing.items, tracing.n_items, tracing.capacity,
+                 (struct traced_item){what, to, sim_strdup(path),
+                                      stacks_of(current)});
     }
 }
 
+void tracing_note_change(const char *what, uint64_t value,
+                         const struct call_stack *stack)
+{
+    SIM_PUSH(tracing.items, tracing.n_items, tracing.capacity,
+             (struct traced_item){what, value, sim_strdup(""), *stack});
+}
+
 static void put_item(struct sim_json_writer *output, const char *what,
-                     uint32_t value, const char *text,
+                     uint64_t value, const char *text,
                      const struct locations *locations)
 {
     sim_json_open_object(output, NULL);
@@ -149,13 +155,13 @@ void tracing_report(struct sim_json_writer *output)
         return;
     }
     sim_json_open_list(output, "watched");
-    for (size_t i = 0; i < tracing.n_calls; i++) {
-        const struct traced_io *call = &tracing.calls[i];
-        struct locations locations = stacks_locate(&call->stack);
-        put_item(output, call->what, call->to, call->path, &locations);
-        free(call->path);
+    for (size_t i = 0; i < tracing.n_items; i++) {
+        const struct traced_item *item = &tracing.items[i];
+        struct locations locations = stacks_locate(&item->stack);
+        put_item(output, item->what, item->value, item->path, &locations);
+        free(item->path);
     }
-    tracing.n_calls = 0;
+    tracing.n_items = tracing.n_calls = 0;
     if (console_panic_stack()->count > 0) {
         struct locations locations = stacks_locate(console_panic_stack());
         put_item(output, "panic", false, console_panic(), &locations);

@@ -1,6 +1,7 @@
 /* When raftsim replays a failure, it asks for details of some steps (events).
  * This adds them to the step's output: the last lines that the server has
- * printed, where its threads wait, and where it crashes. */
+ * printed, where it changes its state, where its threads wait, and where it
+ * crashes. */
 #ifndef NATIVE_TRACING_H
 #define NATIVE_TRACING_H
 
@@ -15,6 +16,11 @@ void tracing_take_input(const cJSON *input);
 /* Notes the current thread's stack for a traced step. `what` is "send" (to node
  * `to`; `path` is ""), or "write" or "read" (of the file `path`; `to` is 0). */
 void tracing_note_io(const char *what, uint32_t to, const char *path);
+
+/* Notes a change of the Raft's state in a traced step, as the protocol's list
+ * "watched" has it. The stack may be empty. */
+void tracing_note_change(const char *what, uint64_t value,
+                         const struct call_stack *stack);
 
 /* Adds those details, under the key "watched", if this step is traced. */
 void tracing_report(struct sim_json_writer *output);

@@ -22,11 +22,17 @@
 /* The entries are compared with this number of the latest commands. */
 #define KEPT_COMMANDS 16u
 
+/* After glue_insist(), the glue is taken out of at most this many waits. */
+#define MAX_FORCED_WAITS 64u
+
 #define DIGITS "0123456789abcdef"
 
 static struct {
     struct description *socket;
     struct thread *reader; /* Thread that blocks in a read of it, or NULL. */
+    int reader_id;         /* The last such thread, or 0. */
+    bool has_order; /* Since it blocked, it has read more than "state". */
+    bool insists;   /* glue_insist() was called. */
     struct sim_text to_glue, from_glue;
     bool is_asked; /* The glue still owes a reply. */
     uint64_t from; /* First index of the latest request. */
@@ -47,9 +53,12 @@ static long read_glue(struct description *socket, void *data, size_t size)
     size = sim_min(size, glue.to_glue.size);
     bool blocks = size == 0 && (socket->flags & O_NONBLOCK) == 0;
     glue.reader = blocks ? current : NULL;
+    glue.reader_id = blocks ? current->id : glue.reader_id;
     if (size == 0) {
+        glue.has_order = false;
         return -EAGAIN;
     }
+    glue.has_order |= strspn(glue.to_glue.bytes, "state 0123456789\n") < size;
     memcpy(data, glue.to_glue.bytes, size);
     bytes_drop(&glue.to_glue, size);
     return (long)size;
@@ -109,6 +118,9 @@ bool glue_is_connected(void)
 
 void glue_end_invalid(const char *format, ...)
 {
+    if (glue.insists) {
+        _Exit(2);
+    }
     struct sim_text text = {0};
     va_list list;
     va_start(list, format);
@@ -208,6 +220,55 @@ static bool take_reply(void)
     return true;
 }
 
+struct thread *glue_thread(void)
+{
+    return glue.socket != NULL ? threads_find(glue.reader_id) : NULL;
+}
+
+/* The word of a free lock is 0, both in glibc and in Rust's library. */
+static void break_lock(struct thread *waiter)
+{
+    int *lock = pointer_to((uintptr_t)waiter->futex);
+    lock[0] = 0;
+    if (threads_find(lock[OWNER_OF_MUTEX]) != NULL) {
+        lock[OWNER_OF_MUTEX] = 0;
+    }
+    waiter->futex = NULL;
+}
+
+/* Runs the glue's thread until it waits for another line. */
+static void force_to_read(void)
+{
+    for (unsigned i = 0; i < MAX_FORCED_WAITS && glue.reader == NULL; i++) {
+        struct thread *thread = glue_thread();
+        if (thread == NULL) {
+            return;
+        }
+        if (thread->wait == WAITS_FOR_FUTEX) {
+            break_lock(thread);
+        }
+        threads_run_only(thread);
+    }
+}
+
+bool glue_insist(void)
+{
+    glue.insists = true;
+    glue.to_glue.size = 0;
+    /* Work on any other line may change the state. */
+    if (!glue.has_order) {
+        force_to_read();
+    }
+    glue.from_glue.size = 0;
+    glue.is_asked = false;
+    return glue.reader != NULL;
+}
+
+bool glue_insists(void)
+{
+    return glue.insists;
+}
+
 /* Zeros fill the number up to the line's size, if that is larger. */
 static char *ask(uint64_t from, size_t line_bytes)
 {
@@ -229,6 +290,9 @@ static char *ask(uint64_t from, size_t line_bytes)
         while (!threads_run()) {
         }
     }
+    if (glue.insists) {
+        force_to_read();
+    }
     return take_reply() ? glue.from_glue.bytes : NULL;
 }
 
@@ -236,7 +300,7 @@ char *glue_ask(uint64_t from)
 {
     assert(current == NULL);
     char *reply = ask(from, 0);
-    if (reply != NULL) {
+    if (reply != NULL && !glue.insists) {
         check_entries(reply);
     }
     return reply;

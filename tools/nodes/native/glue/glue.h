@@ -20,6 +20,15 @@ __attribute__((format(printf, 1, 2))) void glue_send(const char *format, ...);
  * the run if the entries show that the Raft truncates commands. */
 char *glue_ask(uint64_t from);
 
+/* Returns the glue's thread, or NULL if it is part of an event loop. */
+struct thread *glue_thread(void);
+
+/* Lets glue_ask() run only that thread, and break the locks that it waits for.
+ * That ruins the server, so it is only for a fork. Returns false if the thread
+ * cannot answer. */
+bool glue_insist(void);
+bool glue_insists(void); /* whether that was called */
+
 /* Call this after the server sends to a node. It interrupts the thread so that
  * the state is read at once, if that needs no other thread of the server. */
 void glue_note_send(void);

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/node.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
@@ -73,11 +74,22 @@ static const char *role_named(const char *name, size_t size)
     return known.roles[slot].role;
 }
 
+bool glue_role_number(const char *word, uint64_t *number)
+{
+    const char *role = role_named(word, strlen(word));
+    for (*number = 0; role != NULL && *number <= SIM_LEADER; ++*number) {
+        if (strcmp(role, sim_role_name((enum sim_role) * number)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void read_node_state(const char *line, struct glue_state *node)
 {
     size_t size = strcspn(line, " ");
     const char *at = line + size;
-    node->role = role_named(line, size);
+    node->role = glue_insists() ? strndup(line, size) : role_named(line, size);
     if (node->role == NULL || !read_number(&at, &node->term) ||
         !read_number(&at, &node->vote) || node->vote > machine.nodes ||
         !read_number(&at, &node->commit)) {

@@ -30,8 +30,13 @@ struct log {
 };
 
 /* Fills `node` with the glue's state, and `log` with the entries from the index
- * `from` on. Returns false if the glue is blocked or not ready. */
+ * `from` on. Returns false if the glue is blocked or not ready. After
+ * glue_insist(), the role is the glue's own word, because only raftsim knows
+ * what that means. */
 bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log);
+
+/* Translates such a word to an enum sim_role. Returns false if it is none. */
+bool glue_role_number(const char *word, uint64_t *number);
 
 void log_cut(struct log *log, size_t count); /* Keeps the first `count`. */
 void log_append(struct log *log, struct entry entry);

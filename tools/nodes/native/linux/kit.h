@@ -7,6 +7,7 @@
 /* A failed assertion is reported through kit_fail(). */
 #include <assert.h>
 #include <errno.h>
+#include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,6 +24,8 @@
 /* The program's memory is below this address, and the kit's is above it, also
  * in Linux's legacy layout, whose libraries begin at 0x2aaaaaaab000. */
 #define PROGRAM_END ((uintptr_t)0x2a << 40)
+
+#define TRAP_FLAG 0x100 /* in EFLAGS: a SIGTRAP follows each instruction */
 
 #define PROCESSORS 2 /* the simulated machine's number of CPUs */
 
@@ -66,6 +69,13 @@ struct hooks {
 
     /* raftsim has found the thread hanging. Prints its stack, and exits. */
     void (*dump_stack)(void);
+
+    /* The thread is about to run the program's code, with these registers.
+     * Unlike those above, this hook and the next may be NULL. */
+    void (*enter_program)(ucontext_t *context);
+
+    /* Gets each real signal first. Returns true if it has handled it. */
+    bool (*take_signal)(const siginfo_t *info, ucontext_t *context);
 };
 
 extern struct hooks hooks;

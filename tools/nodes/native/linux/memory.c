@@ -51,6 +51,7 @@ static struct {
     struct map *maps;
     size_t n_maps, maps_capacity;
     bool has_stored; /* This write-back has written a page. */
+    bool has_shared; /* The program has made a shared map of any kind. */
 } memory = {.next = FIRST_ADDRESS};
 
 static size_t in_pages(size_t size)
@@ -97,6 +98,42 @@ uint64_t memory_hash(void)
     }
     fclose(maps);
     return sim_hash_value(&hash);
+}
+
+/* A read of a page that is not resident would fill a hole of its file. */
+static bool unshare_range(char *data, size_t size)
+{
+    unsigned char *pages = sim_calloc(size / PAGE_BYTES, 1);
+    char *copy = mmap(NULL, size, PROT_READ | PROT_WRITE,
+                      MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    bool is_good = copy != MAP_FAILED && mincore(data, size, pages) == 0;
+    for (size_t at = 0; is_good && at < size; at += PAGE_BYTES) {
+        if ((pages[at / PAGE_BYTES] & 1) != 0) {
+            memcpy(copy + at, data + at, PAGE_BYTES);
+        }
+    }
+    free(pages);
+    return is_good && mremap(copy, size, size, MREMAP_MAYMOVE | MREMAP_FIXED,
+                             data) != MAP_FAILED;
+}
+
+bool memory_unshare(void)
+{
+    FILE *maps = memory.has_shared ? fopen("/proc/self/maps", "re") : NULL;
+    if (maps == NULL) {
+        return !memory.has_shared;
+    }
+    bool is_good = true;
+    for (char line[64]; fscanf(maps, " %63[^\n]%*[^\n]", line) == 1;) {
+        char *rest = NULL;
+        uintptr_t from = strtoul(line, &rest, 16);
+        uintptr_t end = strtoul(rest + 1, &rest, 16);
+        if (from < PROGRAM_END && rest[2] == 'w' && rest[4] == 's') {
+            is_good = is_good && unshare_range(pointer_to(from), end - from);
+        }
+    }
+    fclose(maps);
+    return is_good;
 }
 
 /* --- copies of files ------------------------------------------------------ */
@@ -365,6 +402,7 @@ SYSCALL(mmap, uintptr_t address, size_t size, int protection, int flags,
     if (size >= (allocates ? TOO_MANY_BYTES : LINUX_END)) {
         return -ENOMEM;
     }
+    memory.has_shared = memory.has_shared || (flags & MAP_SHARED) != 0;
     if ((flags & MAP_ANONYMOUS) != 0) {
         return map_real(&request, -1);
     }

@@ -5,7 +5,6 @@
 #include "tools/nodes/native/linux/signals.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define TRAP_FLAG 0x100     /* in EFLAGS: a SIGTRAP follows each instruction */
 #define MAX_LAP 1024u       /* instructions in a lap */
 #define TICKS_PER_PROOF 16u /* A long computation pays for each attempt. */
 #define POLLS_PER_LAP 1000u /* for threads_poll(), since a lap is slow */

@@ -84,7 +84,15 @@ void threads_enter(const mcontext_t *registers)
     memcpy(context.uc_mcontext.gregs, registers->gregs,
            (REG_RIP + 1) * sizeof(greg_t));
     context.uc_mcontext.gregs[REG_CSGSFS] = USER_CODE_SEGMENT;
-    threads__return(&context, current->tls);
+    if (hooks.enter_program != NULL) {
+        hooks.enter_program(&context);
+    }
+    threads_continue(&context);
+}
+
+void threads_continue(const ucontext_t *context)
+{
+    threads__return(context, current->tls);
 }
 
 void threads_yield(void)

@@ -16,6 +16,9 @@
 
 #define ERESTARTSYS 512 /* becomes EINTR, or with SA_RESTART a new attempt */
 
+/* A mutex of glibc has the id of its owner at this index from its futex. */
+#define OWNER_OF_MUTEX 2
+
 enum wait {
     RUNS, /* running, or ready to run */
     SLEEPS,
@@ -85,6 +88,9 @@ struct thread *threads_start(void (*function)(void *argument), void *argument);
 
 /* Jumps into the program's code in this thread, with these registers. */
 _Noreturn void threads_enter(const mcontext_t *registers);
+
+/* The same with the whole context of a signal, whose handler is abandoned. */
+_Noreturn void threads_continue(const ucontext_t *context);
 
 /* --- for a thread --------------------------------------------------------- */
 

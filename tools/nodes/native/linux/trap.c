@@ -113,6 +113,9 @@ static void handle_kit_fault(const siginfo_t *info, greg_t *registers)
 static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
 {
     greg_t *registers = context->uc_mcontext.gregs;
+    if (hooks.take_signal != NULL && hooks.take_signal(info, context)) {
+        return;
+    }
     if (info->si_signo == SIGWINCH) {
         handle_stack_request(tls != kit_tls, context);
         return;
@@ -129,6 +132,9 @@ static void handle_signal(siginfo_t *info, ucontext_t *context, uintptr_t tls)
         handle_syscall(info->si_syscall, context);
     } else if (info->si_code != SI_KERNEL || !emulate_rdtsc(registers)) {
         signals_deliver(info, context);
+    }
+    if (hooks.enter_program != NULL) {
+        hooks.enter_program(context);
     }
 }
 
