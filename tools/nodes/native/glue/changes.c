@@ -81,7 +81,8 @@ static struct sample sample_of(const struct preview *state, size_t position)
         return (struct sample){position, .is_readable = false};
     }
 
-    const struct preview *before = &changes.before, *after = &changes.after;
+    const struct preview *before = &changes.before;
+    const struct preview *after = &changes.after;
     uint64_t old_term = term_at(before, changes.index);
     uint64_t new_term = term_at(after, changes.index);
     uint64_t term = term_at(state, changes.index);
@@ -128,7 +129,8 @@ static void add_sample(size_t position)
 static void bisect(void)
 {
     for (size_t at = 0; at + 1 < changes.n_samples;) {
-        const struct sample *low = &changes.samples[at], *high = low + 1;
+        const struct sample *low = &changes.samples[at];
+        const struct sample *high = low + 1;
         if (differ(low, high) && high->position > low->position + 1) {
             add_sample((low->position + high->position) / 2);
         } else {
