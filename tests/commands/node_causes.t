@@ -98,6 +98,13 @@ Without debug information, the address tells them apart.
   "printed":[{"node":1,"lines":["29996","29997","29998","29999","30000","ZEROS..."],"steps":[2,2,2,2,2,2]
   [3]
 
+## With the Python kit, an assertion has its node and its stack (all)
+
+  $ cp ../tools/nodes/python/example/*.py .
+  $ sed -i 's/^    def campaign.*/&\n        assert False, self.term/' my_raft.py
+  $ cause --node my_node.py | sed 's/py:[0-9]*/py:N/'
+  crashed: AssertionError in my_raft.py:N|node 1|campaign
+
 ## With the Python kit, a test ends at the first hang, and shows its stack and its lines (long)
 
   $ cp ../tools/nodes/python/example/*.py .

@@ -8,6 +8,7 @@ tools_units += files(
   'test_log.c',
   'test_output.c',
   'test_suspicion.c',
+  'test_traceback.c',
   'test_view.c',
   'test_view_assignments.c',
   'view_harness.c',

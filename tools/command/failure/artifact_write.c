@@ -293,6 +293,24 @@ static void put_root_cause(struct sim_json_writer *writer,
     sim_json_close_object(writer);
 }
 
+/* Writes where a program has crashed or hung, for people who read the file. */
+static void put_program_stack(struct sim_json_writer *writer,
+                              const struct traceback *stack)
+{
+    if (stack->n_frames == 0) {
+        return;
+    }
+    sim_json_open_list(writer, "stack");
+    for (size_t i = 0; i < stack->n_frames; i++) {
+        const struct traceback_frame *frame = &stack->frames[i];
+        char *text = sim_format("%s, in %s", traceback_location(frame).text,
+                                frame->function);
+        sim_json_put_text(writer, NULL, text);
+        free(text);
+    }
+    sim_json_close_list(writer);
+}
+
 /* Writes the decisions, unless they are too long to be read back. The run is
  * then repeated from its seed. */
 static void put_decisions(struct sim_json_writer *writer,
@@ -341,6 +359,8 @@ char *artifact_save(const char *directory, const char *file,
     if (repeats && root_cause.step > 0) {
         put_root_cause(&writer, &root_cause);
     }
+    put_program_stack(&writer,
+                      &program_notes(options->simulation.node_type)->stack);
     sim_json_open_list(&writer, "faults");
     if (tail.faults.size > 0) {
         sim_json_put_raw(&writer, NULL, tail.faults.text, tail.faults.size);

@@ -464,8 +464,8 @@ bool program_child_ask(struct program_child *child, const char *text,
 {
     child->states_error = false;
     child->last_function[0] = '\0';
-    traceback_clear(&child->stack);
     if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
+        traceback_clear(&child->stack);
         read_output(child);
     }
     if (child->size > child->n_consumed) {

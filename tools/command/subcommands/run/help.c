@@ -113,6 +113,8 @@ static const struct help_line json[] = {
                   "no_leader, no_commit, follower_behind, never_caught_up, "
                   "no_write_served, old_leader or keeps_exiting"},
     {"headline", "beside contract, if that describes a defect of the Raft"},
+    {"diagnosis", "the stack of a crash or a hang, and what the nodes printed "
+                  "last, as for 'raftsim explain'"},
     {"remarks", "each with a permanent id, a pointer into the scenario and a "
                 "text; if --strict fails a single run for them, verdict is "
                 "tested_nothing"},
