@@ -11,20 +11,17 @@ from typing import Any
 from .scheduler import scheduler
 
 
-class Prints(io.RawIOBase):
-    """Standard error. A line that is shown begins with the node and its clock."""
+class Prints(FileIO):
+    """/dev/null, whose writes may go to standard error instead. A line that is shown
+    begins with the node and its clock."""
 
     node = 0  # the id of this node
     is_shown = bool(os.environ.get("RAFTSIM_PRINTS"))
     is_sent = False  # whether raftsim has asked for the prints
-    nowhere = FileIO(os.devnull, "w")
     is_mid_line = False  # the last write did not end its line
 
-    def writable(self) -> bool:
-        return True
-
     def fileno(self) -> int:
-        return 2 if self.is_shown else self.nowhere.fileno()
+        return 2 if self.is_shown else super().fileno()
 
     def close(self) -> None:
         """Does nothing, because all log files share this stream."""
@@ -42,7 +39,7 @@ class Prints(io.RawIOBase):
         return len(data)
 
 
-raw: Any = Prints()
+raw: Any = Prints(os.devnull, "w")
 
 
 def stream() -> Any:  # returns a new text stream for stdout, stderr or a log file
