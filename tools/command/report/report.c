@@ -402,11 +402,25 @@ static void print_verdict(FILE *out, const struct report *report)
     }
 }
 
+/* Leaves of the source only the statement, so that the stack fits a screen. */
+static void keep_only_own_line(struct diagnosis_location *location)
+{
+    for (size_t i = 0; i < location->n_frames; i++) {
+        struct diagnosis_frame *frame = &location->frames[i];
+        if (frame->n_source > 0) {
+            frame->source += frame->line - frame->source_from;
+            frame->source_from = frame->line;
+            frame->n_source = i == 0 ? 1 : 0;
+        }
+    }
+}
+
 /* Prints the last lines of a program, and where it has crashed or hung. */
 static void print_notes(FILE *out, const struct report *report)
 {
     struct diagnosis diagnosis = diagnosis_of_notes(
         report->options->simulation.node_type, &report->outcome->result);
+    keep_only_own_line(&diagnosis.statement.location);
     diagnosis_print_statement(&diagnosis, out);
     const struct sim_result *result = &report->outcome->result;
     if (report->is_short && result->verdict == SIM_VERDICT_CONTRACT &&
