@@ -5,6 +5,7 @@
 
 #include "sim/base/numbers.h"
 #include "sim/world/cluster_internal.h"
+#include "sim/world/node_calls.h"
 
 /* What a SIM_QUEUE_HOST is for. Its `b` is this, plus TASKS times the
  * incarnation. */
@@ -140,9 +141,9 @@ bool host__defer_snapshot(struct sim_cluster *cluster, uint32_t node,
         memcpy(host->image, input->snapshot.image, size);
         host->state.snapshot.snapshot.image = host->image;
     }
-    cluster->calling = node;
+    cluster__begin_call(cluster, node, SIM_FUNCTION_STEP);
     cluster->type->begin_snapshot(machine->node, size);
-    cluster->calling = SIM_NONE;
+    cluster__end_call(cluster);
     plan(cluster, node, TASK_SNAPSHOT, end_us);
     return true;
 }
