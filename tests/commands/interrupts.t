@@ -54,9 +54,9 @@ A signal ends each command whatever its node does, and leaves no process behind.
 ## An adapter that hangs is not called broken
 
   $ scenario '"faults": [{"at": "400ms", "crash": "leader", "for": "200ms"}]' >y.json
-  $ STRANGE=hang in_background raftsim run y.json --node ../build/tests/dies.so &>out
+  $ RAFTSIM_PRINTS=1 RAFTSIM_STEP_SECONDS=9999 STRANGE=hang in_background raftsim run y.json --node ../build/tests/dies.so &>out
   $ await grep -q hangs out; interrupt TERM 2>/dev/null
   [143]
   $ cat out
-  hangs
+  node 2, step 235: hangs
   raftsim: interrupted while a node was busy

@@ -150,9 +150,9 @@ It dies at its third entry. With twenty, shrinking could go on until its time is
   $ save
   [3]
   $ pick ', seed |^To (reproduce|shrink)' <out
-  crash.json, seed 1: killed by SIGKILL
-  crash.json, seed 2: killed by SIGKILL
-  crash.json, seed 3: killed by SIGKILL
+  crash.json, seed 1: killed by SIGKILL (node 3, step 287)
+  crash.json, seed 2: killed by SIGKILL (node 2, step 281)
+  crash.json, seed 3: killed by SIGKILL (node 3, step 221)
   To reproduce the first failure: raftsim run crash.json --seed 1 --node ../build/tests/dies.so
   To shrink the first failure: raftsim shrink f/crash-1.json
   $ grep -c '"node": ".*/dies.so"' f/crash-1.json
@@ -209,4 +209,4 @@ An exit without a signal is saved, but not shrunk.
 
   $ unless_sanitized
   $ STRANGE=memory refused raftsim sweep crash.json --seeds 1..1 -j 1 --max-memory 256MiB --node $dies | pick -o 'reached the limit.*'
-  reached the limit on its own memory, which holds the nodes too; raise --max-memory:
+  reached the limit on its own memory, which holds the nodes too; raise --max-memory above 256MiB, or look for a leak

@@ -21,6 +21,7 @@ subdir('view')
 command_sources = [samples, view_sources]
 subdir('cli')
 subdir('process')
+subdir('guard')
 subdir('schema')
 subdir('history')
 subdir('program')

@@ -9,6 +9,8 @@
 
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/guard.h"
+#include "tools/command/load/node.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 
@@ -55,13 +57,16 @@ int main(int argc, char **argv)
 {
     signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
     signal(SIGCHLD, SIG_DFL); /* ignored, it hides how a child has ended */
-    enum exit_code code = run_named_command(argc, argv);
+    enum exit_code code = node_prepare_process(argv)
+                              ? run_named_command(argc, argv)
+                              : EXIT_BAD_INPUT;
     bool failed = ferror(stdout) != 0;
     const char *reason = "write error";
     if (fflush(stdout) != 0) {
         failed = true;
         reason = strerror(errno);
     }
+    guard_finish();
     /* A command that reported the write error returned such a code. */
     if (!failed || code >= EXIT_BAD_INPUT) {
         return (int)code;

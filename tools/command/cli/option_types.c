@@ -200,7 +200,17 @@ static bool read_size(const struct option_row *row, const char *text,
                           "least");
 }
 
-const struct option_type option_size = {.read = read_size};
+static void write_size(const void *field, struct strvec *values)
+{
+    uint64_t bytes = *(const uint64_t *)field;
+    if (bytes % (1u << 20) != 0) {
+        strvec_add(values, "%" PRIu64 "B", bytes);
+    } else if (bytes > 0) {
+        strvec_add(values, "%" PRIu64 "MiB", bytes >> 20);
+    }
+}
+
+const struct option_type option_size = {.read = read_size, .write = write_size};
 
 static bool read_share(const struct option_row *row, const char *text,
                        void *field)

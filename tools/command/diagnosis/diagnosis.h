@@ -44,6 +44,8 @@ struct diagnosis_statement {
     struct diagnosis_location preemption;
     /* Where a lost change was written to disk, and read after the restart. */
     struct diagnosis_location write, read;
+    /* Where the memory that it misuses was freed, and allocated. */
+    struct diagnosis_location freed, allocated;
 };
 
 /* A group of threads that wait, panic or catch an exception at one line. */

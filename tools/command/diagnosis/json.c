@@ -79,6 +79,8 @@ static void put_statement(struct sim_json_writer *json,
     put_location(json, "reply", &statement->reply, &statement->reply_decision);
     put_location(json, "write", &statement->write, NULL);
     put_location(json, "read", &statement->read, NULL);
+    put_location(json, "freed", &statement->freed, NULL);
+    put_location(json, "allocated", &statement->allocated, NULL);
     sim_json_close_object(json);
 }
 
@@ -120,7 +122,8 @@ void diagnosis_put(struct sim_json_writer *json,
                    const struct diagnosis *diagnosis)
 {
     if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0 &&
-        diagnosis->n_printed == 0 && diagnosis->clue == NULL) {
+        diagnosis->n_printed == 0 && diagnosis->clue == NULL &&
+        diagnosis->statement.location.text == NULL) {
         return;
     }
     sim_json_open_object(json, "diagnosis");
@@ -128,7 +131,8 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "rule", diagnosis->rule);
     json_put_if_any(json, "clue", diagnosis->clue);
     json_put_if_any(json, "exchange", diagnosis->exchange);
-    if (diagnosis->node != SIM_NONE) {
+    if (diagnosis->node != SIM_NONE ||
+        diagnosis->statement.location.text != NULL) {
         sim_json_put_bool(json, "led_there", diagnosis->led_there);
         sim_json_put_number(json, "node", diagnosis->node);
         sim_json_put_number(json, "step", diagnosis->step);
@@ -231,7 +235,9 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
         .reply = read_location(memory, reply),
         .reply_decision = read_location(memory, json_member(reply, "decision")),
         .write = read_location(memory, json_member(object, "write")),
-        .read = read_location(memory, json_member(object, "read"))};
+        .read = read_location(memory, json_member(object, "read")),
+        .freed = read_location(memory, json_member(object, "freed")),
+        .allocated = read_location(memory, json_member(object, "allocated"))};
 }
 
 static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,

@@ -1,4 +1,6 @@
 command_sources += files(
+  'crash.c',
+  'crash_report.c',
   'diagnosis.c',
   'json.c',
   'notes.c',

@@ -2,7 +2,9 @@
  * run, so a step that does not end is not waited for again. */
 #include "tools/command/program/notes.h"
 
+#include "tools/command/diagnosis/crash.h"
 #include "tools/command/diagnosis/internal.h"
+#include "tools/command/guard/guard.h"
 
 static void add_printed(struct diagnosis *diagnosis,
                         const struct program_notes *notes)
@@ -62,6 +64,7 @@ void diagnosis__add_notes(struct diagnosis *diagnosis,
     if (result->verdict == SIM_VERDICT_AS_EXPECTED && !result->violated) {
         return;
     }
+    crash_add_printed(diagnosis, guard_record());
     if (diagnosis->n_printed == 0 && notes->printed != NULL) {
         add_printed(diagnosis, notes);
     }

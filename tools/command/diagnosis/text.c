@@ -66,6 +66,8 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
     print_location("", &statement->reply_decision, false, out);
     print_location("", &statement->write, true, out);
     print_location("", &statement->read, true, out);
+    print_location("", &statement->freed, true, out);
+    print_location("", &statement->allocated, false, out);
 }
 
 static bool is_stuck_on_holder(const struct diagnosis_thread *thread)

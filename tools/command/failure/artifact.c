@@ -137,9 +137,11 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     const char *text = text_of(json, failure, "text");
     const char *check = newer_text_of(json, failure, "check");
     const char *rule = newer_text_of(json, failure, "rule");
-    if (what != NULL && kind != NULL && text != NULL && check != NULL &&
-        rule != NULL) {
+    const char *site = newer_text_of(json, failure, "site");
+    if (what != NULL && kind != NULL && site != NULL && text != NULL &&
+        check != NULL && rule != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
+        failure_read_site(&artifact->failure, site);
         /* Since this version, the check says how a program has failed. */
         if (artifact->machine_version < 5) {
             failure_read_old_message(&artifact->failure, text);

@@ -8,8 +8,9 @@
  *   machine_version    with "node": the version of the simulated machine
  *   binary             the node's build, if its program names one
  *   max_steps, max_time_us  the run's limits, if it had any
- *   failure            "what", "check", "kind" and "rule" (failure.h), and
- *                      the "text" of this one failure
+ *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
+ *                      and the "text" of this one failure
+ *   diagnosis          the stack of an adapter that died, for people to read
  *   steps, time_us, hash  the length and the hash of the whole run
  *   guilty             the first "step" to break a "rule" of Raft, if known
  *   rate               how often other seeds failed, if `test` measured it
@@ -28,6 +29,8 @@
 #include "tools/command/failure/rate.h"
 #include "tools/command/failure/root_cause.h"
 #include "tools/command/runner/runner.h"
+
+struct diagnosis;
 
 #define ARTIFACT_FORMAT "raftsim failure 1"
 
@@ -70,7 +73,8 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
                                const struct input_text *text, uint64_t seed,
                                const struct runner_options *limits,
                                const struct failure *failure,
-                               const char *message, const char *last_steps);
+                               const char *message, const char *last_steps,
+                               const struct diagnosis *diagnosis);
 
 /* Adds a rate to the file at `path`, or prints why it cannot. */
 void artifact_add_rate(const char *path, const struct rate *rate);

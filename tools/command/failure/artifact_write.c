@@ -16,6 +16,7 @@
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/program/notes.h"
@@ -236,6 +237,7 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     json_put_if_any(writer, "check", failure->check);
     sim_json_put_text(writer, "kind", failure->kind);
     json_put_if_any(writer, "rule", failure->rule);
+    json_put_if_any(writer, "site", failure->site);
     sim_json_put_text(writer, "text", text);
     sim_json_close_object(writer);
 }
@@ -380,12 +382,14 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
                                const struct input_text *text, uint64_t seed,
                                const struct runner_options *limits,
                                const struct failure *failure,
-                               const char *message, const char *last_steps)
+                               const char *message, const char *last_steps,
+                               const struct diagnosis *diagnosis)
 {
     struct trace_tail tail = {.base.line = add_lines};
     struct sim_json_writer writer = {.text = NULL};
     add_lines(&tail.base, last_steps, strlen(last_steps));
     put_header(&writer, file, seed, limits, failure, message);
+    diagnosis_put(&writer, diagnosis);
     put_last_steps(&tail, &writer);
     put_scenario(&writer, text, seed);
     clear_tail(&tail);

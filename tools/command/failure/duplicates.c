@@ -14,6 +14,7 @@ static struct duplicate_group *find(struct duplicates *duplicates,
     for (size_t i = 0; i < duplicates->count; i++) {
         struct duplicate_group *group = &duplicates->groups[i];
         if (strcmp(group->path, path) == 0 &&
+            strcmp(group->failure.site, failure->site) == 0 &&
             strcmp(failure_name(&group->failure), failure_name(failure)) == 0 &&
             strcmp(failure_identifier(&group->failure),
                    failure_identifier(failure)) == 0) {
@@ -86,8 +87,8 @@ void duplicates_clear(struct duplicates *duplicates)
 
 static char *enough_line(const char *path, const struct failure *failure)
 {
-    return sim_format("\n%s\t%s\t%s\n", path, failure_name(failure),
-                      failure_identifier(failure));
+    return sim_format("\n%s\t%s\t%s%s\n", path, failure_name(failure),
+                      failure_identifier(failure), failure->site);
 }
 
 void duplicates_announce_enough(const char *path, const struct failure *failure)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"
 
 /* These texts are never NULL. */
@@ -13,6 +14,7 @@ static const size_t texts[] = {
     offsetof(struct failed_run, detail),
     offsetof(struct failed_run, unmet),
     offsetof(struct failed_run, last_steps),
+    offsetof(struct failed_run, diagnosis),
     offsetof(struct failed_run, repro_command),
 };
 
@@ -47,6 +49,23 @@ void failed_run_set(char **field, char *text)
     }
 }
 
+void failed_run_set_diagnosis(struct failed_run *run,
+                              const struct diagnosis *diagnosis)
+{
+    struct sim_json_writer json = {.text = NULL};
+    sim_json_open_object(&json, NULL);
+    diagnosis_put(&json, diagnosis);
+    failed_run_set(&run->diagnosis, json_finish(&json));
+}
+
+struct diagnosis failed_run_diagnosis(const struct failed_run *run)
+{
+    cJSON *object = cJSON_Parse(run->diagnosis);
+    struct diagnosis diagnosis = diagnosis_read(object);
+    cJSON_Delete(object);
+    return diagnosis;
+}
+
 bool failed_run_same_end(const struct failed_run *a, const struct failed_run *b)
 {
     return strcmp(a->id.what, b->id.what) == 0 &&
@@ -73,9 +92,12 @@ char *failed_run_save(const struct failed_run *run,
     struct runner_options limits = {
         .simulation = run_request_simulation(request), .node = request->node};
     limits.simulation.node_type = request->type;
-    return artifact_save_unrecorded(request->failures, path, text, run->seed,
-                                    &limits, &run->id, run->problem,
-                                    run->last_steps);
+    struct diagnosis diagnosis = failed_run_diagnosis(run);
+    char *saved_path = artifact_save_unrecorded(
+        request->failures, path, text, run->seed, &limits, &run->id,
+        run->problem, run->last_steps, &diagnosis);
+    diagnosis_clear(&diagnosis);
+    return saved_path;
 }
 
 char *failed_run_path_in(const struct failed_run *run, const char *folder,

@@ -5,6 +5,7 @@
 
 #include "sim/check/stall_kind.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/runner/request.h"
 
@@ -30,9 +31,10 @@ struct failed_run {
     enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
     char *problem;             /* One line: "... was violated in step 8". */
     char *headline;            /* Short title of a violation. */
-    char *detail;        /* A violation in full, or how two runs differ. */
+    char *detail;        /* A violation, a difference or a stack in full. */
     char *unmet;         /* Message of the last unmet expectation. */
     char *last_steps;    /* Lines of the trace before a death. */
+    char *diagnosis;     /* That of a death, as JSON. */
     char *repro_command; /* Command that reproduces the run. */
     char *saved_path;    /* Path of the saved failure, or NULL. */
 };
@@ -45,6 +47,11 @@ struct failed_run failed_run_copy(const struct failed_run *run);
 
 /* Frees a run's text `*field`, which then owns `text`. NULL changes nothing. */
 void failed_run_set(char **field, char *text);
+
+/* Store and return `run->diagnosis`. The caller clears what is returned. */
+void failed_run_set_diagnosis(struct failed_run *run,
+                              const struct diagnosis *diagnosis);
+struct diagnosis failed_run_diagnosis(const struct failed_run *run);
 
 /* Returns whether two runs have the same `id.what`, `hash` and `steps`. */
 bool failed_run_same_end(const struct failed_run *a,

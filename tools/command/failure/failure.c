@@ -49,6 +49,11 @@ bool failure_is_hung_program(const struct failure *failure)
     return strcmp(failure->check, PROGRAM_HUNG) == 0;
 }
 
+bool failure_is_slow_run(const struct failure *failure)
+{
+    return failure_is_hang(failure) && failure->site[0] == '\0';
+}
+
 enum exit_code failure_exit_code(enum failure_type type)
 {
     if (type == FAILURE_CONTRACT || type == FAILURE_NOT_REPEATABLE ||
@@ -112,12 +117,31 @@ bool failure_equal(const struct failure *a, const struct failure *b)
         return true;
     }
     if (strcmp(a->what, b->what) != 0 ||
+        (both_known(a->site, b->site) && strcmp(a->site, b->site) != 0) ||
         (both_known(a->rule, b->rule) && strcmp(a->rule, b->rule) != 0)) {
         return false;
     }
     return both_known(a->check, b->check)
                ? strcmp(a->check, b->check) == 0
                : !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
+}
+
+/* Returns a copy whose site lacks each "@log.c:31". */
+static struct failure without_lines(const struct failure *failure)
+{
+    struct failure copy = *failure;
+    for (char *at = copy.site; (at = strchr(at, '@')) != NULL;) {
+        const char *rest = at + strcspn(at, " ");
+        memmove(at, rest, strlen(rest) + 1);
+    }
+    return copy;
+}
+
+bool failure_equal_after_edit(const struct failure *a, const struct failure *b)
+{
+    const struct failure first = without_lines(a);
+    const struct failure second = without_lines(b);
+    return failure_equal(&first, &second);
 }
 
 const char *failure_name(const struct failure *failure)
@@ -182,6 +206,10 @@ const char *failure_unshrinkable(const struct failure *failure,
     if (type == FAILURE_STEP_LIMIT || type == FAILURE_TIME_LIMIT) {
         return "there is nothing to shrink, because the run did not fail: it "
                "was stopped at a limit";
+    }
+    if (failure_is_hang(failure)) {
+        return "cannot shrink this failure, because each try would wait for "
+               "the node that hangs";
     }
     if (type == FAILURE_DIED && failure->death != DEATH_SIGNAL) {
         return "cannot shrink this failure, because the node ended its process "

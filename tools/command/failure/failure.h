@@ -18,6 +18,9 @@
  * "contract.program_crashed: " plus error and place, "KeyError in raft.py:120".
  * Older files have "contract.step_refused_input", which matches every crash.
  *
+ * The death of an adapter also has a site: its error and its place, as in
+ * "crash in term_at@log.c:31". Older files lack it, and match every site.
+ *
  * An unmet "/expect/keeps_rules" also names the rule of Raft that was broken.
  * If a file lacks that name, the failure matches every rule.
  */
@@ -34,6 +37,7 @@
 
 #define FAILURE_WHAT_SIZE 48u /* Bytes for `what` and `rule`. */
 #define FAILURE_CHECK_SIZE 96u
+#define FAILURE_SITE_SIZE 384u
 #define FAILURE_KIND_SIZE 1024u
 #define FAILURE_TEXT_SIZE (FAILURE_WHAT_SIZE + FAILURE_KIND_SIZE + 2)
 
@@ -88,6 +92,7 @@ struct failure {
     char check[FAILURE_CHECK_SIZE];
     char kind[FAILURE_KIND_SIZE]; /* Detail, such as "killed by SIGSEGV". */
     char rule[FAILURE_WHAT_SIZE]; /* Broken rule of Raft ("one_vote"), or "". */
+    char site[FAILURE_SITE_SIZE]; /* Where an adapter died, or "". */
     bool is_crash;                /* The node is a program, and has crashed. */
     bool may_be_any_crash;        /* From an old file; equals every crash. */
     struct failure_expectation unmet[SIM_MAX_UNMET]; /* Missed expectations. */
@@ -111,6 +116,9 @@ bool failure_is_hang(const struct failure *failure);
 /* Returns whether a step of a program did not end. */
 bool failure_is_hung_program(const struct failure *failure);
 
+/* Returns whether it was killed so, and no single step is known to hang. */
+bool failure_is_slow_run(const struct failure *failure);
+
 /* Returns the unmet expectation that stands for the result: a broken rule, or
  * else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);
@@ -121,6 +129,9 @@ const char *failure_message(const struct sim_result *result);
 /* Returns whether the same thing went wrong, as far as is known. An empty
  * check, kind or rule matches any. */
 bool failure_equal(const struct failure *a, const struct failure *b);
+
+/* Like failure_equal(), for a Raft whose lines an edit may have moved. */
+bool failure_equal_after_edit(const struct failure *a, const struct failure *b);
 
 /* Returns one word: the rule that was broken, or else `what`. */
 const char *failure_name(const struct failure *failure);
@@ -144,6 +155,9 @@ void failure_remark_allowed(const struct failure *failure,
 /* Reads a failure from the texts in a file or in a worker's line. */
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule);
+
+/* Adds the site from such a source, which may be "". */
+void failure_read_site(struct failure *failure, const char *site);
 
 /* Like failure_read(), for a report, which has failure_identifier() in place of
  * check and kind. */

@@ -219,6 +219,12 @@ void failure_read(struct failure *failure, const char *what, const char *check,
     }
 }
 
+void failure_read_site(struct failure *failure, const char *site)
+{
+    snprintf(failure->site, sizeof failure->site, "%s", site);
+    terminal_make_plain(failure->site, TERMINAL_ONE_LINE);
+}
+
 void failure_read_identifier(struct failure *failure, const char *what,
                              const char *identifier, const char *rule)
 {

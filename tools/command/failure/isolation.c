@@ -1,13 +1,19 @@
 #include "tools/command/failure/isolation.h"
 
 #include <inttypes.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
+#include <unistd.h>
 
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
 
@@ -29,13 +35,11 @@ static long status_of(const char *key)
     return number;
 }
 
-/* Threads that an adapter started when it was loaded do not survive a fork. */
 bool isolation_is_needed(const struct runner_options *options)
 {
     return !node_is_builtin(options->node) &&
            !program_is_type(options->simulation.node_type) &&
-           getenv(POOL_WORKER_VARIABLE) == NULL &&
-           status_of("TracerPid:") == 0 && status_of("Threads:") <= 1;
+           getenv(POOL_WORKER_VARIABLE) == NULL && status_of("TracerPid:") == 0;
 }
 
 bool isolation_is_needed_for(const struct artifact *artifact,
@@ -50,13 +54,12 @@ bool isolation_is_needed_for(const struct artifact *artifact,
 struct child_task {
     struct child_work base;
     struct isolated_work *work;
-    struct sim_whereabouts *position; /* in shared memory */
 };
 
 static int work_isolated(struct child_work *self)
 {
     struct child_task *isolated = (struct child_task *)self;
-    death_note_in(isolated->position);
+    guard_report_to_parent();
     enum exit_code code = isolated->work->run(isolated->work);
     if ((fflush(NULL) != 0 || ferror(stdout) != 0) && code < EXIT_BAD_INPUT) {
         fputs("raftsim: cannot write standard output\n", stderr);
@@ -65,17 +68,90 @@ static int work_isolated(struct child_work *self)
     return (int)code;
 }
 
-/* Waits for the child, and passes on a signal that only this process got. */
-static void wait_for(struct child *child)
+/* Without --max-memory, a leak must still not take the machine. */
+static bool is_memory_full(struct watchdog *watchdog)
 {
+    uint64_t limit = child_own_memory_limit();
+    if (limit == 0) {
+        limit = (uint64_t)sysconf(_SC_PHYS_PAGES) / 2 *
+                (uint64_t)sysconf(_SC_PAGESIZE);
+    }
+    return watchdog_finds_memory_full(watchdog, limit);
+}
+
+/* Waits for the child, and passes on a signal that only this process got. */
+static struct child_end run_in_child(struct child_task *task,
+                                     const struct crash_file *file)
+{
+    struct child child;
+    child_start(&child, &(struct child_options){.work = &task->base,
+                                                .crash_file = file});
+    struct watchdog watchdog = {.record = file->record, .process = child.pid};
     bool passed_on = false;
-    while (!child_wait(child, CHILD_TURN_US)) {
+    while (!child_wait(&child, CHILD_TURN_US)) {
         if (runner_is_interrupted() && !passed_on) {
-            passed_on = kill(child->pid, SIGTERM) == 0;
+            passed_on = kill(child.pid, SIGTERM) == 0;
+        }
+        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0))) {
+            child_finish(&child, CHILD_SILENT);
+        } else if (is_memory_full(&watchdog)) {
+            kill(child.pid, SIGKILL);
         }
     }
-    child_finish(child, CHILD_STOPPED);
+    child_finish(&child, CHILD_STOPPED);
+    return child.end;
 }
+
+/* --- a thread in place of a process --------------------------------------- */
+
+#define THREAD_TURN_NS 2000000
+
+struct thread_task {
+    struct child_task *task;
+    struct child_end end;
+    _Atomic bool has_ended;
+};
+
+static void *work_in_thread(void *data)
+{
+    struct thread_task *thread = data;
+    guard_confine_to_thread(&thread->end, &thread->has_ended);
+    thread->end.code = work_isolated(&thread->task->base);
+    thread->end.returned = true;
+    guard_leave_thread();
+    thread->has_ended = true;
+    return NULL;
+}
+
+/* The threads that an adapter has started, as Go's runtime does, would not
+ * survive a fork. So the work gets a thread, which stops for ever if it dies.
+ */
+static struct child_end run_in_thread(struct child_task *task)
+{
+    struct crash_record *record = crash_record_own();
+    struct watchdog watchdog = {.record = record, .process = getpid()};
+    struct thread_task thread = {
+        task, {.kind = CHILD_EXITED, .complaint = "", .record = record}, false};
+    pthread_t id;
+    if (pthread_create(&id, NULL, work_in_thread, &thread) != 0) {
+        return (struct child_end){.kind = CHILD_NOT_STARTED};
+    }
+    pthread_detach(id);
+
+    while (!thread.has_ended) {
+        nanosleep(&(struct timespec){.tv_nsec = THREAD_TURN_NS}, NULL);
+        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0))) {
+            thread.end.kind = CHILD_SILENT;
+            break;
+        }
+        if (is_memory_full(&watchdog)) {
+            pthread_kill(id, SIGABRT);
+        }
+    }
+    return thread.end;
+}
+
+/* --- both ----------------------------------------------------------------- */
 
 /* Ends this process too if the child died of a signal from outside. */
 static void follow_signal(const struct child_end *end)
@@ -91,48 +167,38 @@ static void follow_signal(const struct child_end *end)
 bool isolation_run(struct isolated_work *work, enum exit_code *code,
                    struct death *death)
 {
-    struct child_task isolated = {
-        {work_isolated}, work, child_share(sizeof death->at)};
-    struct child child;
+    struct child_task task = {{work_isolated}, work};
+    bool has_threads = guard_record() != NULL && status_of("Threads:") > 1;
+    struct crash_file file = crash_file_new();
     runner_catch_interrupt();
-    child_start(&child, &(struct child_options){.work = &isolated.base});
-    wait_for(&child);
-    death->at = *isolated.position;
-    child_unshare(isolated.position, sizeof death->at);
-    if (child.end.kind == CHILD_NOT_STARTED) {
+    struct child_end end =
+        has_threads ? run_in_thread(&task) : run_in_child(&task, &file);
+    bool has_died = !end.returned && end.kind != CHILD_NOT_STARTED;
+    *death =
+        has_died ? death_read(&end) : (struct death){.is_of_adapter = false};
+    crash_file_free(&file);
+    if (has_threads) {
+        guard_recover();
+        death_unwatch();
+    }
+
+    follow_signal(&end);
+    *code = end.kind == CHILD_EXITED ? (enum exit_code)end.code : EXIT_BROKEN;
+    if (end.kind == CHILD_NOT_STARTED) {
         *code = work->run(work); /* running here is better than not at all */
-        return true;
+    } else if (death->is_memory_limit) {
+        char *text = death_describe_memory_limit(death);
+        complain("the run %s", text);
+        free(text);
+        death_clear(death);
+        *code = EXIT_BAD_INPUT;
     }
-    *code = child.end.kind == CHILD_EXITED ? (enum exit_code)child.end.code
-                                           : EXIT_BROKEN;
-    if (!child.end.returned) {
-        follow_signal(&child.end);
-        failure_of_death(&death->failure, &child.end);
-    }
-    return child.end.returned;
+    return !has_died || death->is_memory_limit;
 }
 
 /* --- printing ------------------------------------------------------------- */
 
-const char *death_describe(const struct death *death,
-                           char message[DEATH_TEXT_SIZE])
-{
-    const struct sim_whereabouts *at = &death->at;
-    struct sim_text text = sim_text_in(message, DEATH_TEXT_SIZE);
-    if (at->step > 0 && at->node != SIM_NONE) {
-        sim_text_add(&text, "node %" PRIu32 " ended its process", at->node);
-    } else {
-        sim_text_put(&text, "the node ended its process");
-    }
-    if (at->step > 0) {
-        sim_text_add(&text, " in step %" PRIu64 " at %s", at->step,
-                     sim_seconds(at->time_us).text);
-    }
-    sim_text_add(&text, ": %s", death->failure.kind);
-    return message;
-}
-
-void death_print(const struct artifact *artifact, const struct failure *failure,
+void death_print(const struct artifact *artifact, const struct death *death,
                  const char *implementation, FILE *out)
 {
     terminal_print(out, TERMINAL_TITLE, input_name(artifact->file));
@@ -145,10 +211,14 @@ void death_print(const struct artifact *artifact, const struct failure *failure,
             "with the failure:\n\n%s",
             artifact->last_steps);
     }
-    fprintf(out, "\n  The node ended its process%s: %s\n",
-            artifact->failure.type == FAILURE_DIED ? " again" : "",
-            failure->kind);
-    if (artifact->text[0] != '\0') {
+    fprintf(out, "\n  The node %s%s: %s\n",
+            failure_is_hang(&death->failure) ? "hung" : "ended its process",
+            artifact->failure.type == FAILURE_DIED ? " again" : "", death->how);
+    death_print_diagnosis(death, out);
+    bool is_same_site =
+        death->is_of_adapter &&
+        strcmp(death->failure.site, artifact->failure.site) == 0;
+    if (artifact->text[0] != '\0' && !is_same_site) {
         fputs("  When the failure was saved:\n", out);
         terminal_wrap(out, artifact->text, 4, terminal_width(out));
     }

@@ -7,6 +7,7 @@ command_sources += files(
   'failure_text.c',
   'inevitability.c',
   'isolation.c',
+  'post_mortem.c',
   'replay.c',
   'replay_state.c',
   'replay_text.c',

@@ -6,6 +6,7 @@
 
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
+#include "tools/command/guard/sanitizer.h"
 #include "tools/command/program/notes.h"
 
 /* These runs take a Raft in Python a minute or two. */
@@ -69,6 +70,9 @@ static bool is_check_off(const struct failure *failure,
                          const struct sim_node_type *type,
                          const struct sim_result *result)
 {
+    if (sanitizer_is_missing_for(failure->site)) {
+        return true;
+    }
     if (strcmp(failure->what, sim_property_name(SIM_CLIENT_PROGRAMS)) == 0 ||
         sim_check_named(failure->check) == SIM_CHECK_PRINTED_HISTORY) {
         return !sim_traits_of(type).has_testers;
@@ -235,13 +239,15 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     char description[DEATH_TEXT_SIZE];
     struct death death;
     enum exit_code end;
-    if (isolation_run(&attempt->base, &end, &death)) {
+    if (isolation_run(&attempt->base, &end, &death) && !death.is_memory_limit) {
         search->n_other_failures +=
             (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
         search->n_passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
         return (enum replay_end)end == REPLAY_SAME;
     }
-    if (!failure_equal(&death.failure, &artifact->failure)) {
+    if (death.is_memory_limit ||
+        !failure_equal_after_edit(&death.failure, &artifact->failure)) {
+        death_clear(&death);
         search->n_other_failures++;
         return false;
     }
@@ -250,7 +256,8 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     search->saved_path = artifact_save_unrecorded(
         directory, artifact->file, &artifact->expanded, search->seed,
         &attempt->options, &death.failure, death_describe(&death, description),
-        "");
+        "", &death.diagnosis);
+    death_clear(&death);
     return false;
 }
 
@@ -315,9 +322,9 @@ void replay_search(const struct artifact *artifact,
     bool fails_on_same_way =
         replay->end == REPLAY_OTHER && replay->has_recording &&
         !replay->raftsim_changed && replay_diverged_at(replay) == 0;
-    /* A search could only find a hang by hanging. */
+    /* A search has no limit on the time of a whole run. */
     if (fails_on_same_way || replay->end == REPLAY_SAME ||
-        replay->is_check_off || failure_is_hang(&artifact->failure)) {
+        replay->is_check_off || failure_is_slow_run(&artifact->failure)) {
         return;
     }
     progress_bar_start(&bar);

@@ -62,7 +62,7 @@ void replay_print_counts(const uint64_t *counts,
 enum replay_end replay_end_of(const struct failure *now,
                               const struct failure *saved)
 {
-    return failure_equal(now, saved) ? REPLAY_SAME : REPLAY_OTHER;
+    return failure_equal_after_edit(now, saved) ? REPLAY_SAME : REPLAY_OTHER;
 }
 
 bool replay_has_failure(enum replay_end end)

@@ -180,7 +180,7 @@ static void print_evidence(const struct artifact *artifact,
         sim_text_add(&text,
                      " So it cannot be told whether the defect is still there. "
                      "%s the file if 'raftsim test' passes.",
-                     failure_is_hang(&artifact->failure) || is_final
+                     failure_is_slow_run(&artifact->failure) || is_final
                          ? "Delete"
                          : "Search longer with --search N, or delete");
     }

@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
@@ -21,7 +22,8 @@ struct driver_worker {
     struct job *job; /* It is NULL once the worker has no job. */
     /* If it is set, the worker finds the last steps of this death. */
     struct failed_run *death;
-    bool was_good; /* That run was as expected when it ran alone. */
+    bool was_good;     /* That run was as expected when it ran alone. */
+    bool has_reported; /* It has ended a run. */
     /* Only a shared worker, which reads its jobs from its input, keeps its
      * command line here. */
     struct strvec argv;
@@ -318,6 +320,7 @@ static void take_result(struct driver *driver, uint32_t number,
                         const struct sim_remarks *remarks)
 {
     struct job *job = driver->workers[number].job;
+    driver->workers[number].has_reported = true;
     if (job->remarks != NULL) {
         remark_counts_add_run(job->remarks, remarks, outcome->seed);
     }
@@ -380,6 +383,43 @@ static bool has_refused(const struct job *job, const struct child_end *end)
            (job->refusal == REFUSAL_ALWAYS || end->complaint[0] != '\0');
 }
 
+/* Adds a line with the command for the job's present run, if it has one. */
+static void add_repeat(struct sim_text *problem, const struct job *job,
+                       bool limits_memory)
+{
+    if (job->is_scratch) {
+        return;
+    }
+    struct run_request run =
+        run_request_single(&job->request, seeds_left(job).first, false);
+    memcpy(run.draws, job->draws, DRAWS_SIZE);
+    run.memory_bytes = limits_memory ? job->limits.memory_bytes : 0;
+    char *command = run_request_command(&run, job->executable,
+                                        job->replays ? "replay" : "run",
+                                        job->files[job->n_done % job->n_files]);
+    sim_text_add(problem, "\nRepeat: %s", command);
+    free(command);
+}
+
+/* An adapter's earlier runs may have leaked the memory. No outcome may depend
+ * on which they were, so the run then gets a new worker. */
+static void take_memory_limit(struct driver *driver, uint32_t number,
+                              const struct death *death)
+{
+    struct job *job = driver->workers[number].job;
+    if (driver->workers[number].has_reported) {
+        resume(driver, job);
+        return;
+    }
+    struct sim_text problem = {0};
+    char *text = death_describe_memory_limit(death);
+    sim_text_put(&problem, text);
+    add_repeat(&problem, job, true);
+    driver_give_up(driver, "a worker", problem.bytes);
+    free(problem.bytes);
+    free(text);
+}
+
 static void take_refusal(struct driver *driver, const struct job *job,
                          const struct child_end *end)
 {
@@ -401,16 +441,8 @@ static void take_refusal(struct driver *driver, const struct job *job,
                      (int)size - (end->complaint[size - 1] == '\n'),
                      end->complaint);
     }
-    if (end->kind != CHILD_NOT_STARTED && runs_program(job) &&
-        !job->is_scratch) {
-        struct run_request run =
-            run_request_single(&job->request, seeds_left(job).first, false);
-        memcpy(run.draws, job->draws, DRAWS_SIZE);
-        char *command = run_request_command(
-            &run, job->executable, job->replays ? "replay" : "run",
-            job->files[job->n_done % job->n_files]);
-        sim_text_add(&problem, "\nRepeat: %s", command);
-        free(command);
+    if (end->kind != CHILD_NOT_STARTED && runs_program(job)) {
+        add_repeat(&problem, job, stderr_ends_with(end, OUT_OF_MEMORY));
     }
     driver_give_up(driver, job->executable, problem.bytes);
     free(problem.bytes);
@@ -431,7 +463,9 @@ static void take_lost_worker(struct driver *driver, uint32_t number,
                              const struct child_end *end)
 {
     struct job *job = driver->workers[number].job;
-    bool is_refusal = end->kind == CHILD_NOT_STARTED || has_refused(job, end);
+    struct death death = death_read(end);
+    bool is_refusal = end->kind == CHILD_NOT_STARTED ||
+                      (!death.is_of_adapter && has_refused(job, end));
     /* Each incarnation of a program begins afresh, and a retry would wait as
      * long. */
     bool is_final =
@@ -444,6 +478,8 @@ static void take_lost_worker(struct driver *driver, uint32_t number,
         /* It may have died of what earlier jobs left in it. No outcome may
          * depend on which they were. */
         resume(driver, job);
+    } else if (death.is_memory_limit && job->refusal != REFUSAL_NEVER) {
+        take_memory_limit(driver, number, &death);
     } else if (is_refusal || is_memory_limit) {
         take_refusal(driver, job, end);
     } else if (was_terminated(end) && !job->was_terminated &&
@@ -453,6 +489,7 @@ static void take_lost_worker(struct driver *driver, uint32_t number,
     } else {
         yield_death(driver, number, end);
     }
+    death_clear(&death);
 }
 
 static void take_end(struct pool_client *self, uint32_t number,

@@ -1,9 +1,12 @@
 #include "tools/command/jobs/outcome.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/samples_json.h"
@@ -125,6 +128,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
     failure_read(&failure->id, what, json_text_or_empty(id, "check"),
                  json_text_or_empty(id, "kind"),
                  json_text_or_empty(id, "rule"));
+    failure_read_site(&failure->id, json_text_or_empty(id, "site"));
     const cJSON *unmet = json_member(line, "unmet");
     failed_run_set(&failure->problem, read_text(line, "problem", LINE_SIZE));
     failed_run_set(&failure->detail,
@@ -266,6 +270,34 @@ static void add_last_line(struct sim_text *text, const char *complaint)
     }
 }
 
+/* Keeps where an adapter died. Its `problem` begins as that of any death. */
+static void take_post_mortem(struct failed_run *run, const struct death *death)
+{
+    const struct diagnosis *diagnosis = &death->diagnosis;
+    const struct diagnosis_location *stack = &diagnosis->statement.location;
+    struct sim_text problem = {0};
+    sim_text_put(&problem, death->how);
+    if (death->at.node != SIM_NONE) {
+        sim_text_add(&problem, " (node %" PRIu32 ", step %" PRIu64,
+                     death->at.node, death->at.step);
+        if (stack->n_frames > 0 && stack->frames->line > 0) {
+            sim_text_add(&problem, ", %s:%" PRIu64, stack->frames->file,
+                         stack->frames->line);
+        }
+        sim_text_put(&problem, ")");
+    }
+
+    struct output_capture detail;
+    output_capture_begin(&detail);
+    death_print_diagnosis(death, detail.file);
+
+    run->id = death->failure;
+    failed_run_set(&run->problem, problem.bytes);
+    failed_run_set(&run->detail, output_capture_end(&detail));
+    failed_run_set(&run->headline, sim_strdup(diagnosis->headline));
+    failed_run_set_diagnosis(run, diagnosis);
+}
+
 struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us)
 {
@@ -285,6 +317,13 @@ struct outcome outcome_of_death(const struct child_end *end,
         clean(how.bytes);
     }
     failed_run_set(&death->problem, how.bytes);
+    if (end != NULL) {
+        struct death found = death_read(end);
+        if (found.is_of_adapter) {
+            take_post_mortem(death, &found);
+        }
+        death_clear(&found);
+    }
     return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
 }
 

@@ -3,9 +3,11 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/jobs/progress.h"
 #include "tools/command/load/node.h"
+#include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
 
@@ -113,9 +115,11 @@ static struct job *begin_batch(struct planner *planner,
     const struct plan *plan = planner->plan;
     const struct plan_item *item = &plan->items[batch->item];
     uint64_t n_seeds = batch->seeds.last - batch->seeds.first + 1;
-    uint64_t silence_us = plan->silence_us > 0
-                              ? plan->silence_us
-                              : node_run_timeout_us(item->type);
+    uint64_t step_us = watchdog_step_limit_us(plan->silence_us);
+    uint64_t silence_us =
+        plan->silence_us > 0
+            ? plan->silence_us
+            : sim_max(node_run_timeout_us(item->type), step_us);
     struct pending *pending = sim_calloc(1, sizeof *pending);
     pending->job = (struct job){
         .request = item->request,
@@ -125,7 +129,8 @@ static struct job *begin_batch(struct planner *planner,
         .replays = item->replays,
         .limits = {.cpu_us = silence_us * n_seeds,
                    .silence_us = silence_us,
-                   .memory_bytes = plan_memory_bytes(plan)},
+                   .memory_bytes = plan_memory_bytes(plan),
+                   .step_us = step_us},
         .shares_worker = !plan->is_foreign && !item->replays &&
                          (node_is_builtin(run_request_node(&item->request)) ||
                           program_declared(item->type).stays_alive),

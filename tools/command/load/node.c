@@ -15,6 +15,8 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/guard/guard.h"
+#include "tools/command/guard/sanitizer.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/line_counters.h"
 #include "tools/command/process/pool.h"
@@ -102,7 +104,10 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE] =
         "it has no symbol " SYMBOL
         ", which an adapter defines (see sim/node.h)";
-    void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    if (!sanitizer_prepare(path)) {
+        return EXIT_BAD_INPUT;
+    }
+    void *library = guard_load(path);
     if (library == NULL && launch_kind_of(path) == LAUNCH_FILE) {
         return run_program(path, LAUNCH_FILE, type);
     }
@@ -200,6 +205,7 @@ static enum exit_code refuse_name(const char *word)
 static enum exit_code choose(const char *word,
                              const struct sim_node_type **type)
 {
+    guard_unload();
     *type = &sim_raft_node_type;
     if (node_is_builtin(word)) {
         return EXIT_AS_EXPECTED;
@@ -223,6 +229,22 @@ static enum exit_code choose(const char *word,
     enum exit_code code = load(path, type);
     free(path);
     return code;
+}
+
+bool node_prepare_process(char **argv)
+{
+    sanitizer_keep_arguments(argv);
+    for (char **at = argv; *at != NULL && strcmp(*at, "--") != 0; at++) {
+        const char *word = strcmp(*at, "--node") == 0 ? at[1] : NULL;
+        if (strncmp(*at, "--node=", strlen("--node=")) == 0) {
+            word = *at + strlen("--node=");
+        }
+        if (word != NULL && strchr(word, '/') != NULL &&
+            !sanitizer_prepare(word)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 enum exit_code node_load(const char *word, const struct sim_node_type **type)

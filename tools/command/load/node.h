@@ -10,6 +10,11 @@
 /* Returns whether the word selects raftsim's own Raft library. */
 bool node_is_builtin(const char *word);
 
+/* Call it first, with the arguments of main(). An adapter with a sanitizer
+ * makes raftsim start anew, which is best done before any input is read.
+ * Returns false after printing why that cannot be done. */
+bool node_prepare_process(char **argv);
+
 /* Sets `*type` to the implementation that the user's value of --node names:
  * "builtin"; the path of a shared object or of a program, with a '/' in it; the
  * name of a shared object, NAME.so in one of the directories of RAFTSIM_NODES

@@ -15,12 +15,14 @@
 #include <time.h>
 #include <unistd.h>
 #ifdef __linux__
+#include <dlfcn.h>
 #include <sys/prctl.h>
 #endif
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/affinity.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/process/tree.h"
 
 /* A process ends some microseconds after its pipes close. The sleeps between
@@ -56,6 +58,26 @@ static void set_limit(uint8_t resource, uint64_t value)
     }
 }
 
+bool child_has_asan(void)
+{
+    return dlsym(RTLD_DEFAULT, "__asan_init") != NULL;
+}
+
+static uint64_t own_memory_limit;
+
+void child_limit_own_memory(uint64_t bytes)
+{
+    own_memory_limit = bytes;
+    if (!child_has_asan()) {
+        set_limit(RLIMIT_AS, bytes);
+    }
+}
+
+uint64_t child_own_memory_limit(void)
+{
+    return own_memory_limit;
+}
+
 static void confine(const struct child_options *options)
 {
 #ifdef __linux__
@@ -70,6 +92,7 @@ static void confine(const struct child_options *options)
     if (options->variable != NULL) { /* Memory is not limited yet. */
         setenv(options->variable, "1", 1);
     }
+    crash_file_adopt(options->crash_file);
     if (options->no_core_dump) {
         set_limit(RLIMIT_CORE, 0);
     }
@@ -77,7 +100,7 @@ static void confine(const struct child_options *options)
         set_limit(RLIMIT_CPU, options->cpu_us / 1000000u + 2);
     }
     if (options->memory_bytes > 0) {
-        set_limit(RLIMIT_AS, options->memory_bytes);
+        child_limit_own_memory(options->memory_bytes);
     }
 }
 
@@ -221,6 +244,9 @@ bool child_start(struct child *child, const struct child_options *options)
                             .started_us = wall_clock_us(),
                             .core = core,
                             .end.complaint = ""};
+    if (options->crash_file != NULL) {
+        child->end.record = options->crash_file->record;
+    }
     for (int i = 0; i < PIPES; i++) {
         child_close(&pipes[i][1]);
     }

@@ -15,6 +15,9 @@
 
 #include "sim/base/text.h"
 
+struct crash_file;
+struct crash_record;
+
 /* A wait for a child checks for Ctrl-C at this interval. */
 #define CHILD_TURN_US UINT64_C(50000)
 
@@ -47,6 +50,8 @@ struct child_options {
     bool no_core_dump;     /* Whether to suppress core dumps. */
     uint64_t cpu_us;       /* CPU limit, enforced 1 to 2 s late; 0: none. */
     uint64_t memory_bytes; /* Limit on its address space; 0 to inherit. */
+    /* Where it notes the crash of an adapter (crash_record.h), or NULL. */
+    const struct crash_file *crash_file;
 };
 
 enum child_end_kind {
@@ -65,8 +70,9 @@ struct child_end {
     enum child_end_kind kind;
     int code;      /* Its meaning depends on `kind`. */
     bool returned; /* Whether `work->run` returned, without an exit(). */
-    uint64_t wall_us, cpu_us; /* Wall and processor time that it took. */
-    const char *complaint;    /* The end of its stderr, if kept, or "". */
+    uint64_t wall_us, cpu_us;    /* Wall and processor time that it took. */
+    const char *complaint;       /* The end of its stderr, if kept, or "". */
+    struct crash_record *record; /* That of its `crash_file`, or NULL. */
 };
 
 struct child {
@@ -122,6 +128,14 @@ void child_close_all(struct child *child);
 /* Returns `size` zeroed bytes that are shared with later forks. */
 void *child_share(size_t size);
 void child_unshare(void *memory, size_t size); /* Frees such memory. */
+
+/* Returns whether this process, and so each worker, runs with AddressSanitizer.
+ * That reserves terabytes, so the address space is never limited then. */
+bool child_has_asan(void);
+
+/* Limits the memory of this process and of its later forks. */
+void child_limit_own_memory(uint64_t bytes);
+uint64_t child_own_memory_limit(void); /* Returns that limit, or 0. */
 
 /* Returns a name such as "SIGSEGV", or NULL. A signal handler may call it. */
 const char *child_signal_name(int number);

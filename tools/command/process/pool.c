@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -9,7 +10,9 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/process/stopwatch.h"
+#include "tools/command/process/watchdog.h"
 
 /* The pool polls for this long, or briefly if a worker has closed its pipe. */
 #define TURN_MS 50
@@ -44,6 +47,8 @@ struct pool_worker {
     struct pool_text text;    /* This comes from its standard output. */
     char *complaint;          /* It has POOL_COMPLAINT_SIZE bytes and a NUL. */
     size_t complaint_size;
+    struct crash_file crash_file;
+    struct watchdog watchdog;
 };
 
 enum job_state {
@@ -210,6 +215,7 @@ static void free_job(struct job *job)
     strvec_free(&job->words);
     free(job->worker.text.bytes);
     free(job->worker.complaint);
+    crash_file_free(&job->worker.crash_file);
     free(job->early_input);
     free(job);
 }
@@ -323,12 +329,18 @@ static void start_job(struct pool *pool, struct job *job)
         .own_group = true,
         .no_core_dump = true,
         .cpu_us = job->limits.cpu_us,
-        .memory_bytes = job->limits.memory_bytes};
-    if (job->stopped || !child_start(&worker->child, &options)) {
+        .memory_bytes = job->limits.memory_bytes,
+        .crash_file = &worker->crash_file};
+    worker->crash_file = crash_file_new();
+    bool has_started = !job->stopped && child_start(&worker->child, &options);
+    child_close(&worker->crash_file.descriptor);
+    if (!has_started) {
         job->state = JOB_ENDED;
         return;
     }
     job->state = JOB_RUNS;
+    worker->watchdog = (struct watchdog){.record = worker->crash_file.record,
+                                         .process = worker->child.pid};
     worker->silence = stopwatch_at(wall_clock_us());
     child_write(&worker->child, job->early_input, job->early_size, true);
     pool->running[pool->n_running++] = job;
@@ -364,19 +376,44 @@ static void wait_for_output(struct pool *pool)
     (void)poll(pool->polled, count, timeout_ms);
 }
 
+/* Kills a worker whose time is up. If one step has taken most of it, that step
+ * hangs. */
+static void time_out(struct job *job, enum child_end_kind reason)
+{
+    struct pool_worker *worker = &job->worker;
+    uint64_t silence_us = job->limits.silence_us;
+    if (silence_us > 0 &&
+        watchdog_finds_hang(&worker->watchdog, silence_us / 2)) {
+        worker->crash_file.record->limit = silence_us;
+        reason = CHILD_SILENT;
+    }
+    child_kill(&worker->child, reason);
+}
+
 static void enforce(struct job *job)
 {
     const struct pool_limits *limits = &job->limits;
     struct pool_worker *worker = &job->worker;
+    uint64_t step_us =
+        limits->step_us > 0 ? limits->step_us : limits->silence_us;
+    if (worker->child.was_killed) {
+        return;
+    }
     if (worker->text.tail > POOL_MAX_LINE) {
         child_kill(&worker->child, CHILD_LONG_LINE);
+    } else if (step_us > 0 && watchdog_finds_hang(&worker->watchdog, step_us)) {
+        child_kill(&worker->child, CHILD_SILENT);
+    } else if (limits->memory_bytes > 0 &&
+               watchdog_finds_memory_full(&worker->watchdog,
+                                          limits->memory_bytes)) {
+        kill(worker->child.pid, SIGKILL);
     } else if (limits->cpu_us > 0 &&
                child_cpu_us(&worker->child) >= limits->cpu_us) {
-        child_kill(&worker->child, CHILD_CPU_LIMIT);
+        time_out(job, CHILD_CPU_LIMIT);
     } else if (limits->silence_us > 0 &&
                stopwatch_has_reached(&worker->silence, worker->child.pid,
                                      limits->silence_us)) {
-        child_kill(&worker->child, CHILD_SILENT);
+        time_out(job, CHILD_SILENT);
     }
 }
 

@@ -48,18 +48,8 @@
  * run that tells its story there. */
 #define POOL_COMPLAINT_SIZE 4096u
 
-/* Far more than a run takes; what leaks shall not take the machine. Sanitizers
- * reserve much more address space, so there is no limit with them. */
-#if defined(__SANITIZE_ADDRESS__)
-#define WORKERS_MEMORY_BYTES 0
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define WORKERS_MEMORY_BYTES 0
-#endif
-#endif
-#ifndef WORKERS_MEMORY_BYTES
+/* Far more than a run takes; what leaks shall not take the machine. */
 #define WORKERS_MEMORY_BYTES (UINT64_C(2) << 30)
-#endif
 
 /* A run takes some milliseconds, seldom a second. */
 #define WORKERS_SILENCE_US UINT64_C(30000000)
@@ -69,7 +59,9 @@ struct pool_limits {
     uint64_t cpu_us;       /* processor time of the worker in all */
     uint64_t silence_us;   /* from its start, or from one line, to the next
                               line, as stopwatch.h measures it */
-    uint64_t memory_bytes; /* its address space: beyond, it gets no more */
+    uint64_t memory_bytes; /* its address space: beyond, it gets no more.
+                              With ASan, its resident memory */
+    uint64_t step_us;      /* for one step of an adapter */
 };
 
 /* Who gives the work and is told of it: derive from it to add context. The

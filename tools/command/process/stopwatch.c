@@ -44,7 +44,9 @@ static void add_thread(struct stopwatch_sample *sample,
                                   (at = strchr(at + 1, ' ')) != NULL;
          field++) {
         if (field == FIELD_STATE) {
-            sample->n_busy += at[1] == 'R' || at[1] == 'D';
+            /* This thread may be watching another one of its own process. */
+            sample->n_busy +=
+                thread.id != getpid() && (at[1] == 'R' || at[1] == 'D');
         } else if (field >= FIELD_FIRST_TIME && is_main) {
             sample->cpu_us += strtoull(at + 1, NULL, 10) * 1000000u /
                               (uint64_t)sysconf(_SC_CLK_TCK);

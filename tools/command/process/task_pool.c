@@ -10,6 +10,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/process/pool.h"
 
 /* A worker's standard input is a socket. It carries each text and each reply,
@@ -21,6 +22,7 @@ struct worker {
     struct worker_task *task; /* It is NULL if that was dropped. */
     struct worker_task *copy; /* It is shared with the process. */
     struct sim_text reply;
+    struct crash_file crash_file;
 };
 
 struct task_pool {
@@ -87,6 +89,10 @@ static void end_task(const struct task_pool *pool, struct worker *worker,
                         ? (struct child_end){.returned = true, .complaint = ""}
                         : worker->child.end;
         task->reply = worker->reply.bytes;
+        if (!returned && task->take_death != NULL) {
+            task->take_death(task);
+        }
+        task->end.record = NULL;
     } else {
         free(worker->reply.bytes);
     }
@@ -104,11 +110,13 @@ static void begin_task(struct task_pool *pool, struct worker *worker)
                                           .err = CHILD_NOWHERE,
                                           .own_group = true,
                                           .no_core_dump = true,
-                                          .memory_bytes = WORKERS_MEMORY_BYTES};
+                                          .memory_bytes = WORKERS_MEMORY_BYTES,
+                                          .crash_file = &worker->crash_file};
     struct worker_task *task = worker->task = pool->waiting;
     pool->waiting = task->next;
     if (worker->copy == NULL) {
         worker->base.run = serve;
+        worker->crash_file = crash_file_new();
         worker->copy = child_share(pool->options.task_size);
     }
     memcpy(worker->copy, task, task->size);
@@ -205,6 +213,7 @@ void task_pool_free(struct task_pool *pool)
         if (worker->copy != NULL) {
             child_unshare(worker->copy, pool->options.task_size);
         }
+        crash_file_free(&worker->crash_file);
         free(worker->reply.bytes);
     }
     free(pool->workers);

@@ -15,6 +15,9 @@
 struct worker_task {
     /* The worker calls this with its own copy of the text. */
     void (*run)(struct worker_task *self, const char *text, FILE *reply);
+    /* Unless it is NULL, the process that waits calls this when the worker has
+     * died. `end.record` is valid only during that call. */
+    void (*take_death)(struct worker_task *self);
     size_t size;      /* Size of the derived struct. */
     const char *text; /* Input, which has to outlast the task. */
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "tools/command/cli/command.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/runner/runner.h"
 
 struct failure;
@@ -90,10 +91,11 @@ struct death_report {
     const struct runner_options *options;
     uint64_t seed, steps; /* Its seed, and the number of steps made. */
     const struct failure *failure;
-    const char *last_steps;      /* Lines of the trace, or NULL. */
-    const struct replay *replay; /* NULL unless a failure was replayed. */
-    const char *repro_command;   /* Command that repeats the run. */
-    bool is_allowed;             /* --allow waives the failure. */
+    const struct diagnosis *diagnosis; /* The stack, if that is known. */
+    const char *last_steps;            /* Lines of the trace, or NULL. */
+    const struct replay *replay;       /* NULL unless a failure was replayed. */
+    const char *repro_command;         /* Command that repeats the run. */
+    bool is_allowed;                   /* --allow waives the failure. */
     bool for_explain; /* Whether to print the JSON of 'raftsim explain'. */
 };
 

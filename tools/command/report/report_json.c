@@ -223,6 +223,7 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_open_object(json, "failure");
     sim_json_put_text(json, "what", failure->what);
     sim_json_put_text(json, "kind", failure->kind);
+    json_put_if_any(json, "site", failure->site);
     json_put_if_any(json, "check", failure->check);
     json_put_if_any(json, "rule", failure->rule);
     sim_json_close_object(json);
@@ -457,6 +458,7 @@ void report_print_death_json(const struct death_report *report, FILE *out)
     put_lines(json, "last_steps",
               report->last_steps != NULL ? report->last_steps : "");
     put_failure(json, report->failure);
+    diagnosis_put(json, report->diagnosis);
     if (!report->for_explain) {
         sim_json_put_number(json, "exit_code",
                             report->is_allowed ? EXIT_AS_EXPECTED

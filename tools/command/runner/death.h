@@ -24,9 +24,4 @@ void death_watch_steps(const struct sim_simulation *simulation);
 
 void death_unwatch(void); /* Ends the effect of the two functions above. */
 
-/* Has the step, time and node of a watched run stored in `position`, for the
- * parent process to report, when this one ends by a signal or by exit(). */
-void death_note_in(struct sim_whereabouts *position);
-bool death_is_noted(void); /* Returns whether death_note_in() was called. */
-
 #endif

@@ -16,6 +16,7 @@
 #include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/load/node.h"
+#include "tools/command/process/child.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/runner/smoke.h"
@@ -212,6 +213,9 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
         request->node = run_request_node(request);
         code = node_load(request->node, type);
         request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
+    }
+    if (request->memory_bytes > 0) {
+        child_limit_own_memory(request->memory_bytes);
     }
     return code != EXIT_AS_EXPECTED || request->skip_start_check
                ? code

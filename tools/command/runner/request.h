@@ -31,6 +31,7 @@ struct run_request {
     struct strvec allow;            /* Checks whose failures are waived. */
     struct option_number max_steps; /* Limit on simulated events. */
     uint64_t max_time_us;           /* Limit on virtual time, or 0. */
+    uint64_t memory_bytes;          /* Limit on this process, or 0. */
     const char *without;            /* Faults to omit: "/nemeses/3", or NULL. */
     bool no_checks;                 /* Whether to check no property. */
     uint64_t double_check;          /* N: every Nth seed runs twice; 0: none. */
@@ -146,6 +147,15 @@ static const struct option_row run_request_rows[] = {
      .help = "Stop each run before anything that happens later than TIME, in "
              "virtual time: 500ms, 1.5s, 5m or 1h. It is then undecided, and "
              "counts as failed: exit status 1."},
+    {.name = "max-memory",
+     .value = "SIZE",
+     .type = &option_size,
+     .offset = offsetof(struct run_request, memory_bytes),
+     .forwarding = FORWARD_TO_REPRO,
+     .commands = "run replay explain",
+     .help = "Limit the address space, as 'raftsim test' and 'raftsim sweep' "
+             "do for each worker (default: an adapter may fill half of the "
+             "machine's memory)."},
     {.name = "without",
      .abbreviations = {"w"},
      .value = "LIST",

@@ -10,6 +10,8 @@
 
 #include "sim/run/records.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/guard/guard.h"
+#include "tools/command/guard/prints.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
@@ -51,7 +53,7 @@ static void on_alarm(int number)
     static const char text[] = "raftsim: interrupted while a node was busy\n";
     (void)number;
     if (is_noticed == 0) {
-        (void)!write(STDERR_FILENO, text, sizeof text - 1);
+        prints_say(text);
         end_by(interrupted);
     }
 }
@@ -120,10 +122,10 @@ struct file_sink {
 static void file_sink_write(struct file_sink *sink, const char *text,
                             size_t size)
 {
-    if (sink->file != NULL && sink->error == 0 &&
-        (fwrite(text, 1, size, sink->file) != size ||
-         fflush(sink->file) != 0)) {
-        sink->error = errno;
+    if (sink->file != NULL && sink->error == 0) {
+        sink->error = fflush(sink->file) != 0
+                          ? errno
+                          : prints_write_own(sink->end.file, text, size);
     }
 }
 
@@ -147,7 +149,7 @@ static void file_sink_line(struct sim_trace_sink *base, const char *text,
         sink->end.size += size;
     }
     if (sink->end.echo) {
-        fwrite(text, 1, size, stderr);
+        prints_write_own(STDERR_FILENO, text, size);
     }
 }
 
@@ -174,7 +176,11 @@ static void show_progress(struct progress_bar *bar,
         sim_phrase("%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
                    result->time_us / 1000000u, scenario->duration_us / 1000000u,
                    result->steps);
+    bool was_captured = prints_release();
     progress_bar_draw(bar, result->time_us, scenario->duration_us, text.text);
+    if (was_captured) {
+        prints_capture();
+    }
 }
 
 /* A live run points to itself, so it must not be moved. */
@@ -200,12 +206,12 @@ static void live_run_begin(struct live_run *live,
     if (options->trace != NULL || options->verbose) {
         live->options.trace = &live->sink.base;
     }
-    if (options->reports_death || file != NULL || options->verbose ||
-        death_is_noted()) {
+    if (options->reports_death || file != NULL || options->verbose) {
         death_watch(options->simulation.seed,
-                    options->reports_death && !death_is_noted(),
+                    options->reports_death && !guard_has_parent(),
                     &live->sink.end);
     }
+    prints_show(getenv("RAFTSIM_PRINTS") != NULL);
     /* The logging of a Raft would push an explanation out of sight. */
     program_settings.shows_errors =
         !(options->simulation.explain || options->is_quiet) ||
@@ -229,8 +235,13 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     file_sink_flush(&live->sink);
     death_unwatch();
     if (bar != NULL) {
+        bool was_captured = prints_release();
         progress_bar_clear(bar);
+        if (was_captured) {
+            prints_capture();
+        }
     }
+    prints_show(false);
     program_settings.shows_errors = false;
     program_end_notes(live->options.node_type);
     outcome->result = *result;

@@ -10,7 +10,10 @@
 #include "sim/run/symptoms.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/post_mortem.h"
+#include "tools/command/process/crash_record.h"
 #include "tools/command/process/task_pool.h"
+#include "tools/command/process/watchdog.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/runner.h"
@@ -74,7 +77,12 @@ void oracle_run_child(const struct oracle *oracle, struct child *child,
                       const struct child_options *options)
 {
     child_start(child, options);
+    struct watchdog watchdog = {.record = child->end.record,
+                                .process = child->pid};
     while (!child_wait(child, CHILD_TURN_US) && !must_stop(oracle)) {
+        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0))) {
+            child_finish(child, CHILD_SILENT);
+        }
     }
     child_finish(child, CHILD_STOPPED);
 }
@@ -146,21 +154,26 @@ bool oracle_find_failure(struct oracle *oracle,
                          struct failure *failure)
 {
     struct first *first = child_share(sizeof *first);
+    struct crash_file file = crash_file_new();
     struct child child;
     *first = (struct first){.base = {run_first},
                             .scenario = scenario,
                             .runner.simulation =
                                 options_of(oracle, seed, SIM_UNLIMITED)};
-    oracle_run_child(oracle, &child,
-                     &(struct child_options){.work = &first->base});
+    oracle_run_child(
+        oracle, &child,
+        &(struct child_options){.work = &first->base, .crash_file = &file});
     *failure = first->failure;
     if (first->is_refused) {
         program_set_refused(oracle->node_type);
     }
     child_unshare(first, sizeof *first);
     if (!child.end.returned) {
-        failure_of_death(failure, &child.end);
+        struct death death = death_read(&child.end);
+        *failure = death.failure;
+        death_clear(&death);
     }
+    crash_file_free(&file);
     oracle->error = child.end.kind == CHILD_NOT_STARTED ? child.end.code : 0;
     return oracle->error == 0 && child.end.kind != CHILD_STOPPED;
 }
@@ -179,6 +192,7 @@ struct part {
     uint64_t budget;      /* Share of the candidate's budget. */
     uint64_t runs, spent; /* Runs count when they begin, costs at the end. */
     struct failing_run latest; /* The run may not have ended. */
+    struct failure death;      /* If a node has ended its worker. */
     bool found;
     struct failing_run result;
 };
@@ -420,15 +434,35 @@ static bool wait_for(struct oracle *oracle, struct worker_task *task)
     return task->has_ended;
 }
 
+static void take_death(struct worker_task *self)
+{
+    struct part *part = (struct part *)self;
+    struct death death = death_read(&self->end);
+    if (!death.is_memory_limit) {
+        part->death = death.failure;
+    }
+    death_clear(&death);
+}
+
+/* Lines may have moved since the failure was saved. So the first death that
+ * fits it tells the site that all later ones need. */
+static bool is_wanted_death(struct oracle *oracle, const struct failure *death)
+{
+    if (!oracle->knows_site &&
+        failure_equal_after_edit(death, &oracle->wanted)) {
+        failure_read_site(&oracle->wanted, death->site);
+        oracle->knows_site = true;
+    }
+    return failure_equal(death, &oracle->wanted);
+}
+
 static void take_end(struct oracle *oracle, struct part *part)
 {
     const struct child_end *end = &part->base.end;
-    struct failure death;
     if (end->kind == CHILD_NOT_STARTED) {
         oracle->error = end->code;
     } else if (!end->returned) {
-        failure_of_death(&death, end);
-        take_run(part, failure_equal(&death, &oracle->wanted));
+        take_run(part, is_wanted_death(oracle, &part->death));
         part->spent += part->latest.cost;
     }
     free(part->base.reply);
@@ -453,13 +487,15 @@ static uint32_t count_parts(const struct oracle *oracle,
 static struct part part_of(const struct oracle *oracle,
                            const struct candidate *candidate, const char *text)
 {
-    return (struct part){
-        .base = {.run = run_part, .size = sizeof(struct part), .text = text},
-        .oracle = *oracle,
-        .candidate = *candidate,
-        .first_seed = candidate->seed,
-        .budget = SIM_UNLIMITED,
-        .until = 1};
+    return (struct part){.base = {.run = run_part,
+                                  .take_death = take_death,
+                                  .size = sizeof(struct part),
+                                  .text = text},
+                         .oracle = *oracle,
+                         .candidate = *candidate,
+                         .first_seed = candidate->seed,
+                         .budget = SIM_UNLIMITED,
+                         .until = 1};
 }
 
 /* Returns the part that reached the goal, or NULL. Those after the one that

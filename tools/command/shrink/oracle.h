@@ -61,6 +61,7 @@ struct oracle {
     uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
 
     struct failure wanted; /* The failure that a candidate has to reproduce. */
+    bool knows_site;       /* Whether its site is that of the present build. */
     bool match_stall;      /* Whether a stall counts only if of kind `stall`. */
     enum sim_stall_kind stall; /* The kind of stall to reproduce. */
     /* Processor time after which a run counts as hung; 0 if unknown. */

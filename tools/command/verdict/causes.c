@@ -54,6 +54,9 @@ static bool is_same_cause(const struct test_verdict *verdict,
 {
     const struct diagnosis_location *a = location_of(verdict, first);
     const struct diagnosis_location *b = location_of(verdict, later);
+    if (first->id.site[0] != '\0' || later->id.site[0] != '\0') {
+        return strcmp(first->id.site, later->id.site) == 0;
+    }
     if (b == NULL) {
         return later->example.rule != NULL ? is_same_rule(first, later)
                                            : is_same_exchange(first, later);

@@ -121,6 +121,7 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_identifier(&finding->id));
+    json_put_if_any(json, "site", finding->id.site);
     const struct field *rest =
         field_rows_put(json, finding_fields, finding, "scenario");
     sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
@@ -211,6 +212,7 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
         failure_read_identifier(&finding.id, what, kind,
                                 json_text_or_empty(item, "rule"));
     }
+    failure_read_site(&finding.id, json_text_or_empty(item, "site"));
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;

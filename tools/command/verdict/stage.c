@@ -6,6 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 
@@ -55,6 +56,11 @@ static char *sentence_of(const struct outcome *outcome)
     }
     if (type == FAILURE_EXPECTATION) {
         return sim_format("No property was violated, but %s.", failure->unmet);
+    }
+    if (failure_is_hang(&failure->id) && !failure_is_slow_run(&failure->id)) {
+        return sim_format(
+            "The node hangs, or needs a higher RAFTSIM_STEP_SECONDS: %s.",
+            failure->problem);
     }
     if (failure_is_hang(&failure->id)) {
         return sim_format(
@@ -146,6 +152,7 @@ void test_take_run(struct test *test, const struct test_source *source,
         .result = test_result_of(id),
         .is_allowed = failure_is_allowed(id, &test->request.allow),
         .example = {.run = failed_run_copy(outcome->failure),
+                    .diagnosis = failed_run_diagnosis(outcome->failure),
                     .topic = topic,
                     .position = source->entry,
                     .scenario = sim_strdup(source->name),
@@ -312,7 +319,8 @@ struct test_stage test_stage_new(struct test *test, bool is_required)
     stage.plan.progress = PLAN_QUIET;
     stage.plan.shards = 0;
     if (stage.plan.silence_us == 0 && !program_is_type(test->type)) {
-        stage.plan.silence_us = TOPIC_SILENCE_US;
+        stage.plan.silence_us =
+            sim_max(TOPIC_SILENCE_US, watchdog_step_limit_us(0));
     }
     return stage;
 }

@@ -170,7 +170,8 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     put_implementation(json, subject);
     struct diagnosis diagnosis =
         diagnosis_make(subject->scenario, &subject->runner, outcome);
-    diagnosis_put(json, &diagnosis);
+    diagnosis_put(json, is_cut && death->is_of_adapter ? &death->diagnosis
+                                                       : &diagnosis);
     diagnosis_clear(&diagnosis);
     struct inevitability inevitability;
     inevitability_find(
@@ -254,7 +255,7 @@ static enum exit_code write_page(struct isolated_work *self)
 }
 
 /* Writes the page in a child. If the node ends that process, the page shows the
- * run up to there. A node that hung would hang again. */
+ * run up to there. A hang that was not in one step would not end. */
 static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;
@@ -266,7 +267,7 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     if (!isolation_is_needed_for(&subject->artifact, &subject->runner)) {
         return write_page(&work.base);
     }
-    if (failure_is_hang(&subject->artifact.failure)) {
+    if (failure_is_slow_run(&subject->artifact.failure)) {
         complain("%s: the node hung, so there are no records to show; use "
                  "'raftsim explain'",
                  input_name(subject->path));
@@ -276,12 +277,15 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
         return code;
     }
     work.death = &death;
-    if (isolation_run(&work.base, &code, &again)) {
-        return code;
+    if (!isolation_run(&work.base, &code, &again)) {
+        complain("%s: %s; there are no steps to show before it",
+                 input_name(subject->path), death_describe(&death, text));
+        death_print_diagnosis(&death, stderr);
+        death_clear(&again);
+        code = EXIT_BROKEN;
     }
-    complain("%s: %s; there are no steps to show before it",
-             input_name(subject->path), death_describe(&death, text));
-    return EXIT_BROKEN;
+    death_clear(&death);
+    return code;
 }
 
 enum exit_code view_make(struct view *view, const struct command_line *line)

@@ -499,6 +499,7 @@ static enum exit_code explain_in_child(struct explanation *explanation)
         .seed = subject->runner.simulation.seed,
         .steps = is_saved ? artifact->steps : death.at.step,
         .failure = &death.failure,
+        .diagnosis = &death.diagnosis,
         .last_steps = is_saved ? artifact->last_steps : NULL,
         .repro_command = repeat,
         .for_explain = true};
@@ -510,14 +511,15 @@ static enum exit_code explain_in_child(struct explanation *explanation)
                                     : death_describe(&death, message),
                            NULL, stdout);
     } else if (is_saved) {
-        death_print(artifact, &death.failure, implementation, stdout);
+        death_print(artifact, &death, implementation, stdout);
         printf("\nTo see the whole run: %s --trace -\n", repeat);
     } else {
-        printf("%s, seed %" PRIu64
-               ": %s (%s)\nTo see the steps before it: %s --trace -\n",
-               input_name(subject->path), report.seed,
-               death_describe(&death, message), implementation, repeat);
+        printf("%s, seed %" PRIu64 ": %s (%s)\n", input_name(subject->path),
+               report.seed, death_describe(&death, message), implementation);
+        death_print_diagnosis(&death, stdout);
+        printf("To see the steps before it: %s --trace -\n", repeat);
     }
+    death_clear(&death);
     free(implementation);
     free(repeat);
     return is_saved ? EXIT_AS_EXPECTED : EXIT_BROKEN;

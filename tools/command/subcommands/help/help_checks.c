@@ -156,7 +156,7 @@ static const struct help_line other_failures[] = {
      "does not allow. The failure's message says what. See 'raftsim "
      "help nodes' and 'raftsim help protocol'."},
     {"died", "The node ended the process in which it ran, as a panic or a "
-             "failed assertion does."},
+             "failed assertion does, or an adapter hung."},
     {"not_repeatable", "Two runs with the same seed differed, so the node "
                        "depends on something that the seed does not decide."},
 };

@@ -137,8 +137,8 @@ static const struct help_line errors[] = {
 static const struct help_line environment[] = {
     {"RAFTSIM_NODES", "Folders with adapters, separated by ':'."},
     {"RAFTSIM_STEP_SECONDS",
-     "How long one step of a program may take, not counting waits for a busy "
-     "machine (default: 20)."},
+     "How long one step may take, not counting waits for a busy "
+     "machine (default: 20 for a program, and 5 for an adapter)."},
     {"RAFTSIM_MEMORY_MIB",
      "How much memory each process of a program may use (default: 4096)."},
     {NULL, NULL},

@@ -213,6 +213,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
                                             .seed = artifact->seed,
                                             .steps = artifact->steps,
                                             .failure = &death.failure,
+                                            .diagnosis = &death.diagnosis,
                                             .last_steps = artifact->last_steps,
                                             .replay = &replay,
                                             .repro_command = repeat};
@@ -222,12 +223,13 @@ static enum exit_code replay_isolated(struct replayer *replaying,
         char *implementation = report_implementation(&replaying->runner);
         char message[DEATH_TEXT_SIZE];
         if (!replaying->is_brief) {
-            death_print(artifact, &replay.failure, implementation, stdout);
+            death_print(artifact, &death, implementation, stdout);
         }
         free(implementation);
         print_result(replaying, path, artifact, &replay,
                      death_describe(&death, message));
     }
+    death_clear(&death);
     return EXIT_BROKEN;
 }
 

@@ -13,6 +13,8 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/guard/guard.h"
+#include "tools/command/guard/sanitizer.h"
 #include "tools/command/program/notes.h"
 
 /* --- the guilty step ------------------------------------------------------ */
@@ -113,6 +115,7 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
         code = find(&finding.base);
     } else if (!isolation_run(&finding.base, &code, &death)) {
         finding.found->step = death.at.step;
+        death_clear(&death);
         code = EXIT_AS_EXPECTED;
     }
     if (code == EXIT_BAD_INPUT) {
@@ -183,6 +186,7 @@ static void start_gdb(const char *program, const char *path, const char *node,
         strvec_add(&argv, "--");
         strvec_add(&argv, "%s", path);
         fflush(NULL);
+        sanitizer_restore_environment();
         execvp("gdb", (char *const *)argv.items);
     }
     if (file != NULL && errno == ENOENT) {
@@ -225,7 +229,7 @@ static const char *obstacle(const struct program_breakpoint *stop,
     if (artifact->failure.type == FAILURE_NOT_REPEATABLE) {
         return "this run is not reproducible, so it has no step to stop at";
     }
-    if (stop->step == 0 && failure_is_hang(&artifact->failure)) {
+    if (stop->step == 0 && failure_is_slow_run(&artifact->failure)) {
         return "the step of a hang is not known; name one with --step N";
     }
     if (!terminal_is(stdin) || !terminal_is(stdout)) {
@@ -257,6 +261,7 @@ enum exit_code debug_begin(struct program_breakpoint *stop,
     } else if (getenv(IS_WAITING) != NULL) {
         printf("Running to step %" PRIu64 ".\n", stop->step);
         fflush(stdout);
+        guard_unload(); /* The user sees what the node prints. */
         target.original = *type;
         target.type = sim_node_type_complete(*type);
         target.type.step = stop_and_step;

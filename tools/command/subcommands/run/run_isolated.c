@@ -29,7 +29,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
             &run->request, path, run->state->text, seed, run->request.draws);
         char *saved_path = artifact_save_unrecorded(
             run->request.failures, path, &made, seed, &run->runner,
-            &death->failure, message, "");
+            &death->failure, message, "", &death->diagnosis);
         run->state->io_failed = run->state->io_failed || saved_path == NULL;
         free(saved_path);
         free((char *)made.bytes);
@@ -45,6 +45,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
                                    .seed = seed,
                                    .steps = death->at.step,
                                    .failure = &death->failure,
+                                   .diagnosis = &death->diagnosis,
                                    .is_allowed = is_allowed,
                                    .repro_command = repeat},
             stdout);
@@ -55,6 +56,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
     } else {
         printf("%s, %s: %s", input_name(path), title, message);
         report_end_verdict(&run->runner, stdout);
+        death_print_diagnosis(death, stdout);
         if (run->request.failures != NULL && !run->state->io_failed) {
             printf("The failure is saved in %s.\n", run->request.failures);
         }
@@ -78,6 +80,7 @@ bool run_isolated(struct run *run, struct isolated_work *work,
             !run->many_seeds &&
             failure_is_allowed(&death.failure, &run->request.allow);
         save_and_report_death(run, &death, is_allowed);
+        death_clear(&death);
         *code = is_allowed ? EXIT_AS_EXPECTED : EXIT_BROKEN;
         return false;
     }

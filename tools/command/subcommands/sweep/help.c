@@ -86,7 +86,8 @@ static const struct help_line reports[] = {
      "so reports can be compared. Seeds and hashes are strings. It has:"},
     {"done", "the seeds that were run, as ranges"},
     {"failures", "each failed seed with the property, the message, the hash "
-                 "and the command that reproduces the run"},
+                 "and the command that reproduces the run; for an adapter that "
+                 "died, its \"site\", and the stack in \"detail\""},
     {"batches",
      "for each batch that was run completely, a digest of its results"},
     {"remarks", "what tested nothing, with the number of such seeds and the "

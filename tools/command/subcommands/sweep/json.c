@@ -106,6 +106,7 @@ static void put_run(struct sim_json_writer *writer,
     }
     json_put_if_any(writer, "kind", failure_identifier(&failure->id));
     json_put_if_any(writer, "rule", failure->id.rule);
+    json_put_if_any(writer, "site", failure->id.site);
     json_put_if_any(writer, "detail", failure->detail);
     if (failure->hash[0] != '\0') {
         sim_json_put_text(writer, "hash", failure->hash);
@@ -288,6 +289,7 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
     failure_read_identifier(&read.id, fails ? what : "",
                             json_text_or_empty(item, "kind"),
                             rule != NULL ? rule : "");
+    failure_read_site(&read.id, json_text_or_empty(item, "site"));
     snprintf(read.hash, sizeof read.hash, "%s", hash != NULL ? hash : "");
     read.problem = cJSON_GetStringValue(json_member(item, "problem"));
     read.detail = cJSON_GetStringValue(json_member(item, "detail"));

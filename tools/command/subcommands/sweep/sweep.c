@@ -109,6 +109,9 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     if (!is_surplus) {
         sweep_print_failure(scenario, &failure, options->out);
     }
+    if (count == 1 && !is_surplus && failure.id.type == FAILURE_DIED) {
+        fputs(failure.detail, options->out); /* This is the stack. */
+    }
     sweep_scenario_add(scenario, failure);
 }
 

@@ -41,6 +41,10 @@
 /* Without a budget, measuring one rate takes at most this long. */
 #define USUAL_RATE_US UINT64_C(15000000)
 
+/* For the rate of a step that hangs, a run is given this long. One that is only
+ * slow has another site, so it lowers the rate. */
+#define RATE_OF_HANG_US UINT64_C(500000)
+
 /* Runs of one scenario, whose outcomes do not count in the verdict. */
 struct evidence_runs {
     struct plan plan;
@@ -189,6 +193,9 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
             (struct seeds){artifact->seed + 1, artifact->seed + runs};
         item.batch_size = 1;
         plan.plan.take = take_rate;
+        if (failure_is_hang(&artifact->failure)) {
+            plan.plan.silence_us = RATE_OF_HANG_US;
+        }
         artifact->rate =
             (struct rate){.steps = UINT64_MAX,
                           .nemeses = UINT64_MAX,
@@ -225,7 +232,7 @@ static void measure_rates(struct test *test)
             (test->budget.runs == 0 || is_saved_cause(test, finding)) &&
             verdict->election_timeout_us == 0 &&
             !failure_is_hung_program(&finding->id) &&
-            !failure_is_hang(&finding->id) &&
+            !failure_is_slow_run(&finding->id) &&
             finding->id.type != FAILURE_NOT_REPEATABLE) {
             measure_rate(test, finding->example.run.saved_path, runs,
                          test->has_budget ? all_us / verdict->n_findings
@@ -330,6 +337,7 @@ static void explain(struct test *test, struct test_finding *finding)
                                   UINT64_MAX, "explaining failures");
     program_announce_hang(0);
     cJSON *explanation = cJSON_Parse(output);
+    diagnosis_clear(&example->diagnosis);
     example->diagnosis = diagnosis_read(explanation);
     if (deviates) {
         keep_only_rule(example);
@@ -449,6 +457,7 @@ void test_preview(struct test *test, bool may_explain)
     struct test_finding copy = *first;
     struct test_example *example = &copy.example;
     example->run = failed_run_copy(&first->example.run);
+    example->diagnosis = failed_run_diagnosis(&example->run);
     example->text = sim_strdup(example->text);
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;

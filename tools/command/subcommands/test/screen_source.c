@@ -5,8 +5,8 @@
 #include "sim/base/memory.h"
 #include "tools/command/subcommands/test/screen.h"
 
-#define ALL SIZE_MAX   /* no limit, in a struct cut */
-#define N_LOCATIONS 8u /* source locations in a diagnosis_statement */
+#define ALL SIZE_MAX    /* no limit, in a struct cut */
+#define N_LOCATIONS 10u /* source locations in a diagnosis_statement */
 
 /* Limits on the excerpt, from loose to tight. The first that fits is used. */
 static const struct cut {
@@ -61,7 +61,8 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
     struct diagnosis_statement *all = &diagnosis.statement;
     struct diagnosis_location *locations[N_LOCATIONS] = {
         &all->location, &all->preemption,     &all->earlier, &all->decision,
-        &all->reply,    &all->reply_decision, &all->write,   &all->read};
+        &all->reply,    &all->reply_decision, &all->write,   &all->read,
+        &all->freed,    &all->allocated};
     size_t count = 0;
     for (size_t i = 0; i < N_LOCATIONS; i++) {
         if (locations[i]->text != NULL && ++count > cut->locations) {

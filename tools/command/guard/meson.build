@@ -1,0 +1,6 @@
+command_sources += files(
+  'guard.c',
+  'prints.c',
+  'sanitizer.c',
+  'stack.c',
+)

@@ -1,0 +1,309 @@
+#include "tools/command/guard/sanitizer.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <link.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/process/child.h"
+#include "tools/command/process/pool.h"
+
+/* It names the sanitizer whose runtime raftsim has put first in LD_PRELOAD. */
+#define PRELOADED "RAFTSIM_SANITIZER"
+
+/* A report ends in abort(), and raftsim names the lines of its stacks. */
+#define OPTIONS                                                                \
+    "halt_on_error=1:abort_on_error=1:symbolize=0:color=never:handle_segv=0:"  \
+    "handle_sigbus=0:handle_sigfpe=0:use_sigaltstack=0"
+
+/* A leak shows only when a worker ends, so it belongs to no run. */
+#define ASAN_OPTIONS OPTIONS ":detect_leaks=0:print_legend=0"
+
+#define MAX_NAMES_BYTES ((size_t)64 << 20)
+
+/* ASan's runtime serves UBSan too, so it comes first. */
+static const struct sanitizer {
+    const char *name;
+    const char *symbols; /* Instrumented code calls functions that begin so. */
+    const char *of_gcc, *of_clang; /* How the name of its runtime begins. */
+    bool is_supported;
+} sanitizers[] = {
+    {"AddressSanitizer", "__asan_", "libasan.so", "libclang_rt.asan", true},
+    {"ThreadSanitizer", "__tsan_", "libtsan.so", "libclang_rt.tsan", false},
+    {"MemorySanitizer", "__msan_", "libmsan.so", "libclang_rt.msan", false},
+    {"UBSan", "__ubsan_", "libubsan.so", "libclang_rt.ubsan_standalone", true},
+};
+
+#define N_SANITIZERS (sizeof sanitizers / sizeof *sanitizers)
+
+static char **arguments;
+
+void sanitizer_keep_arguments(char **argv)
+{
+    arguments = argv;
+}
+
+/* --- what a shared object needs ------------------------------------------- */
+
+static bool read_at(int file, void *data, size_t size, uint64_t offset)
+{
+    return pread(file, data, size, (off_t)offset) == (ssize_t)size;
+}
+
+/* A program has an interpreter or no dynamic linking, and runs elsewhere. */
+static bool is_shared_object(int file, const ElfW(Ehdr) * header)
+{
+    ElfW(Phdr) segment;
+    bool is_shared = memcmp(header->e_ident, ELFMAG, SELFMAG) == 0 &&
+                     header->e_type == ET_DYN;
+    for (size_t i = 0; is_shared && i < header->e_phnum; i++) {
+        is_shared = read_at(file, &segment, sizeof segment,
+                            header->e_phoff + i * sizeof segment) &&
+                    segment.p_type != PT_INTERP;
+    }
+    return is_shared;
+}
+
+/* Returns the names of a shared object's dynamic symbols and libraries, each
+ * with its NUL, to be freed; or NULL. They are its only strings that are
+ * loaded. */
+static char *read_dynamic_names(int file, size_t *size)
+{
+    ElfW(Ehdr) header;
+    ElfW(Shdr) section;
+    if (!read_at(file, &header, sizeof header, 0) ||
+        !is_shared_object(file, &header)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < header.e_shnum; i++) {
+        if (read_at(file, &section, sizeof section,
+                    header.e_shoff + i * sizeof section) &&
+            section.sh_type == SHT_STRTAB &&
+            (section.sh_flags & SHF_ALLOC) != 0 &&
+            section.sh_size < MAX_NAMES_BYTES) {
+            char *names = sim_calloc(section.sh_size + 1, 1);
+            *size = section.sh_size;
+            read_at(file, names, *size, section.sh_offset);
+            return names;
+        }
+    }
+    return NULL;
+}
+
+static bool begins_with(const char *text, const char *beginning)
+{
+    return strncmp(text, beginning, strlen(beginning)) == 0;
+}
+
+/* Returns whether a symbol is a sanitizer's, or a library may use one. */
+static bool may_lead_to_sanitizer(const char *name)
+{
+    static const char *const plain[] = {"libc.so", "libm.so", "ld-linux",
+                                        "libgcc_s.so", "libstdc++.so"};
+    if (strstr(name, ".so") == NULL) {
+        return strstr(name, "san_") != NULL;
+    }
+    for (size_t i = 0; i < sizeof plain / sizeof *plain; i++) {
+        if (begins_with(name, plain[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* This spares most adapters the start of another program. */
+static bool may_need_sanitizer(const char *path)
+{
+    size_t size = 0;
+    int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (file < 0) {
+        return false;
+    }
+    char *names = read_dynamic_names(file, &size);
+    close(file);
+
+    bool may = false;
+    for (size_t at = 0; at < size && !may; at += strlen(names + at) + 1) {
+        may = may_lead_to_sanitizer(names + at);
+    }
+    free(names);
+    return may;
+}
+
+/* Returns what a program prints, to be freed; "" if it cannot be started. */
+static char *output_of(const char *const *argv)
+{
+    struct sim_text output = {0};
+    struct child child;
+    sim_text_put(&output, "");
+    child_start(&child, &(struct child_options){.argv = (char *const *)argv,
+                                                .on_path = true,
+                                                .in = CHILD_NOWHERE,
+                                                .out = CHILD_PIPE,
+                                                .err = CHILD_NOWHERE});
+    while (child.out >= 0) {
+        char bytes[4096];
+        poll(&(struct pollfd){.fd = child.out, .events = POLLIN}, 1, -1);
+        size_t got = child_read(&child.out, bytes, sizeof bytes);
+        sim_text_add(&output, "%.*s", (int)got, bytes);
+    }
+    child_finish(&child, CHILD_STOPPED);
+    return output.bytes;
+}
+
+/* `needs` is the output of `ldd -r`. gcc links a shared object with the
+ * runtime, while clang leaves the runtime's symbols undefined. */
+static const struct sanitizer *sanitizer_in(const char *needs)
+{
+    for (size_t i = 0; i < N_SANITIZERS; i++) {
+        const struct sanitizer *one = &sanitizers[i];
+        if (strstr(needs, one->symbols) != NULL ||
+            strstr(needs, one->of_gcc) != NULL ||
+            strstr(needs, one->of_clang) != NULL) {
+            return one;
+        }
+    }
+    return NULL;
+}
+
+/* --- the runtime ---------------------------------------------------------- */
+
+/* Returns the path in ldd's line for a library, to be freed; or NULL. */
+static char *linked_runtime(const char *needs, const char *library)
+{
+    const char *line = strstr(needs, library);
+    if (line == NULL) {
+        return NULL;
+    }
+    while (line > needs && line[-1] != '\n') {
+        line--;
+    }
+    const char *path = line + strcspn(line, "/\n");
+    return *path == '/' ? sim_format("%.*s", (int)strcspn(path, " \n"), path)
+                        : NULL;
+}
+
+/* Returns where clang has this file, to be freed; or NULL. */
+static char *file_of_clang(const char *name)
+{
+    struct sim_phrase option = sim_phrase("-print-file-name=%s.so", name);
+    char *path = output_of((const char *[]){"clang", option.text, NULL});
+    path[strcspn(path, "\n")] = '\0';
+    if (path[0] != '/') {
+        free(path);
+        return NULL;
+    }
+    return path;
+}
+
+static char *find_runtime(const struct sanitizer *sanitizer, const char *needs)
+{
+    struct utsname system;
+    if (strstr(needs, sanitizer->of_gcc) != NULL) {
+        return linked_runtime(needs, sanitizer->of_gcc);
+    }
+    char *path = linked_runtime(needs, sanitizer->of_clang);
+    if (path == NULL && uname(&system) == 0) {
+        path = file_of_clang(
+            sim_phrase("%s-%s", sanitizer->of_clang, system.machine).text);
+    }
+    return path != NULL ? path : file_of_clang(sanitizer->of_clang);
+}
+
+/* Of a sanitizer's options the last one counts, so the user's prevail. */
+static void prepend(const char *variable, const char *value)
+{
+    const char *old = getenv(variable);
+    char *both = sim_format("%s:%s", value, old != NULL ? old : "");
+    setenv(variable, both, 1);
+    free(both);
+}
+
+/* Returns only if that fails, after printing why. */
+static void start_anew(const char *path, const struct sanitizer *sanitizer,
+                       const char *needs)
+{
+    char *runtime = find_runtime(sanitizer, needs);
+    if (runtime == NULL) {
+        complain("%s was built with %s, but the shared runtime of that is "
+                 "missing; install it (libclang-rt-dev for clang), or name it "
+                 "in LD_PRELOAD",
+                 path, sanitizer->name);
+        return;
+    }
+    sanitizer_restore_environment();
+    prepend("LD_PRELOAD", runtime);
+    prepend("ASAN_OPTIONS", ASAN_OPTIONS);
+    prepend("UBSAN_OPTIONS", OPTIONS);
+    setenv(PRELOADED, sanitizer->name, 1);
+    free(runtime);
+
+    fflush(NULL);
+    execvp(arguments[0], arguments);
+    complain("cannot start %s again with %s: %s", arguments[0], sanitizer->name,
+             strerror(errno));
+}
+
+static bool is_preloaded(const struct sanitizer *sanitizer)
+{
+    const char *name = getenv(PRELOADED);
+    return name != NULL && (strcmp(name, sanitizer->name) == 0 ||
+                            strcmp(name, sanitizers[0].name) == 0);
+}
+
+bool sanitizer_prepare(const char *path)
+{
+    static char *prepared; /* The latest path. */
+    if (prepared != NULL && strcmp(prepared, path) == 0) {
+        return true;
+    }
+    free(prepared);
+    prepared = sim_strdup(path);
+
+    bool is_built_in = child_has_asan() && getenv("LD_PRELOAD") == NULL;
+    if (arguments == NULL || is_built_in ||
+        getenv(POOL_WORKER_VARIABLE) != NULL || !may_need_sanitizer(path)) {
+        return true;
+    }
+
+    char *needs = output_of((const char *[]){"ldd", "-r", "--", path, NULL});
+    const struct sanitizer *sanitizer = sanitizer_in(needs);
+    bool is_ready = sanitizer == NULL || is_preloaded(sanitizer);
+    if (!is_ready && sanitizer->is_supported) {
+        start_anew(path, sanitizer, needs);
+    } else if (!is_ready) {
+        complain("%s was built with %s, which needs a whole program; build it "
+                 "with -fsanitize=address,undefined or without a sanitizer",
+                 path, sanitizer->name);
+    }
+    if (!is_ready) {
+        prepared[0] = '\0';
+    }
+    free(needs);
+    return is_ready;
+}
+
+bool sanitizer_is_missing_for(const char *error)
+{
+    return !child_has_asan() &&
+           (begins_with(error, ASAN_ERROR) ||
+            (begins_with(error, UBSAN_ERROR) && getenv(PRELOADED) == NULL));
+}
+
+void sanitizer_restore_environment(void)
+{
+    const char *all = getenv("LD_PRELOAD");
+    const char *rest = all != NULL ? strchr(all, ':') : NULL;
+    if (getenv(PRELOADED) != NULL && rest != NULL) {
+        setenv("LD_PRELOAD", rest + 1, 1);
+    }
+    unsetenv(PRELOADED);
+}

@@ -1,0 +1,28 @@
+/* Runs adapters that were built with AddressSanitizer or UBSan. A sanitizer's
+ * runtime has to be the first library of a process, and reads its options when
+ * that starts. So raftsim starts anew with both, and its workers inherit them.
+ */
+#ifndef TOOLS_SANITIZER_H
+#define TOOLS_SANITIZER_H
+
+#include <stdbool.h>
+
+/* The errors of the two sanitizers begin so. */
+#define ASAN_ERROR "AddressSanitizer: "
+#define UBSAN_ERROR "runtime error: "
+
+/* Keeps the arguments of main(), with which raftsim starts anew. */
+void sanitizer_keep_arguments(char **argv);
+
+/* Returns true if the shared object at `path`, with the libraries that it
+ * needs, can be loaded as this process is. Otherwise it replaces the process,
+ * or prints why it cannot and returns false. */
+bool sanitizer_prepare(const char *path);
+
+/* Returns whether the error is that of a sanitizer which is not loaded. */
+bool sanitizer_is_missing_for(const char *error);
+
+/* Takes the runtime out of the environment, for other programs than raftsim. */
+void sanitizer_restore_environment(void);
+
+#endif
