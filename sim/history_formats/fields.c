@@ -90,10 +90,9 @@ static bool is_used(enum format format, enum field field)
 
 /* Reads on to the next field that the format has no use for. */
 static bool next_ignored(enum format format, struct data_reader *inside,
-                         struct data_value *name)
+                         struct data_value *name, struct data_value *value)
 {
-    struct data_value value;
-    while (data_next_pair(inside, name, &value)) {
+    while (data_next_pair(inside, name, value)) {
         if (!is_used(format, field_of(name))) {
             return true;
         }
@@ -131,6 +130,13 @@ static enum field guess(enum format format, const struct data_value *name)
     return part;
 }
 
+static bool looks_like_time(const struct data_value *value)
+{
+    return (value->kind == DATA_WORD || value->kind == DATA_STRING) &&
+           value->begin < value->end &&
+           (isdigit((unsigned char)*value->begin) || *value->begin == '-');
+}
+
 void fields_note_ignored(struct operations *operations,
                          const struct fields *fields)
 {
@@ -141,8 +147,9 @@ void fields_note_ignored(struct operations *operations,
     }
     struct data_reader inside = data_inside(&fields->map);
     struct data_value name;
+    struct data_value value;
     while (n_used < fields->n_all &&
-           next_ignored(operations->format, &inside, &name)) {
+           next_ignored(operations->format, &inside, &name, &value)) {
         struct ignored *note = notes_ignore(&operations->notes, &name);
         if (note != NULL && !note->is_guessed) {
             note->is_guessed = true;
@@ -151,6 +158,11 @@ void fields_note_ignored(struct operations *operations,
         if (note != NULL && note->similar_field != FIELD_COUNT &&
             fields->of[note->similar_field].begin == NULL) {
             note->is_misspelt = true;
+        }
+        if (note != NULL && operations->format == FORMAT_LINES) {
+            bool has_end = fields->of[FIELD_END].begin != NULL;
+            note->is_beside_end |= has_end;
+            note->may_be_end |= !has_end && looks_like_time(&value);
         }
     }
 }
@@ -161,13 +173,17 @@ void fields_remark_misspelt(struct notes *notes)
     size_t count = 0;
     for (size_t i = 0; i < notes->n_ignored; i++) {
         const struct ignored *note = &notes->ignored[i];
-        if (note->is_misspelt) {
+        if (note->is_misspelt || (note->may_be_end && !note->is_beside_end)) {
             text = text != NULL ? text : notes_remark(notes);
             sim_text_put(text, count++ == 0 ? "The field " : ", and ");
             value_add_quoted(text, note->name.begin,
                              (size_t)(note->name.end - note->name.begin));
-            sim_text_add(text, " probably means \"%s\"",
-                         known[note->similar_field].name);
+            if (note->is_misspelt) {
+                sim_text_add(text, " probably means \"%s\"",
+                             known[note->similar_field].name);
+            } else {
+                sim_text_put(text, " may mean \"end\"");
+            }
         }
     }
     if (text != NULL) {
@@ -187,7 +203,8 @@ bool fields_need(struct operations *operations, const struct fields *fields,
     struct notes others = {0};
     struct data_reader inside = data_inside(&fields->map);
     struct data_value name;
-    while (next_ignored(operations->format, &inside, &name)) {
+    struct data_value value;
+    while (next_ignored(operations->format, &inside, &name, &value)) {
         /* A trace has many fields that are not about its history. */
         if (operations->format != FORMAT_TRACE ||
             guess(FORMAT_TRACE, &name) == field) {

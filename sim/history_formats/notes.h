@@ -39,6 +39,9 @@ struct notes {
         bool is_guessed;        /* Whether `similar_field` is set yet. */
         int similar_field;      /* The known field meant, or FIELD_COUNT. */
         bool is_misspelt; /* A map has `name` but lacks `similar_field`. */
+        bool may_be_end;  /* It has a number in a line that lacks "end". */
+        /* A line has both it and "end", so it is something else. */
+        bool is_beside_end;
     } ignored[NOTES_MAX_IGNORED];
     size_t n_ignored;
     bool ignores_more; /* Whether `ignored` has overflowed. */

@@ -234,11 +234,17 @@ class Damage(unittest.TestCase):
         cases += [(events.replace("}", ", :kye 1}"), "kye", "key"),
                   (as_json.replace("}", ', "keys": 1}'), "keys", "key"),
                   (span('"end": 1, "end_time": 1'), None, None),
-                  (span('"endpoint": 1'), None, None)]
+                  (span('"endpoint": "a"'), None, None)]
         for (text, name, meant), found in zip(cases, check_all([c[0] for c in cases])):
             remark = (f'The field "{name}" probably means "{meant}", but the verdict '
                       "does not use it; rename it")
             self.assertEqual(found["remarks"], [remark] if name else [], text)
+
+        # Any number may be the missing end, unless another line has both.
+        finish, both = check_all([span('"finish": 1'),
+                                  span('"node": 1') + span('"node": 1, "end": 1')])
+        self.assertIn('The field "finish" may mean "end"', finish["remarks"][0])
+        self.assertEqual(both["remarks"], [])
 
 
 def edn(*steps):
