@@ -110,6 +110,7 @@ A user who gives another node has chosen it.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
   2 of 2 runs as expected (raftsim's built-in library)
   $ raftsim sweep shrunk.json --seeds 1..2 -j 1 -q --json a.json
+  raftsim: warning: without --node, this report is about the built-in library and not your Raft; give --node YOUR_RAFT, or --node builtin
   Note: shrunk.json was shrunk with --node 'touch ran', but this is a run of raftsim's built-in library.
   To use the implementation that failed: raftsim run shrunk.json --node 'touch ran'
   2 of 2 runs as expected (raftsim's built-in library)

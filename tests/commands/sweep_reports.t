@@ -162,3 +162,15 @@ GitHub shows nothing of a summary with more than 1 MiB.
   $ head -c 1048576 /dev/zero >s; raftsim sweep good.json --seeds 1..3 2>&1 | pick full; wc -c <s
   raftsim: s: the summary of this step is full; for the results of this sweep, see its output
   1048576
+
+## A report without --node comes with a warning
+
+  $ warnings() { raftsim "$@" good.json 2>&1 | sed -n '/^raftsim: warning: without --node/p' | wc -l; }
+  $ for report in --junit=x --json=r --html=pages; do warnings sweep --seeds 1..1 $report; done | xargs
+  1 1 1
+  $ warnings run --junit x
+  1
+  $ warnings run; warnings sweep --seeds 1..1; warnings run --junit x --node builtin
+  0
+  0
+  0

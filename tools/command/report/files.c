@@ -38,6 +38,18 @@ bool report_files_check(const struct report_files *files,
     return output_check_all(all, 3);
 }
 
+void report_files_warn_of_builtin(const struct report_files *files,
+                                  const char *pages, const char *node)
+{
+    if (node == NULL && (files->json != NULL || files->junit != NULL ||
+                         files->lcov != NULL || pages != NULL)) {
+        fputs("raftsim: warning: without --node, this report is about the "
+              "built-in library and not your Raft; give --node YOUR_RAFT, or "
+              "--node builtin\n",
+              stderr);
+    }
+}
+
 FILE *report_files_out(const struct report_files *files)
 {
     return output_is_stdout(files->json) || output_is_stdout(files->junit) ||

@@ -25,6 +25,11 @@ extern const struct option_row report_lcov_rows[];
 bool report_files_check(const struct report_files *files,
                         enum file_kind json_kind);
 
+/* Prints a warning if a file or a folder of `pages` is wanted and `node`, the
+ * value of --node, is NULL: a CI job would report on the wrong Raft. */
+void report_files_warn_of_builtin(const struct report_files *files,
+                                  const char *pages, const char *node);
+
 /* Returns the stream for people: standard output, or standard error if a report
  * goes to standard output. */
 FILE *report_files_out(const struct report_files *files);

@@ -9,6 +9,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/files.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/run/run.h"
 
@@ -265,6 +266,7 @@ static enum exit_code load_node_and_run(struct run *run,
     runner->node = run_request_node(&run->request);
     runner->verbose = run->request.verbose;
     runner->reports_death = !run->request.json;
+    const char *given_node = run->request.node; /* Loading sets it. */
     enum exit_code code =
         check_files(run, count) &&
                 output_check("--junit", run->junit, FILE_JUNIT)
@@ -274,6 +276,8 @@ static enum exit_code load_node_and_run(struct run *run,
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
+    report_files_warn_of_builtin(&(struct report_files){.junit = run->junit},
+                                 NULL, given_node);
     if (run->request.json) {
         static char room[JSON_BUFFER_SIZE]; /* until the very end */
         setvbuf(stdout, room, _IOFBF, sizeof room);

@@ -296,6 +296,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
 {
     struct option_values *command = line->values;
     struct sweep_options *sweep = &command->sweep;
+    const char *given_node = sweep->request.node; /* Loading sets it. */
     /* The node is loaded here, so that not every worker prints its error. */
     enum exit_code code =
         prepare_options(command, line)
@@ -303,6 +304,10 @@ static enum exit_code cmd_sweep(const struct command_line *line)
             : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         sweep->plan.is_foreign = command->command != NULL;
+        if (!sweep->plan.is_foreign) { /* That may have a Raft of its own. */
+            report_files_warn_of_builtin(&command->files, command->pages,
+                                         given_node);
+        }
         sweep->request.brief = !sweep->plan.is_foreign;
         sweep->program =
             command->command != NULL ? command->command : line->program;

@@ -150,20 +150,6 @@ static bool check_options(const struct test *test,
            driver_can_afford(test->workers.n_workers);
 }
 
-/* Without --node, a CI job would test the built-in Raft instead of its own. */
-static void warn_of_missing_node(const struct test *test)
-{
-    const struct report_files *files = &test->files;
-    if (test->request.node == NULL &&
-        (files->json != NULL || files->junit != NULL || files->lcov != NULL ||
-         test->pages != NULL)) {
-        fputs("raftsim: warning: without --node, this report is about the "
-              "built-in library and not your Raft; give --node YOUR_RAFT, or "
-              "--node builtin\n",
-              stderr);
-    }
-}
-
 /* Returns a hash of the options. The order of --allow does not matter. */
 static uint64_t hash_settings(const struct test *test)
 {
@@ -328,7 +314,8 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->plan.swarms = shipped_swarms();
     enum exit_code code = EXIT_BAD_INPUT;
     if (check_options(test, line)) {
-        warn_of_missing_node(test);
+        report_files_warn_of_builtin(&test->files, test->pages,
+                                     test->request.node);
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);
     }
     if (code == EXIT_AS_EXPECTED) {
