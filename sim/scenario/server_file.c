@@ -527,7 +527,7 @@ static const struct sim_key top_keys[] = {
 /* --- across keys ---------------------------------------------------------- */
 
 /* Returns whether `object` is one, and neither has the key nor misspells it. */
-static bool lacks(const struct scenario_reader *reader,
+static bool lacks(struct scenario_reader *reader,
                   const struct sim_json_value *object,
                   const struct sim_key *table, const char *name)
 {
@@ -535,13 +535,13 @@ static bool lacks(const struct scenario_reader *reader,
            scenario__lacks(reader, object, table, &name, 1);
 }
 
-static bool top_lacks(const struct scenario_reader *reader, const char *name)
+static bool top_lacks(struct scenario_reader *reader, const char *name)
 {
     return lacks(reader, sim_json_top(&reader->json), top_keys, name);
 }
 
 /* Returns whether "state" is false, and not only written wrongly. */
-static bool shows_no_state(const struct scenario_reader *reader)
+static bool shows_no_state(struct scenario_reader *reader)
 {
     const struct sim_json_value *state = get_top(reader, "state");
     return state == NULL ? top_lacks(reader, "state")
@@ -923,12 +923,28 @@ bool sim_is_server_file(const char *text, size_t size)
     return is_one;
 }
 
+static void find_problems(struct sim_json *json);
+
+static const struct scenario_format format = {&sim_key_server_file, "native",
+                                              find_problems, NULL};
+
+static void find_problems(struct sim_json *json)
+{
+    struct sim_scenario *owner = sim_calloc(1, sizeof *owner);
+    owner->memory = sim_calloc(1, sizeof *owner->memory);
+    struct server_reader whole = {
+        {*json, &format, owner, .gives_no_advice = true}, json->text};
+    struct sim_server_file values = {0};
+    scenario__set_defaults(top_keys, &values);
+    scenario__read(&whole.base, sim_json_top(json), format.top, &values);
+    *json = whole.base.json;
+    sim_scenario_free(owner);
+}
+
 bool sim_server_file_read(const char *text, size_t size,
                           struct sim_server_file *file,
                           struct sim_scenario_problems *problems)
 {
-    static const struct scenario_format format = {&sim_key_server_file,
-                                                  "native"};
     struct sim_scenario_memory memory = {0};
     struct sim_scenario owner = {.memory = &memory};
     struct server_reader whole = {{.format = &format, .scenario = &owner},

@@ -38,16 +38,15 @@ It changes no run, and the schema takes it too.
   > }
   $ suggests get '"workload": {"operations": {"get": 1}}'
   get: read
-  $ suggests heartbeat '"raft": {"heartbeat": "40ms"}'
-  heartbeat: heartbeat_interval
+  $ suggests election '"raft": {"election": "400ms"}'
+  election: election_timeout
   $ suggests prevote '"raft": {"prevote": true}'
   prevote: pre_vote
-  $ for word in follower candidate folowers; do suggests $word '"faults": [{"at": "1s", "crash": "'$word'"}]'; done
-  follower: a follower
-  candidate: a candidate
+  $ for word in member folowers; do suggests $word '"faults": [{"at": "1s", "crash": "'$word'"}]'; done
+  member: a member
   folowers: followers
-  $ for key in unpause unisolate; do suggests $key '"faults": [{"at": "1s", "'$key'": 1}]'; done
-  unpause: resume
+  $ for key in resum unisolate; do suggests $key '"faults": [{"at": "1s", "'$key'": 1}]'; done
+  resum: resume
   unisolate: nothing
   $ for key in terms_at_least reads_at_most commits commit_at_most; do suggests $key '"expect": {"'$key'": 1}'; done
   terms_at_least: nothing

@@ -123,7 +123,7 @@ What follows from another delay is another step.
   $ refused edited 's/raftsim failure 1/raftsim failure 9/' | placeless
   e.json: /format: this raftsim reads "raftsim failure 1"
   $ refused edited 's/"duration": "1s"/"duration": 1/' | placeless
-  e.json: /duration: 1 is not a duration; write a number with a unit, such as "150ms" or "2s" (units: us, ms, s, m, h)
+  e.json: /duration: 1 is not a duration; it could mean "1ms" or "1s", so write it with a unit
   e.json: /scenario: this scenario is not valid
   $ refused edited 's/"0 3 start"/"0 3 strat"/' | placeless
   e.json: /decisions/steps/2: "0 3 strat" is not a step, such as "152911 3 message vote_request 2"

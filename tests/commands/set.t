@@ -62,11 +62,11 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
 
 ## A wrong key is refused with the nearest right one
 
-  $ for key in raft.election_timout election_timeout raft.timeout faults.link.dealy nodes.min host.x xyzzy; do
+  $ for key in raft.election_timout check_quorum raft.timeout faults.link.dealy nodes.min host.x xyzzy; do
   >   refused raftsim run s.json --set $key=1s
   > done
   raftsim: --set 'raft.election_timout=1s': raft has no key 'election_timout'; did you mean 'raft.election_timeout'?
-  raftsim: --set 'election_timeout=1s': a scenario has no key 'election_timeout'; did you mean 'raft.election_timeout'?
+  raftsim: --set 'check_quorum=1s': a scenario has no key 'check_quorum'; did you mean 'raft.check_quorum'?
   raftsim: --set 'raft.timeout=1s': raft has no key 'timeout'; did you mean 'raft.election_timeout'?
   raftsim: --set 'faults.link.dealy=1s': faults.link has no key 'dealy'; did you mean 'faults.link.delay'?
   raftsim: --set 'nodes.min=1s': nodes has no key 'min'; set it as a whole
@@ -83,16 +83,16 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
 
 ## A wrong value is refused with the nearest right one
 
-  $ for setting in raft.election_timeout={300,300msec,150-300ms,150ms\,300ms} raft.pre_vote=off \
-  >     network.drop=0.01 workload.rate=50 disk.unfinished_writes=tron; do
+  $ for setting in raft.election_timeout={300,300millis,150-300,150ms\,300ms} raft.pre_vote=off \
+  >     network.drop=5 workload.rate=50 disk.unfinished_writes=tron; do
   >   refused raftsim check s.json --set $setting --set nodes=3 | pick -o 'with [^ ]*=[^ ]*|did you mean [^?]*' | unwrap
   > done
   with raft.election_timeout=300: did you mean '300ms'
-  with raft.election_timeout=300msec: did you mean '300ms'
-  with raft.election_timeout=150-300ms: did you mean '150ms..300ms'
+  with raft.election_timeout=300millis: did you mean '300ms'
+  with raft.election_timeout=150-300: did you mean '150ms..300ms'
   with raft.election_timeout=150ms,300ms: did you mean '[150ms,300ms]'
   with raft.pre_vote=off: did you mean 'false'
-  with network.drop=0.01: did you mean '1%'
+  with network.drop=5: did you mean '5%'
   with workload.rate=50: did you mean '50/s'
   with disk.unfinished_writes=tron: did you mean "torn"
   $ refused raftsim run s.json --set raft.election_timeout=20ms --set nodes=3

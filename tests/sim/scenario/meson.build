@@ -1,5 +1,6 @@
 units += {'sim_scenario': files(
   'test_keys.c',
+  'test_misplaced.c',
   'test_ranges.c',
   'test_scenario.c',
   'test_scenario_expand.c',

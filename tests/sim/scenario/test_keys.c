@@ -63,27 +63,6 @@ Test(keys, a_wrong_path_finds_nothing)
     }
 }
 
-/* Puts the key into an object where it does not belong, and expects the error
- * to say where it does. */
-static void expect_placed(const struct sim_key *key, const char *path)
-{
-    char text[128];
-    struct sim_scenario_problems problems;
-    snprintf(text, sizeof text, "{\"nodes\": {\"one_of\": [3], \"%s\": 1}}",
-             key->name);
-    sim_scenario_free(sim_scenario_parse(text, strlen(text), NULL, &problems));
-    cr_expect(key == &sim_key_comment ||
-                  (problems.count == 1 &&
-                   strstr(problems.items[0].message, "; it belongs ") != NULL),
-              "%s", path);
-    sim_scenario_problems_free(&problems);
-}
-
-Test(keys, each_is_shown_its_place_if_it_stands_elsewhere)
-{
-    walk(&sim_key_top, "", expect_placed);
-}
-
 /* Expects the key to have a description, and a field that fits its range and
  * its default. */
 static void expect_sound(const struct sim_key *key, const char *path)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/json.h"
+#include "sim/scenario/spellings.h"
 
 /* A key that was written without its path is looked for down to this depth, as
  * in "workload.operations.read". */
@@ -88,6 +89,8 @@ static void add_names(struct sim_text *text, const struct strvec *names,
     }
 }
 
+static bool exists(const char *text);
+
 /* Finds the path that was probably meant if names[i] is not below `key`.
  * Returns false if there is none. */
 static bool find_meant(const struct sim_key *key, const struct strvec *names,
@@ -108,7 +111,7 @@ static bool find_meant(const struct sim_key *key, const struct strvec *names,
                        turn % SEARCH_DEPTH + 1, meant);
     }
     add_names(meant, names, i + 1, names->count, ".");
-    return found;
+    return found && exists(meant->bytes);
 }
 
 static bool refuse(const struct sim_key *key, const struct strvec *names,
@@ -166,13 +169,37 @@ static struct key_part *add_part(struct key_path *path, const char *name,
     return part;
 }
 
+static const struct sim_synonym *synonym_below(const struct sim_key *key,
+                                               const char *name)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    return sim_synonym_find(name, &keys);
+}
+
+/* Returns the standard spelling of the path's next name. If that key is in a
+ * section, as "clients" is in "workload", adds the section to the path. */
+static const char *resolve_synonym(struct key_path *path, const char *name)
+{
+    const struct sim_synonym *synonym = synonym_below(key_path_end(path), name);
+    if (synonym == NULL) {
+        return name;
+    }
+    if (synonym->section != NULL) {
+        add_part(path, synonym->section, *sim_key_find(synonym->section));
+    }
+    return synonym->meant;
+}
+
 /* Returns whether `next` is meant within `row`, which an item of `list` has,
  * and not beside it. */
 static bool goes_within(const struct sim_key *list, const struct sim_key *row,
                         const char *next)
 {
     return next == NULL || is_index(next) || sim_key_below(row, next) != NULL ||
+           synonym_below(row, next) != NULL ||
            (sim_key_below(list, next) == NULL &&
+            synonym_below(list, next) == NULL &&
             nearest_below(row, next) != NULL);
 }
 
@@ -186,19 +213,20 @@ static void add_percentile(struct key_path *path, const struct strvec *names,
     free(name.bytes);
 }
 
-static bool read_names(struct key_path *path, const struct strvec *names,
-                       struct sim_text *problem)
+/* Returns how many of the names, from the first, are part of a path. */
+static size_t read_names(struct key_path *path, const struct strvec *names)
 {
+    path->count = 0;
     for (size_t i = 0; i < names->count; i++) {
-        const char *name = names->items[i];
+        const char *name = resolve_synonym(path, names->items[i]);
         const struct sim_key key = *key_path_end(path);
         const struct sim_key *row = sim_key_below(&key, name);
         if (path->count + 2 > KEY_PATH_MAX_PARTS) {
-            return refuse(&key, names, i, problem);
+            return i;
         }
         if (key.type->form == SIM_FORM_PERCENTILES) {
             add_percentile(path, names, i);
-            return true;
+            break;
         }
         if (has_items(&key) && is_index(name)) {
             struct key_part *part = add_part(path, name, sim_key_item(&key));
@@ -207,7 +235,7 @@ static bool read_names(struct key_path *path, const struct strvec *names,
             continue;
         }
         if (row == NULL) {
-            return refuse(&key, names, i, problem);
+            return i;
         }
         if (has_items(&key)) {
             add_part(path, name, sim_key_item(&key))->kind = PART_HAVING;
@@ -216,15 +244,25 @@ static bool read_names(struct key_path *path, const struct strvec *names,
             add_part(path, name, *row);
         }
     }
-    return true;
+    return names->count;
+}
+
+static bool exists(const char *text)
+{
+    struct key_path path;
+    struct strvec names = split(text, strlen(text));
+    bool is_whole = read_names(&path, &names) == names.count;
+    strvec_free(&names);
+    return is_whole;
 }
 
 bool key_path_read(struct key_path *path, const char *text, size_t size,
                    struct sim_text *problem)
 {
     struct strvec names = split(text, size);
-    path->count = 0;
-    bool good = read_names(path, &names, problem);
+    size_t n_read = read_names(path, &names);
+    bool good = n_read == names.count ||
+                refuse(key_path_end(path), &names, n_read, problem);
     strvec_free(&names);
     return good;
 }

@@ -8,6 +8,7 @@
 
 #include "sim/base/json.h"
 #include "sim/rules/rules.h"
+#include "sim/scenario/spellings.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
@@ -267,12 +268,24 @@ static char *take_edited(struct sim_json *json, const struct sim_text *text,
     return text->bytes;
 }
 
+/* An unknown key may be a misspelling of the one to add, and its error could
+ * then not suggest that. */
+static bool can_add_key(const struct sim_json *json)
+{
+    const struct sim_json_value *top = sim_json_top(json);
+    SIM_JSON_FOR_EACH (each, json, top) {
+        if (sim_key_below(&sim_key_top, sim_json_key(each)) == NULL) {
+            return false;
+        }
+    }
+    return top->kind == SIM_JSON_OBJECT;
+}
+
 static char *expect_rules(char *bytes, size_t *size)
 {
     struct sim_json json = {0};
     struct sim_text text = {0};
-    if (sim_json_open(&json, bytes, *size) &&
-        sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
+    if (sim_json_open(&json, bytes, *size) && can_add_key(&json)) {
         const struct sim_json_value *top = sim_json_top(&json);
         const struct sim_json_value *expect =
             sim_json_member(&json, top, "expect");
@@ -293,8 +306,7 @@ static char *describe(const char *path, char *bytes, size_t *size)
 {
     struct sim_json json = {0};
     struct sim_text text = {0};
-    if (sim_json_open(&json, bytes, *size) &&
-        sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
+    if (sim_json_open(&json, bytes, *size) && can_add_key(&json)) {
         const struct sim_json_value *top = sim_json_top(&json);
         const struct sim_json_value *there =
             sim_json_member(&json, top, "description");
@@ -381,7 +393,8 @@ static bool can_set(const struct run_request *request)
  */
 static bool asks_to_compose(const char *bytes, size_t size)
 {
-    static const char *const idle[] = {"$schema", "description", "comment"};
+    static const char *const idle[] = {"$schema", "description", "comment",
+                                       "name", "title"};
     cJSON *tree =
         strstr(bytes, "\"compose\"") != NULL ? json_parse(bytes, size) : NULL;
     int n_keys = 1;
@@ -450,6 +463,24 @@ static char *compose(const struct run_request *request, size_t *size)
     return composition.scenario;
 }
 
+/* Rewrites the other spellings of a valid scenario. An invalid one stays as it
+ * is, because its errors name lines and columns. */
+static char *normalize(char *bytes, size_t *size)
+{
+    size_t new_size = *size;
+    char *text = sim_scenario_normalize(bytes, &new_size);
+    struct sim_scenario *valid =
+        text != NULL ? sim_scenario_parse(text, new_size, NULL, NULL) : NULL;
+    if (valid == NULL) {
+        free(text);
+        return bytes;
+    }
+    sim_scenario_free(valid);
+    free(bytes);
+    *size = new_size;
+    return text;
+}
+
 char *run_request_edit(const struct run_request *request, const char *path,
                        char *bytes, size_t *size)
 {
@@ -469,7 +500,7 @@ char *run_request_edit(const struct run_request *request, const char *path,
     if (bytes == NULL) {
         return NULL;
     }
-    bytes = describe(path, bytes, size);
+    bytes = describe(path, normalize(bytes, size), size);
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }

@@ -73,7 +73,10 @@ static cJSON *read_word(enum sim_form form, const char *word)
 static cJSON *read_word_or_range(enum sim_form form, char *word)
 {
     char *dots = strstr(word, "..");
-    if (dots == NULL ||
+    /* The reader of scenarios knows that "1..5ms" has one unit for both. */
+    bool shares_unit = dots != NULL && word + strspn(word, DIGITS ".") > dots &&
+                       word[strspn(word, DIGITS ".")] != '\0';
+    if (dots == NULL || shares_unit ||
         (form != SIM_FORM_RANGE && form != SIM_FORM_DISTRIBUTION)) {
         return read_word(form, word);
     }
@@ -339,7 +342,7 @@ static void guess_units(struct strvec *guesses, const char *text)
     }
 }
 
-/* Adds guesses for "150-300ms", "150ms-300ms" and "150..300ms". */
+/* Adds guesses for "1-3", "150..300" and "300ms..150ms". */
 static void guess_range(struct strvec *guesses, const char *text)
 {
     const char *dots = strstr(text, "..");
@@ -348,10 +351,8 @@ static void guess_range(struct strvec *guesses, const char *text)
         return;
     }
     const char *high = gap + (dots != NULL ? 2 : 1);
-    const char *unit = high + strspn(high, DIGITS ".");
     int size = (int)(gap - text);
     strvec_add(guesses, "%.*s..%s", size, text, high);
-    strvec_add(guesses, "%.*s%s..%s", size, text, unit, high);
     strvec_add(guesses, "%.*sms..%sms", size, text, high);
     strvec_add(guesses, "%s..%.*s", high, size, text);
 }

@@ -3,4 +3,5 @@ command_sources += files(
   'key_text.c',
   'schema.c',
   'schema_parts.c',
+  'spellings.c',
 )

@@ -11,6 +11,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/schema/key_text.h"
 #include "tools/command/schema/schema_parts.h"
+#include "tools/command/schema/spellings.h"
 
 #define DEFINITIONS "#/$defs/"
 
@@ -275,6 +276,35 @@ static cJSON *of_one_action(void)
     return schema;
 }
 
+/* Allows the other spellings of an object's keys. Only the reader checks their
+ * values, and which keys an object with one of them needs. */
+static cJSON *with_other_keys(cJSON *schema, const struct sim_key_type *type)
+{
+    static const char *const rules[] = {"required", "allOf"};
+    char *pattern = spellings_key_pattern(type);
+    if (pattern == NULL) {
+        return schema;
+    }
+    cJSON_AddItemToObject(schema, "patternProperties",
+                          object_with(pattern, cJSON_CreateTrue()));
+
+    cJSON *standard = cJSON_CreateObject();
+    for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
+        cJSON_AddItemToObject(standard, rules[i],
+                              cJSON_DetachItemFromObject(schema, rules[i]));
+    }
+    if (standard->child != NULL) {
+        cJSON *none = object_with(pattern, cJSON_CreateFalse());
+        cJSON_AddItemToObject(schema, "if",
+                              object_with("patternProperties", none));
+        cJSON_AddItemToObject(schema, "then", standard);
+    } else {
+        cJSON_Delete(standard);
+    }
+    free(pattern);
+    return schema;
+}
+
 static cJSON *of_object(cJSON *definitions, const struct sim_key_type *type,
                         bool open)
 {
@@ -308,7 +338,7 @@ static cJSON *of_object(cJSON *definitions, const struct sim_key_type *type,
     if (cross_key_rules != NULL) {
         append(schema, "allOf", cross_key_rules);
     }
-    return schema;
+    return with_other_keys(schema, type);
 }
 
 static cJSON *of_variants(cJSON *definitions, const struct sim_key_type *type,
@@ -409,6 +439,13 @@ static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open)
     }
     if (words != NULL) {
         schema = schema == NULL ? words : combine("anyOf", schema, words);
+    }
+
+    const char *name = NULL;
+    cJSON *others = spellings_value_schema(key, &name);
+    if (others != NULL) {
+        schema = combine("anyOf", schema,
+                         define(definitions, name, "_spellings", others));
     }
     return type->name == NULL
                ? schema

@@ -77,7 +77,8 @@ static const char *const forms[SIM_FORM_VARIANTS + 1] = {
         "{'type': 'object', 'required': ['0', '100'],"
         " 'propertyNames': {'pattern': '^(comment|" PERCENTILE ")$'},"
         " 'properties': {" COMMENT "},"
-        " 'additionalProperties': {'$ref': '#/$defs/duration',"
+        " 'additionalProperties': {'anyOf': [{'$ref': '#/$defs/duration'},"
+        "   {'$ref': '#/$defs/duration_spellings'}],"
         "  'description': 'The duration at this percentile.'}}",
 };
 /* clang-format on */

@@ -3,6 +3,7 @@
 
 #include "tools/command/schema/key_tables.h"
 #include "tools/command/schema/schema.h"
+#include "tools/command/schema/spellings.h"
 
 static const struct help_line synopsis[] = {
     {"{", NULL},
@@ -45,7 +46,7 @@ static const struct help_line value_syntax[] = {
     {"duration", "`\"150ms\"` or `\"1.5s\"`, in us, ms, s, m or h; exact to "
                  "the microsecond. A space may stand before any unit."},
     {"[min, max]", "A range: `[\"1ms\", \"5ms\"]` or `\"1ms..5ms\"`."},
-    {"chance", "`\"2.5%\"`, `\"300ppm\"`, or the numbers 0 and 1."},
+    {"chance", "`\"2.5%\"`, `\"300ppm\"`, or a number from 0 to 1."},
     {"size",
      "A number of bytes, or `\"64KiB\"`, in B, KB, MB, GB, KiB, MiB or GiB."},
     {"bandwidth", "A size per second: `\"10MB/s\"`."},
@@ -142,10 +143,16 @@ static void print_prose_and_tables(const struct help_format *format, FILE *out)
         key_table_print(table->path, table->listing, table->introduction,
                         format, out);
     }
+    format->heading("OTHER SPELLINGS", out);
+    spellings_print(format, out);
 }
 
 static bool print_table(const char *name, FILE *out)
 {
+    if (strcmp(name, "spellings") == 0) {
+        spellings_print(NULL, out);
+        return true;
+    }
     if (strcmp(name, "values") == 0) {
         key_rows_print(value_syntax, "value | written as", NULL, out);
         return true;
@@ -160,7 +167,7 @@ static bool print_table(const char *name, FILE *out)
     for (size_t i = 0; i < N_TABLES; i++) {
         fprintf(stderr, " %s", tables[i].name);
     }
-    fputc('\n', stderr);
+    fputs(" spellings\n", stderr);
     return false;
 }
 

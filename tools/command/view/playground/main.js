@@ -127,7 +127,9 @@ class Playground {
       return make("li", button);
     }));
     if (problems.length === 0) {
-      this.scenario = JSON.parse(text.replace(/^\uFEFF/, ""));
+      // Clicks edit the scenario, so it needs the standard spelling, which pretty() gives it.
+      const typed = JSON.parse(text.replace(/^\uFEFF/, ""));
+      this.scenario = JSON.parse(this.simulator.pretty(typed));
       this.simulate();
     }
   }

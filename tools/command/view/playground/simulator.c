@@ -13,6 +13,7 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
+#include "sim/scenario/spellings.h"
 #include "sim/simulation.h"
 #include "tools/command/report/explain_json.h"
 
@@ -164,7 +165,10 @@ size_t EXPORT(play_data)(void)
 /* Outputs the input's `size` bytes of JSON, indented; returns the new size. */
 size_t EXPORT(play_pretty)(size_t size)
 {
-    char *pretty = sim_json_pretty(play.text, size);
+    char *normalized = sim_scenario_normalize(play.text, &size);
+    char *pretty =
+        sim_json_pretty(normalized != NULL ? normalized : play.text, size);
+    free(normalized);
     sim_json_rewind(&play.output);
     sim_json_put_raw(&play.output, NULL, pretty, strlen(pretty));
     free(pretty);
