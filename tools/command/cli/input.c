@@ -15,6 +15,8 @@
 /* So many problems of a file are printed, which fit on a screen. */
 #define MAX_PROBLEMS 20u
 
+#define NO_MEMORY "the file does not fit into memory"
+
 const char *input_name(const char *path)
 {
     return strcmp(path, "-") == 0 ? "standard input" : path;
@@ -38,11 +40,8 @@ char *input_read_any(const char *path, size_t *size)
     if (text == NULL) {
         complain("%s: %s", input_name(path),
                  error == EFBIG    ? SIM_JSON_TOO_LARGE
-                 : error == ENOMEM ? "the file does not fit into memory"
+                 : error == ENOMEM ? NO_MEMORY
                                    : strerror(error));
-    }
-    if (text == NULL && error == ENOMEM) {
-        sim_out_of_memory();
     }
     errno = error;
     return text;
@@ -78,7 +77,7 @@ cJSON *input_tree(const char *path, const char *text, size_t size)
     size_t mark = strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     cJSON *tree = cJSON_ParseWithLength(text + mark, size - mark);
     if (tree == NULL) {
-        sim_out_of_memory();
+        complain("%s: " NO_MEMORY, input_name(path));
     }
     return tree;
 }
