@@ -63,10 +63,10 @@
   server.json:2:3: /comand: unknown key "comand"; did you mean "command"?
   server.json:3:26: /election_timeout_ms: the minimum must come first, but it is larger than the maximum
   server.json:4:3: /adresses: unknown key "adresses"; did you mean "addresses"?
-  server.json:5:3: /port: unknown key "port"; it belongs in "client", as in "client": {"protocol": ..., "port": "6379"}
+  server.json:5:3: /port: unknown key "port"; it belongs in "client", as in "client": {"port": "6379"}
   server.json:6:28: /environment/LEVEL: 3 is not a string; write text in quotation marks
-  server.json:7:26: /client/protocol: "htpp" is not known; did you mean "http"? (it can be "redis", "http", "lines", "raw" or "glue")
-  server.json:7:44: /client/write/requets: unknown key "requets"; did you mean "request"?
+  server.json:7:26: /client/protocol: "htpp" is not known; write "redis", "http", "lines", "raw" or "glue"
+  server.json:7:44: /client/write/requets: unknown key "requets"; it resembles "request", which would be refused too: the request lacks {value}
   $ raftsim check server.json --json | members valid line | xargs
   valid:false line:2 line:3 line:4 line:5 line:6 line:7 line:7
   [2]
@@ -74,11 +74,11 @@
 What releases took beyond JSON is still taken, and lines are still counted.
 
   $ printf '{"comment": "gr\374n\n\t", "command": "./server", "election_timeout_ms": [0150, 300.],
-  >   "addresses": ["a:1"], "nodes": [3, 5.5], "state": true}' >good.json
-  $ raftsim check good.json
+  >   "addresses": ["{node}:1"], "nodes": [3, 5.5], "state": true}' >good.json
+  $ raftsim check good.json | pick -o "^good.json: ok"
   good.json: ok
   $ sed 's/true/1/' good.json | refused raftsim check -
-  standard input:3:53: /state: 1 is not true or false; write one of them, without quotation marks
+  standard input:3:58: /state: 1 is not true or false; write one of them, without quotation marks
   $ sed 's/"command": "..server",//' good.json | refused raftsim check - | pick -o 'the key .* is missing'
   the key "command" is missing
   $ refused raftsim run good.json | pick -o 'this is .*'
@@ -88,6 +88,34 @@ The shipped files are valid.
 
   $ raftsim check ../tools/nodes/servers ../tests/nodes/native/*.json >/dev/null
 
+## Placeholders, addresses and command lines are checked as in a run
+
+  $ [ -x "$(dirname "$(realpath "$(command -v raftsim)")")/nodes/native/kit" ] || exit 80
+  $ cat >server.json <<'END'
+  > {"command": "true {id}", "upgrade": "true 'a", "election_timeout_ms": [150, 300],
+  >  "addresses": ["127.0.0.1:7000"], "environment": {"A": "${home} {nod}"},
+  >  "client": {"protocol": "redis", "port": "x{node}", "read": {"request": "GET {key} {value}"}}}
+  > END
+  $ refused raftsim check server.json | sed 's/ There are sums.*//'
+  server.json:1:13: /command: there is no placeholder {id} here.
+  server.json:1:37: /upgrade: a quote has no end: true 'a
+  server.json:2:15: /addresses: the nodes 1 and 2 both have 127.0.0.1:7000. Put {node} into the host or the port.
+  server.json:2:50: /environment: there is no placeholder {nod} here.
+  server.json:3:42: /client/port: x1 is not a port
+  server.json:3:61: /client/read: there is no placeholder {value} here.
+
+A missing program is not a mistake in the file.
+
+  $ echo '{"command": "./later", "election_timeout_ms": [150, 300], "addresses": ["n{node}:1"], "state": true}' >server.json
+  $ raftsim check server.json
+  server.json: ok, with remarks:
+  server.json:1:13: /command: ./later: No such file or directory. A path counts from the folder of this file.
+  $ raftsim check --json - <server.json | members valid id
+  "valid":true
+  "id":"cannot_run_here"
+  $ cp /bin/true later; raftsim check server.json
+  server.json: ok
+
 ## A want of memory is not a mistake in the file
 
   $ { printf '{"faults": ['; yes '0,' | head -n 190000; printf '0]}'; } >large.json
@@ -95,10 +123,15 @@ The shipped files are valid.
   $ (ulimit -v 100000 && raftsim check - <large.json)
   raftsim: out of memory
   [3]
-  $ truncate -s 1G large.json; (ulimit -v 100000 && raftsim merge large.json)
-  raftsim: large.json: the file does not fit into memory
-  raftsim: out of memory
-  [3]
+
+## A file that does not fit into memory is bad input for every command
+
+  $ unless_sanitized
+  $ truncate -s 1G large.json
+  $ for command in replay explain view shrink merge check-history 'test --node' 'measure leader-crash --beside'; do
+  >   (ulimit -v 500000 && refused raftsim $command large.json)
+  > done | uniq -c
+        8 raftsim: large.json: the file does not fit into memory
 
 ## Each shipped scenario has a description
 

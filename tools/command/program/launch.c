@@ -163,8 +163,7 @@ static struct strvec split(const char *line, size_t *program)
     return command_line;
 }
 
-/* Returns what the kit prints, or "" if it fails, after a message on stderr. */
-static struct sim_text run_kit(char *const *argv)
+char *launch_run_kit(char *const *argv, FILE *input)
 {
     struct sim_text text = {0};
     struct child child;
@@ -172,6 +171,7 @@ static struct sim_text run_kit(char *const *argv)
     bool started = child_start(
         &child, &(struct child_options){.argv = argv,
                                         .in = CHILD_NOWHERE,
+                                        .input = input,
                                         .out = CHILD_PIPE,
                                         .own_group = true,
                                         .memory_bytes = CHILD_ALL_MEMORY});
@@ -193,7 +193,7 @@ static struct sim_text run_kit(char *const *argv)
     if (child.end.kind != CHILD_EXITED || child.end.code != 0) {
         text.bytes[0] = '\0';
     }
-    return text;
+    return text.bytes;
 }
 
 static struct strvec ask_kit(const char *name, const char *folder)
@@ -206,13 +206,13 @@ static struct strvec ask_kit(const char *name, const char *folder)
                  folder);
         return command_line;
     }
-    struct sim_text text = run_kit(argv);
+    char *text = launch_run_kit(argv, NULL);
     char *rest = NULL;
-    for (const char *line = strtok_r(text.bytes, "\n", &rest); line != NULL;
+    for (const char *line = strtok_r(text, "\n", &rest); line != NULL;
          line = strtok_r(NULL, "\n", &rest)) {
         strvec_add(&command_line, "%s", line);
     }
-    free(text.bytes);
+    free(text);
     free(argv[0]);
     return command_line;
 }

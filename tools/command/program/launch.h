@@ -3,6 +3,8 @@
 #ifndef TOOLS_LAUNCH_H
 #define TOOLS_LAUNCH_H
 
+#include <stdio.h>
+
 #include "tools/command/cli/strvec.h"
 
 enum launch_kind {
@@ -20,5 +22,9 @@ enum launch_kind launch_kind_of(const char *word);
 /* Returns the command line, to be freed, and sets the environment variables
  * that programs need. On an error, prints it and returns an empty list. */
 struct strvec launch_argv(const char *word, enum launch_kind kind);
+
+/* Runs a kit's own program with `input`, which may be NULL. Returns what it
+ * prints, to be freed; that is "" if it fails. */
+char *launch_run_kit(char *const *argv, FILE *input);
 
 #endif

@@ -113,6 +113,10 @@ static void run_incarnation(const cJSON *start, bool *was_stopped)
 
 int main(int argc, char **argv)
 {
+    if (argc == 3 && strcmp(argv[1], "--check") == 0) {
+        check_settings(argv[2]);
+        return 0;
+    }
     if (argc != 2) {
         fputs("raftsim starts this program for --node FILE.json\n", stderr);
         return 2;

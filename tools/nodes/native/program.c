@@ -213,17 +213,22 @@ static void add_address(uint32_t node, char *text)
     }
 }
 
+void program_add_addresses(uint32_t node)
+{
+    for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
+        char *text = template_expand(settings.addresses.items[i], node);
+        add_address(node, text);
+        free(text);
+    }
+}
+
 void program_start(char *saved_disks)
 {
     hooks = (struct hooks){
         handle_exit,     crash_by_signal,  glue_connect,         note_io,
         stacks_describe, crash_dump_stack, .enter_program = NULL};
     for (uint32_t node = 1; node <= machine.nodes; node++) {
-        for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
-            char *text = template_expand(settings.addresses.items[i], node);
-            add_address(node, text);
-            free(text);
-        }
+        program_add_addresses(node);
         /* On a shared host, only its port leads a client program to a node. */
         if (programs_own() != NULL && settings.client.is_given) {
             struct in_addr host = {htonl(addresses_of(node).host)};

@@ -30,4 +30,13 @@ _Noreturn void step_run_setup(const cJSON *start_input);
  * thread that loads the program or setup command. `saved_disks` is as above. */
 void program_start(char *saved_disks);
 
+/* Registers a node's addresses, or fails if one is invalid or taken. */
+void program_add_addresses(uint32_t node);
+
+/* Checks the server's file on standard input, whose paths count from `folder`.
+ * For each part, it prints the line {"part": POINTER}, and {"error": TEXT} if
+ * that is wrong. After a line {"program": POINTER}, the error is about the
+ * part's program on this machine, and not about the file. */
+void check_settings(const char *folder);
+
 #endif

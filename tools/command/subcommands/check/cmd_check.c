@@ -16,6 +16,7 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/subcommands/check/server.h"
 
 struct option_values {
     struct run_request request; /* Options that edit a scenario, as --set. */
@@ -130,7 +131,11 @@ static void print_json(const char *path, int error,
         const struct sim_scenario_problem *item = &locations->items[i];
         const struct sim_remark *remark =
             sim_remarks_find(remarks, item->pointer);
-        put_problem(&json, sim_remark_name(remark->kind), item);
+        /* The remarks about a server's file are all of one kind. */
+        put_problem(&json,
+                    remark != NULL ? sim_remark_name(remark->kind)
+                                   : "cannot_run_here",
+                    item);
     }
     sim_json_close_list(&json);
     json_print_line(&json, stdout);
@@ -156,7 +161,11 @@ static enum exit_code check_file(const struct option_values *values,
     struct sim_scenario *scenario = NULL;
     bool is_valid = false;
     if (text != NULL && is_server_file(text, size)) {
-        is_valid = sim_server_file_read(text, size, NULL, &problems);
+        if (sim_server_file_read(text, size, NULL, &problems)) {
+            check_server_with_kit(path, (struct input_text){text, size},
+                                  &problems, &locations);
+        }
+        is_valid = problems.count == 0;
     } else if (text != NULL) {
         errno = 0;
         text = run_request_edit(&values->request, path, text, &size);

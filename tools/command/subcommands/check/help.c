@@ -9,8 +9,9 @@ static const struct help_line description[] = {
     {NULL, "After 'ok', it may add remarks: nemeses that can never strike, and "
            "partitions that put each node into a group of its own."},
     {NULL, "A FILE may also be a server's file for the native kit. Its "
-           "programs, addresses and placeholders are checked only when it is "
-           "run."},
+           "placeholders, addresses and command lines are checked too. If this "
+           "machine lacks one of its programs or cannot run it, the file is "
+           "still valid, and gets the remark cannot_run_here."},
     {NULL, "Nothing is run. See 'raftsim help format' and 'raftsim help "
            "native' for the formats."},
     {NULL, NULL},

@@ -1,4 +1,5 @@
 command_sources += files(
   'cmd_check.c',
   'help.c',
+  'server.c',
 )
