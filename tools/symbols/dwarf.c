@@ -58,6 +58,7 @@ static void add_function(struct unit *unit, Dwarf_Die *function)
     }
 }
 
+/* NOLINTNEXTLINE(misc-no-recursion) */
 static void add_functions(struct unit *unit, Dwarf_Die *parent, unsigned depth)
 {
     Dwarf_Die entry;
@@ -96,7 +97,8 @@ static Dwarf_Die *find_function(Dwarf *dwarf, Dwarf_Addr address,
                                 struct unit **unit)
 {
     Dwarf_CU *at = NULL;
-    Dwarf_Die entry, split;
+    Dwarf_Die entry;
+    Dwarf_Die split;
     while (libdw.dwarf_get_units(dwarf, at, &at, NULL, NULL, &entry, &split) ==
            0) {
         if (entry.addr == NULL || libdw.dwarf_haspc(&entry, address) != 1) {
@@ -114,6 +116,7 @@ static Dwarf_Die *find_function(Dwarf *dwarf, Dwarf_Addr address,
 }
 
 /* Finds the outermost call within `scope` that was inlined at the address. */
+/* NOLINTNEXTLINE(misc-no-recursion) */
 static bool find_inlined(Dwarf_Die scope, Dwarf_Addr address, unsigned depth,
                          Dwarf_Die *call)
 {
@@ -138,6 +141,14 @@ static bool find_inlined(Dwarf_Die scope, Dwarf_Addr address, unsigned depth,
 
 /* --- frames --------------------------------------------------------------- */
 
+/* Returns whether the unit's functions may have mangled names. */
+static bool may_mangle(struct unit *unit)
+{
+    Dwarf_Word language = number_of(&unit->content, DW_AT_language);
+    return language != DW_LANG_C99 && language != DW_LANG_C11 &&
+           language != DW_LANG_Go;
+}
+
 /* Only a mangled name has the function's class and namespace. gcc gives a local
  * function none in DWARF, but its `symbol` has one unless it was inlined. */
 static const char *name_of(Dwarf_Die *function, const char *symbol)
@@ -149,6 +160,12 @@ static const char *name_of(Dwarf_Die *function, const char *symbol)
     const char *name = mangled != NULL ? symbols__readable_name(mangled) : NULL;
     if (name == NULL) {
         name = text_of(function, DW_AT_name);
+    }
+    /* Go begins a name with the whole path of its package. */
+    const char *slash = name != NULL ? strrchr(name, '/') : NULL;
+    if (slash != NULL && strchr(slash, '.') != NULL &&
+        strchr(name, '[') == NULL) {
+        name = slash + 1;
     }
     return name != NULL ? name : "";
 }
@@ -172,12 +189,17 @@ static struct frame_list frames_in(struct unit *unit, Dwarf_Die function,
     const char *name = name_of(&function, symbol);
     Dwarf_Files *files = NULL;
     libdw.dwarf_getsrcfiles(&unit->entry, &files, NULL);
+    Dwarf_Addr entry = address;
     while (find_inlined(function, address, 0, &function)) {
         size_t file = (size_t)number_of(&function, DW_AT_call_file);
         add_inner_frame(&list, unit, name,
                         libdw.dwarf_filesrc(files, file, NULL, NULL),
                         (uint32_t)number_of(&function, DW_AT_call_line));
+        list.items->entry_offset = (int64_t)(entry - address);
         name = name_of(&function, NULL);
+        if (libdw.dwarf_entrypc(&function, &entry) != 0) {
+            entry = address;
+        }
     }
 
     Dwarf_Line *row = libdw.dwarf_getsrc_die(&unit->entry, address);
@@ -185,6 +207,7 @@ static struct frame_list frames_in(struct unit *unit, Dwarf_Die function,
     libdw.dwarf_lineno(row, &line);
     add_inner_frame(&list, unit, name, libdw.dwarf_linesrc(row, NULL, NULL),
                     (uint32_t)line);
+    list.items->entry_offset = (int64_t)(entry - address);
     return list;
 }
 
@@ -196,12 +219,17 @@ struct frame_list symbols__read(const char *path, uint64_t address)
         return list;
     }
 
-    const char *symbol = libdw.dwfl_module_addrname(module, address);
     Dwarf_Addr bias = 0;
     Dwarf *dwarf = libdw.dwfl_module_getdwarf(module, &bias);
     struct unit *unit = NULL;
-    const Dwarf_Die *function =
+    Dwarf_Die *function =
         dwarf != NULL ? find_function(dwarf, address - bias, &unit) : NULL;
+    /* That search reads the whole table of symbols. */
+    bool needs_symbol =
+        function == NULL ||
+        (may_mangle(unit) && text_of(function, DW_AT_linkage_name) == NULL);
+    const char *symbol =
+        needs_symbol ? libdw.dwfl_module_addrname(module, address) : NULL;
     if (function != NULL) {
         return frames_in(unit, *function, symbol, address - bias);
     }

@@ -9,8 +9,8 @@ struct frame_list {
     size_t count, capacity;
 };
 
-/* Reads the frames of an address from the file; there may be none. It sets only
- * `function`, `line` and `file`, which is NULL without debug information. */
+/* Reads the frames of an address from the file; there may be none. Their
+ * booleans are not set, and `file` is NULL without debug information. */
 struct frame_list symbols__read(const char *path, uint64_t address);
 
 /* Returns the address of a symbol that the file defines, or 0. */

@@ -32,7 +32,8 @@ bool libdw_load(void)
 #include "tools/symbols/libdw.def"
 #undef FUNCTION
     };
-    static bool has_tried, is_loaded;
+    static bool has_tried;
+    static bool is_loaded;
     if (has_tried) {
         return is_loaded;
     }

@@ -19,6 +19,9 @@ struct source_frame {
     uint32_t line;     /* 0 if it is unknown. */
     bool has_source;   /* `file` is a source: the code was built with -g. */
     bool is_of_system; /* By symbols_is_of_system(), for either file. */
+    /* If the function was inlined: the address at which it is entered, minus
+     * the one that was looked up. Otherwise, or if that is unknown, 0. */
+    int64_t entry_offset;
 };
 
 /* The function that an instruction is from, and then the functions that it was
