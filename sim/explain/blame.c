@@ -609,6 +609,45 @@ static void add_sender(const struct sim_recorder *rec,
     }
 }
 
+/* Blames a leader whose commit has too few acknowledgements. The rule about
+ * that cannot be checked if commits show late, or if they change the members.
+ */
+static void blame_commit(const struct sim_recorder *rec, uint32_t record,
+                         struct sim_blame *blame)
+{
+    struct sim_state_change change = {.kind = SIM_STATE_CHANGE_COMMIT};
+    if (record == REC_NONE || !sim_rec_leads(rec, record) ||
+        !made_change(rec, record, &change)) {
+        return;
+    }
+
+    const struct sim_configuration *members =
+        sim_rec_members_before(rec, record);
+    const struct sim_set acknowledged =
+        sim_rec_acknowledged(rec, record, change.value);
+    if (members != NULL && !rec->has_opaque_messages &&
+        !sim_set_has_majority(&acknowledged, &members->voters)) {
+        blame_change(rec, record, change, blame);
+    }
+}
+
+/* Blames the acknowledgement that has just left for a node that did not lead in
+ * its term. */
+static void blame_acknowledgement(const struct sim_recorder *rec,
+                                  struct sim_blame *blame)
+{
+    for (uint32_t i = (uint32_t)rec->n_messages; i-- > 0;) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (sent->left_step == rec->step && sent->message.granted &&
+            sent->message.kind == SIM_MESSAGE_APPEND_RESPONSE &&
+            sim_rec_find_election(rec, sent->to, sent->message.term,
+                                  sent->made) == REC_NONE) {
+            blame_change(rec, sent->made, send_change(rec, i), blame);
+            return;
+        }
+    }
+}
+
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
                         const struct sim_clients *clients,
@@ -630,6 +669,12 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
                      (struct sim_state_change){SIM_STATE_CHANGE_APPLY, index},
                      blame);
         blame->applied_early = index > evidence->items[1].position.index;
+    } else if (blame->node == SIM_NONE &&
+               rec->check == SIM_CHECK_COMMITTED_BY_MINORITY) {
+        blame_commit(rec, rec->failed_record, blame);
+    } else if (blame->node == SIM_NONE &&
+               rec->check == SIM_CHECK_ACKNOWLEDGED_TO_NON_LEADER) {
+        blame_acknowledgement(rec, blame);
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_NO_VALID_ORDER) {
         const struct rec_result *result =

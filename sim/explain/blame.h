@@ -104,8 +104,8 @@ void sim_why_blame(const struct sim_recorder *rec,
                    struct sim_blame *blame);
 
 /* Refines the result of sim_why_blame() by the failed check's values. It blames
- * a snapshot with a wrong term or, if no step is blamed yet, a wrong apply or a
- * wrong answer to a client. */
+ * a snapshot with a wrong term or, if no step is blamed yet, a wrong apply,
+ * commit or acknowledgement, or a wrong answer to a client. */
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
                         const struct sim_clients *clients,
