@@ -50,7 +50,7 @@ It stays that short with many findings and long names, and its last line keeps t
   $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 16 <out
   $ pick '^(Tested|deviates|Saved|PASSED)' <out
   Tested: --node ./alone-without-a-vote.so
-  deviates: majority_elects
+  deviates: Node 1 leads without a majority of votes
   Saved in raftsim-failures/single-node-1.json
   PASSED: 58 runs; majority_elects was broken, which fails with --rules
 
@@ -64,7 +64,7 @@ It stays that short with many findings and long names, and its last line keeps t
 
 ## A failed test ends with its cause and a command that works
 
-  $ raftsim test --node ./logged-twice.so --runs 1 &>out; cat out; fits 23 <out
+  $ raftsim test --node ./logged-twice.so --runs 1 &>out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
   UNSAFE: Node 1 logs what no client asked for
       Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
       1 has a command as entry 3 of term 1, but no leader accepted one from a

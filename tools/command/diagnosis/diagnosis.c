@@ -60,6 +60,7 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     tracing_free(&trace);
     diagnosis__add_notes(&diagnosis, options->simulation.node_type,
                          &outcome->result);
+    diagnosis__find_in_adapter(&diagnosis, scenario, options, outcome);
     return diagnosis;
 }
 
@@ -92,7 +93,9 @@ bool diagnosis_is_same_line(const struct diagnosis_location *a,
 {
     return depth < a->n_frames && depth < b->n_frames &&
            a->frames[depth].line == b->frames[depth].line &&
-           strcmp(a->frames[depth].file, b->frames[depth].file) == 0;
+           strcmp(a->frames[depth].file, b->frames[depth].file) == 0 &&
+           (a->frames[depth].line > 0 ||
+            strcmp(a->frames[depth].function, b->frames[depth].function) == 0);
 }
 
 void diagnosis_clear(struct diagnosis *diagnosis)

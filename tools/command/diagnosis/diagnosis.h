@@ -5,6 +5,7 @@
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 
+#include "sim/base/text.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/runner.h"
 
@@ -13,7 +14,7 @@ struct sim_json_writer;
 
 struct diagnosis_frame {
     const char *file, *function;
-    uint64_t line;
+    uint64_t line;       /* 0 if only the function is known. */
     const char **source; /* Lines around `line`, if they were read. */
     size_t n_source;
     uint64_t source_from; /* Line number of `source[0]`. */
@@ -87,6 +88,7 @@ struct diagnosis {
      * keeps failing, such as "append_request rejected". Each may be NULL. */
     const char *clue, *exchange;
     struct diagnosis_statement statement;
+    const char *hint; /* A sentence on how to get a missing line, or NULL. */
     struct diagnosis_thread *threads; /* Waiting or failing; worst first. */
     size_t n_threads;
     struct diagnosis_printed *printed; /* After a crash, only that node's. */
@@ -104,6 +106,11 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
  * stack of a crash or a hang, and the last lines. It is empty for a pass. */
 struct diagnosis diagnosis_of_notes(const struct sim_node_type *type,
                                     const struct sim_result *result);
+
+/* Returns whether the Raft `type`, which --node calls `node`, is a shared
+ * object whose statements can be found on this machine. */
+bool diagnosis_traces_adapter(const char *node,
+                              const struct sim_node_type *type);
 
 /* Reads the member "diagnosis" of a JSON report. It skips invalid parts. */
 struct diagnosis diagnosis_read(const struct cJSON *object);
@@ -130,6 +137,9 @@ bool diagnosis_is_same_line(const struct diagnosis_location *a,
  * without tabs and cut to a length that can be shown. */
 struct strvec diagnosis_source_of(const char *path, uint64_t first,
                                   uint64_t last);
+
+/* Returns ":12", to follow the frame's file, or "" if it has no line. */
+struct sim_phrase diagnosis_line_suffix(const struct diagnosis_frame *frame);
 
 /* Prints what the guilty step did wrong, if the failure was traced to it. */
 void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,

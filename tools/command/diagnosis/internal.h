@@ -15,7 +15,8 @@ const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
 void diagnosis__free(struct diagnosis_memory *memory);
 
 /* Appends the stack frame in the JSON `object` to the location's frames, which
- * have room for it. Returns false if it lacks a file or a line. */
+ * have room for it. Returns false if it lacks a file, or has neither a line nor
+ * a function. */
 bool diagnosis__read_frame(struct diagnosis_memory *memory,
                            const struct cJSON *object,
                            struct diagnosis_location *location);
@@ -70,5 +71,18 @@ void diagnosis__find_printed(struct diagnosis *diagnosis,
 void diagnosis__add_notes(struct diagnosis *diagnosis,
                           const struct sim_node_type *type,
                           const struct sim_result *result);
+
+/* Blames `found` for a change that the checker saw in step `shown_in`. For a
+ * RESPONSE, the event's text says what the node does. */
+void diagnosis__set_statement(struct diagnosis *diagnosis,
+                              const struct traced_event *found,
+                              const struct sim_state_change *change,
+                              uint64_t shown_in, bool was_lost);
+
+/* Sets the statement if the node is a shared object, and none is set yet. */
+void diagnosis__find_in_adapter(struct diagnosis *diagnosis,
+                                const struct sim_scenario *scenario,
+                                const struct runner_options *options,
+                                const struct runner_outcome *outcome);
 
 #endif

@@ -131,6 +131,7 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "rule", diagnosis->rule);
     json_put_if_any(json, "clue", diagnosis->clue);
     json_put_if_any(json, "exchange", diagnosis->exchange);
+    json_put_if_any(json, "hint", diagnosis->hint);
     if (diagnosis->node != SIM_NONE ||
         diagnosis->statement.location.text != NULL) {
         sim_json_put_bool(json, "led_there", diagnosis->led_there);
@@ -191,7 +192,7 @@ bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
         number_or_zero(object, "line"),
 
         .source_from = number_or_zero(object, "source_from")};
-    if (frame.file == NULL || frame.line == 0) {
+    if (frame.file == NULL || (frame.line == 0 && frame.function[0] == '\0')) {
         return false;
     }
     frame.source =
@@ -302,6 +303,7 @@ struct diagnosis diagnosis_read(const cJSON *object)
     diagnosis.headline = diagnosis__copy(memory, json_text(object, "headline"));
     diagnosis.clue = diagnosis__copy(memory, json_text(object, "clue"));
     diagnosis.exchange = diagnosis__copy(memory, json_text(object, "exchange"));
+    diagnosis.hint = diagnosis__copy(memory, json_text(object, "hint"));
     diagnosis.statement =
         read_statement(memory, json_member(object, "statement"));
     diagnosis.threads = diagnosis__new(

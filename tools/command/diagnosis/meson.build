@@ -1,4 +1,5 @@
 command_sources += files(
+  'adapter.c',
   'crash.c',
   'crash_report.c',
   'diagnosis.c',

@@ -104,6 +104,9 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
                             struct diagnosis_frame *frame, uint32_t before,
                             uint32_t after)
 {
+    if (frame->line == 0) {
+        return;
+    }
     uint64_t first = frame->line > before ? frame->line - before : 1;
     struct strvec lines =
         diagnosis_source_of(frame->file, first, frame->line + after);

@@ -90,6 +90,8 @@ static void describe_change(struct sim_text *text,
         sim_text_put(text, "clears its vote, but keeps its term");
     } else if (change->kind == SIM_STATE_CHANGE_SEND) {
         sim_text_put(text, "sends that message");
+    } else if (change->kind == SIM_STATE_CHANGE_RESPONSE) {
+        sim_text_put(text, item->location.text);
     } else if (change->kind == SIM_STATE_CHANGE_RAISE) {
         sim_text_add(text, "%s%s", value == 1 ? "" : "raises ",
                      item->location.text);
@@ -113,11 +115,10 @@ static struct diagnosis_location find_preemption(struct diagnosis *diagnosis,
                : (struct diagnosis_location){.text = NULL};
 }
 
-/* Blames `found` for a change that the checker saw in step `shown_in`. */
-static void set_statement(struct diagnosis *diagnosis,
-                          const struct traced_event *found,
-                          const struct sim_state_change *change,
-                          uint64_t shown_in, bool was_lost)
+void diagnosis__set_statement(struct diagnosis *diagnosis,
+                              const struct traced_event *found,
+                              const struct sim_state_change *change,
+                              uint64_t shown_in, bool was_lost)
 {
     struct sim_text text = {0};
     sim_text_add(&text, "In step %" PRIu64 ", node %" PRIu32 " ", shown_in,
@@ -287,7 +288,8 @@ static void set_early_reply(const struct search *search,
 {
     const struct sim_state_change change = {SIM_STATE_CHANGE_SEND, 0};
     const struct traced_event *read = NULL;
-    set_statement(search->diagnosis, send, &change, send->step.number, false);
+    diagnosis__set_statement(search->diagnosis, send, &change,
+                             send->step.number, false);
     for (const struct traced_event *at = search->trace->items;
          at != search->trace->end && read == NULL; at++) {
         if (at->what == TRACED_STEP && at->step.node == send->step.node &&
@@ -432,7 +434,8 @@ bool diagnosis__find_crash(struct diagnosis *diagnosis,
         diagnosis->led_there = true;
         diagnosis->node = found->step.node;
         diagnosis->step = found->step.number;
-        set_statement(diagnosis, found, &raising, found->step.number, false);
+        diagnosis__set_statement(diagnosis, found, &raising, found->step.number,
+                                 false);
     }
     return has_source(found);
 }
@@ -454,7 +457,8 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     }
     const struct traced_event *found = find_clearing(&search);
     if (blame->voted.vote != SIM_NONE && has_source(found)) {
-        set_statement(diagnosis, found, &clearing, found->step.number, false);
+        diagnosis__set_statement(diagnosis, found, &clearing,
+                                 found->step.number, false);
         diagnosis->statement.decision = find_decision(diagnosis, found);
         return;
     }
@@ -473,8 +477,8 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         if (!has_source(found)) {
             continue;
         }
-        set_statement(diagnosis, found, change, blame->change_step,
-                      blame->was_lost);
+        diagnosis__set_statement(diagnosis, found, change, blame->change_step,
+                                 blame->was_lost);
         if (blame->was_lost) {
             add_storage(&search, found);
         } else {

@@ -9,12 +9,19 @@
 
 #define INDENT 4u /* Columns before each sentence. */
 
+struct sim_phrase diagnosis_line_suffix(const struct diagnosis_frame *frame)
+{
+    return frame->line > 0 ? sim_phrase(":%" PRIu64, frame->line)
+                           : (struct sim_phrase){""};
+}
+
 /* Prints FILE:LINE, which editors can open, and the frame's source lines. */
 static void print_frame(const struct diagnosis_frame *frame, bool is_caller,
                         FILE *out)
 {
-    fprintf(out, "%*s%s%s:%" PRIu64 "%s%s\n", INDENT + 2, "",
-            is_caller ? "called from " : "", frame->file, frame->line,
+    fprintf(out, "%*s%s%s%s%s%s\n", INDENT + 2, "",
+            is_caller ? "called from " : "", frame->file,
+            diagnosis_line_suffix(frame).text,
             frame->function[0] != '\0' ? ", in " : "", frame->function);
     for (size_t i = 0; i < frame->n_source; i++) {
         uint64_t line = frame->source_from + i;
@@ -68,6 +75,9 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
     print_location("", &statement->read, true, out);
     print_location("", &statement->freed, true, out);
     print_location("", &statement->allocated, false, out);
+    if (diagnosis->hint != NULL) {
+        terminal_wrap(out, diagnosis->hint, INDENT, terminal_width(out));
+    }
 }
 
 static bool is_stuck_on_holder(const struct diagnosis_thread *thread)

@@ -98,7 +98,8 @@ static struct traced_event read_item(struct diagnosis_memory *memory,
     json_number(json_member(object, "value"), &item.value);
     json_number(json_member(object, "message"), &item.message);
     const cJSON *frame = cJSON_GetArrayItem(stack, 0);
-    while (frame != NULL &&
+    uint64_t line = 0;
+    while (json_number(json_member(frame, "line"), &line) && line > 0 &&
            diagnosis__read_frame(memory, frame, &item.location)) {
         frame = frame->next;
     }
@@ -143,6 +144,29 @@ static bool has_steps_to_trace(const struct sim_blame *blame)
     return has;
 }
 
+bool tracing_repeat(const struct sim_scenario *scenario,
+                    struct sim_options options, const struct sim_result *first,
+                    struct sim_simulation **simulation)
+{
+    options.trace = NULL;
+    if (options.recording != NULL) {
+        sim_recording_follow(options.recording);
+    }
+    *simulation = sim_simulation_new(scenario, &options);
+    while (sim_simulation_advance(*simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING &&
+           !runner_is_interrupted()) {
+    }
+    program_settings.tracer = NULL;
+
+    const struct sim_result *second = sim_simulation_result(*simulation);
+    bool is_same = second->verdict == first->verdict &&
+                   second->steps == first->steps && second->hash == first->hash;
+    sim_simulation_free(*simulation);
+    *simulation = NULL;
+    return is_same;
+}
+
 struct source_trace tracing_replay(const struct sim_scenario *scenario,
                                    const struct runner_options *options,
                                    const struct runner_outcome *outcome)
@@ -159,23 +183,10 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
                          has_steps_to_trace(&outcome->blame)))) {
         return replay.trace;
     }
-    rerun.trace = NULL;
-    if (rerun.recording != NULL) {
-        sim_recording_follow(rerun.recording);
-    }
     program_settings.tracer = &replay.base;
-    replay.simulation = sim_simulation_new(scenario, &rerun);
-    while (sim_simulation_advance(replay.simulation, SLICE_STEPS) ==
-               SIM_VERDICT_RUNNING &&
-           !runner_is_interrupted()) {
-    }
-    program_settings.tracer = NULL;
-    const struct sim_result *second = sim_simulation_result(replay.simulation);
-    if (second->verdict != first->verdict || second->steps != first->steps ||
-        second->hash != first->hash) {
+    if (!tracing_repeat(scenario, rerun, first, &replay.simulation)) {
         tracing_free(&replay.trace);
     }
-    sim_simulation_free(replay.simulation);
     return replay.trace;
 }
 

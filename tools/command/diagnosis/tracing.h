@@ -59,6 +59,13 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
                                    const struct runner_options *options,
                                    const struct runner_outcome *outcome);
 
+/* Runs the scenario, and returns whether it ends as the `first` run did. While
+ * it runs, it is in `*simulation`. A tracer of programs is removed at its end.
+ */
+bool tracing_repeat(const struct sim_scenario *scenario,
+                    struct sim_options options, const struct sim_result *first,
+                    struct sim_simulation **simulation);
+
 /* Adds a step with the events in a program's output, if that lists any. */
 void tracing_add_step(struct source_trace *trace, struct traced_step step,
                       const char *output);

@@ -31,13 +31,14 @@ import { make } from "view/dom";
  *   The guilty statement. `what` is the kind of state change that it made; `earlier` is a previous
  *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
+ * @property {string} [hint] How to get a line that is missing.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
  * @property {{node: number, lines: string[], steps?: number[]}[]} [printed] Each node's last lines of output.
  */
 
 /** @param {Frame} frame Is returned as "FILE:LINE, in FUNCTION". */
 function describeFrame(frame) {
-  return `${frame.file}:${frame.line}${frame.function ? `, in ${frame.function}` : ""}`;
+  return `${frame.file}${frame.line ? `:${frame.line}` : ""}${frame.function ? `, in ${frame.function}` : ""}`;
 }
 
 /**
@@ -127,7 +128,8 @@ export function statementOf(diagnosis) {
   const others = [earlier, decision, reply, reply?.decision, write, read].flatMap(
     (location) => location === undefined ? [] : [locationOf(location.text, location, "related")]);
   const look = what === "answer" ? "related" : "guilty";
-  return make("div", locationOf(statement.text, statement, look), ...others);
+  return make("div", locationOf(statement.text, statement, look), ...others,
+    diagnosis?.hint === undefined ? "" : make("p", diagnosis.hint));
 }
 
 /**

@@ -274,7 +274,7 @@ static void print_narrative(const struct explanation *explanation,
 static void print_code_diagnosis(const struct diagnosis *diagnosis, bool all,
                                  FILE *out)
 {
-    if (diagnosis->statement.location.text != NULL) {
+    if (diagnosis->statement.location.text != NULL || diagnosis->hint != NULL) {
         print_heading("In the source", out);
         diagnosis_print_statement(diagnosis, out);
     }

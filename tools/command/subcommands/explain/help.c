@@ -45,6 +45,9 @@ static const struct help_line description[] = {
      "it. After a stall, the output shows where the threads wait, which of "
      "them holds a lock, and the exceptions that they keep catching. If the "
      "statement is not known, none is shown."},
+    {NULL, "For an adapter that was built with -g, the guilty step is repeated "
+           "in copies of the process. That shows the statement in its library, "
+           "with the callers; see 'raftsim help adapters'."},
     {NULL, "What a program prints on standard error is left out, unless "
            "RAFTSIM_PRINTS is set."},
     {NULL, NULL},
@@ -117,7 +120,9 @@ static const struct help_line json_output[] = {
      "exception that is no error of the network) and the place of a lock's "
      "\"holder\". A place has \"file\", \"line\" and \"function\", the same "
      "for its \"callers\", and lines of \"source\" from \"source_from\" on, "
-     "which the first caller of \"statement\" has too. Each of \"printed\" has "
+     "which the first caller of \"statement\" has too. Its line is 0 if only "
+     "the function is known, and \"hint\" then says how to get lines. Each of "
+     "\"printed\" has "
      "a \"node\" and its last \"lines\", with their \"steps\""},
     {"remarks", "as for 'raftsim run'; of a scenario only"},
     {"repeat", "the command that repeats the run"},

@@ -361,7 +361,8 @@ static bool needs_explanation(const struct test *test,
     return finding->id.type == FAILURE_VIOLATION ||
            finding->id.type == FAILURE_CONTRACT ||
            (finding->result == TEST_DEVIATES &&
-            program_traces_changes(test->type));
+            (program_traces_changes(test->type) ||
+             diagnosis_traces_adapter(test->request.node, test->type)));
 }
 
 /* Shrinks into a subfolder, so that the saved failures can be a corpus. A

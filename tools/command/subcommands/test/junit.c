@@ -25,7 +25,7 @@ static void set_location(struct junit_case *one,
 {
     const struct diagnosis_location *location =
         diagnosis_guilty_location(&finding->example.diagnosis);
-    if (location != NULL) {
+    if (location != NULL && location->frames->line > 0) {
         one->file = location->frames->file;
         one->line = location->frames->line;
     }

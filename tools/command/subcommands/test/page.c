@@ -77,7 +77,7 @@ static void add_source_excerpt(struct sim_text *html,
                                const struct diagnosis_frame *frame)
 {
     html_add_text(html, "<figure><figcaption>", frame->file, "");
-    sim_text_add(html, ":%" PRIu64, frame->line);
+    sim_text_put(html, diagnosis_line_suffix(frame).text);
     html_add_text(html, frame->function[0] != '\0' ? ", in " : "",
                   frame->function, "</figcaption>\n");
     for (size_t i = 0; i < frame->n_source; i++) {

@@ -16,8 +16,8 @@ static void annotate_causes_for_github(const struct test_verdict *verdict,
         const char *title = failure_check_name(&finding->id);
         const struct diagnosis_location *location =
             diagnosis_guilty_location(&finding->example.diagnosis);
-        const char *file = location != NULL ? location->frames->file : NULL;
         uint64_t line = location != NULL ? location->frames->line : 0;
+        const char *file = line > 0 ? location->frames->file : NULL;
         if (test_is_warning(verdict, finding)) {
             char *warning = test_warning(finding);
             github_annotate("warning", file, line, title, warning, command,

@@ -86,11 +86,14 @@ static void print_briefly(const struct screen *screen,
         terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
     }
     if (location != NULL) {
-        fprintf(out, "%*s%s %s:%" PRIu64 "\n", INDENT, "",
+        const struct diagnosis_frame *frame = location->frames;
+        fprintf(out, "%*s%s %s%s%s\n", INDENT, "",
                 example->diagnosis.statement.kind == SIM_STATE_CHANGE_RESPONSE
                     ? "Answered at"
                     : "At",
-                location->frames->file, location->frames->line);
+                frame->file, frame->line > 0 ? "" : ", in ",
+                frame->line > 0 ? diagnosis_line_suffix(frame).text
+                                : frame->function);
     }
     if (!test_is_warning(screen->verdict, cause)) {
         print_faults(cause, INDENT, out);

@@ -1,12 +1,15 @@
 /* Prints a failure's source locations, stuck threads and the nodes' last
  * output, cut to fit a number of terminal rows. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define ALL SIZE_MAX    /* no limit, in a struct cut */
 #define N_LOCATIONS 10u /* source locations in a diagnosis_statement */
+
+#define NO_SOURCE (ALL - 1) /* as lines on each side: not even the line */
 
 /* Limits on the excerpt, from loose to tight. The first that fits is used. */
 static const struct cut {
@@ -23,8 +26,31 @@ static const struct cut {
     {1, 0, 0, 1, 0},
 };
 
+/* Libraries in C and C++ change their state through small functions, so their
+ * callers tell more than the lines around the statement. */
+static const struct cut cuts_with_callers[] = {
+    {ALL, ALL, ALL, ALL, ALL}, {ALL, 5, 2, ALL, 3},
+    {ALL, 2, 0, ALL, 3},       {ALL, 2, NO_SOURCE, ALL, 2},
+    {4, 1, NO_SOURCE, ALL, 1}, {3, 1, NO_SOURCE, ALL, 0},
+    {3, 0, NO_SOURCE, ALL, 0},
+};
+
+static bool needs_callers(const struct diagnosis *diagnosis)
+{
+    const struct diagnosis_statement *statement = &diagnosis->statement;
+    const char *ending = statement->location.n_frames > 2
+                             ? strrchr(statement->location.frames->file, '.')
+                             : NULL;
+    return ending != NULL && strcmp(ending, ".py") != 0 &&
+           strcmp(ending, ".go") != 0 &&
+           statement->kind != SIM_STATE_CHANGE_RAISE;
+}
+
 static void trim_source(struct diagnosis_frame *frame, size_t context)
 {
+    if (context == NO_SOURCE) {
+        frame->n_source = 0;
+    }
     while (frame->n_source > 0 && frame->source_from < frame->line &&
            frame->line - frame->source_from > context) {
         frame->source++;
@@ -107,18 +133,34 @@ static void print_excerpt(const struct diagnosis *diagnosis,
     diagnosis_print_printed(diagnosis, cut->lines, out);
 }
 
+/* Returns the first of the cuts that fits into the rows, or NULL. */
+static const struct cut *find_cut(const struct diagnosis *diagnosis,
+                                  const struct cut *choices, size_t count,
+                                  size_t rows)
+{
+    for (size_t i = 0; i < count; i++) {
+        struct output_capture capture;
+        output_capture_begin(&capture);
+        print_excerpt(diagnosis, &choices[i], capture.file);
+        if (test_count_rows(&capture) <= rows) {
+            return &choices[i];
+        }
+    }
+    return NULL;
+}
+
 void test_print_source(const struct diagnosis *diagnosis, size_t rows,
                        FILE *out)
 {
-    const struct cut *last = &cuts[sizeof cuts / sizeof *cuts - 1];
-    const struct cut *cut = cuts;
-    for (; cut < last; cut++) {
-        struct output_capture capture;
-        output_capture_begin(&capture);
-        print_excerpt(diagnosis, cut, capture.file);
-        if (test_count_rows(&capture) <= rows) {
-            break;
-        }
+    size_t count = sizeof cuts / sizeof *cuts;
+    const struct cut *cut = NULL;
+    if (needs_callers(diagnosis)) {
+        cut = find_cut(diagnosis, cuts_with_callers,
+                       sizeof cuts_with_callers / sizeof *cuts_with_callers,
+                       rows);
     }
-    print_excerpt(diagnosis, cut, out);
+    if (cut == NULL) {
+        cut = find_cut(diagnosis, cuts, count, rows);
+    }
+    print_excerpt(diagnosis, cut != NULL ? cut : &cuts[count - 1], out);
 }

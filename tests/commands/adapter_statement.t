@@ -1,0 +1,207 @@
+The guilty statement of an adapter, for several kinds of library and of build.
+
+  $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80
+  $ build() { ${CC_OF_CASE:-gcc} -w -shared -fPIC -I"$(raftsim --includedir)" "$@" -o my.so; }
+  $ plant() { sed -i.old "$2" "$1" && ! cmp -s "$1" "$1.old"; }
+  $ tick() { cp ../tests/nodes/tick_* . && plant tick_raft.c "$1"; }
+  $ example() { rm -f my_*; raftsim init >/dev/null && plant my_raft.c "$1"; }
+  $ statement() {
+  >   pick '^In step|^Build |^> |, in [^ ]*$' |
+  >     sed -E 's/^In step [0-9]+, node [0-9]+ //; s/:[0-9]+,/,/; s/^> [0-9]+/line:/; s/ [0-9]+:$/ N:/'
+  > }
+  $ guilty() {
+  >   raftsim explain "${1:-test/churn}" --portable --node ./my.so "${@:2}" |
+  >     sed -n '/In the source/,$p' | statement
+  > }
+  $ verdict() { raftsim test -j1 --runs 30 --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
+
+## The statement is in the verdict, and in its JSON and JUnit
+
+  $ raftsim init --with-bug >/dev/null && build -g my_*.c
+  $ verdict --json a.json --junit a.xml | statement
+  votes for N:
+  my_raft.c, in on_request_vote
+  line: raft->voted_for = candidate;
+  called from my_raft.c, in raft_receive
+  [1]
+  $ members function <a.json | sort -u
+  "function":"on_request_vote"
+  "function":"raft_receive"
+  $ line=$(grep -n 'voted_for = candidate' my_raft.c | cut -d: -f1)
+  $ pick -o "file=\"my_raft.c\" line=\"$line\"" <a.xml | sort -u | wc -l
+  1
+
+## Without -g, the function is named (all)
+
+  $ raftsim init --with-bug >/dev/null && build my_*.c
+  $ verdict --junit a.xml | statement
+  votes for N:
+  my.so, in on_request_vote
+  called from my.so, in raft_receive
+  Build the library with -g to see its lines.
+  [1]
+  $ grep -c ' line=' a.xml
+  0
+  [1]
+
+## Both compilers give the same statement, with and without optimization (all)
+
+  $ command -v clang >/dev/null || exit 80
+  $ raftsim init --with-bug >/dev/null
+  $ for compiler in 'gcc -g -O2' 'gcc -gdwarf-4' 'clang -g' 'clang -gdwarf-4 -O2'; do
+  >   CC_OF_CASE=$compiler build my_*.c && guilty
+  > done | sort | uniq -c | squeeze
+  4 called from my_raft.c, in raft_receive
+  4 line: raft->voted_for = candidate;
+  4 my_raft.c, in on_request_vote
+  4 votes for N:
+
+## State that is not shown is found by its callback (all)
+
+  $ tick 's/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
+  $ build -g tick_*.c && guilty
+  votes for N:
+  tick_raft.c, in take_ask
+  line: raft->calls.save_vote(raft->user, raft->term, from);
+  called from tick_raft.c, in tick_receive
+
+The library may be inlined into its adapter, be in one file with it, or lack debug information.
+
+  $ example 's/!has_entry(raft, index, header.term)/true/'
+  $ build -g -O2 -fvisibility=hidden -include my_raft.c my_node.c && guilty
+  deletes its log from index N:
+  my_raft.c, in store_entry
+  line: raft->config.save_entry(raft->config.user, index, term, command, size);
+  called from my_raft.c, in merge_entries
+  called from my_raft.c, in on_append
+  called from my_raft.c, in raft_receive
+  $ cat my_raft.c my_node.c >both.c && build -g both.c && guilty
+  deletes its log from index N:
+  both.c, in store_entry
+  line: raft->config.save_entry(raft->config.user, index, term, command, size);
+  called from both.c, in merge_entries
+  called from both.c, in on_append
+  called from both.c, in raft_receive
+  $ gcc -c -fPIC my_raft.c && build -g my_raft.o my_node.c && guilty
+  deletes its log from index N:
+  my.so, in store_entry
+  called from my.so, in merge_entries
+  called from my.so, in on_append
+  called from my.so, in raft_receive
+  Build the library with -g to see its lines.
+
+## A verdict that is cut to the screen keeps the callers (all)
+
+  $ example 's/!has_entry(raft, index, header.term)/true/' && build -g my_*.c
+  $ verdict | statement
+  deletes its log from index N:
+  my_raft.c, in store_entry
+  line: raft->config.save_entry(raft->config.user, index, term, command, size);
+  called from my_raft.c, in merge_entries
+  called from my_raft.c, in on_append
+  called from my_raft.c, in raft_receive
+  [1]
+
+## A change that waits for the disk is traced to its own step (all)
+
+  $ tick 's/if (n > raft/if (n >= raft/' && build -g tick_*.c && guilty
+  becomes leader:
+  tick_raft.c, in lead
+  line: raft->role = TICK_LEADER;
+  called from tick_raft.c, in count_votes
+  called from tick_raft.c, in campaign
+  called from tick_raft.c, in tick_tick
+
+No rule covers the next two failures, but the violated check names an act of one node.
+
+  $ tick 's/have > raft/have >= raft/' && build -g tick_*.c && guilty
+  applies index N:
+  tick_raft.c, in commit
+  line: raft->calls.apply(raft->user, raft->applied,
+  called from tick_raft.c, in advance
+  called from tick_raft.c, in add_own
+  called from tick_raft.c, in lead
+  called from tick_raft.c, in count_votes
+  $ tick 's/m->term < raft->term/false/' && build -g tick_*.c && guilty
+  sends that message:
+  tick_raft.c, in answer
+  line: raft->calls.send(
+  called from tick_raft.c, in take_append
+  called from tick_raft.c, in tick_receive
+
+## Code that the compiler has merged is traced to its own function (all)
+
+  $ command -v clang >/dev/null || exit 80
+  $ example '/voted_for = candidate/{n;d}'
+  $ CC_OF_CASE=clang build -g -O2 my_*.c && guilty | pick -o 'in on_.*'
+  in on_request_vote
+
+## A reply that the adapter sends after the call is traced to where it was completed (all)
+
+  $ example '/voted_for = candidate/{n;d}; s/^#define MAX_ENTRIES/struct raft_message result;\n&/
+  >   s/send_to(raft, candidate, reply);/reply.term = raft->term, reply.size = sizeof reply;\nresult = reply;/'
+  $ plant my_node.c 's/^    raft_receive(.*/extern struct raft_message result; result.size = 0; &\
+  >   if (result.size > 0) transmit(node, from, \&result);/'
+  $ build -g --coverage my_*.c && guilty
+  sends that message:
+  my_raft.c, in on_request_vote
+  line: result = reply;
+  called from my_raft.c, in raft_receive
+
+## A library that prints is traced under a sanitizer (all)
+
+  $ slow
+  $ example 's/!has_entry(raft, index, header.term)/puts("merging") >= 0/'
+  $ build -g -include stdio.h -fsanitize=address,undefined my_*.c && guilty | pick -o 'in (store|merge).*'
+  in store_entry
+  in merge_entries
+
+## An omission shows where the input was handled (all)
+
+  $ example 's/message->term > raft->term/& \&\& raft->role != LEADER/'
+  $ build -g my_*.c && verdict | pick -o 'The defect may be elsewhere|in raft_receive'
+  The defect may be elsewhere
+  in raft_receive
+  [1]
+
+## A library in C++ that queues its messages, in a shared object of its own (all)
+
+  $ command -v c++ >/dev/null || exit 80
+  $ slow
+  $ cp ../tests/nodes/queued/* . && scenario >s.json
+  $ c++ -std=c++17 -g -shared -fPIC election.cpp -o libelection.so
+  $ CC_OF_CASE=c++ build -std=c++17 -g node.cpp ./libelection.so
+  $ DEFECT=votes_twice guilty s.json
+  votes for N:
+  election.cpp, in election::Server::on_request
+  line: ready_.must_save = !has_defect("does_not_save");
+  called from election.cpp, in election::Server::receive
+  $ DEFECT=does_not_save guilty s.json
+  sends that message:
+  election.cpp, in election::Server::on_request
+  line: ready_.messages.push_back(reply);
+  called from election.cpp, in election::Server::receive
+  $ DEFECT=counts_refusals guilty s.json
+  becomes leader:
+  election.cpp, in election::Server::on_reply
+  line: state_.leads = true;
+  called from election.cpp, in election::Server::receive
+
+## A node that aborts in every fork keeps its verdict, and gets no line (all)
+
+  $ raftsim init --with-bug >/dev/null
+  $ plant my_raft.c 's/^#define MAX_ENTRIES/#include <unistd.h>\nstatic int creator;\n&/
+  >   s/^    return raft;/creator = getpid(); &/
+  >   s/^    switch ((enum raft_type)/if (getpid() != creator) abort(); &/'
+  $ build -g my_*.c && verdict | pick -o '^[A-Z]+:|In step'
+  UNSAFE:
+  FAILED:
+  [1]
+
+## A library in Go (all)
+
+  $ [ -z "$(left_out etcd)" ] || exit 80
+  $ slow
+  $ raftsim explain ../scenarios/etcd/lease-too-long.json --node etcd | statement | pick -o 'lets a read through|in raft.stepLeader'
+  lets a read through
+  in raft.stepLeader

@@ -1,0 +1,36 @@
+/* A checkpoint is a fork of this process that waits just before a step of a
+ * node, and makes reruns of that step in forks of its own. */
+#ifndef TOOLS_STEPPER_CHECKPOINT_H
+#define TOOLS_STEPPER_CHECKPOINT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tools/command/process/child.h"
+#include "tools/command/stepper/rerun.h"
+
+struct checkpoint {
+    uint64_t step; /* The step's number in the run. */
+    struct child process;
+    struct rerun_memory *memory;
+};
+
+/* Returns memory that may serve several checkpoints, or NULL if there is not
+ * enough. child_unshare() frees it. */
+struct rerun_memory *checkpoint_share_memory(void);
+
+/* Returns a checkpoint of this moment. If there can be no fork, all reruns
+ * fail. */
+struct checkpoint checkpoint_take(uint64_t number, const struct node_step *step,
+                                  struct rerun_memory *memory);
+
+/* Makes a rerun. If it has not ended by `deadline_us` of the wall clock, or at
+ * an interruption, it fails, and so do all later ones. */
+enum rerun_result checkpoint_try(struct checkpoint *checkpoint,
+                                 const struct rerun *rerun,
+                                 uint64_t deadline_us);
+
+/* Ends its processes. */
+void checkpoint_free(struct checkpoint *checkpoint);
+
+#endif

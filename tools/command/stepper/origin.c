@@ -1,0 +1,366 @@
+/* A statement is named only if reruns have shown that the effect is absent
+ * without it, and present with it. */
+#include "tools/command/stepper/origin.h"
+
+#include <stdlib.h>
+
+#include "tools/command/stepper/owners.h"
+
+/* A library's state may be inconsistent for so many statements. Reruns may fail
+ * there, or see an effect by accident, such as the old vote in a new term. */
+#define UNSETTLED_STATEMENTS 8u
+
+/* A call with no more statements than this only fetches or sets a value. */
+#define ACCESSOR_STATEMENTS 4u
+
+/* Merged code is short: it ends a branch, or calls a small function. */
+#define MERGED_STATEMENTS 12u
+
+/* The statements of one call of the library. `end` is the one after them. */
+struct entry {
+    const struct statement *first, *end;
+};
+
+/* Moves to the adapter's next call of the library, or from all zero to the
+ * first one. Returns false after the last. */
+static bool next_entry(const struct origin_search *search, struct entry *entry)
+{
+    const struct statements *all = &search->statements;
+    if (all->count == 0) {
+        return false;
+    }
+
+    const struct statement *last = &all->items[all->count - 1];
+    const struct statement *at = entry->end != NULL ? entry->end : all->items;
+    while (at < last && at->stack.count == 0) {
+        at++;
+    }
+    entry->first = at;
+    while (at < last && at->stack.count > 0 &&
+           at->entry.start == entry->first->entry.start) {
+        at++;
+    }
+    entry->end = at;
+    return entry->first < entry->end;
+}
+
+static enum rerun_result try_at(struct origin_search *search,
+                                struct rerun rerun, size_t stop)
+{
+    rerun.stop = stop;
+    return checkpoint_try(search->recorded, &rerun, search->deadline_us);
+}
+
+/* Returns whether a RERUN_RETURN sees the effect if it skips nothing. */
+static bool has_effect(struct origin_search *search, struct rerun rerun)
+{
+    rerun.resume = 0;
+    return search->statements.count > 0 &&
+           try_at(search, rerun, 0) == RERUN_PRESENT;
+}
+
+/* --- bisection ------------------------------------------------------------ */
+
+/* Tries the statements within the range, from its middle outwards, until one
+ * has a result, and makes that a bound. Returns false if none has. */
+static bool narrow(struct origin_search *search, struct rerun rerun,
+                   struct entry *range)
+{
+    size_t size = (size_t)(range->end - range->first);
+    for (size_t i = 1; i < size && i <= (size_t)2 * UNSETTLED_STATEMENTS; i++) {
+        const struct statement *middle = range->first + size / 2;
+        const struct statement *at =
+            i % 2 == 0 ? middle + i / 2 : middle - i / 2;
+        enum rerun_result result = try_at(search, rerun, at->start);
+        if (result != RERUN_FAILED) {
+            *(result == RERUN_ABSENT ? &range->first : &range->end) = at;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns a statement soon after `from` at which the effect is gone again. */
+static const struct statement *find_relapse(struct origin_search *search,
+                                            struct rerun rerun,
+                                            const struct statement *from,
+                                            const struct statement *end)
+{
+    for (size_t i = 1; i <= UNSETTLED_STATEMENTS && from + i < end; i++) {
+        if (try_at(search, rerun, from[i].start) == RERUN_ABSENT) {
+            return from + i;
+        }
+    }
+    return NULL;
+}
+
+/* The effect is absent before the entry, and present after it. Returns the
+ * statement that makes the difference, or NULL. */
+static const struct statement *bisect(struct origin_search *search,
+                                      struct rerun rerun, struct entry entry)
+{
+    struct entry range;
+    do {
+        range = entry;
+        while (narrow(search, rerun, &range)) {
+        }
+        entry.first = find_relapse(search, rerun, range.end, entry.end);
+    } while (entry.first != NULL);
+    return (size_t)(range.end - range.first) <= UNSETTLED_STATEMENTS
+               ? range.end - 1
+               : NULL;
+}
+
+/* --- the kinds of library ------------------------------------------------- */
+
+/* Finds where the effect gets into the library's state: into a variable that
+ * inspect() reads, or into a queue that the adapter collects. */
+static const struct statement *find_in_state(struct origin_search *search,
+                                             const struct effect *effect,
+                                             enum rerun_kind kind)
+{
+    const struct rerun rerun = {kind, *effect,
+                                .finishes_writes = kind != RERUN_INSPECT};
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        if (try_at(search, rerun, entry.end->start) == RERUN_PRESENT) {
+            return try_at(search, rerun, entry.first->start) == RERUN_ABSENT
+                       ? bisect(search, rerun, entry)
+                       : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* Sets the rerun up to return from the entry. Returns the result of doing so at
+ * once. */
+static enum rerun_result try_without(struct origin_search *search,
+                                     struct rerun *rerun, struct entry entry)
+{
+    rerun->resume = entry.first->entry.end;
+    return rerun->resume > 0 ? try_at(search, *rerun, entry.first->start)
+                             : RERUN_PRESENT;
+}
+
+/* Finds the callback after which the library might as well return. */
+static const struct statement *find_callback(struct origin_search *search,
+                                             struct rerun rerun)
+{
+    const struct statement *found = NULL;
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        const struct statement *at = entry.first;
+        while (at < entry.end && !at->calls_back) {
+            at++;
+        }
+        if (at < entry.end &&
+            try_without(search, &rerun, entry) == RERUN_ABSENT) {
+            at = bisect(search, rerun, entry);
+            found = at != NULL && at->calls_back ? at : found;
+        }
+    }
+    return found;
+}
+
+/* Finds the last callback that the effect needs. This also works if the library
+ * cannot return early, because it is inlined or has to construct a result. */
+static const struct statement *
+find_needed_callback(struct origin_search *search, struct rerun rerun)
+{
+    for (size_t i = search->statements.count; i-- > 0;) {
+        const struct statement *at = &search->statements.items[i];
+        rerun.resume = at->callback.end;
+        if (rerun.resume > 0 &&
+            try_at(search, rerun, at->callback.start) == RERUN_ABSENT) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+/* Finds where the library completes a reply that it returns to the adapter, or
+ * makes a change that the adapter hides for a while. If the effect needs
+ * several calls, one of them may only decode or encode a message. */
+static const struct statement *find_result(struct origin_search *search,
+                                           struct rerun rerun)
+{
+    struct entry needed = {0};
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        if (try_without(search, &rerun, entry) != RERUN_PRESENT) {
+            if (needed.first != NULL) {
+                return NULL;
+            }
+            needed = entry;
+        }
+    }
+    if (needed.first == NULL) {
+        return NULL;
+    }
+
+    /* A library with an outbox fills it long before it hands it over. */
+    const struct rerun peek = {RERUN_PEEK, .effect = rerun.effect};
+    if (rerun.effect.change.kind == SIM_STATE_CHANGE_SEND &&
+        has_effect(search, rerun) &&
+        try_at(search, peek, needed.end->start) == RERUN_PRESENT) {
+        return try_at(search, peek, needed.first->start) == RERUN_ABSENT
+                   ? bisect(search, peek, needed)
+                   : NULL;
+    }
+    return try_without(search, &rerun, needed) == RERUN_ABSENT
+               ? bisect(search, rerun, needed)
+               : NULL;
+}
+
+/* Go cannot be called from a signal handler, so it can only return early. The
+ * first call that the effect needs has made it, and later ones collect it. */
+static const struct statement *find_in_go(struct origin_search *search,
+                                          struct rerun rerun)
+{
+    rerun.restores_stack = true;
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        enum rerun_result result = try_without(search, &rerun, entry);
+        if (result != RERUN_PRESENT) {
+            return result == RERUN_ABSENT ? bisect(search, rerun, entry) : NULL;
+        }
+    }
+    return NULL;
+}
+
+static bool is_go(const struct origin_search *search)
+{
+    struct entry entry = {0};
+    return next_entry(search, &entry) &&
+           owner_is_go(entry.first->stack.frames[0]);
+}
+
+/* Searches the step from which the effect comes, in the surest way first. With
+ * `is_delayed`, the effect shows only when the disk has finished its writes. */
+static const struct statement *find_cause(struct origin_search *search,
+                                          const struct effect *effect,
+                                          bool is_delayed)
+{
+    const struct rerun returning = {RERUN_RETURN, *effect,
+                                    .finishes_writes = is_delayed};
+    enum sim_state_change_kind kind = effect->change.kind;
+    if (!has_effect(search, returning)) {
+        return NULL;
+    }
+    if (is_go(search)) {
+        return find_in_go(search, returning);
+    }
+
+    const struct statement *found =
+        find_in_state(search, effect, RERUN_INSPECT);
+    /* For an entry that is applied, this would find where it is committed. */
+    bool may_collect = kind != SIM_STATE_CHANGE_APPLY;
+    if (found == NULL && may_collect) {
+        found = find_in_state(search, effect, RERUN_COLLECT_BY_WRITTEN);
+    }
+    if (found == NULL) {
+        found = find_callback(search, returning);
+    }
+    if (found == NULL && may_collect) {
+        found = find_in_state(search, effect, RERUN_COLLECT_BY_TIMER);
+    }
+    if (found == NULL && may_collect &&
+        (is_delayed || kind == SIM_STATE_CHANGE_SEND)) {
+        found = find_result(search, returning);
+    }
+    return found != NULL ? found : find_needed_callback(search, returning);
+}
+
+/* Searches a step that has the effect because a write has finished. Only a
+ * library that does not wait for its disk acts then. */
+static const struct statement *find_reaction(struct origin_search *search,
+                                             const struct effect *effect)
+{
+    if (search->statements.is_undivided || is_go(search)) {
+        return NULL;
+    }
+    const struct statement *found =
+        find_in_state(search, effect, RERUN_INSPECT);
+    return found != NULL
+               ? found
+               : find_callback(search,
+                               (struct rerun){RERUN_RETURN, .effect = *effect});
+}
+
+/* --- steps ---------------------------------------------------------------- */
+
+static void record(struct origin_search *search, struct checkpoint *checkpoint)
+{
+    if (search->recorded != checkpoint) {
+        search->recorded = checkpoint;
+        try_at(search, (struct rerun){.kind = RERUN_RECORD}, 0);
+        free(search->statements.items);
+        search->statements = statements_of(&checkpoint->memory->instructions);
+    }
+}
+
+/* Returns whether the effect only waits for the disk before this step. */
+static bool is_pending(const struct origin_search *search,
+                       struct checkpoint *checkpoint,
+                       const struct effect *effect)
+{
+    const struct rerun rerun = {RERUN_OMIT, *effect, .finishes_writes = true};
+    return checkpoint_try(checkpoint, &rerun, search->deadline_us) ==
+           RERUN_PRESENT;
+}
+
+static struct origin origin_at(const struct origin_search *search,
+                               const struct statement *statement)
+{
+    if (statement == NULL) {
+        return (struct origin){.step = 0};
+    }
+
+    const struct statement *known = statement;
+    while (known->is_merged && known > search->statements.items &&
+           (size_t)(statement - known) < MERGED_STATEMENTS) {
+        known--;
+    }
+    if (known->is_merged || known->stack.count == 0) {
+        known = statement;
+    }
+    return (struct origin){known->stack, search->recorded->step,
+                           statement->calls_back, known != statement};
+}
+
+struct origin origin_of(struct origin_search *search,
+                        const struct effect *effect)
+{
+    struct checkpoint *at = &search->checkpoints[search->count - 1];
+    record(search, at);
+    if (!is_pending(search, at, effect)) {
+        return origin_at(search, find_cause(search, effect, false));
+    }
+
+    const struct statement *found = find_reaction(search, effect);
+    /* In earlier steps, the log may end elsewhere for other reasons. */
+    struct effect delayed = *effect;
+    delayed.shows &= ~(uint32_t)SIM_SHOWS_LAST;
+    while (found == NULL && at > search->checkpoints) {
+        if (!is_pending(search, --at, &delayed)) {
+            record(search, at);
+            return origin_at(search, find_cause(search, &delayed, true));
+        }
+    }
+    return origin_at(search, found);
+}
+
+struct origin origin_of_return(struct origin_search *search)
+{
+    const struct statement *found = NULL;
+    size_t count = 0;
+    record(search, &search->checkpoints[search->count - 1]);
+    for (struct entry entry = {0}; next_entry(search, &entry);) {
+        if ((size_t)(entry.end - entry.first) > ACCESSOR_STATEMENTS) {
+            found = entry.first->entry.end > 0 ? entry.end - 1 : NULL;
+            count++;
+        }
+    }
+    return origin_at(search, count == 1 ? found : NULL);
+}
+
+void origin_search_free(struct origin_search *search)
+{
+    free(search->statements.items);
+}

@@ -1,0 +1,44 @@
+/* Finds the statement of a library from which an effect comes. */
+#ifndef TOOLS_STEPPER_ORIGIN_H
+#define TOOLS_STEPPER_ORIGIN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "tools/command/stepper/checkpoint.h"
+#include "tools/command/stepper/effect.h"
+#include "tools/command/stepper/statements.h"
+
+struct origin {
+    struct library_stack stack; /* Empty if no statement was found. */
+    uint64_t step;              /* The step in which the statement ran. */
+    bool calls_back;            /* The statement calls the adapter. */
+    /* The compiler has merged the statement with others. `stack` is that of one
+     * that ran shortly before. */
+    bool is_earlier;
+};
+
+/* Begin with the first three fields, and zero in the others. */
+struct origin_search {
+    struct checkpoint *checkpoints; /* Of consecutive steps of one node. */
+    size_t count;                   /* At least 1. */
+    uint64_t deadline_us;           /* Of the wall clock. */
+
+    struct checkpoint *recorded; /* The step that `statements` are of. */
+    struct statements statements;
+};
+
+/* Returns the origin of an effect that shows in the last step. That is in an
+ * earlier step if the effect has only waited for the disk since. */
+struct origin origin_of(struct origin_search *search,
+                        const struct effect *effect);
+
+/* Returns the library's last statement in the last step, if it is clear which
+ * of the adapter's calls has handled the input. */
+struct origin origin_of_return(struct origin_search *search);
+
+/* Frees the search's own memory, but not the checkpoints. */
+void origin_search_free(struct origin_search *search);
+
+#endif
