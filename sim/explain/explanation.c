@@ -449,6 +449,12 @@ void why__explain(const struct sim_recorder *rec,
     find_blame(&walk, story);
     if (violation != NULL && story->told) {
         why__find_named(&walk, violation, evidence);
+    } else if (violation != NULL && rec->failed_record != REC_NONE) {
+        /* The step changed nothing that shows, so it is the only line. */
+        bool is_read =
+            sim_rec_get(rec, rec->failed_record)->input == SIM_INPUT_READ;
+        why__name_fact(&walk, is_read ? REC_FACT_READ : REC_FACT_VIOLATION,
+                       rec->failed_record, 0);
     }
     make_lines(&walk, max_lines, story);
 

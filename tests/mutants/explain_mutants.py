@@ -12,13 +12,15 @@ RAFTSIM, the library without the defect, takes it as well.
 
 With --keep, the failures stay in DIR, and the next run explains the same.
 
-Exits with 1 if fewer than 95 of 100 explanations agree."""
+Exits with 1 if fewer than 95 of 100 explanations agree, or if the steps of one lack a
+node or an entry that its violation names."""
 
 import argparse
 import concurrent.futures
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -51,6 +53,7 @@ class Explanation(NamedTuple):
     blamed: Step | None  # the first step that is blamed
     agrees: bool  # whether that step is the mutant's defect
     false_steps: list[Step]  # the steps that are blamed falsely
+    missing: list[str]  # what the violation names, and no step shows
 
 
 class Row(NamedTuple):
@@ -149,6 +152,21 @@ def first_difference(
     return step
 
 
+def missing_from(reported: dict[str, Any]) -> list[str]:
+    """Returns the nodes and entries that the violation names, and no step shows."""
+    violation, steps = reported.get("violation"), reported.get("steps", [])
+    if not violation:
+        return []
+    headline = violation["headline"]
+    nodes = {*violation["nodes"], *map(int, re.findall(r"[Nn]ode (\d+)", headline))}
+    entries = set(map(int, re.findall(r"(?:[Ee]ntry|index) (\d+)", headline)))
+    for step in steps:
+        nodes.discard(step["node"])
+        for first, last in re.findall(r"entr(?:y|ies) (\d+)(?:\.\.(\d+))?", step["text"]):
+            entries -= set(range(int(first), int(last or first) + 1))
+    return [f"node {node}" for node in nodes] + [f"entry {index}" for index in entries]
+
+
 def explain(
     mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path, guilty: list[Step]
 ) -> Explanation:
@@ -162,7 +180,7 @@ def explain(
         step for step in steps if step["step"] < parted or not fits(step, guilty)
     ]
     agrees = blamed is not None and blamed not in false_steps
-    return Explanation(file, blamed, agrees, false_steps)
+    return Explanation(file, blamed, agrees, false_steps, missing_from(reported))
 
 
 def measure(
@@ -197,6 +215,8 @@ def show(row: Row) -> None:
     agree = sum(explanation.agrees for explanation in row.explanations)
     print(f"{row.name}: {agree} of {len(row.explanations)}", flush=True)
     for explanation in row.explanations:
+        if explanation.missing:
+            print(f"    {explanation.file}: no step shows {explanation.missing}")
         if not explanation.agrees or explanation.false_steps:
             print(f"    {explanation.file}: {json.dumps(explanation.blamed)}")
         for step in explanation.false_steps:
@@ -234,6 +254,8 @@ def main() -> int:
         options.output.write_text(text, encoding="utf-8")
     explanations = [explanation for row in rows for explanation in row.explanations]
     agree = sum(explanation.agrees for explanation in explanations)
+    if any(explanation.missing for explanation in explanations):
+        return 1
     return 0 if 100 * agree >= MIN_PERCENT * len(explanations) > 0 else 1
 
 

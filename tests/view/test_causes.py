@@ -60,6 +60,11 @@ FAILURES = {
                     "for": "10ms"},
                    {"at": "90ms", "crash": 1}],
     },
+    "all-forget": {
+        "nodes": 9, "duration": "1s",
+        "faults": [{"at": "500ms", "crash": "all", "lost_writes": "200ms",
+                    "for": "10ms"}],
+    },
     "many-nodes": {
         "nodes": 40, "duration": "200ms", "workload": {"clients": 0},
         "faults": [ELECT_NODE_1],
@@ -243,6 +248,12 @@ class Causes(unittest.TestCase):
         self.assertRegex(self.texts("#sentence")[0], "without committed entry 2$")
         self.assertEqual(self.texts(".card .cell.first small"), ["2"])
         self.assertIn("ends at 1", self.texts(".card .end"))
+
+    def test_the_steps_keep_the_entry_that_the_headline_names(self):
+        self.open("all-forget")
+        [entry] = re.findall(r"entry (\d+)", self.texts("#sentence")[0])
+        captions = self.texts("#sequence .caption")
+        self.assertRegex("\n".join(captions), rf"appends\D*{entry}")
 
     def test_a_stall_shows_what_was_missing(self):
         self.open("no-majority")
