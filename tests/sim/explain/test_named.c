@@ -40,9 +40,10 @@ static void expect_origin_of_winner(const struct told *run, const char *title)
     cr_expect(line != NULL && line->is_named, "%s: %s", title, last);
 }
 
-static void expect_named_in_failures(const char *body,
-                                     const struct sim_node_type *type,
-                                     uint64_t n_seeds)
+/* Returns how many of the seeds fail. */
+static uint64_t expect_named_in_failures(const char *body,
+                                         const struct sim_node_type *type,
+                                         uint64_t n_seeds)
 {
     uint64_t n_failures = 0;
     for (uint64_t seed = 1; seed <= n_seeds; seed++) {
@@ -58,13 +59,14 @@ static void expect_named_in_failures(const char *body,
         }
         sim_why_story_free(&run.story);
     }
-    cr_expect_gt(n_failures, 0);
+    return n_failures;
 }
 
 Test(named, failures_by_lost_writes_show_what_they_name)
 {
-    expect_named_in_failures(HARASSED ", 'lost_writes': '200ms'}]", NULL,
-                             effort(200));
+    uint64_t n_failures = expect_named_in_failures(
+        HARASSED ", 'lost_writes': '200ms'}]", NULL, effort(200));
+    cr_expect_geq(n_failures, effort(50));
 }
 
 Test(named, failures_by_defects_show_what_they_name)
@@ -74,10 +76,13 @@ Test(named, failures_by_defects_show_what_they_name)
         &broken_applies_uncommitted,    &broken_hasty_follower,
         &broken_counts_unsent,          &broken_reads_at_once,
     };
+    uint64_t n_failures = 0;
     for (size_t i = 0; i < sizeof types / sizeof(const struct broken_type *);
          i++) {
-        expect_named_in_failures(HARASSED "}]", &types[i]->base, effort(40));
+        n_failures += expect_named_in_failures(HARASSED "}]", &types[i]->base,
+                                               effort(40));
     }
+    cr_expect_geq(n_failures, effort(80));
 }
 
 /* The new leader lacks many entries, and many other disks lose them too. */
