@@ -6,7 +6,6 @@
 
 #include "sim/base/json_write.h"
 #include "sim/scenario/reader.h"
-#include "sim/scenario/spellings.h"
 
 #define DIGITS "0123456789"
 
@@ -166,8 +165,6 @@ char *sim_scenario_spell_ranges(const char *text, size_t *size)
     struct sim_json json;
     struct sim_text result = {0};
     size_t copied = 0;
-    char *normalized = sim_scenario_normalize(text, size);
-    text = normalized != NULL ? normalized : text;
     bool is_json = sim_json_open(&json, text, *size);
     for (size_t i = 0; is_json && i < json.n_values; i++) {
         const struct sim_json_value *value = &json.values[i];
@@ -184,6 +181,5 @@ char *sim_scenario_spell_ranges(const char *text, size_t *size)
         *size = result.size;
     }
     sim_json_close(&json, NULL);
-    free(normalized);
     return result.bytes;
 }

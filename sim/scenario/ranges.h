@@ -8,8 +8,7 @@
 #include <stddef.h>
 
 /* Returns the JSON with each "a..b" in one of those two forms, to be freed, or
- * NULL if it is not JSON. `*size` is the size of `text`, then the result's.
- * The other spellings of spellings.h are rewritten too. */
+ * NULL if it is not JSON. `*size` is the size of `text`, then the result's. */
 char *sim_scenario_spell_ranges(const char *text, size_t *size);
 
 #endif

@@ -38,6 +38,9 @@ const struct sim_synonym *sim_synonym_find(const char *name,
 /* Returns whether the key takes durations, and so may end with "_ms". */
 bool sim_key_takes_time(const struct sim_key *key);
 
+/* Returns whether the text is a valid scenario in the standard spelling. */
+bool sim_scenario_is_standard(const char *text, size_t size);
+
 /* Returns a scenario's text in the standard spelling, to be freed, and updates
  * `*size`. Returns NULL if it is not JSON, or if nothing has to change. The
  * scenario need not be valid. */

@@ -268,24 +268,11 @@ static char *take_edited(struct sim_json *json, const struct sim_text *text,
     return text->bytes;
 }
 
-/* An unknown key may be a misspelling of the one to add, and its error could
- * then not suggest that. */
-static bool can_add_key(const struct sim_json *json)
-{
-    const struct sim_json_value *top = sim_json_top(json);
-    SIM_JSON_FOR_EACH (each, json, top) {
-        if (sim_key_below(&sim_key_top, sim_json_key(each)) == NULL) {
-            return false;
-        }
-    }
-    return top->kind == SIM_JSON_OBJECT;
-}
-
 static char *expect_rules(char *bytes, size_t *size)
 {
     struct sim_json json = {0};
     struct sim_text text = {0};
-    if (sim_json_open(&json, bytes, *size) && can_add_key(&json)) {
+    if (sim_json_open(&json, bytes, *size)) {
         const struct sim_json_value *top = sim_json_top(&json);
         const struct sim_json_value *expect =
             sim_json_member(&json, top, "expect");
@@ -306,7 +293,7 @@ static char *describe(const char *path, char *bytes, size_t *size)
 {
     struct sim_json json = {0};
     struct sim_text text = {0};
-    if (sim_json_open(&json, bytes, *size) && can_add_key(&json)) {
+    if (sim_json_open(&json, bytes, *size)) {
         const struct sim_json_value *top = sim_json_top(&json);
         const struct sim_json_value *there =
             sim_json_member(&json, top, "description");
@@ -326,9 +313,7 @@ static char *describe(const char *path, char *bytes, size_t *size)
 
 static char *adapt(const struct run_request *request, char *bytes, size_t *size)
 {
-    struct sim_scenario *valid = sim_scenario_parse(bytes, *size, NULL, NULL);
-    cJSON *tree = valid != NULL ? settings_tree(bytes, *size) : NULL;
-    sim_scenario_free(valid);
+    cJSON *tree = settings_tree(bytes, *size);
     if (tree == NULL) {
         return bytes;
     }
@@ -463,22 +448,23 @@ static char *compose(const struct run_request *request, size_t *size)
     return composition.scenario;
 }
 
-/* Rewrites the other spellings of a valid scenario. An invalid one stays as it
- * is, because its errors name lines and columns. */
-static char *normalize(char *bytes, size_t *size)
+/* Returns whether the scenario is valid, and then rewrites its other spellings.
+ * An invalid one stays as it is, because its errors name lines and columns. */
+static bool normalize(char **bytes, size_t *size)
 {
-    size_t new_size = *size;
-    char *text = sim_scenario_normalize(bytes, &new_size);
-    struct sim_scenario *valid =
-        text != NULL ? sim_scenario_parse(text, new_size, NULL, NULL) : NULL;
-    if (valid == NULL) {
-        free(text);
-        return bytes;
+    if (sim_scenario_is_standard(*bytes, *size)) {
+        return true;
     }
-    sim_scenario_free(valid);
-    free(bytes);
+    size_t new_size = *size;
+    char *text = sim_scenario_normalize(*bytes, &new_size);
+    if (text == NULL || !sim_scenario_is_standard(text, new_size)) {
+        free(text);
+        return false;
+    }
+    free(*bytes);
+    *bytes = text;
     *size = new_size;
-    return text;
+    return true;
 }
 
 char *run_request_edit(const struct run_request *request, const char *path,
@@ -497,10 +483,10 @@ char *run_request_edit(const struct run_request *request, const char *path,
         bytes = compose(request, size);
     }
     bytes = settings_apply(&request->set, path, bytes, size);
-    if (bytes == NULL) {
-        return NULL;
+    if (bytes == NULL || !normalize(&bytes, size)) {
+        return bytes;
     }
-    bytes = describe(path, normalize(bytes, size), size);
+    bytes = describe(path, bytes, size);
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }

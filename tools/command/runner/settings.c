@@ -6,6 +6,7 @@
 
 #include "sim/base/json.h"
 #include "sim/scenario/ranges.h"
+#include "sim/scenario/spellings.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -323,6 +324,15 @@ cJSON *settings_tree(const char *bytes, size_t size)
     return tree;
 }
 
+/* Works like settings_tree() for a text that may have other spellings. */
+static cJSON *normalized_tree(const char *bytes, size_t size)
+{
+    char *text = sim_scenario_normalize(bytes, &size);
+    cJSON *tree = settings_tree(text != NULL ? text : bytes, size);
+    free(text);
+    return tree;
+}
+
 static bool is_valid(const char *bytes, size_t size)
 {
     struct sim_scenario *scenario = sim_scenario_parse(bytes, size, NULL, NULL);
@@ -334,7 +344,8 @@ static bool is_valid(const char *bytes, size_t size)
 char *settings_apply(const struct strvec *settings, const char *file,
                      char *bytes, size_t *size)
 {
-    cJSON *scenario = settings->count > 0 ? settings_tree(bytes, *size) : NULL;
+    cJSON *scenario =
+        settings->count > 0 ? normalized_tree(bytes, *size) : NULL;
     if (scenario == NULL) {
         return bytes;
     }
@@ -359,7 +370,7 @@ char *settings_apply(const struct strvec *settings, const char *file,
 char *settings_try(const struct strvec *settings, const char *bytes,
                    size_t size)
 {
-    cJSON *scenario = settings_tree(bytes, size);
+    cJSON *scenario = normalized_tree(bytes, size);
     const struct attempt attempt = {scenario, settings, SIZE_MAX, NULL};
     struct sim_text problem = {0};
     char *text = scenario != NULL ? make(&attempt, &problem) : NULL;
