@@ -23,6 +23,12 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   $ raftsim help example-c-header | cmp - my_raft.h
   $ raftsim help example-c-node | cmp - my_node.c
 
+## --node points from a source file to the page on adapters
+
+  $ raftsim init >/dev/null
+  $ refused raftsim test --node my_node.c
+  raftsim: --node my_node.c: compile it with your library into a shared object, and give that; see 'raftsim help adapters'
+
 ## init loses no file of the user
 
   $ echo mine >my_node.c
@@ -99,6 +105,25 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   >   s/.timeout = timeout/&, .written = written/'
   $ play test/replication | pick '^(FAILED|BROKEN|AS EXP)'
   FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+
+## start() may campaign, and request() serves the features (all)
+
+This leader answers reads without asking whether it still leads.
+
+  $ cat >more.c <<'END'
+  > static void request(struct sim_adapter *node, const struct sim_input *input) {
+  >   const struct raft *raft = node->raft;
+  >   if (raft->role == LEADER) sim_answers_ready(&node->answers, input->read.tag, raft->commit_index);
+  >   else sim_answers_reject(&node->answers, input->read.tag, SIM_NOT_LEADER, raft->leader);
+  > }
+  > END
+  $ change my_node.c '/answers.h/r more.c
+  >   s/.timeout = timeout/&, .start = timeout, .request = request, .type.features = SIM_FEATURE_READS/'
+  $ play test/single-node --trace - | pick -o '^. *0.000000.*term 1' | sed -n 1p
+  [ 0.000000] 1 campaigns in term 1
+  $ verdict | pick -o Linearizability | uniq
+  Linearizability
   [1]
 
 ## A library may save its disk again while it is loaded (all)

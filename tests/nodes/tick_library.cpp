@@ -36,7 +36,7 @@ void transmit(void *node, uint32_t to, const tick_message *message)
 {
     sim_adapter_put(node, message->type);
     sim_adapter_put(node, message->term);
-    sim_adapter_put(node, message->yes);
+    sim_adapter_put(node, message->yes ? 1 : 0);
     sim_adapter_put(node, message->index);
     sim_adapter_put(node, message->index_term);
     sim_adapter_put(node, message->committed);

@@ -84,6 +84,12 @@ static enum exit_code advise_on_file(const char *word)
         quoting_add(&option, command.bytes);
         fprintf(stderr, "give a script with its interpreter: --node%s\n",
                 option.bytes);
+    } else if (ending != NULL &&
+               (strcmp(ending, ".c") == 0 || strcmp(ending, ".cc") == 0 ||
+                strcmp(ending, ".cpp") == 0)) {
+        fputs("compile it with your library into a shared object, and give "
+              "that; see 'raftsim help adapters'\n",
+              stderr);
     } else if (ending != NULL && strcmp(ending, ".go") == 0) {
         fputs("for Go, give the folder of the package, such as --node .\n",
               stderr);

@@ -12,6 +12,7 @@ command_sources += files(
   'pages.c',
 )
 
+include_directory = prefix / get_option('includedir') / 'raftsim'
 configure_file(output: 'installed_headers.h', configuration: {
-  'RAFTSIM_INCLUDE_DIRECTORY': '"@0@"'.format(prefix / get_option('includedir') / 'raftsim'),
+  'RAFTSIM_INCLUDE_DIRECTORY': '"@0@"'.format(include_directory),
 })
