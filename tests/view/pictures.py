@@ -22,8 +22,12 @@ import labels  # noqa: E402
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
-# Shell commands that test the example Raft with a bug that lets it vote twice in a term.
-DOUBLE_VOTE_SCRIPT = """
+# Shell commands that test an example Raft with a bug that lets it vote twice in a term.
+DOUBLE_VOTE_IN_C = """
+  raftsim init --with-bug
+  cc -g -shared -fPIC -I"$(raftsim --includedir)" my_raft.c my_node.c -o my.so
+  raftsim test --node ./my.so --stop-after 1 --no-shrink --html pages"""
+DOUBLE_VOTE_IN_PYTHON = """
   raftsim help example | sed '/and self.voted_for in/d' >my_raft.py
   raftsim help example-node >my_node.py
   raftsim test --node my_node.py --runs 3 --no-shrink --html pages"""
@@ -59,9 +63,9 @@ def show_failure(page, build, folder):
     save(page, "timeline.png")
 
 
-def show_guilty_line(page, build, folder):
-    """Saves a picture of the example Raft, without its check of the vote."""
-    subprocess.run(DOUBLE_VOTE_SCRIPT, shell=True, cwd=folder, check=False,
+def show_guilty_line(page, build, folder, script, name):
+    """Saves a picture of an example Raft, without its check of the vote."""
+    subprocess.run(script, shell=True, cwd=folder, check=False,
                    env={**os.environ, "PATH": f"{build / 'tools'}:{os.environ['PATH']}"})
     [path] = pathlib.Path(folder).glob("pages/churn-*.html")
     page.call("Emulation.setScrollbarsHidden", hidden=True)
@@ -69,7 +73,7 @@ def show_guilty_line(page, build, folder):
     page.open(path.as_uri())
     page.wait_for("document.querySelector('.guilty') !== null")
     page.press("s")
-    save(page, "guilty-line.png")
+    save(page, name)
 
 
 def show_playground(page, build):
@@ -97,8 +101,10 @@ def main():
             labels.resize(page, 1240, 800)
             show_failure(page, build, folder)
             show_playground(page, build)
-        with tempfile.TemporaryDirectory() as folder:
-            show_guilty_line(page, build, folder)
+        for script, name in ((DOUBLE_VOTE_IN_C, "guilty-line-c.png"),
+                             (DOUBLE_VOTE_IN_PYTHON, "guilty-line.png")):
+            with tempfile.TemporaryDirectory() as folder:
+                show_guilty_line(page, build, folder, script, name)
     finally:
         page.close()
 

@@ -4,7 +4,7 @@ raftsim:
   image: debian:12
   variables:
     # The command that builds your Raft; "true" if there is nothing to build.
-    RAFT_BUILD: cc -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
+    RAFT_BUILD: cc -g -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
     # Anything that --node takes: an adapter, a folder of Go code, or my_node.py.
     RAFT_NODE: ./mine.so
   cache:

@@ -103,6 +103,10 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
+    {NULL, "Test the example Raft in C:"},
+    {"raftsim init", NULL},
+    {"cc -g -shared -fPIC -I\"$(raftsim --includedir)\" my_*.c -o my.so", NULL},
+    {"raftsim test --node ./my.so --runs required", NULL},
     {NULL, "Test the tutorial's Raft in Python:"},
     {"raftsim help example > my_raft.py", NULL},
     {"raftsim help example-node > my_node.py", NULL},
