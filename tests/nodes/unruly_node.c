@@ -213,7 +213,7 @@ static void print(const struct unruly *node)
     if (getenv("UNRULY_PRINTS") != NULL) {
         printf("timer %u", node->n_timers);
         fprintf(stderr, " of %u\n", node->id);
-        dprintf(STDOUT_FILENO, "no newline");
+        (void)!write(STDOUT_FILENO, "no newline", strlen("no newline"));
     }
 }
 

@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/guard/sanitizer.h"
+#include "tools/command/program/traceback.h"
 #include "tools/symbols/symbols.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -169,36 +170,6 @@ static struct diagnosis_location read_asan_stack(const struct reader *reader,
     }
 }
 
-/* Each frame has two lines: "main.step(0x1)", and "\t/a/node.go:12 +0x1d". A
- * function that recovers from the panic stands above "panic(". */
-static struct diagnosis_location read_goroutine(const struct reader *reader)
-{
-    struct diagnosis_location location = {.text = NULL};
-    size_t index = find_line(reader, reader->report.first_line, "[running") + 1;
-    for (; line_at(reader, index + 1)[0] == '\t'; index += 2) {
-        const char *call = line_at(reader, index);
-        const char *file = line_at(reader, index + 1) + 1;
-        const char *arguments = strrchr(call, '(');
-        const char *colon = strrchr(file, ':');
-        const char *slash = strrchr(call, '/');
-        const char *name = slash != NULL ? slash + 1 : call;
-        if (begins_with(call, "panic(")) {
-            location.n_frames = 0;
-        } else if (arguments != NULL && arguments > name && colon != NULL &&
-                   !begins_with(call, "runtime") &&
-                   strstr(call, "Logger).") == NULL) {
-            add_frame(
-                reader->memory, &location,
-                (struct diagnosis_frame){
-                    keep(reader, sim_format("%.*s", (int)(colon - file), file)),
-                    keep(reader,
-                         sim_format("%.*s", (int)(arguments - name), name)),
-                    .line = strtoull(colon + 1, NULL, 10)});
-        }
-    }
-    return location;
-}
-
 /* --- the kinds of reports ------------------------------------------------- */
 
 /* "AddressSanitizer: heap-use-after-free on address 0x...", and then "READ of
@@ -232,7 +203,21 @@ static void read_asan(struct reader *reader)
 
 static void read_go(struct reader *reader)
 {
-    reader->report.goroutine = read_goroutine(reader);
+    struct traceback traceback = {.n_frames = 0};
+    for (size_t index = reader->report.first_line;
+         index < crash_record_n_lines(reader->record); index++) {
+        traceback_take_line(&traceback, line_at(reader, index));
+    }
+    for (size_t i = 0; i < traceback.n_frames; i++) {
+        const struct traceback_frame *frame = &traceback.frames[i];
+        const char *slash = strrchr(frame->function, '/');
+        const char *function = slash != NULL ? slash + 1 : frame->function;
+        add_frame(reader->memory, &reader->report.goroutine,
+                  (struct diagnosis_frame){
+                      diagnosis__copy(reader->memory, frame->file),
+                      diagnosis__copy(reader->memory, function),
+                      .line = frame->line});
+    }
 }
 
 /* The numbers in a condition are no values. */

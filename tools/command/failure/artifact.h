@@ -10,7 +10,7 @@
  *   max_steps, max_time_us  the run's limits, if it had any
  *   failure            "what", "check", "kind", "rule" and "site" (failure.h),
  *                      and the "text" of this one failure
- *   diagnosis          the stack of an adapter that died, for people to read
+ *   diagnosis          the stack of a crash or a hang, for people to read
  *   steps, time_us, hash  the length and the hash of the whole run
  *   guilty             the first "step" to break a "rule" of Raft, if known
  *   rate               how often other seeds failed, if `test` measured it

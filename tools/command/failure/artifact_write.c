@@ -297,20 +297,14 @@ static void put_root_cause(struct sim_json_writer *writer,
 
 /* Writes where a program has crashed or hung, for people who read the file. */
 static void put_program_stack(struct sim_json_writer *writer,
-                              const struct traceback *stack)
+                              const struct sim_node_type *type,
+                              const struct sim_result *result)
 {
-    if (stack->n_frames == 0) {
-        return;
+    struct diagnosis diagnosis = diagnosis_of_notes(type, result);
+    if (diagnosis.statement.location.n_frames > 0) {
+        diagnosis_put(writer, &diagnosis);
     }
-    sim_json_open_list(writer, "stack");
-    for (size_t i = 0; i < stack->n_frames; i++) {
-        const struct traceback_frame *frame = &stack->frames[i];
-        char *text = sim_format("%s, in %s", traceback_location(frame).text,
-                                frame->function);
-        sim_json_put_text(writer, NULL, text);
-        free(text);
-    }
-    sim_json_close_list(writer);
+    diagnosis_clear(&diagnosis);
 }
 
 /* Writes the decisions, unless they are too long to be read back. The run is
@@ -361,8 +355,7 @@ char *artifact_save(const char *directory, const char *file,
     if (repeats && root_cause.step > 0) {
         put_root_cause(&writer, &root_cause);
     }
-    put_program_stack(&writer,
-                      &program_notes(options->simulation.node_type)->stack);
+    put_program_stack(&writer, options->simulation.node_type, &result);
     sim_json_open_list(&writer, "faults");
     if (tail.faults.size > 0) {
         sim_json_put_raw(&writer, NULL, tail.faults.text, tail.faults.size);

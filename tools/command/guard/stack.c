@@ -53,6 +53,7 @@ static void add_frame(struct unwinding *unwinding, uintptr_t address,
     /* The program itself has no name in this list. */
     Dl_info unused;
     struct link_map *file = NULL;
+    /* NOLINTNEXTLINE(performance-no-int-to-ptr) */
     if (dladdr1((void *)address, &unused, (void **)&file, RTLD_DL_LINKMAP) ==
             0 ||
         file->l_name[0] == '\0') {
@@ -117,6 +118,7 @@ void stack_undo_wild_call(void *context, uintptr_t fault)
 #if defined(__x86_64__)
     greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
     if ((uintptr_t)registers[REG_RIP] == fault) {
+        /* NOLINTNEXTLINE(performance-no-int-to-ptr) */
         registers[REG_RIP] = *(const greg_t *)registers[REG_RSP] - 1;
         registers[REG_RSP] += (greg_t)sizeof(greg_t);
     }

@@ -7,6 +7,9 @@
 
 #include "tools/command/cli/terminal.h"
 
+/* The Go kit has its own copy of the standard library here. */
+#define GO_KIT_ROOT "*/root-[0-9a-f][0-9a-f][0-9a-f][0-9a-f]*/src/*"
+
 static bool matches(const char *text, const char *pattern)
 {
     return fnmatch(pattern, text, 0) == 0;
@@ -19,12 +22,9 @@ static bool is_of_library(const struct traceback_frame *frame)
            matches(file, "../sysdeps/*") || matches(file, "../csu/*") ||
            (matches(file, "*/lib/python3*") &&
             !matches(file, "*-packages/*")) ||
-           matches(
-               file,
-               "*/root-[0-9a-f][0-9a-f][0-9a-f][0-9a-f]*/src/*") || /* the Go
-                                                                       kit's
-                                                                       GOROOT */
-           matches(frame->function, "runtime.*");
+           matches(file, GO_KIT_ROOT) ||
+           matches(frame->function, "runtime[./]*") ||
+           matches(frame->function, "*Logger).*");
 }
 
 static void add_frame(struct traceback *traceback, struct traceback_frame frame,
@@ -68,6 +68,8 @@ static void take_go_line(struct traceback *traceback, const char *line)
     } else if (line[0] != '\t') {
         snprintf(traceback->go_function, sizeof traceback->go_function, "%.*s",
                  arguments != NULL ? (int)(arguments - line) : 0, line);
+    } else if (strcmp(traceback->go_function, "panic") == 0) {
+        traceback->n_frames = 0; /* Those above it have recovered from it. */
     } else if (sscanf(line, " %399[^:]:%9[0-9]", frame.file, digits) == 2) {
         memcpy(frame.function, traceback->go_function, sizeof frame.function);
         add_frame(traceback, frame, digits);
