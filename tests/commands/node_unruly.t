@@ -67,7 +67,7 @@ It is shown on request, with its node and its step.
   $ build; UNRULY=assert with run s.json | pick -v '^[0-9]+ '
   s.json, seed 1: node 2 ended its process in step 11 at 0.600000 s: killed by SIGABRT: Assertion `node->random % 2 == 0' failed (--node ./u.so)
   In step 11, node 2 fails an assertion:
-  u.c:N, in doubt
+  u.c:N, in test_parity
   => assert(node->random % 2 == 0);
   called from u.c:N, in misbehave
   called from u.c:N, in step
@@ -132,14 +132,14 @@ Without -g, it has its functions.
 ## Different sites are different causes, and other values are not (all)
 
   $ build; for how in assert die null recurse exit; do UNRULY=$how sites; done
-  "site":"Assertion `node->random % 2 == 0' failed in doubt@u.c:N"
-  "site":"Assertion `node->random % 2 == 1' failed in doubt@u.c:N"
+  "site":"Assertion `node->random % 2 == 0' failed in test_parity@u.c:N"
+  "site":"Assertion `node->random % 2 == 1' failed in test_parity@u.c:N"
   "site":"fatal: bad value N in die@u.c:N from give_up@u.c:N"
   "site":"fatal: bad value N in die@u.c:N from give_up@u.c:N"
   "site":"crash in use_null@u.c:N"
   "site":"crash in use_null@u.c:N"
   "site":"stack overflow in ping@u.c:N"
-  "site":"exit in leave@u.c:N"
+  "site":"exit in leave@u.c:N from misbehave@u.c:N"
   $ export UNRULY=die
   $ for shard in 1 2; do with test --runs 12 --no-shrink --shard $shard/2 --json $shard.json >/dev/null; done
   [3]
@@ -225,7 +225,7 @@ A node is not accused of what it does without memory, or of the leaks of earlier
 It is accused of asking for an absurd size.
 
   $ UNRULY=huge with sweep s.json --seeds 1..1 -q | pick 'seed 1:'
-  s.json, seed 1: killed by SIGSEGV after it asked for more memory than --max-memory 2048MiB allows (node 2, step 11, u.c:N)
+  s.json, seed 1: killed by SIGSEGV after an allocation had failed, with --max-memory 2048MiB (node 2, step 11, u.c:N)
   [3]
 
 ## An adapter with a sanitizer simply runs (all)
@@ -250,10 +250,14 @@ It is accused of asking for an absurd size.
   In step 11, node 2 has undefined behaviour:
   => node->random = (node->random + 1) * 2 + most;
   [3]
+  $ UNRULY=integer raftsim replay f | pick '^f/s-1.json|^STILL'
+  f/s-1.json
+  STILL FAILING in the same way (--node ./u.so)
+  [3]
 
 A build without the sanitizer is no fix.
 
-  $ build; UNRULY=integer with replay f/s-1.json | pick '^[A-Z]{4}'
+  $ build -fsanitize=address; UNRULY=integer with replay f/s-1.json | pick '^[A-Z]{4}'
   UNDECIDED: the check is off for this node (--node ./u.so)
   $ build -fsanitize=thread; with run s.json
   raftsim: ./u.so was built with ThreadSanitizer, which needs a whole program; build it with -fsanitize=address,undefined or without a sanitizer
@@ -282,10 +286,23 @@ A build without the sanitizer is no fix.
 
 ## An exception of C++ is named where it is thrown (all)
 
-  $ printf '#include <vector>\nextern "C" void look_up(int i)\n{\n    std::vector<int>().at(i);\n}\n' >v.cc
+  $ printf '#include <vector>\nextern "C" void look_up(int i)\n{\n    try { throw i; } catch (int) {}\n    std::vector<int>().at(i);\n}\n' >v.cc
   $ sed -i 's/exit(2);/void look_up(int); look_up(node->random);/' u.c; build v.cc -lstdc++
   $ UNRULY=exit sites
   "site":"terminate called after throwing an instance of 'std::out_of_range' in look_up@v.cc:N"
+
+ASan has to know of C++ from its start.
+
+  $ build v.cc -lstdc++ -fsanitize=address; UNRULY=exit sites
+  "site":"terminate called after throwing an instance of 'std::out_of_range' in look_up@v.cc:N"
+
+## An adapter that ends the process while it is loaded does not pass
+
+  $ echo '__attribute__((constructor)) void start(void) { puts("no config"); exit(0); }' >>u.c; build
+  $ with test --runs 1
+  no config
+  raftsim: cannot load ./u.so: a constructor or a static initializer has ended the process by exit(); gdb shows where
+  [3]
 
 ## An adapter with a thread of its own is reported alike (all)
 
@@ -312,3 +329,9 @@ A build without the sanitizer is no fix.
   [3]
   $ UNRULY_PRINTS=1 with run s.json s.json -q
   2 of 2 scenarios as expected (--node ./u.so)
+
+Such a thread also prints between two runs.
+
+  $ sed -i 's/pause();/{ write(1, "tick\\n", 5); usleep(100); }/' t.c; build t.c
+  $ with sweep s.json --seeds 1..100 -q | pick -o '[0-9]+ of 100 runs'
+  100 of 100 runs

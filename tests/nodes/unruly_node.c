@@ -39,7 +39,7 @@ static void call_null(struct unruly *node)
     callback(node);
 }
 
-static void doubt(struct unruly *node)
+static void test_parity(struct unruly *node)
 {
     assert(node->random % 2 == 0);
     assert(node->random % 2 == 1);
@@ -170,7 +170,7 @@ static const struct misdeed {
 } misdeeds[] = {
     {"null", use_null},
     {"call", call_null},
-    {"assert", doubt},
+    {"assert", test_parity},
     {"die", give_up},
     {"recurse", ping},
     {"smash", smash_stack},

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/guard.h"
@@ -60,7 +61,7 @@ int main(int argc, char **argv)
     enum exit_code code = node_prepare_process(argv)
                               ? run_named_command(argc, argv)
                               : EXIT_BAD_INPUT;
-    bool failed = ferror(stdout) != 0;
+    bool failed = ferror(output_reports()) != 0;
     const char *reason = "write error";
     if (fflush(stdout) != 0) {
         failed = true;

@@ -5,6 +5,7 @@
 #include "tools/command/cli/terminal.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -75,7 +76,8 @@ FILE *output_open(const char *path)
         return fopen(path, "wb");
     }
     fflush(stdout);
-    int copy = dup(descriptor);
+    int copy = dup(descriptor == STDOUT_FILENO ? fileno(output_reports())
+                                               : descriptor);
     FILE *file = copy < 0 ? NULL : fdopen(copy, "wb");
     if (file == NULL && copy >= 0) {
         int error = errno;
@@ -163,4 +165,29 @@ char *output_capture_end(struct output_capture *capture)
         sim_out_of_memory();
     }
     return capture->text;
+}
+
+static FILE *reports;
+
+void output_reserve_for_reports(void)
+{
+    int nowhere = reports == NULL ? open("/dev/null", O_WRONLY) : -1;
+    if (nowhere < 0) {
+        return;
+    }
+    fflush(stdout);
+    if (nowhere != STDOUT_FILENO) {
+        reports = fdopen(
+            fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1), "w");
+    }
+    if (reports != NULL) {
+        setvbuf(reports, NULL, _IONBF, 0); /* Each line is written at once. */
+        dup2(nowhere, STDOUT_FILENO);
+    }
+    close(nowhere);
+}
+
+FILE *output_reports(void)
+{
+    return reports != NULL ? reports : stdout;
 }

@@ -55,4 +55,12 @@ void output_capture_begin(struct output_capture *capture);
 /* Returns the text, to be freed. */
 char *output_capture_end(struct output_capture *capture);
 
+/* Gives the lines of JSON a descriptor and a stream of their own, and drops all
+ * else that goes to standard output. So no thread of a node can write between
+ * them. */
+void output_reserve_for_reports(void);
+
+/* Returns that stream, or else stdout. */
+FILE *output_reports(void);
+
 #endif

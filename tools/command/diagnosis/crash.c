@@ -130,11 +130,12 @@ static struct diagnosis_location shown(struct diagnosis_memory *memory,
 }
 
 /* All of a library's own assertions may end in one function, such as die(). So
- * a deliberate end is also told by the callers of such a function. A loop is
- * told by its function alone, because it is stopped at any of its lines. */
+ * a deliberate end is also told by the callers of such a function, and of any
+ * one that has printed no error. A loop is told by its function alone, because
+ * it is stopped at any of its lines. */
 static void add_frames_to_site(struct sim_text *site,
                                const struct diagnosis_location *stack,
-                               bool is_deliberate, bool is_hang)
+                               bool is_deliberate, bool has_error, bool is_hang)
 {
     for (size_t i = 0; i < stack->n_frames && i < SITE_FRAMES; i++) {
         const struct diagnosis_frame *frame = &stack->frames[i];
@@ -144,8 +145,9 @@ static void add_frames_to_site(struct sim_text *site,
             sim_text_add(site, "@%s:%" PRIu64,
                          slash != NULL ? slash + 1 : frame->file, frame->line);
         }
-        if (!is_deliberate ||
-            crash_report_find_alarm(frame->function) == NULL) {
+        bool may_be_shared = crash_report_find_alarm(frame->function) != NULL ||
+                             (i == 0 && !has_error);
+        if (!is_deliberate || !may_be_shared) {
             break;
         }
     }
@@ -197,7 +199,7 @@ static const char *kind_of_site(const struct child_end *end)
     }
 }
 
-static struct sim_phrase moment_of(const struct sim_node_call *call)
+static struct sim_phrase when_it_was(const struct sim_node_call *call)
 {
     switch (call->function) {
     case SIM_FUNCTION_CREATE:
@@ -221,8 +223,8 @@ static void blame_node(struct diagnosis *diagnosis,
     struct sim_text sentence = {0};
     if (call->node != SIM_NONE) {
         sim_text_add(&headline, "Node %" PRIu32 " %s", call->node, action);
-        sim_text_add(&sentence, "%s, node %" PRIu32 " %s", moment_of(call).text,
-                     call->node, action);
+        sim_text_add(&sentence, "%s, node %" PRIu32 " %s",
+                     when_it_was(call).text, call->node, action);
     } else {
         sim_text_add(&headline, "The adapter %s", action);
         sim_text_add(&sentence, "Outside of any step, the adapter %s", action);
@@ -309,6 +311,7 @@ struct crash crash_read(const struct child_end *end)
     sim_text_put(&site, report.signature[0] != '\0' ? report.signature
                                                     : kind_of_site(end));
     add_frames_to_site(&site, &stack, is_deliberate(end),
+                       report.signature[0] != '\0',
                        record->cause == CRASH_HANG);
     crash.site = diagnosis__copy(memory, site.bytes);
     free(site.bytes);

@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"
@@ -61,7 +62,8 @@ static int work_isolated(struct child_work *self)
     struct child_task *isolated = (struct child_task *)self;
     guard_report_to_parent();
     enum exit_code code = isolated->work->run(isolated->work);
-    if ((fflush(NULL) != 0 || ferror(stdout) != 0) && code < EXIT_BAD_INPUT) {
+    if ((fflush(NULL) != 0 || ferror(output_reports()) != 0) &&
+        code < EXIT_BAD_INPUT) {
         fputs("raftsim: cannot write standard output\n", stderr);
         code = EXIT_BAD_INPUT;
     }
@@ -182,7 +184,10 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
         death_unwatch();
     }
 
-    follow_signal(&end);
+    /* Within a node's call, that signal is from a pipe of the node's. */
+    if (end.code != SIGPIPE || death->at.node == SIM_NONE) {
+        follow_signal(&end);
+    }
     *code = end.kind == CHILD_EXITED ? (enum exit_code)end.code : EXIT_BROKEN;
     if (end.kind == CHILD_NOT_STARTED) {
         *code = work->run(work); /* running here is better than not at all */

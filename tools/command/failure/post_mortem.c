@@ -37,8 +37,8 @@ static void read_crash(struct death *death, const struct child_end *end,
         sim_text_add(how, " for %s", sim_seconds_cut(record->limit, 3).text);
     } else if (record->cause == CRASH_FAILED_ALLOCATION) {
         sim_text_add(how,
-                     " after it asked for more memory than --max-memory "
-                     "%" PRIu64 "MiB allows",
+                     " after an allocation had failed, with --max-memory "
+                     "%" PRIu64 "MiB",
                      record->limit >> 20);
     }
     if (crash.message[0] != '\0') {

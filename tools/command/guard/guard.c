@@ -8,6 +8,8 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdint.h>
+#include <stdio.h>
+#include <stdio_ext.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -17,6 +19,7 @@
 #include "sim/configuration.h"
 #include "sim/world/monitor.h"
 #include "tools/command/cli/command.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/guard/prints.h"
 #include "tools/command/guard/stack.h"
 #include "tools/command/process/crash_record.h"
@@ -29,6 +32,9 @@
 /* A node that overflows its stack leaves none for a handler. */
 #define SIGNAL_STACK_BYTES ((size_t)128 << 10)
 
+/* Reading the record of a death takes far less time than this. */
+#define RECOVERY_SECONDS 10u
+
 /* A signal handler has no other way to know. */
 static struct {
     struct sim_monitor monitor;
@@ -39,11 +45,18 @@ static struct {
     unsigned n_runs;      /* Runs that exist. */
     uintptr_t stack_base; /* An address above the frames of nodes. */
     void (*last_words)(int number);
+    bool reports_in_json;
+    bool is_loading;
+    uint64_t loaded_bytes; /* The address space when the adapter was loaded. */
+
+    /* See guard_confine_to_thread(). Its process is not 0 meanwhile. */
+    pid_t confined_in;
+    struct child_end *end;
+    _Atomic bool *has_ended;
+    _Atomic unsigned n_recoveries;
 } guard;
 
 static _Thread_local struct {
-    struct child_end *end; /* See guard_confine_to_thread(); or NULL. */
-    _Atomic bool *has_ended;
     int fatal_signal; /* The first one, or 0. */
     bool is_exiting;
     void *signal_stack;
@@ -51,52 +64,114 @@ static _Thread_local struct {
 
 /* --- memory --------------------------------------------------------------- */
 
-static uint64_t address_space_bytes(void)
+static uint64_t peak_address_space_bytes(void)
 {
-    char pages[32] = "";
-    int file = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
-    if (file >= 0) {
-        (void)!read(file, pages, sizeof pages - 1);
-        close(file);
+    char status[4096];
+    int file = open("/proc/self/status", O_RDONLY | O_CLOEXEC);
+    if (file < 0) {
+        return 0;
     }
-    uint64_t n_pages = strtoull(pages, NULL, 10);
-    return n_pages * (uint64_t)getpagesize();
+    ssize_t size = read(file, status, sizeof status - 1);
+    close(file);
+    status[size > 0 ? size : 0] = '\0';
+    const char *peak = strstr(status, "VmPeak:");
+    return peak != NULL ? strtoull(peak + strlen("VmPeak:"), NULL, 10) << 10
+                        : 0;
 }
 
-/* Returns whether the limit on the address space is why an allocation has
- * failed. An array that doubles can fail when a third of it is used. With less,
- * a node is more likely to have asked for an absurd size. */
-static bool note_failed_allocation(struct crash_record *record)
+/* How much of the limit on the address space the runs have used. */
+enum memory_use {
+    MEMORY_UNLIMITED,
+    MEMORY_LITTLE,
+    MEMORY_MUCH, /* An array that doubles can fail at a third of the limit. */
+    MEMORY_ALL,
+};
+
+/* Also stores the limit. What the adapter reserved when it was loaded, as Go
+ * does, is no sign of a leak. */
+static enum memory_use measure_memory(struct crash_record *record)
 {
-    struct rlimit limit;
-    if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) {
-        return false;
+    struct rlimit limits;
+    if (getrlimit(RLIMIT_AS, &limits) != 0 ||
+        limits.rlim_cur == RLIM_INFINITY) {
+        return MEMORY_UNLIMITED;
     }
-    bool is_full = address_space_bytes() > limit.rlim_cur / 4;
-    record->cause = is_full ? CRASH_MEMORY_LIMIT : CRASH_FAILED_ALLOCATION;
-    record->limit = limit.rlim_cur;
-    return is_full;
+    uint64_t limit = record->limit = limits.rlim_cur;
+    uint64_t peak = peak_address_space_bytes();
+    if (peak < guard.loaded_bytes + limit / 4) {
+        return MEMORY_LITTLE;
+    }
+    return peak < limit - limit / 16 ? MEMORY_MUCH : MEMORY_ALL;
+}
+
+/* `error` may be from an earlier call, so it is not enough by itself. */
+static void note_memory(struct crash_record *record, int error)
+{
+    enum memory_use use = measure_memory(record);
+    if (use == MEMORY_ALL || (use == MEMORY_MUCH && error == ENOMEM)) {
+        record->cause = CRASH_MEMORY_LIMIT;
+    } else if (use == MEMORY_LITTLE && error == ENOMEM) {
+        record->cause = CRASH_FAILED_ALLOCATION;
+    }
 }
 
 /* --- a death -------------------------------------------------------------- */
 
-static _Noreturn void stop_thread(void)
+/* A confined thread may hold a lock, as of malloc(), that the report of its
+ * death needs. It then makes a short one itself. */
+static void wait_for_recovery(unsigned n_recoveries)
 {
-    sigset_t all;
-    sigfillset(&all);
-    for (;;) {
-        sigsuspend(&all);
+    const struct crash_record *record = crash_record_own();
+    sleep(RECOVERY_SECONDS);
+    if (guard.n_recoveries == n_recoveries) {
+        prints_show_last_step();
+        prints_say("raftsim: node ");
+        prints_say_number(record->call.node, 1);
+        prints_say(" died or hung in step ");
+        prints_say_number(record->call.step, 1);
+        prints_say(", and holds a lock of the process. For its stack, run this "
+                   "seed with 'raftsim sweep'.\n");
+        _exit(EXIT_BROKEN);
     }
 }
 
-/* Returns unless this thread is confined. */
+/* `n_recoveries` is the count from before another thread was told. */
+static _Noreturn void stop_thread(bool is_confined, unsigned n_recoveries)
+{
+    sigset_t all;
+    sigfillset(&all);
+    pthread_sigmask(SIG_BLOCK, &all, NULL);
+    if (is_confined) {
+        wait_for_recovery(n_recoveries);
+    }
+    for (;;) {
+        pause();
+    }
+}
+
+/* Returns unless deaths are confined to threads. */
 static void end_thread(enum child_end_kind kind, int code)
 {
-    if (thread.end != NULL) {
-        thread.end->kind = kind;
-        thread.end->code = code;
-        *thread.has_ended = true;
-        stop_thread();
+    unsigned n_recoveries = guard.n_recoveries;
+    if (guard.confined_in == getpid()) {
+        guard.end->kind = kind;
+        guard.end->code = code;
+        *guard.has_ended = true;
+        stop_thread(true, n_recoveries);
+    }
+}
+
+/* No parent watches the process that loads an adapter first. */
+static void end_if_loading(const char *how)
+{
+    if (guard.is_loading && !guard.is_worker) {
+        prints_say("raftsim: cannot load ");
+        prints_say(guard.adapter);
+        prints_say(": a constructor or a static initializer has ended the "
+                   "process by ");
+        prints_say(how);
+        prints_say("; gdb shows where\n");
+        _exit(EXIT_BROKEN);
     }
 }
 
@@ -118,10 +193,9 @@ static void note_death(int error, int signal_number)
     }
     if (runs_adapter()) {
         struct crash_record *record = crash_record_own();
-        if (error == ENOMEM) {
-            note_failed_allocation(record);
-        }
+        note_memory(record, error);
         stack_take(record, &record->stack);
+        prints_flush_node();
     }
 }
 
@@ -148,6 +222,7 @@ static void on_fatal_signal(int number, siginfo_t *info, void *context)
         }
         note_death(error, number);
     }
+    end_if_loading(child_signal_name(thread.fatal_signal));
     end_thread(CHILD_KILLED, thread.fatal_signal);
     signal(thread.fatal_signal, SIG_DFL);
     raise(thread.fatal_signal);
@@ -159,6 +234,7 @@ static void on_process_exit(int code, void *unused)
     if (runs_adapter() && !thread.is_exiting) {
         thread.is_exiting = true;
         note_death(errno, 0);
+        end_if_loading("exit()");
         end_thread(CHILD_EXITED, code);
     }
 }
@@ -201,8 +277,10 @@ static void on_watchdog(int number, siginfo_t *info, void *context)
     if (record->samples_left == 1 && guard.last_words != NULL) {
         guard.last_words(0);
     }
+    bool is_confined = guard.confined_in == getpid();
+    unsigned n_recoveries = guard.n_recoveries;
     if (--record->samples_left == 0) {
-        stop_thread();
+        stop_thread(is_confined, n_recoveries);
     }
 }
 
@@ -268,6 +346,13 @@ static void begin_run(void)
     }
 }
 
+static void leave_runs(void)
+{
+    guard.n_runs = 0;
+    crash_record_own()->thread = 0;
+    prints_release();
+}
+
 static void end_run(void)
 {
     struct crash_record *record = crash_record_own();
@@ -277,12 +362,13 @@ static void end_run(void)
     /* A node that got no memory may have refused its input or dropped an entry.
      * That run must not be held against it. */
     if (errno == ENOMEM && (guard.has_parent || guard.is_worker) &&
-        note_failed_allocation(record)) {
+        measure_memory(record) == MEMORY_ALL) {
+        record->cause = CRASH_MEMORY_LIMIT;
         record->call.node = SIM_NONE;
         end_thread(CHILD_EXITED, EXIT_BAD_INPUT);
         _exit(EXIT_BAD_INPUT);
     }
-    guard_recover();
+    leave_runs();
 }
 
 static void monitor_runs(void)
@@ -290,6 +376,11 @@ static void monitor_runs(void)
     guard.monitor =
         (struct sim_monitor){begin_run, end_run, &crash_record_own()->call};
     sim_monitor = &guard.monitor;
+}
+
+void guard_set_reports_in_json(bool is_json)
+{
+    guard.reports_in_json = is_json;
 }
 
 /* The handlers come first, because Go's runtime passes a signal on to those
@@ -302,10 +393,16 @@ void *guard_load(const char *path)
     guard.is_worker = getenv(POOL_WORKER_VARIABLE) != NULL;
     monitor_runs();
     listen_to_all();
+    if (guard.reports_in_json) {
+        output_reserve_for_reports();
+    }
 
     begin_run();
+    guard.is_loading = true;
     void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
-    guard_recover();
+    guard.is_loading = false;
+    guard.loaded_bytes = peak_address_space_bytes();
+    leave_runs();
     if (library == NULL) {
         guard_unload();
     }
@@ -336,8 +433,9 @@ bool guard_has_parent(void)
 
 void guard_confine_to_thread(struct child_end *end, _Atomic bool *has_ended)
 {
-    thread.end = end;
-    thread.has_ended = has_ended;
+    guard.end = end;
+    guard.has_ended = has_ended;
+    guard.confined_in = getpid();
     listen_to_all();
 }
 
@@ -349,9 +447,14 @@ void guard_leave_thread(void)
 
 void guard_recover(void)
 {
-    guard.n_runs = 0;
-    crash_record_own()->thread = 0;
-    prints_release();
+    /* The thread may have stopped within printf(). */
+    if (guard.n_runs > 0) {
+        __fsetlocking(stdout, FSETLOCKING_BYCALLER);
+        __fsetlocking(stderr, FSETLOCKING_BYCALLER);
+    }
+    leave_runs();
+    guard.confined_in = 0;
+    guard.n_recoveries++;
 }
 
 void guard_finish(void)

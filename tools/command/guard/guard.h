@@ -6,6 +6,10 @@
 
 #include "tools/command/process/child.h"
 
+/* Sets whether all of the command's standard output goes through
+ * output_reports(). Loading an adapter then reserves it for that. */
+void guard_set_reports_in_json(bool is_json);
+
 /* Loads an adapter as dlopen() does. In all later runs, what the nodes print is
  * captured, and a fatal signal or exit() stores their stack. */
 void *guard_load(const char *path);
@@ -26,14 +30,15 @@ bool guard_has_parent(void); /* Returns whether that was called. */
  * Handled or ignored signals stay so. */
 void guard_catch_signals(void (*last_words)(int number));
 
-/* From now on, a death of this thread does not end the process. It fills `end`,
- * sets `*has_ended`, and stops the thread for ever. */
+/* Until guard_recover(), the death of a thread does not end the process. It
+ * fills `end`, sets `*has_ended`, and stops the thread for ever. */
 void guard_confine_to_thread(struct child_end *end, _Atomic bool *has_ended);
 
 /* Frees what that took, before the thread returns. */
 void guard_leave_thread(void);
 
-/* In another thread: takes the process back from one that has stopped so. */
+/* In another thread: takes the process back, once that one has returned or
+ * stopped. */
 void guard_recover(void);
 
 /* Drops all further standard output, as of an adapter's destructors. */

@@ -8,11 +8,16 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdio_ext.h>
 #include <string.h>
 #include <unistd.h>
+#include <wchar.h>
 
 #include "sim/configuration.h"
 #include "tools/command/process/crash_record.h"
+
+/* One write() of a node is whole if it fits. */
+#define PIPE_BYTES (256 << 10)
 
 /* A signal handler has no other way to know. */
 static struct {
@@ -165,6 +170,14 @@ void prints_drain(void)
     }
 }
 
+void prints_flush_node(void)
+{
+    if (prints.is_captured && __fpending(stdout) < PIPE_BYTES / 4) {
+        fflush_unlocked(stdout);
+        prints_drain();
+    }
+}
+
 /* --- the streams ---------------------------------------------------------- */
 
 /* Returns a copy above the standard descriptors, which may be closed. */
@@ -190,12 +203,9 @@ static bool open_pipe(void)
 
     struct sigaction action = {.sa_handler = on_output,
                                .sa_flags = SA_RESTART | SA_ONSTACK};
-    sigset_t wanted;
     sigfillset(&action.sa_mask);
     sigaction(PRINTS_SIGNAL, &action, NULL);
-    sigemptyset(&wanted);
-    sigaddset(&wanted, PRINTS_SIGNAL);
-    pthread_sigmask(SIG_UNBLOCK, &wanted, NULL);
+    fcntl(prints.pipe[0], F_SETPIPE_SZ, PIPE_BYTES);
     fcntl(prints.pipe[0], F_SETOWN_EX,
           &(struct f_owner_ex){F_OWNER_TID, prints.thread});
     fcntl(prints.pipe[0], F_SETSIG, PRINTS_SIGNAL);
@@ -208,6 +218,9 @@ void prints_capture(void)
     if (prints.is_captured || (prints.thread != gettid() && !open_pipe())) {
         return;
     }
+    /* After a node's wprintf(), the streams would take no bytes any more. */
+    fwide(stdout, -1);
+    fwide(stderr, -1);
     /* A buffer would hold a text back until a later step, or lose it. */
     fflush(stdout);
     setvbuf(stdout, NULL, _IONBF, 0);
@@ -216,6 +229,17 @@ void prints_capture(void)
         dup2(prints.pipe[1], stream);
     }
     prints.is_captured = true;
+    prints_unblock();
+}
+
+void prints_unblock(void)
+{
+    sigset_t wanted;
+    if (prints.is_captured) {
+        sigemptyset(&wanted);
+        sigaddset(&wanted, PRINTS_SIGNAL);
+        pthread_sigmask(SIG_UNBLOCK, &wanted, NULL);
+    }
 }
 
 bool prints_release(void)

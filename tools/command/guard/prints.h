@@ -21,6 +21,10 @@ void prints_capture(void);
  */
 bool prints_release(void);
 
+/* Call it now and then. If a node has blocked all signals, the pipe would fill.
+ */
+void prints_unblock(void);
+
 /* Sets whether each line also goes to raftsim's standard error at once. */
 void prints_show(bool shows);
 
@@ -28,6 +32,9 @@ void prints_show(bool shows);
 
 /* Takes in what is still in the pipe. */
 void prints_drain(void);
+
+/* Takes in what a node that dies has left in a buffer of its own for stdout. */
+void prints_flush_node(void);
 
 /* Writes the kept lines of the latest step to raftsim's standard error. */
 void prints_show_last_step(void);

@@ -19,6 +19,9 @@
 /* It names the sanitizer whose runtime raftsim has put first in LD_PRELOAD. */
 #define PRELOADED "RAFTSIM_SANITIZER"
 
+/* It has what LD_PRELOAD was before that. */
+#define USERS_PRELOAD "RAFTSIM_USERS_PRELOAD"
+
 /* A report ends in abort(), and raftsim names the lines of its stacks. */
 #define OPTIONS                                                                \
     "halt_on_error=1:abort_on_error=1:symbolize=0:color=never:handle_segv=0:"  \
@@ -45,6 +48,7 @@ static const struct sanitizer {
 #define N_SANITIZERS (sizeof sanitizers / sizeof *sanitizers)
 
 static char **arguments;
+static char *prepared; /* The path of the latest adapter, or NULL. */
 
 void sanitizer_keep_arguments(char **argv)
 {
@@ -103,7 +107,8 @@ static bool begins_with(const char *text, const char *beginning)
     return strncmp(text, beginning, strlen(beginning)) == 0;
 }
 
-/* Returns whether a symbol is a sanitizer's, or a library may use one. */
+/* Returns whether a symbol is a sanitizer's, or a library may use one. This
+ * spares most adapters the start of ldd. */
 static bool may_lead_to_sanitizer(const char *name)
 {
     static const char *const plain[] = {"libc.so", "libm.so", "ld-linux",
@@ -119,8 +124,8 @@ static bool may_lead_to_sanitizer(const char *name)
     return true;
 }
 
-/* This spares most adapters the start of another program. */
-static bool may_need_sanitizer(const char *path)
+/* Returns whether a symbol or a library of the shared object passes a test. */
+static bool has_name(const char *path, bool (*test)(const char *name))
 {
     size_t size = 0;
     int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -130,12 +135,12 @@ static bool may_need_sanitizer(const char *path)
     char *names = read_dynamic_names(file, &size);
     close(file);
 
-    bool may = false;
-    for (size_t at = 0; at < size && !may; at += strlen(names + at) + 1) {
-        may = may_lead_to_sanitizer(names + at);
+    bool has = false;
+    for (size_t at = 0; at < size && !has; at += strlen(names + at) + 1) {
+        has = test(names + at);
     }
     free(names);
-    return may;
+    return has;
 }
 
 /* Returns what a program prints, to be freed; "" if it cannot be started. */
@@ -218,7 +223,7 @@ static char *find_runtime(const struct sanitizer *sanitizer, const char *needs)
     return path != NULL ? path : file_of_clang(sanitizer->of_clang);
 }
 
-/* Of a sanitizer's options the last one counts, so the user's prevail. */
+/* A sanitizer takes the last value of an option, so the user's prevail. */
 static void prepend(const char *variable, const char *value)
 {
     const char *old = getenv(variable);
@@ -231,6 +236,12 @@ static void prepend(const char *variable, const char *value)
 static void start_anew(const char *path, const struct sanitizer *sanitizer,
                        const char *needs)
 {
+    if (feof(stdin)) {
+        complain("%s was built with %s, for which raftsim has to start anew "
+                 "before it reads standard input; give it with --node",
+                 path, sanitizer->name);
+        return;
+    }
     char *runtime = find_runtime(sanitizer, needs);
     if (runtime == NULL) {
         complain("%s was built with %s, but the shared runtime of that is "
@@ -240,6 +251,18 @@ static void start_anew(const char *path, const struct sanitizer *sanitizer,
         return;
     }
     sanitizer_restore_environment();
+    const char *users = getenv("LD_PRELOAD");
+    setenv(USERS_PRELOAD, users != NULL ? users : "", 1);
+    /* ASan looks for the function that throws exceptions only when it starts.
+     */
+    static const char *const of_cpp[] = {"libstdc++.so", "libc++abi.so"};
+    for (size_t i = 0; i < sizeof of_cpp / sizeof *of_cpp; i++) {
+        char *library = linked_runtime(needs, of_cpp[i]);
+        if (library != NULL) {
+            prepend("LD_PRELOAD", library);
+        }
+        free(library);
+    }
     prepend("LD_PRELOAD", runtime);
     prepend("ASAN_OPTIONS", ASAN_OPTIONS);
     prepend("UBSAN_OPTIONS", OPTIONS);
@@ -261,7 +284,6 @@ static bool is_preloaded(const struct sanitizer *sanitizer)
 
 bool sanitizer_prepare(const char *path)
 {
-    static char *prepared; /* The latest path. */
     if (prepared != NULL && strcmp(prepared, path) == 0) {
         return true;
     }
@@ -270,7 +292,8 @@ bool sanitizer_prepare(const char *path)
 
     bool is_built_in = child_has_asan() && getenv("LD_PRELOAD") == NULL;
     if (arguments == NULL || is_built_in ||
-        getenv(POOL_WORKER_VARIABLE) != NULL || !may_need_sanitizer(path)) {
+        getenv(POOL_WORKER_VARIABLE) != NULL ||
+        !has_name(path, may_lead_to_sanitizer)) {
         return true;
     }
 
@@ -291,19 +314,27 @@ bool sanitizer_prepare(const char *path)
     return is_ready;
 }
 
+static bool is_of_ubsan(const char *name)
+{
+    return strstr(name, "ubsan") != NULL;
+}
+
 bool sanitizer_is_missing_for(const char *error)
 {
-    return !child_has_asan() &&
-           (begins_with(error, ASAN_ERROR) ||
-            (begins_with(error, UBSAN_ERROR) && getenv(PRELOADED) == NULL));
+    if (begins_with(error, UBSAN_ERROR)) {
+        bool is_alone = getenv(PRELOADED) != NULL && !child_has_asan();
+        return !is_alone &&
+               (prepared == NULL || !has_name(prepared, is_of_ubsan));
+    }
+    return begins_with(error, ASAN_ERROR) && !child_has_asan();
 }
 
 void sanitizer_restore_environment(void)
 {
-    const char *all = getenv("LD_PRELOAD");
-    const char *rest = all != NULL ? strchr(all, ':') : NULL;
-    if (getenv(PRELOADED) != NULL && rest != NULL) {
-        setenv("LD_PRELOAD", rest + 1, 1);
+    const char *users = getenv(USERS_PRELOAD);
+    if (users != NULL) {
+        setenv("LD_PRELOAD", users, 1);
     }
+    unsetenv(USERS_PRELOAD);
     unsetenv(PRELOADED);
 }

@@ -227,9 +227,14 @@ static bool agrees(void)
     return yes;
 }
 
+bool consent_is_given(const char *node)
+{
+    return is_installed(node) || is_known(node, false);
+}
+
 bool consent_ask(const char *node, const char *path, const char *command)
 {
-    if (is_installed(node) || is_known(node, false)) {
+    if (consent_is_given(node)) {
         return true;
     }
     print_line(sim_format(

@@ -16,6 +16,9 @@
  * are asked later. */
 void consent_remember(const char *node);
 
+/* Returns whether the node may run without a question. */
+bool consent_is_given(const char *node);
+
 /* Returns whether the node that the file at `path` names may run. Built-in and
  * installed nodes always may. If it may not, prints the node on stderr, and the
  * line to type: `command`, such as "raftsim replay f.json", plus --node. */

@@ -20,6 +20,7 @@
 #include "tools/command/load/consent.h"
 #include "tools/command/load/line_counters.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/process/watchdog.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
@@ -110,7 +111,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE] =
         "it has no symbol " SYMBOL
         ", which an adapter defines (see sim/node.h)";
-    if (!sanitizer_prepare(path)) {
+    if (!watchdog_check_step_limit() || !sanitizer_prepare(path)) {
         return EXIT_BAD_INPUT;
     }
     void *library = guard_load(path);
@@ -251,6 +252,13 @@ bool node_prepare_process(char **argv)
         }
     }
     return true;
+}
+
+void node_prepare_saved(const char *word)
+{
+    if (strchr(word, '/') != NULL && consent_is_given(word)) {
+        sanitizer_prepare(word);
+    }
 }
 
 enum exit_code node_load(const char *word, const struct sim_node_type **type)

@@ -15,6 +15,10 @@ bool node_is_builtin(const char *word);
  * Returns false after printing why that cannot be done. */
 bool node_prepare_process(char **argv);
 
+/* Does the same for the node of a saved failure, if the user has agreed to it.
+ */
+void node_prepare_saved(const char *word);
+
 /* Sets `*type` to the implementation that the user's value of --node names:
  * "builtin"; the path of a shared object or of a program, with a '/' in it; the
  * name of a shared object, NAME.so in one of the directories of RAFTSIM_NODES

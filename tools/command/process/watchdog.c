@@ -10,6 +10,7 @@
 
 #include "sim/base/numbers.h"
 #include "tools/command/cli/options.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 
 /* A step of an adapter takes microseconds. */
@@ -23,14 +24,28 @@
 /* A thread that has not answered after this time blocks the signal. */
 #define ANSWER_US UINT64_C(500000)
 
+#define STEP_VARIABLE "RAFTSIM_STEP_SECONDS"
+
+/* Returns 0 if the variable has no number. */
+static uint64_t step_seconds(void)
+{
+    const char *text = getenv(STEP_VARIABLE);
+    uint64_t seconds;
+    return text != NULL && options_number(text, &seconds) ? seconds : 0;
+}
+
 uint64_t watchdog_step_limit_us(uint64_t run_limit_us)
 {
-    const char *text = getenv("RAFTSIM_STEP_SECONDS");
-    uint64_t seconds;
-    if (text == NULL || !options_number(text, &seconds) || seconds == 0) {
-        return run_limit_us > 0 ? run_limit_us : USUAL_STEP_US;
+    if (step_seconds() > 0) {
+        return sim_min(step_seconds(), UINT32_MAX) * 1000000u;
     }
-    return sim_min(seconds, UINT32_MAX) * 1000000u;
+    return run_limit_us > 0 ? run_limit_us : USUAL_STEP_US;
+}
+
+bool watchdog_check_step_limit(void)
+{
+    return getenv(STEP_VARIABLE) == NULL || step_seconds() > 0 ||
+           complain(STEP_VARIABLE " must be a number above 0");
 }
 
 static bool is_in_same_call(const struct watchdog *watchdog)

@@ -28,6 +28,9 @@ struct watchdog {
  * the limit of its whole run, or five seconds if that is 0. */
 uint64_t watchdog_step_limit_us(uint64_t run_limit_us);
 
+/* Returns false, after printing why, if that variable has a wrong value. */
+bool watchdog_check_step_limit(void);
+
 /* Returns whether a node has been in one call for `limit_us`, as stopwatch.h
  * measures it. The record then has CRASH_HANG and the stack. Call it at least
  * every STOPWATCH_SAMPLE_US. */

@@ -10,7 +10,7 @@
 
 /* A signal handler has no other way to know. */
 static volatile sig_atomic_t is_watched;
-static volatile sig_atomic_t is_told;
+static volatile sig_atomic_t has_note;
 static const struct death_trace *volatile traced;
 static const struct sim_simulation *volatile watched;
 static volatile uint64_t watched_seed;
@@ -53,7 +53,7 @@ static void on_death(int number)
     if (is_watched) {
         complete_trace(traced, simulation);
     }
-    if (is_watched && is_told && number != 0) {
+    if (is_watched && has_note && number != 0) {
         prints_say("raftsim: seed ");
         prints_say_number(watched_seed, 1);
         prints_say(": ");
@@ -67,12 +67,13 @@ static void on_death(int number)
     }
 }
 
-void death_watch(uint64_t seed, bool tells, const struct death_trace *trace)
+void death_watch(uint64_t seed, bool prints_note,
+                 const struct death_trace *trace)
 {
     watched = NULL;
     watched_seed = seed;
     traced = trace;
-    is_told = tells;
+    has_note = prints_note;
     is_watched = 1;
     guard_catch_signals(on_death);
 }

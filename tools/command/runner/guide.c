@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/output.h"
 
 /* This many of the best runs are kept as parents. */
 #define PARENTS 10u
@@ -126,9 +127,10 @@ struct sim_scenario *guide_scenario(struct guide *guide,
         draws_print(&draws, request->draws);
     }
     if (request->json) {
-        printf("{\"seed\":\"%" PRIu64 "\",\"draws\":\"%s\"}\n", seed,
-               request->draws);
-        fflush(stdout);
+        fprintf(output_reports(),
+                "{\"seed\":\"%" PRIu64 "\",\"draws\":\"%s\"}\n", seed,
+                request->draws);
+        fflush(output_reports());
     }
     return sim_scenario_text_read_drawn(text, &seed, &draws);
 }

@@ -11,11 +11,13 @@
 #include "sim/scenario/spellings.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
+#include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 #include "tools/command/runner/adapt.h"
@@ -207,6 +209,8 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const struct sim_node_type **type)
 {
     enum exit_code code;
+    guard_set_reports_in_json(request->json &&
+                              !output_is_stdout(request->trace));
     if (request->node == NULL && saved != NULL) {
         request->node = saved;
         code = node_load_saved(saved, path, line->program, line->command, type);

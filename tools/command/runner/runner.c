@@ -222,6 +222,7 @@ static void live_run_begin(struct live_run *live,
 static bool live_run_goes_on(const struct live_run *live,
                              enum sim_verdict verdict)
 {
+    prints_unblock();
     smoke_check_suspicions(live->options.node_type);
     return verdict == SIM_VERDICT_RUNNING && !runner_is_interrupted() &&
            live->sink.error == 0 &&

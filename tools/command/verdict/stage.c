@@ -181,7 +181,9 @@ void test_take_run(struct test *test, const struct test_source *source,
     finding.follow_up.is_over = true;
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
     /* Each further run might wait as long for the same step. */
-    if (failure_is_hung_program(id) && !finding.is_allowed) {
+    bool step_hangs = failure_is_hung_program(id) ||
+                      (failure_is_hang(id) && !failure_is_slow_run(id));
+    if (step_hangs && !finding.is_allowed) {
         test->stop_after = test->progress.n_failed;
     }
     size_t n_known = verdict->n_findings;

@@ -5,15 +5,18 @@
 #include <libgen.h>
 #include <limits.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/load/node.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/report/origin.h"
@@ -82,7 +85,7 @@ static void print_report(const struct replayer *replaying, const char *path,
 {
     report->replay = replay;
     if (replaying->request.json) {
-        report_print_json(report, stdout);
+        report_print_json(report, output_reports());
         return;
     }
     if (!replaying->is_brief) {
@@ -217,7 +220,7 @@ static enum exit_code replay_isolated(struct replayer *replaying,
                                             .last_steps = artifact->last_steps,
                                             .replay = &replay,
                                             .repro_command = repeat};
-        report_print_death_json(&report, stdout);
+        report_print_death_json(&report, output_reports());
         free(repeat);
     } else {
         char *implementation = report_implementation(&replaying->runner);
@@ -328,6 +331,27 @@ static bool list_files(const struct command_line *line, struct strvec *files)
     return good;
 }
 
+/* An adapter with a sanitizer starts raftsim anew, which has to happen before
+ * the first file is replayed. raftsim saves the node in the first lines. */
+static void prepare_process_for(const char *path)
+{
+    static const char key[] = "\n  \"node\":";
+    char head[8192];
+    FILE *file = fopen(path, "r");
+    if (file == NULL) {
+        return;
+    }
+    head[fread(head, 1, sizeof head - 1, file)] = '\0';
+    fclose(file);
+
+    const char *member = strstr(head, key);
+    cJSON *node = member != NULL ? cJSON_Parse(member + strlen(key)) : NULL;
+    if (node != NULL && cJSON_IsString(node)) {
+        node_prepare_saved(node->valuestring);
+    }
+    cJSON_Delete(node);
+}
+
 static enum exit_code replay_all(const struct command_line *line)
 {
     struct replayer *replaying = line->values;
@@ -335,6 +359,12 @@ static enum exit_code replay_all(const struct command_line *line)
     size_t shared = REPLAY_STATES * sizeof *replaying->counts;
     enum exit_code code =
         list_files(line, &files) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    for (size_t i = 0; i < files.count; i++) {
+        if (replaying->request.node == NULL &&
+            !scenario_files_is_stream(files.items[i])) {
+            prepare_process_for(files.items[i]);
+        }
+    }
     replaying->counts = child_share(shared);
     for (size_t i = 0; i < files.count && code != EXIT_INTERRUPTED; i++) {
         if (replaying->is_brief) {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/cli/output.h"
 #include "tools/command/subcommands/run/run.h"
 
 void run_set_current(struct run *run, const char *path,
@@ -48,7 +49,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
                                    .diagnosis = &death->diagnosis,
                                    .is_allowed = is_allowed,
                                    .repro_command = repeat},
-            stdout);
+            output_reports());
     } else if (is_allowed) {
         printf("%s, %s: %s\nALLOWED: died is waived by --allow",
                input_name(path), title, message);

@@ -84,7 +84,7 @@ static void print_report(struct run *run, const struct report *report,
         putchar('\n');
     }
     if (run->request.json) {
-        report_print_json(report, stdout);
+        report_print_json(report, output_reports());
     } else if (run->many_seeds) {
         run_print_short(run, report);
     } else {
@@ -97,7 +97,7 @@ static void print_report(struct run *run, const struct report *report,
         report_print(&noted, stdout);
         free(origin);
     }
-    if (fflush(stdout) != 0) {
+    if (fflush(stdout) != 0 || ferror(output_reports()) != 0) {
         report_write_error(run, "-", errno);
     }
 }
