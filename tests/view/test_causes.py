@@ -334,7 +334,9 @@ class Causes(unittest.TestCase):
                     links, until = parse_cut_links(caption)
                     cuts += len(links) > 0
                     # The times of rows are rounded, and an arrow ends short of its row.
-                    bottom = max((y for time, _, y in rows if time < until), default=0)
+                    # A clog releases its messages at the very time at which it ends.
+                    end = round(until, 3)
+                    bottom = max((y for time, _, y in rows if time < end), default=0)
                     crossing = [(a, b) for a, b, y in arrows
                                 if (a, b) in links and top < y <= bottom]
                     self.assertEqual(crossing, [], f"{name}: {caption}")
