@@ -38,9 +38,8 @@ It is shown on request, with its node and its step.
 ## What nodes printed is shown with a failure
 
   $ build; export UNRULY_PRINTS=1
-  $ UNRULY=null with run s.json | pick -A 5 'printed last'
+  $ UNRULY=null with run s.json | pick -A 4 'printed last'
   Node 2 printed last:
-  step 5: no newline
   step 8: timer 2 of 2
   step 8: no newline
   step 11: timer 3 of 2
@@ -57,7 +56,7 @@ It is shown on request, with its node and its step.
 
 ## A flood of output takes no memory, and stays text (all)
 
-  $ build; UNRULY=flood with run s.json --max-memory 96MiB | pick 'aborts|: red'
+  $ build; UNRULY=flood with run s.json --max-memory 96MiB --details | pick 'aborts|: red'
   In step 11, node 2 aborts:
   step 11: red ?]0;title?
   [3]
@@ -200,6 +199,17 @@ Earlier releases saved no site.
   $ UNRULY=spin with test --runs 1 | pick '^BROKEN|^Saved'
   BROKEN: Node 2 hangs in spin
   Saved in raftsim-failures/churn-1.json
+  [3]
+
+## A run of too many steps is not blamed on one of them, and its replay ends (all)
+
+  $ sed -i 's/input->now_us + 200000;/input->now_us + 1; usleep(1000);/' u.c; build
+  $ with test --runs 1 --max-wall-time 1s | unwrap | pick -o 'BROKEN: A run takes too long|no step hangs'
+  BROKEN: A run takes too long
+  no step hangs
+  [3]
+  $ RAFTSIM_STEP_SECONDS=1 with replay raftsim-failures | pick '^STILL'
+  STILL FAILING in the same way (--node ./u.so)
   [3]
 
 ## The limit on memory is reported as that, and repeats

@@ -14,8 +14,8 @@
 #define PRINTED_LINES 10u
 
 /* Lines of source around the statement. */
-#define LINES_BEFORE 4u
-#define LINES_AFTER 2u
+#define LINES_BEFORE 3u
+#define LINES_AFTER 1u
 
 /* A site names at most this many frames. */
 #define SITE_FRAMES 4u
@@ -246,18 +246,17 @@ static void blame_no_node(struct diagnosis *diagnosis)
         "corrupted memory earlier; a build with -fsanitize=address shows where";
 }
 
-static void add_history_of_memory(struct diagnosis *diagnosis,
-                                  const struct crash_report *report)
+/* Returns only the statement and its caller, or nothing without a stack. */
+static struct diagnosis_location shown_briefly(struct diagnosis_memory *memory,
+                                               struct diagnosis_location stack,
+                                               const char *sentence)
 {
-    if (report->freed.n_frames > 0) {
-        diagnosis->statement.freed = shown(&diagnosis->memory, report->freed,
-                                           "The memory was freed here");
+    if (stack.n_frames == 0) {
+        return stack;
     }
-    if (report->allocated.n_frames > 0) {
-        diagnosis->statement.allocated =
-            shown(&diagnosis->memory, report->allocated,
-                  "The memory was allocated here");
-    }
+    stack.n_frames = stack.n_frames > 1 ? 2 : 1;
+    return diagnosis__locate(memory, &(struct traced_event){.location = stack},
+                             sentence, 0, 0);
 }
 
 /* raftsim and Go say so themselves when they get no memory. */
@@ -304,7 +303,10 @@ struct crash crash_read(const struct child_end *end)
     } else {
         blame_no_node(diagnosis);
     }
-    add_history_of_memory(diagnosis, &report);
+    diagnosis->statement.freed =
+        shown_briefly(memory, report.freed, "The memory was freed here");
+    diagnosis->statement.allocated = shown_briefly(
+        memory, report.allocated, "The memory was allocated here");
     add_printed_of(diagnosis, record, report.first_line, call.node);
 
     struct sim_text site = {0};

@@ -14,6 +14,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/process/stopwatch.h"
 #include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
@@ -81,6 +82,14 @@ static bool is_memory_full(struct watchdog *watchdog)
     return watchdog_finds_memory_full(watchdog, limit);
 }
 
+static bool is_overdue(const struct isolated_work *work,
+                       struct stopwatch *stopwatch, pid_t process)
+{
+    return work->is_slow_run && guard_record() != NULL &&
+           stopwatch_has_reached(stopwatch, process,
+                                 watchdog_step_limit_us(WORKERS_SILENCE_US));
+}
+
 /* Waits for the child, and passes on a signal that only this process got. */
 static struct child_end run_in_child(struct child_task *task,
                                      const struct crash_file *file)
@@ -89,12 +98,14 @@ static struct child_end run_in_child(struct child_task *task,
     child_start(&child, &(struct child_options){.work = &task->base,
                                                 .crash_file = file});
     struct watchdog watchdog = {.record = file->record, .process = child.pid};
+    struct stopwatch whole = stopwatch_at(child.started_us);
     bool passed_on = false;
     while (!child_wait(&child, CHILD_TURN_US)) {
         if (runner_is_interrupted() && !passed_on) {
             passed_on = kill(child.pid, SIGTERM) == 0;
         }
-        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0))) {
+        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0)) ||
+            is_overdue(task->work, &whole, child.pid)) {
             child_finish(&child, CHILD_SILENT);
         } else if (is_memory_full(&watchdog)) {
             kill(child.pid, SIGKILL);

@@ -9,6 +9,8 @@
 /* The child's work. Embed it as the first member of a struct to add context. */
 struct isolated_work {
     enum exit_code (*run)(struct isolated_work *self);
+    /* It repeats a run that took too long, and so has a worker's limit. */
+    bool is_slow_run;
 };
 
 /* Returns whether runs need a child process. Those of a Raft in a shared object

@@ -9,8 +9,8 @@
 #include "tools/command/diagnosis/crash.h"
 #include "tools/command/process/crash_record.h"
 
-/* A failed run has room for this many of the lines that its node printed. */
-#define PRINTED_LINES 5u
+/* This many of the lines that the node printed are shown. */
+#define PRINTED_LINES 4u
 
 /* A process that was killed because a whole run took too long is in some step,
  * but that step is not to blame. */
@@ -52,7 +52,17 @@ struct death death_read(const struct child_end *end)
     struct sim_text how = sim_text_in(death.how, sizeof death.how);
     failure_of_death(&death.failure, end);
     sim_text_put(&how, death.failure.kind);
-    if (end->record == NULL || !is_by_node(end)) {
+    if (end->record == NULL) {
+        return death;
+    }
+    if (!is_by_node(end)) {
+        death.was_stepping =
+            end->record->thread != 0 && failure_is_hang(&death.failure);
+        if (death.was_stepping) {
+            sim_text_add(&how,
+                         "; no step hangs, but the run had not ended after %s",
+                         sim_count(end->record->call.step, "step").text);
+        }
         return death;
     }
 

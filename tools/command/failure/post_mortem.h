@@ -18,6 +18,8 @@ struct death {
     struct sim_whereabouts at; /* Node, step and time; step 0: unknown. */
     /* The failure's kind, with the error that the node printed. */
     char how[FAILURE_KIND_SIZE];
+    /* It was killed for its time, while an adapter went from step to step. */
+    bool was_stepping;
 
     /* The rest is zero unless the process was in a run of an adapter. */
     bool is_of_adapter;

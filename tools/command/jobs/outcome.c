@@ -321,6 +321,12 @@ struct outcome outcome_of_death(const struct child_end *end,
         struct death found = death_read(end);
         if (found.is_of_adapter) {
             take_post_mortem(death, &found);
+        } else if (found.was_stepping) {
+            failed_run_set(&death->problem,
+                           sim_format("%s%s", death->problem,
+                                      found.how + strlen(found.failure.kind)));
+            failed_run_set(&death->headline,
+                           sim_strdup("A run takes too long"));
         }
         death_clear(&found);
     }

@@ -62,6 +62,12 @@ static char *sentence_of(const struct outcome *outcome)
             "The node hangs, or needs a higher RAFTSIM_STEP_SECONDS: %s.",
             failure->problem);
     }
+    if (failure_is_hang(&failure->id) && failure->headline[0] != '\0') {
+        return sim_format(
+            "The nodes may flood each other with messages, which --trace "
+            "shows, or need a longer --max-wall-time: %s.",
+            failure->problem);
+    }
     if (failure_is_hang(&failure->id)) {
         return sim_format(
             "The node hangs, or needs a longer --max-wall-time: %s.",
@@ -162,6 +168,10 @@ void test_take_run(struct test *test, const struct test_source *source,
                     .file = source->file,
                     .is_on_new_cluster =
                         kind == TOPIC_FOLLOW_UP && source->file == NULL}};
+    if (id->type == FAILURE_NOT_REPEATABLE) { /* Its violation may be chance. */
+        failed_run_set(&finding.example.run.headline,
+                       sim_strdup("Two runs with the same seed differ"));
+    }
     if (finding.result == TEST_UNDECIDED) {
         failed_run_set(&finding.example.run.headline,
                        sim_strdup("A flood of messages stopped a run"));

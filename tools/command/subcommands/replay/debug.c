@@ -101,7 +101,7 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
                                 const char **problem)
 {
     struct stop_search finding = {
-        {find},
+        {.run = find},
         stop,
         artifact,
         {.simulation = options->simulation, .node = options->node},

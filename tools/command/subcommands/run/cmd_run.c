@@ -177,7 +177,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
             putchar('\n');
         }
         run_add_origin(run, files[i], scenario);
-        struct file_work work = {{run_file_work}, run, scenario};
+        struct file_work work = {{.run = run_file_work}, run, scenario};
         run_set_current(run, files[i], &text,
                         seed != NULL ? *seed : scenario->seed);
         run_isolated(run, &work.base, &code);

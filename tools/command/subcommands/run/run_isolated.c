@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/screenful.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/run/run.h"
 
 void run_set_current(struct run *run, const char *path,
@@ -14,6 +16,27 @@ void run_set_current(struct run *run, const char *path,
     run->state->text = text;
     run->state->seed = seed;
     memcpy(run->state->draws, run->request.draws, DRAWS_SIZE);
+}
+
+/* The lines around a diagnosis take about this many rows of the screen. */
+#define OTHER_ROWS 7u
+
+static void print_diagnosis(const struct run *run, const struct death *death)
+{
+    struct output_capture capture;
+    output_capture_begin(&capture);
+    death_print_diagnosis(death, capture.file);
+    char *text = output_capture_end(&capture);
+
+    size_t size = run->details || run->request.verbose
+                      ? strlen(text)
+                      : screenful_prefix(text, terminal_width(stdout),
+                                         SCREENFUL_ROWS - OTHER_ROWS);
+    fwrite(text, 1, size, stdout);
+    if (text[size] != '\0') {
+        puts("    ... --details prints the rest.");
+    }
+    free(text);
 }
 
 static void save_and_report_death(struct run *run, const struct death *death,
@@ -57,7 +80,7 @@ static void save_and_report_death(struct run *run, const struct death *death,
     } else {
         printf("%s, %s: %s", input_name(path), title, message);
         report_end_verdict(&run->runner, stdout);
-        death_print_diagnosis(death, stdout);
+        print_diagnosis(run, death);
         if (run->request.failures != NULL && !run->state->io_failed) {
             printf("The failure is saved in %s.\n", run->request.failures);
         }

@@ -314,7 +314,7 @@ static void print_end_by_death(const struct run *run)
 enum exit_code run_seeds(struct run *run, const char *const *files, int count)
 {
     struct seed_loop loop = {
-        .base = {run_seeds_and_report}, .run = run, .n_files = count};
+        .base = {.run = run_seeds_and_report}, .run = run, .n_files = count};
     enum exit_code code = EXIT_BAD_INPUT;
     loop.seeds =
         run->request.seeds.given

@@ -20,10 +20,10 @@ static const struct cut {
     size_t lines;          /* Last printed lines of each node. */
 } cuts[] = {
     {ALL, ALL, ALL, ALL, ALL}, {2, ALL, 2, ALL, 3}, {2, ALL, 0, ALL, 3},
-    {2, 8, 0, ALL, 3},         {2, 5, 0, ALL, 3},   {2, 2, 0, ALL, 2},
-    {1, 2, 0, ALL, 2},         {1, 1, 0, ALL, 1},   {1, 1, 0, ALL, 0},
-    {1, 1, 0, 2, 0},           {1, 0, 0, 2, 0},     {1, 1, 0, 1, 0},
-    {1, 0, 0, 1, 0},
+    {2, 8, 0, ALL, 3},         {2, 5, 0, ALL, 3},   {2, 5, 0, ALL, 1},
+    {2, 2, 0, ALL, 2},         {1, 2, 0, ALL, 2},   {1, 1, 0, ALL, 1},
+    {1, 1, 0, ALL, 0},         {1, 1, 0, 2, 0},     {1, 0, 0, 2, 0},
+    {1, 1, 0, 1, 0},           {1, 0, 0, 1, 0},
 };
 
 /* Libraries in C and C++ change their state through small functions, so their
@@ -149,9 +149,27 @@ static const struct cut *find_cut(const struct diagnosis *diagnosis,
     return NULL;
 }
 
+/* The lines of all nodes would leave no room for a guilty statement. */
+static struct diagnosis with_guilty_nodes_lines(struct diagnosis diagnosis)
+{
+    if (!diagnosis.led_there || diagnosis.statement.location.n_frames == 0 ||
+        diagnosis.n_printed == 0) {
+        return diagnosis;
+    }
+    size_t index = diagnosis.n_printed - 1;
+    while (index > 0 && diagnosis.printed[index].node != diagnosis.node) {
+        index--;
+    }
+    diagnosis.printed += index;
+    diagnosis.n_printed = 1;
+    return diagnosis;
+}
+
 void test_print_source(const struct diagnosis *diagnosis, size_t rows,
                        FILE *out)
 {
+    const struct diagnosis shown = with_guilty_nodes_lines(*diagnosis);
+    diagnosis = &shown;
     size_t count = sizeof cuts / sizeof *cuts;
     const struct cut *cut = NULL;
     if (needs_callers(diagnosis)) {
