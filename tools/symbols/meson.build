@@ -9,6 +9,8 @@ symbols = declare_dependency(
     libdw.found() ? ['dwarf.c', 'libdw.c', 'unwind.c'] : 'without_libdw.c',
     c_args: '-D_GNU_SOURCE',
     implicit_include_directories: false,
-    dependencies: [sim, dl, libdw_headers],
+    # With `sim` here, its -fno-lto would reach the link of the command.
+    include_directories: top,
+    dependencies: [dl, libdw_headers],
   ),
 )
