@@ -15,7 +15,7 @@ Client programs under the native kit. tests/nodes/native/client.c says what each
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "500ms", "crash": 2, "for": "100ms"}]' >crash.json
   $ run() { raftsim run --details "$1" --node mine.json "${@:2}" 2>&1; }
   $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED|holds|violated)'; }
-  $ failure() { run "$@" --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["failure"]["check"])'; }
+  $ failure() { run "$@" --json | grep "^{" | python3 -c 'import json, sys; print(json.load(sys.stdin)["failure"]["check"])'; }
   $ error() { refused run "${1:-calm.json}" | sed "s/^raftsim: --node '[^']*': //"; }
 
 ## A program passes a correct server, repeats its run, and learns when the faults are over
