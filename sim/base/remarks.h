@@ -37,6 +37,8 @@ enum sim_remark_kind {
                             `pointer` holds the check's name */
     SIM_REMARK_PILED_UP, /* a server's file descriptors or threads that grew in
                             number, without proof of a leak */
+    SIM_REMARK_OTHER_NODE, /* a restart or resume that selects anew, and so can
+                              miss the node of an earlier crash or pause */
     SIM_REMARK_KIND_COUNT
 };
 

@@ -39,6 +39,56 @@ static void remark_singletons(const struct sim_scenario *scenario,
     }
 }
 
+/* Returns whether the word stands for a role or a random set, and so need not
+ * select the same nodes twice. */
+static bool selects_anew(enum sim_target_kind kind)
+{
+    return kind != SIM_TARGET_NODE && kind != SIM_TARGET_ANY &&
+           kind != SIM_TARGET_ALL && kind != SIM_TARGET_CRASHED &&
+           kind != SIM_TARGET_PAUSED && kind != SIM_TARGET_REST &&
+           kind != SIM_TARGET_IT && kind != SIM_TARGET_FORMER_LEADER;
+}
+
+/* Returns a bit for each such word among the action's nodes. */
+static uint64_t words_selecting_anew(const struct sim_action *action)
+{
+    uint64_t words = 0;
+    for (uint32_t i = 0; i < action->nodes.count; i++) {
+        enum sim_target_kind kind = action->nodes.items[i].kind;
+        words |= selects_anew(kind) ? UINT64_C(1) << kind : 0;
+    }
+    return words;
+}
+
+/* Remarks on each action `undo` that repeats the word of a fault above it that
+ * has this effect and no end. `selector` names the nodes that are affected. */
+static void remark_other_node(const struct sim_scenario *scenario,
+                              enum sim_action_kind undo, enum sim_effect effect,
+                              const char *selector, struct sim_remarks *remarks)
+{
+    const char *name = sim_action_name(undo);
+    uint64_t pending = 0;
+    for (uint32_t i = 0; i < scenario->n_faults; i++) {
+        const struct sim_fault *fault = &scenario->faults[i];
+        const struct sim_action *action = &fault->action;
+        uint64_t words = words_selecting_anew(action);
+        if (sim_action_effect(action) == effect && !fault->has_duration) {
+            pending |= words;
+        } else if (action->kind == undo && (words & pending) != 0) {
+            struct sim_phrase pointer = sim_phrase(
+                "%s/%u/%s", action->list, (unsigned)action->place, name);
+            sim_remarks_add(remarks, SIM_REMARK_OTHER_NODE, pointer.text,
+                            "this word selects anew, so the node that it "
+                            "selected in a fault above can stay %s; give that "
+                            "fault a \"for\", or write \"%s\": \"%s\"",
+                            selector, name, selector);
+        } else if ((action->kind == undo && words == 0) ||
+                   (action->kind == SIM_ACTION_HEAL && action->heal_all)) {
+            pending = 0; /* This may have brought the nodes back. */
+        }
+    }
+}
+
 static bool is_about_snapshots(const struct sim_trigger *trigger)
 {
     return trigger->event == SIM_EVENT_RESTORED ||
@@ -179,5 +229,9 @@ void sim_scenario_remark(const struct sim_scenario *scenario,
     for (uint32_t i = 0; i < scenario->n_clocks; i++) {
         remark_clock(scenario, i, remarks);
     }
+    remark_other_node(scenario, SIM_ACTION_RESTART, SIM_EFFECT_DOWN, "crashed",
+                      remarks);
+    remark_other_node(scenario, SIM_ACTION_RESUME, SIM_EFFECT_PAUSED, "paused",
+                      remarks);
     remark_leases_off(scenario, remarks);
 }
