@@ -215,6 +215,10 @@ void draft__locate_problems(const struct draft *draft, struct sim_json *printed)
         } else {
             problem->offset = source->begin;
         }
+        if (value->error != NULL) {
+            free(problem->message);
+            problem->message = sim_strdup(value->error);
+        }
         free(problem->pointer);
         problem->pointer = sim_json_pointer(draft->file, source);
     }

@@ -8,8 +8,9 @@
 
 struct draft_value {
     enum sim_json_kind kind;
-    const char *name; /* Its key, or NULL. A new one must need no escapes. */
-    char *json;       /* The text that replaces a scalar's source, or NULL. */
+    const char *name;  /* Its key, or NULL. A new one must need no escapes. */
+    char *json;        /* The text that replaces a scalar's source, or NULL. */
+    const char *error; /* If not NULL, it replaces the reader's message. */
     const struct sim_json_value *source;
     struct draft_value *parent;
     struct draft_value **items; /* The members or items, in their order. */
@@ -22,6 +23,7 @@ struct draft {
     struct draft_value **values; /* Those of `file` by index, then new ones. */
     size_t n_values, capacity;
     bool is_edited;
+    bool keeps_until; /* The end of a fault is not rewritten into "for". */
 };
 
 /* Copies a file, which must outlive the draft. */

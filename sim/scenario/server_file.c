@@ -9,6 +9,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/utf8.h"
 #include "sim/scenario/reader.h"
+#include "sim/scenario/spellings.h"
 
 #define MAX_TIMEOUT_MS 150000
 #define MAX_NODES 9
@@ -912,12 +913,28 @@ static int64_t server_key_lead(const struct sim_json *json)
     return lead;
 }
 
+/* Returns whether a top-level key is a server's, and not a scenario's in any
+ * spelling. */
+static bool has_server_only_key(const struct sim_json *json)
+{
+    struct sim_keys of_scenario;
+    sim_keys_below(&sim_key_top, &of_scenario);
+    SIM_JSON_FOR_EACH (each, json, sim_json_top(json)) {
+        const char *name = sim_json_key(each);
+        if (sim_key_below(&sim_key_server_file, name) != NULL &&
+            sim_key_meant(&of_scenario, name) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool sim_is_server_file(const char *text, size_t size)
 {
     struct sim_json json;
     char *copy = NULL;
-    bool is_one =
-        open_leniently(&json, text, size, &copy) && server_key_lead(&json) > 0;
+    bool is_one = open_leniently(&json, text, size, &copy) &&
+                  server_key_lead(&json) > 0 && has_server_only_key(&json);
     sim_json_close(&json, NULL);
     free(copy);
     return is_one;

@@ -34,7 +34,7 @@ const struct sim_synonym sim_key_synonyms[] = {
     {"heartbeat", .meant = "heartbeat_interval"},
     {"time", .meant = "at"},
     {"duration", .meant = "for"},
-    {"interval", .meant = "every"},
+    {"interval", "every", .where = "crash"},
     {"kill", .meant = "crash"},
     {"reboot", .meant = "restart"},
     {"unpause", .meant = "resume"},
@@ -50,6 +50,11 @@ const struct sim_synonym sim_key_synonyms[] = {
     {"drop", "drop", "network", "faults"},
     {"drop_rate", "drop", "network", "faults"},
     {"packet_loss", "drop", "network", "faults"},
+    {"loss", "drop", "network", "faults"},
+    {"loss_rate", "drop", "network", "faults"},
+    {"duplication", "duplicate", "network", "faults"},
+    {"duplicate_rate", "duplicate", "network", "faults"},
+    {"latency", "delay", "network", "faults"},
     {0},
 };
 
@@ -120,9 +125,8 @@ static struct sim_phrase stem_of(const char *name)
     return stem;
 }
 
-/* Returns the row that a name stands for in any spelling, or NULL. */
-static const struct sim_key *row_meant(const struct sim_keys *keys,
-                                       const char *name)
+const struct sim_key *sim_key_meant(const struct sim_keys *keys,
+                                    const char *name)
 {
     const struct sim_phrase stem = stem_of(name);
     const struct sim_synonym *synonym = sim_synonym_find(stem.text, keys);
@@ -131,7 +135,8 @@ static const struct sim_key *row_meant(const struct sim_keys *keys,
 }
 
 /* Makes the member the key `row` of its object, or of that object's `section`.
- * Returns false if that is taken, or if "_ms" does not fit. */
+ * Returns false if that is taken, if it is ambiguous, or if "_ms" does not fit.
+ */
 static bool adopt(struct draft *draft, struct draft_value *member,
                   const struct sim_key *row, const char *section)
 {
@@ -141,6 +146,10 @@ static bool adopt(struct draft *draft, struct draft_value *member,
     if (home != NULL && row != &sim_key_comment &&
         (home->kind != SIM_JSON_OBJECT ||
          draft__member(home, row->name) != NULL)) {
+        return false;
+    }
+    member->error = scenario__ambiguity(draft, member, row);
+    if (member->error != NULL) {
         return false;
     }
     if (strcmp(stem_of(member->name).text, member->name) != 0 &&
@@ -218,7 +227,8 @@ static void join_action(struct draft *draft, struct draft_value *fault,
     struct draft_value *name = first_of(fault, sim_action_name_keys);
     struct draft_value *value = first_of(fault, sim_action_value_keys);
     const struct sim_key *row =
-        name != NULL ? row_meant(keys, draft__scalar(draft, name).text) : NULL;
+        name != NULL ? sim_key_meant(keys, draft__scalar(draft, name).text)
+                     : NULL;
     if (row == NULL || sim_action_named(row->name) == SIM_ACTION_KIND_COUNT) {
         return;
     }
@@ -227,9 +237,19 @@ static void join_action(struct draft *draft, struct draft_value *fault,
         value = draft__member(fault, "groups");
     }
 
-    if (value != NULL) {
+    if (value != NULL && value->kind == SIM_JSON_NUMBER &&
+        strcmp(value->name, "nodes") == 0) {
+        value->error = scenario__node_or_count;
         draft__rename(draft, value, row->name);
+        draft__set_string(draft, value, ""); /* The reader refuses this. */
         draft__move(draft, name, NULL);
+    } else if (value != NULL) {
+        const struct sim_synonym *synonym =
+            sim_synonym_find(draft__scalar(draft, name).text, keys);
+        draft__rename(draft, value,
+                      synonym != NULL ? synonym->given : row->name);
+        draft__move(draft, name, NULL);
+        normalize_keys(draft, fault, keys);
     } else if (sim_action_named(row->name) == SIM_ACTION_HEAL) {
         draft__rename(draft, name, row->name);
         draft__set_string(draft, name, "all");
@@ -248,23 +268,80 @@ static bool read_time(struct draft *draft, struct draft_value *value,
                              SIM_MAX_SCENARIO_US, us);
 }
 
-/* Returns whether the member is a "from" that gives a time, and not a node. */
-static bool is_start_time(struct draft *draft, struct draft_value *member)
+/* Returns whether the member is a "from" or "to" that gives a time, and not a
+ * node. */
+static bool is_time_bound(struct draft *draft, struct draft_value *member)
 {
     uint64_t us = 0;
-    return member != NULL && strcmp(member->name, "from") == 0 &&
+    return member != NULL &&
+           (strcmp(member->name, "from") == 0 ||
+            strcmp(member->name, "to") == 0) &&
            member->kind == SIM_JSON_STRING && read_time(draft, member, &us);
+}
+
+static void move_into_link(struct draft *draft, struct draft_value *member,
+                           struct draft_value *link,
+                           const struct sim_keys *keys)
+{
+    /* The reader would take the number 1 in a link, but it refuses "1". */
+    const struct sim_key *row = sim_key_meant(keys, member->name);
+    if (row != NULL && scenario__ambiguity(draft, member, row) ==
+                           scenario__percent_or_always) {
+        draft__rename(draft, member, row->name);
+        draft__set_string(draft, member, "1");
+    }
+    draft__move(draft, member, link);
+}
+
+/* Adds the end of that name if it is missing. `other` may be NULL. */
+static void add_link_end(struct draft *draft, struct draft_value *link,
+                         const char *name, struct draft_value *other)
+{
+    if (draft__member(link, name) != NULL) {
+        return;
+    }
+
+    /* "to" draws among the nodes outside "from", and "all" would leave none. */
+    bool is_drawn = false;
+    if (other != NULL && strcmp(name, "from") == 0) {
+        scenario__normalize_value(draft, other, &scenario__targets);
+        is_drawn = strncmp(draft__scalar(draft, other).text, "a ", 2) == 0;
+    }
+    struct draft_value *end =
+        draft__add(draft, link, name, SIM_JSON_STRING, link->source);
+    draft__set_string(draft, end, is_drawn ? "rest" : "all");
+}
+
+/* Removes a "type" that only repeats the link, as "delay" beside a delay. */
+static void remove_link_type(struct draft *draft,
+                             const struct draft_value *link,
+                             const struct sim_keys *keys)
+{
+    struct draft_value *type = first_of(link->parent, sim_action_name_keys);
+    if (type == NULL) {
+        return;
+    }
+
+    const struct sim_phrase word = draft__scalar(draft, type);
+    const struct sim_key *row = sim_key_meant(keys, word.text);
+    bool repeats =
+        strcmp(word.text, "link") == 0 || strcmp(word.text, "network") == 0;
+    for (size_t i = 0; row != NULL && row->changes && i < link->n_items; i++) {
+        repeats = repeats || sim_key_meant(keys, link->items[i]->name) == row;
+    }
+    if (repeats) {
+        draft__move(draft, type, NULL);
+    }
 }
 
 /* Rewrites {"drop": "5%", "to": 2} and {"network": {"drop": "5%"}}. */
 static void gather_link(struct draft *draft, struct draft_value *fault)
 {
-    static const char *const ends[] = {"from", "to"};
     struct draft_value *link = draft__member(fault, "network");
     struct sim_keys keys;
     sim_keys_list(scenario__link.keys, &keys);
     for (size_t i = 0; link == NULL && i < fault->n_items; i++) {
-        const struct sim_key *row = row_meant(&keys, fault->items[i]->name);
+        const struct sim_key *row = sim_key_meant(&keys, fault->items[i]->name);
         if (row != NULL && row->changes) {
             link = draft__add(draft, fault, "link", SIM_JSON_OBJECT,
                               fault->items[i]->source);
@@ -277,20 +354,23 @@ static void gather_link(struct draft *draft, struct draft_value *fault)
     draft__rename(draft, link, "link");
     for (size_t i = 0; i < fault->n_items;) {
         struct draft_value *member = fault->items[i];
-        if (row_meant(&keys, member->name) != NULL &&
-            !is_start_time(draft, member)) {
-            draft__move(draft, member, link);
+        if (sim_key_meant(&keys, member->name) != NULL &&
+            !is_time_bound(draft, member)) {
+            move_into_link(draft, member, link, &keys);
         } else {
             i++;
         }
     }
 
-    for (size_t i = 0; i < SCENARIO_COUNT(ends); i++) {
-        if (draft__member(link, ends[i]) == NULL) {
-            struct draft_value *end =
-                draft__add(draft, link, ends[i], SIM_JSON_STRING, link->source);
-            draft__set_string(draft, end, "all");
-        }
+    add_link_end(draft, link, "from", draft__member(link, "to"));
+    add_link_end(draft, link, "to", draft__member(link, "from"));
+    remove_link_type(draft, link, &keys);
+
+    struct draft_value *node = first_of(fault, sim_action_value_keys);
+    if (node != NULL) {
+        node->error =
+            "this could mean the senders or the receivers; write \"from\" or "
+            "\"to\" instead, with \"both_ways\": true for both";
     }
 }
 
@@ -298,19 +378,36 @@ static void gather_link(struct draft *draft, struct draft_value *fault)
 static void normalize_window(struct draft *draft, struct draft_value *fault)
 {
     struct draft_value *from = draft__member(fault, "from");
-    if (draft__member(fault, "at") == NULL && is_start_time(draft, from)) {
+    if (draft__member(fault, "at") == NULL && is_time_bound(draft, from)) {
         draft__rename(draft, from, "at");
     }
 
     struct draft_value *until = draft__member(fault, "until");
     uint64_t at_us = 0;
     uint64_t until_us = 0;
-    if (draft__member(fault, "for") == NULL &&
+    if (!draft->keeps_until && draft__member(fault, "for") == NULL &&
         read_time(draft, until, &until_us) &&
         read_time(draft, draft__member(fault, "at"), &at_us) &&
         at_us < until_us) {
         draft__rename(draft, until, "for");
         draft__set_string(draft, until, sim_duration(until_us - at_us).text);
+    }
+}
+
+/* Takes back the "for" of a nemesis if it was a "duration" of several turns. */
+static void refuse_long_duration(struct draft *draft,
+                                 const struct draft_value *nemesis)
+{
+    struct draft_value *length = draft__member(nemesis, "for");
+    uint64_t for_us = 0;
+    uint64_t every_us = 0;
+    if (read_time(draft, length, &for_us) &&
+        strcmp(stem_of(length->source->name).text, "duration") == 0 &&
+        read_time(draft, draft__member(nemesis, "every"), &every_us) &&
+        for_us > every_us) {
+        draft__rename(draft, length, "duration");
+        length->error = "this could mean \"for\", the length of each fault, or "
+                        "\"until\", the time at which the nemesis stops";
     }
 }
 
@@ -323,8 +420,15 @@ static void normalize_fault(struct draft *draft, struct draft_value *fault,
     if (!has_action(fault)) {
         gather_link(draft, fault);
     }
+
+    struct draft_value *to = draft__member(fault, "to");
+    if (draft__member(fault, "until") == NULL && is_time_bound(draft, to)) {
+        draft__rename(draft, to, "until");
+    }
     if (sim_keys_have(keys, "at")) {
         normalize_window(draft, fault);
+    } else {
+        refuse_long_duration(draft, fault);
     }
 
     struct draft_value *downtime = draft__member(fault, "restart_after");
@@ -402,13 +506,14 @@ void scenario__normalize(struct draft *draft)
     normalize(draft, draft->values[0], sim_key_top.type);
 }
 
-char *sim_scenario_normalize(const char *text, size_t *size)
+static char *normalize_text(const char *text, size_t *size, bool keeps_until)
 {
     struct sim_json json;
     struct sim_text result = {0};
     if (sim_json_open(&json, text, *size)) {
         struct draft draft;
         draft__open(&draft, &json);
+        draft.keeps_until = keeps_until;
         scenario__normalize(&draft);
         if (draft.is_edited) {
             result = draft__print(&draft);
@@ -418,4 +523,14 @@ char *sim_scenario_normalize(const char *text, size_t *size)
     }
     sim_json_close(&json, NULL);
     return result.bytes;
+}
+
+char *sim_scenario_normalize(const char *text, size_t *size)
+{
+    return normalize_text(text, size, false);
+}
+
+char *sim_scenario_normalize_for_edits(const char *text, size_t *size)
+{
+    return normalize_text(text, size, true);
 }

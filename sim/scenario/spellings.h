@@ -35,6 +35,14 @@ const struct sim_key *sim_synonym_row(const struct sim_synonym *synonym,
 const struct sim_synonym *sim_synonym_find(const char *name,
                                            const struct sim_keys *keys);
 
+/* Returns the row that a name stands for in any spelling, or NULL. */
+const struct sim_key *sim_key_meant(const struct sim_keys *keys,
+                                    const char *name);
+
+/* Returns an error message if a value, given as JSON, could mean two things
+ * under another spelling of the key `row`, or else NULL. */
+const char *sim_synonym_ambiguity(const struct sim_key *row, const char *value);
+
 /* Returns whether the key takes durations, and so may end with "_ms". */
 bool sim_key_takes_time(const struct sim_key *key);
 
@@ -45,6 +53,10 @@ bool sim_scenario_is_standard(const char *text, size_t size);
  * `*size`. Returns NULL if it is not JSON, or if nothing has to change. The
  * scenario need not be valid. */
 char *sim_scenario_normalize(const char *text, size_t *size);
+
+/* Works like sim_scenario_normalize(), but faults keep their "until", so that
+ * an edit of "at" does not move their end. */
+char *sim_scenario_normalize_for_edits(const char *text, size_t *size);
 
 /* --- inside the module ---------------------------------------------------- */
 
@@ -57,6 +69,14 @@ void scenario__normalize(struct draft *draft);
 /* Rewrites one value of that type, without its items. (spellings_values.c) */
 void scenario__normalize_value(struct draft *draft, struct draft_value *value,
                                const struct sim_key_type *type);
+
+/* Works like sim_synonym_ambiguity(), and may rewrite a word that selects
+ * nodes. (ambiguity.c) */
+const char *scenario__ambiguity(struct draft *draft, struct draft_value *value,
+                                const struct sim_key *row);
+
+extern const char scenario__moment_or_window[], scenario__percent_or_always[],
+    scenario__node_or_count[];
 
 /* Turns a number, a pair of numbers or {"min": 1, "max": 5} into milliseconds.
  * Returns false, and changes nothing, for any other value. */

@@ -121,7 +121,8 @@ static void normalize_duration(struct draft *draft, struct draft_value *value)
 }
 
 /* Rewrites "1ms-5ms", "1 to 5 ms" and "1..5ms". */
-static void normalize_range(struct draft *draft, struct draft_value *value)
+static void normalize_range(struct draft *draft, struct draft_value *value,
+                            const struct sim_key_type *type)
 {
     const struct sim_phrase scalar = draft__scalar(draft, value);
     const char *at = scalar.text;
@@ -137,7 +138,16 @@ static void normalize_range(struct draft *draft, struct draft_value *value)
         return;
     }
 
+    if (!has_dots && type == sim_key_find("faults.at")->type) {
+        value->error = scenario__moment_or_window;
+        return;
+    }
+
     bool shares_unit = low.unit.text[0] == '\0';
+    if (shares_unit && strtoull(low.number.text, NULL, 10) >
+                           strtoull(high.number.text, NULL, 10)) {
+        return; /* "500..2s" has two units. */
+    }
     if (!has_dots || shares_unit || low.has_synonym || high.has_synonym) {
         const struct sim_phrase range =
             sim_phrase("%s%s..%s%s", low.number.text,
@@ -187,6 +197,10 @@ static void normalize_chance(struct draft *draft, struct draft_value *value)
     size_t size = strspn(text, DIGITS ".");
     const char *rest = text + size;
     bool has_exponent = skip(&rest, "e-") || skip(&rest, "E-");
+    if (value->kind == SIM_JSON_STRING && strcmp(text, "1") == 0) {
+        value->error = scenario__percent_or_always;
+        return;
+    }
     if (value->source->is_integer || rest[strspn(rest, DIGITS)] != '\0') {
         return;
     }
@@ -240,7 +254,7 @@ void scenario__normalize_value(struct draft *draft, struct draft_value *value,
         normalize_duration(draft, value);
     } else if (sim_key_takes_time(&(struct sim_key){.type = type})) {
         normalize_duration(draft, value);
-        normalize_range(draft, value);
+        normalize_range(draft, value, type);
         normalize_bounds(draft, value);
     } else if (type->form == SIM_FORM_CHANCE || type->form == SIM_FORM_DRIFT) {
         normalize_chance(draft, value);

@@ -13,12 +13,14 @@
     "it could mean \"restart\", which starts crashed nodes, or \"heal\": "     \
     "\"network\", which ends partitions"
 
-/* Keys that people guess, and that no other name or place would correct. */
-static const struct {
+struct guess {
     const char *name;
     const char *where; /* The row is for objects that allow this key. */
     const char *advice;
-} guesses[] = {
+};
+
+/* Keys that people guess, and that no other name or place would correct. */
+static const struct guess guesses[] = {
     {"recover", "heal", RESTART_OR_HEAL},
     {"restore", "heal", RESTART_OR_HEAL},
     {"timeout", "faults",
@@ -31,16 +33,59 @@ static const struct {
      "messages overtake each other if \"delay\" is a range and \"fifo\" is "
      "false"},
     {"jitter", "drop", "write \"delay\" as a range, such as \"1ms..20ms\""},
+    {0},
 };
+
+#define REPEATS                                                                \
+    "a fault that repeats belongs in the list \"nemeses\", where \"from\" "    \
+    "takes the place of \"at\""
+#define IN_ACTION                                                              \
+    "the nodes belong in the value of the action, such as \"crash\": 2 or "    \
+    "\"cut\": {\"from\": 1, \"to\": 2}"
+#define AS_KEY                                                                 \
+    "write the action as a key, such as \"crash\": 2 or \"delay\": \"50ms\""
+#define ONLY_NEMESES                                                           \
+    "only a fault in the list \"nemeses\" can be left to chance, with the "    \
+    "key \"chance\""
+
+/* Advice for these is given if no other name or place is accepted. */
+static const struct guess fallbacks[] = {
+    {"every", "at", REPEATS},
+    {"interval", "at", REPEATS},
+    {"at", "odds", "a nemesis repeats, and begins at the time in \"from\""},
+    {"node", "crash", IN_ACTION},
+    {"nodes", "crash", IN_ACTION},
+    {"target", "crash", IN_ACTION},
+    {"type", "crash", AS_KEY},
+    {"action", "crash", AS_KEY},
+    {"kind", "crash", AS_KEY},
+    {"chance", "at", ONLY_NEMESES},
+    {"probability", "at", ONLY_NEMESES},
+    {"delay", "crash",
+     "it could mean a later start, the length in \"for\", or slow messages, "
+     "which need a fault of their own"},
+    {0},
+};
+
+/* Returns the table's advice, to be freed, or NULL. */
+static char *look_up(const struct guess *table, const char *name,
+                     const struct sim_keys *keys)
+{
+    for (; table->name != NULL; table++) {
+        if (strcmp(name, table->name) == 0 &&
+            sim_keys_have(keys, table->where)) {
+            return sim_strdup(table->advice);
+        }
+    }
+    return NULL;
+}
 
 /* Returns the advice for a key of scenarios that is often guessed, or NULL. */
 static char *advise_on_guess(const char *name, const struct sim_keys *keys)
 {
-    for (size_t i = 0; i < SCENARIO_COUNT(guesses); i++) {
-        if (strcmp(name, guesses[i].name) == 0 &&
-            sim_keys_have(keys, guesses[i].where)) {
-            return sim_strdup(guesses[i].advice);
-        }
+    char *advice = look_up(guesses, name, keys);
+    if (advice != NULL) {
+        return advice;
     }
 
     /* It would have been rewritten if its key were free. */
@@ -71,6 +116,9 @@ static char *suggest_edit(struct scenario_reader *reader,
     }
 
     char *advice = scenario__placement_hint(reader, member, keys);
+    if (advice == NULL && reader->format == NULL) {
+        advice = look_up(fallbacks, member->name, keys);
+    }
     if (advice == NULL && nearest != NULL) {
         advice = sim_format("it resembles \"%s\", which would be refused too: "
                             "%s",

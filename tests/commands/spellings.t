@@ -16,7 +16,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   >    {"at": "2s", "link": {"from": 1, "to": 2, "delay": "50ms"}, "for": "1s"},
   >    {"at": "2.5s", "link": {"from": "all", "to": "all", "drop": "50%"}},
   >    {"at": "3s", "heal": "all"}],
-  >  "nemeses": [{"every": "1s", "from": "1s", "link": {"from": "all", "to": "a node", "drop": "20%"}, "for": "10ms"}]}
+  >  "nemeses": [{"every": "1s", "from": "1s", "link": {"from": "rest", "to": "a node", "drop": "20%"}, "for": "10ms"}]}
   > END
   $ hashes() { raftsim run "$@" --seeds 1..4 --json | pick -o '"hash":"[^"]*"'; }
   $ hashes $other | sort -u | wc -l
@@ -75,7 +75,7 @@ Other spellings in scenarios, and the advice for what is still refused.
   26: /faults/0/nodes: unknown key "nodes"; it belongs in "disk", as in "disk": {"nodes": 2, "fsync": "1s"}
   38: /faults/0/fsync: unknown key "fsync"; it belongs in "disk", as in "disk": {"nodes": 2, "fsync": "1s"}
   $ says '{"faults": [{"at": "1s", "crash": "leader", "node": 1}]}'
-  45: /faults/0/node: unknown key "node"; 'raftsim help format' lists the possible keys
+  45: /faults/0/node: unknown key "node"; the nodes belong in the value of the action, such as "crash": 2 or "cut": {"from": 1, "to": 2}
   $ says '{"faults": [{"at": "1s", "cut": {"from": 1, "to": 2, "for": "1s"}}]}'
   54: /faults/0/cut/for: unknown key "for"; it belongs beside "cut", as in "for": "1s"
   $ says '{"descripton": "x", "faults": [{"at": "1s", "crash": "two followers"}]}'
@@ -93,3 +93,90 @@ Other spellings in scenarios, and the advice for what is still refused.
   67: /faults/1/bridge: "majorty" is not known; write a node's number
   $ refused raftsim check $other --set netwrok.nonsense=1
   raftsim: --set 'netwrok.nonsense=1': a scenario has no key 'netwrok'; 'raftsim help format' lists the keys
+
+## A value that gives a guess two meanings is refused
+
+  $ fault() { says "{\"faults\": [{$1}]}"; }
+  $ for at in '"at": "1s-3s"' '"time": "2 to 5 s"' '"at_ms": [1, 3]'; do fault "$at, \"crash\": 1"; done
+  20: /faults/0/at: this could mean a random moment, as in "at": "1s..3s", or the whole time between, as in "at": "1s", "for": "2s"
+  22: /faults/0/time: this could mean a random moment, as in "at": "1s..3s", or the whole time between, as in "at": "1s", "for": "2s"
+  14: /faults/0/at_ms: this could mean a random moment, as in "at": "1s..3s", or the whole time between, as in "at": "1s", "for": "2s"
+  $ for action in '"disconnect": [1, 2]' '"type": "disconnect", "target": "a minority"' '"reboot": "random"' \
+  >   '"drop": 1' '"loss": 1' '"drop": 0.5, "node": 1'; do fault "\"at\": 0, $action"; done
+  23: /faults/0/disconnect: this could mean "isolate", which cuts each of these nodes off from all others, "partition", which keeps them together, or "cut", which breaks a link between them
+  45: /faults/0/target: this could mean "isolate", which cuts each of these nodes off from all others, "partition", which keeps them together, or "cut", which breaks a link between them
+  23: /faults/0/reboot: this could mean nodes that run or nodes that are down; write "crash" with "for" for the first, and "restart" for the second
+  31: /faults/0/drop: 1 could mean "1%" or "100%", so write it as a percentage
+  31: /faults/0/loss: 1 could mean "1%" or "100%", so write it as a percentage
+  36: /faults/0/node: this could mean the senders or the receivers; write "from" or "to" instead, with "both_ways": true for both
+  $ fault '"at": 0, "type": "crash", "nodes": 2'
+  49: /faults/0/nodes: this could mean one node or a number of nodes; write a list of the nodes, such as [2] or [1, 2]
+  $ says '{"packet_loss": 1, "network": {"duplicate": "1", "delay": "500..2s"}, "clocks": [{"servers": 2, "rate": "1%"}]}'
+  2: /packet_loss: 1 could mean "1%" or "100%", so write it as a percentage
+  45: /network/duplicate: 1 could mean "1%" or "100%", so write it as a percentage
+  60: /network/delay: 500 is not a duration; it could mean "500ms" or "500s", so write it with a unit
+  83: /clocks/0/servers: this could mean one node or a number of nodes; write a list of the nodes, such as [2] or [1, 2]
+  $ says '{"nemeses": [{"every": "2s", "crash": 1, "duration": "5s"}], "snapshots": {"interval": 100}}'
+  42: /nemeses/0/duration: this could mean "for", the length of each fault, or "until", the time at which the nemesis stops
+  75: /snapshots: the key "every" is missing
+  76: /snapshots/interval: unknown key "interval"; possible here: "every", "keep", "save" or "restore"
+  $ refused raftsim check $other --set network.loss=1
+  raftsim: --set 'network.loss=1': 1 could mean "1%" or "100%", so write it as a percentage
+
+## The nearest guesses with one meaning are accepted
+
+  $ hash_of() { echo "$1" | raftsim run - --set duration=3s "${@:2}" --json | pick -o '"hash":"[^"]*"'; }
+  $ diff <(hash_of '{"latency": "9ms", "loss": 0.1, "faults": [{"from": "1s", "to": "2s", "disconnect": 1}, {"at": "1..2s", "reboot": 2},
+  >   {"from": "1s", "to": "2s", "type": "delay", "latency": "30ms"}, {"at": "2s", "loss": 1.0, "to": 3}]}') \
+  >   <(hash_of '{"network": {"delay": "9ms", "drop": "10%"}, "faults": [{"at": "1s", "for": "1s", "isolate": 1}, {"at": "1s..2s", "restart": 2},
+  >   {"at": "1s", "for": "1s", "link": {"from": "all", "to": "all", "delay": "30ms"}}, {"at": "2s", "link": {"from": "all", "to": 3, "drop": 1}}]}')
+  $ echo '{"nemeses": [{"every": "2s", "drop": 0.5, "to": "random", "duration": "1s"}]}' | raftsim check -
+  standard input: ok
+  $ echo '{"nodes": 3, "election_timeout_ms": 300, "heartbeat_ms": 50}' | raftsim check -
+  standard input: ok
+  $ says '{"election_timeout_ms": [150, 300], "state": true}' | pick '"command"'
+  1: the key "command" is missing; write how a node starts, such as "./server --id {node}"
+
+## --set keeps the end of a fault, and its advice stays within the fault
+
+  $ hash_of() { echo "{\"faults\": [{\"isolate\": 1, $1}]}" | raftsim run - "${@:2}" --json | pick -o '"hash":"[^"]*"'; }
+  $ { hash_of '"at": "3s", "for": "2s"'
+  >   hash_of '"at": "2s", "until": "5s"' --set faults.0.at=3s
+  >   hash_of '"at": "3s", "until": "4s"' --set faults.0.until=5s
+  >   hash_of '"from": "3s", "to": "4s"' --set faults.0.for=2s
+  >   hash_of '"at": "3s", "for": "1s"' --set faults.isolate.until=5s
+  > } | uniq -c | awk '{print $1}'
+  5
+  $ for key in node drop to at_ms restart_after every; do refused raftsim check $other --set faults.0.$key=1; done
+  raftsim: --set 'faults.0.node=1': faults.0 has no key 'node'; a path spells it as the name of the fault's action, such as 'crash', with the nodes as its value
+  raftsim: --set 'faults.0.drop=1': faults.0 has no key 'drop'; a path spells it as 'link.drop', if the fault changes links
+  raftsim: --set 'faults.0.to=1': faults.0 has no key 'to'; a path spells it as 'until' for a time, or 'link.to' for the nodes of a link
+  raftsim: --set 'faults.0.at_ms=1': faults.0 has no key 'at_ms'; a path spells it as 'at', with a unit in the value
+  raftsim: --set 'faults.0.restart_after=1': faults.0 has no key 'restart_after'; a path spells it as 'for'
+  raftsim: --set 'faults.0.every=1': faults.0 has no key 'every'; 'raftsim help format' lists the keys
+
+## A key that fits nowhere in its fault gets advice
+
+  $ for key in '"every": "2s"' '"delay": "1s"' '"probability": 0.5' '"type": "slow"'; do
+  >   says "{\"faults\": [{\"at\": 0, \"crash\": 1, $key}]}"
+  > done
+  35: /faults/0/every: unknown key "every"; a fault that repeats belongs in the list "nemeses", where "from" takes the place of "at"
+  35: /faults/0/delay: unknown key "delay"; it could mean a later start, the length in "for", or slow messages, which need a fault of their own
+  35: /faults/0/probability: unknown key "probability"; only a fault in the list "nemeses" can be left to chance, with the key "chance"
+  35: /faults/0/type: unknown key "type"; write the action as a key, such as "crash": 2 or "delay": "50ms"
+
+## Restarting the word that was crashed gets a remark, which --strict allows
+
+  $ script() { echo "{\"faults\": [{\"at\": \"1s\", $1}, {\"at\": \"3s\", $2}]}"; }
+  $ script '"kill": "follower"' '"type": "restart", "node": "follower"' | raftsim check -
+  standard input: ok, with remarks:
+  standard input:1:74: /faults/1/restart: this word selects anew, so the node that it selected in a fault above can stay crashed; give that fault a "for", or write "restart": "crashed"
+  $ script '"pause": "leader"' '"resume": "leader"' | raftsim check -
+  standard input: ok, with remarks:
+  standard input:1:69: /faults/1/resume: this word selects anew, so the node that it selected in a fault above can stay paused; give that fault a "for", or write "resume": "paused"
+  $ script '"crash": "leader"' '"restart": "leader"' | raftsim run - --strict --json | pick -o '"id":"other_node"'
+  "id":"other_node"
+  $ script '"crash": "leader", "for": "1s"' '"restart": "leader"' | raftsim check -
+  standard input: ok
+  $ script '"crash": "a node"' '"restart": "a node"' | raftsim check -
+  standard input: ok

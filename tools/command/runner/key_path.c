@@ -19,6 +19,20 @@ const struct sim_key *key_path_end(const struct key_path *path)
     return path->count > 0 ? &path->parts[path->count - 1].key : &sim_key_top;
 }
 
+static bool is_fault(const struct sim_key *key)
+{
+    return sim_key_below(key, "crash") != NULL;
+}
+
+/* Works like sim_key_below(), but scripted faults have an "until" too. */
+static const struct sim_key *row_below(const struct sim_key *key,
+                                       const char *name)
+{
+    return strcmp(name, "until") == 0 && is_fault(key)
+               ? sim_key_find("nemeses.until")
+               : sim_key_below(key, name);
+}
+
 static const char *nearest_below(const struct sim_key *key, const char *name)
 {
     struct sim_keys keys;
@@ -106,12 +120,66 @@ static bool find_meant(const struct sim_key *key, const struct strvec *names,
         add_names(meant, names, 0, i, "");
         sim_text_add(meant, "%s%s", i > 0 ? "." : "", nearest);
     }
-    for (unsigned turn = 0; !found && turn < 2 * SEARCH_DEPTH; turn++) {
+
+    /* A key of a list's item says something about that item, and stays in it.
+     */
+    bool is_in_item = is_fault(key);
+    for (size_t k = 0; k < i; k++) {
+        is_in_item = is_in_item || is_index(names->items[k]);
+    }
+    for (unsigned turn = 0; !found && !is_in_item && turn < 2 * SEARCH_DEPTH;
+         turn++) {
         found = search(&sim_key_top, name, turn < SEARCH_DEPTH,
                        turn % SEARCH_DEPTH + 1, meant);
     }
     add_names(meant, names, i + 1, names->count, ".");
     return found && exists(meant->bytes);
+}
+
+static bool is_among(const char *name, const char *const *names)
+{
+    while (*names != NULL && strcmp(name, *names) != 0) {
+        names++;
+    }
+    return *names != NULL;
+}
+
+/* Returns what a path has for a name that only a file may have, or "". */
+static struct sim_phrase standard_name(const struct sim_key *key,
+                                       const struct sim_keys *keys,
+                                       const char *name)
+{
+    const struct sim_key *row = sim_key_meant(keys, name);
+    if (row != NULL && sim_key_takes_time(row)) {
+        return sim_phrase("'%s', with a unit in the value", row->name);
+    }
+    if (!is_fault(key)) {
+        return (struct sim_phrase){""};
+    }
+
+    if (is_among(name, sim_action_value_keys) ||
+        is_among(name, sim_action_name_keys)) {
+        return sim_phrase("the name of the fault's action, such as 'crash', "
+                          "with the nodes as its value");
+    }
+    if (strcmp(name, "from") == 0 || strcmp(name, "to") == 0) {
+        return sim_phrase(
+            "'%s' for a time, or 'link.%s' for the nodes of a link",
+            name[0] == 'f' ? "at" : "until", name);
+    }
+    if (strcmp(name, "restart_after") == 0) {
+        return sim_phrase("'for'");
+    }
+    if (strcmp(name, "network") == 0) {
+        return sim_phrase("'link'");
+    }
+
+    struct sim_keys of_link;
+    sim_keys_below(sim_key_below(key, "link"), &of_link);
+    row = sim_key_meant(&of_link, name);
+    return row != NULL
+               ? sim_phrase("'link.%s', if the fault changes links", row->name)
+               : (struct sim_phrase){""};
 }
 
 static bool refuse(const struct sim_key *key, const struct strvec *names,
@@ -120,12 +188,16 @@ static bool refuse(const struct sim_key *key, const struct strvec *names,
     struct sim_text meant = {0};
     struct sim_keys keys;
     sim_keys_below(key, &keys);
+    const struct sim_phrase standard =
+        standard_name(key, &keys, names->items[i]);
     sim_text_put(problem, i > 0 ? "" : "a scenario");
     add_names(problem, names, 0, i, "");
     sim_text_add(problem, " has no key '%s'; ", names->items[i]);
     if (keys.count == 0) {
         sim_text_put(problem, has_items(key) ? "write a position, from 0"
                                              : "set it as a whole");
+    } else if (standard.text[0] != '\0') {
+        sim_text_add(problem, "a path spells it as %s", standard.text);
     } else if (names->items[i][0] != '\0' &&
                find_meant(key, names, i, &meant)) {
         sim_text_add(problem, "did you mean '%s'?", meant.bytes);
@@ -198,7 +270,7 @@ static bool goes_within(const struct sim_key *list, const struct sim_key *row,
 {
     return next == NULL || is_index(next) || sim_key_below(row, next) != NULL ||
            synonym_below(row, next) != NULL ||
-           (sim_key_below(list, next) == NULL &&
+           (row_below(list, next) == NULL &&
             synonym_below(list, next) == NULL &&
             nearest_below(row, next) != NULL);
 }
@@ -220,7 +292,8 @@ static size_t read_names(struct key_path *path, const struct strvec *names)
     for (size_t i = 0; i < names->count; i++) {
         const char *name = resolve_synonym(path, names->items[i]);
         const struct sim_key key = *key_path_end(path);
-        const struct sim_key *row = sim_key_below(&key, name);
+        const struct sim_key *row = row_below(&key, name);
+        path->ends_with_synonym = name != names->items[i];
         if (path->count + 2 > KEY_PATH_MAX_PARTS) {
             return i;
         }

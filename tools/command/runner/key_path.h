@@ -29,7 +29,8 @@ struct key_part {
 
 struct key_path {
     struct key_part parts[KEY_PATH_MAX_PARTS];
-    size_t count; /* Parts in use; at least 1. */
+    size_t count;           /* Parts in use; at least 1. */
+    bool ends_with_synonym; /* The last name was in another spelling. */
 };
 
 /* Reads the first `size` bytes of `text`. Returns false, with a clause added to

@@ -21,9 +21,23 @@ cJSON *settings_read(const char *setting, struct key_path *path,
                      "expected KEY=VALUE, such as raft.election_timeout=300ms");
         return NULL;
     }
-    return key_path_read(path, setting, size, problem)
-               ? values_read(key_path_end(path), setting + size + 1, problem)
-               : NULL;
+    cJSON *value =
+        key_path_read(path, setting, size, problem)
+            ? values_read(key_path_end(path), setting + size + 1, problem)
+            : NULL;
+    if (value == NULL || !path->ends_with_synonym) {
+        return value;
+    }
+
+    char *json = json_print(value);
+    const char *error = sim_synonym_ambiguity(key_path_end(path), json);
+    free(json);
+    if (error != NULL) {
+        sim_text_put(problem, error);
+        cJSON_Delete(value);
+        return NULL;
+    }
+    return value;
 }
 
 char *settings_write(const char *path, const cJSON *value)
@@ -127,6 +141,13 @@ static bool refuse_part(struct edit *edit, size_t i, int n_items)
     return false;
 }
 
+/* Returns whether the path is that of this key in a scripted fault. */
+static bool is_fault_key(const struct key_path *path, const char *name)
+{
+    return path->count == 3 && strcmp(path->parts[0].name, "faults") == 0 &&
+           strcmp(path->parts[2].name, name) == 0;
+}
+
 /* NOLINTBEGIN(misc-no-recursion): a path has few parts. */
 static bool edit_within(struct edit *edit, size_t i, cJSON *container);
 
@@ -137,6 +158,13 @@ static bool edit_value(struct edit *edit, size_t i, cJSON *container,
 {
     const struct key_part *part = &edit->path.parts[i];
     bool removes = cJSON_IsNull(edit->value);
+    /* A fault has one end, so each of these keys replaces the other. */
+    if (i == 2 && is_fault_key(&edit->path, "for")) {
+        cJSON_DeleteItemFromObjectCaseSensitive(container, "until");
+    } else if (i == 2 && is_fault_key(&edit->path, "until")) {
+        cJSON_DeleteItemFromObjectCaseSensitive(container, "for");
+    }
+
     if (removes && old == NULL) {
         return true;
     }
@@ -327,7 +355,7 @@ cJSON *settings_tree(const char *bytes, size_t size)
 /* Works like settings_tree() for a text that may have other spellings. */
 static cJSON *normalized_tree(const char *bytes, size_t size)
 {
-    char *text = sim_scenario_normalize(bytes, &size);
+    char *text = sim_scenario_normalize_for_edits(bytes, &size);
     cJSON *tree = settings_tree(text != NULL ? text : bytes, size);
     free(text);
     return tree;
@@ -436,6 +464,15 @@ static void restore(const struct edit *edit, size_t i, const cJSON *from,
     }
 }
 
+/* Restores a fault's "until", which has become the sum of "at" and "for". */
+static void restore_end(struct edit *edit, const cJSON *set, cJSON *adapted)
+{
+    memcpy(edit->path.parts[2].name, "at", sizeof "at");
+    restore(edit, 0, set, adapted);
+    memcpy(edit->path.parts[2].name, "for", sizeof "for");
+    restore(edit, 0, set, adapted);
+}
+
 void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted)
 {
@@ -445,6 +482,9 @@ void settings_restore(const struct strvec *settings, const cJSON *set,
         edit.value = settings_read(settings->items[i], &edit.path, &problem);
         assert(edit.value != NULL);
         restore(&edit, 0, set, adapted);
+        if (is_fault_key(&edit.path, "until")) {
+            restore_end(&edit, set, adapted);
+        }
         cJSON_Delete(edit.value);
     }
 }

@@ -128,7 +128,7 @@ cJSON *spellings_value_schema(const struct sim_key *key, const char **name)
     } else if (form == SIM_FORM_CHANCE || form == SIM_FORM_DRIFT) {
         *name = "chance";
         sim_text_put(&json, STRING_MATCHING
-                     "\"^(0([.][0-9]+)?|1([.]0+)?|[0-9.]+[eE]-[0-9]+)$\"}, "
+                     "\"^(0([.][0-9]+)?|1[.]0+|[0-9.]+[eE]-[0-9]+)$\"}, "
                      "{\"type\": \"number\", \"minimum\": 0, \"maximum\": 1}");
     } else if (type == sim_key_find("faults.heal")->type) {
         *name = "heal";
@@ -186,7 +186,7 @@ void spellings_print(const struct help_format *format, FILE *out)
                       "5]`."},
         {"ranges", "`\"1ms-5ms\"`, `\"1 to 5 ms\"`, `\"1..5ms\"` or "
                    "`{\"min\": \"1ms\", \"max\": \"5ms\"}` for "
-                   "`\"1ms..5ms\"`."},
+                   "`\"1ms..5ms\"`. `at` does not take the first two."},
         {"chances", "A fraction, such as `0.1` for `\"10%\"`."},
         {"actions",
          "`\"type\": \"crash\", \"node\": 1` for `\"crash\": 1`; also with "
@@ -194,9 +194,10 @@ void spellings_print(const struct help_format *format, FILE *out)
          "`groups`. `\"heal\": true` for `\"heal\": \"all\"`."},
         {"links", "In a fault without another action, the keys of `link` may "
                   "stand alone, or in `network`. `from` and `to` are then "
-                  "`\"all\"` by default."},
+                  "all nodes by default. A `type` may repeat what changes."},
         {"times of faults",
-         "`\"from\": \"2s\"` for `at`. Beside a constant `\"at\": \"2s\"`, "
+         "`\"from\": \"2s\"` for `at`, and `\"to\": \"5s\"` for `until`. "
+         "Beside a constant `\"at\": \"2s\"`, "
          "`\"until\": \"5s\"` for `\"for\": \"3s\"`. Beside `crash` or `stop`, "
          "`restart_after` for `for`."},
         {NULL, NULL},
