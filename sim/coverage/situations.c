@@ -156,9 +156,27 @@ const struct sim_write *situations__write(const struct sim_observation *seen)
     const struct sim_write *write = NULL;
     for (size_t i = 0; i < seen->outputs->count; i++) {
         const struct sim_output *output = &seen->outputs->items[i];
-        write = output->kind == SIM_OUTPUT_WRITE ? &output->write : write;
+        if (output->kind == SIM_OUTPUT_WRITE &&
+            (write == NULL || output->write.has_snapshot)) {
+            write = &output->write;
+        }
     }
     return write;
+}
+
+static void look_at_writes(struct sim_situations *situations,
+                           const struct sim_observation *seen)
+{
+    for (size_t i = 0; i < seen->outputs->count; i++) {
+        const struct sim_output *output = &seen->outputs->items[i];
+        if (output->kind != SIM_OUTPUT_WRITE) {
+            continue;
+        }
+        if (output->write.truncate_from > 0) {
+            situations__truncated(situations, seen, &output->write);
+        }
+        situations__written(situations, seen, &output->write);
+    }
 }
 
 static void look_at_append(struct sim_situations *situations,
@@ -271,11 +289,7 @@ static void look_at_outputs(struct sim_situations *situations,
                             const struct sim_observation *seen)
 {
     if (sim_observation_has(seen, SIM_OUTPUT_WRITE)) {
-        const struct sim_write *write = situations__write(seen);
-        if (write->truncate_from > 0) {
-            situations__truncated(situations, seen, write);
-        }
-        situations__written(situations, seen, write);
+        look_at_writes(situations, seen);
     }
     if (sim_observation_has(seen, SIM_OUTPUT_REJECTED)) {
         situations__rejected(situations, seen);
