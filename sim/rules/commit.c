@@ -193,8 +193,24 @@ bool rules__lacks_own_commit(const struct rule_step *s)
 
 /* --- followers ----------------------------------------------------------- */
 
+/* Returns whether the commit that the step shows may be one that the node made
+ * as leader in `record`: it hides its commits or its role, or the commit of its
+ * own entry has waited for its disk. */
+static bool may_have_led(const struct rule_step *s, uint32_t record)
+{
+    const struct sim_recorder *rec = s->rec;
+    if (!sim_rec_leads(rec, record)) {
+        bool hides_role = (s->machine->type->shows & SIM_SHOWS_ROLE) == 0;
+        return rec->n == 1 && (hides_commits(s) || hides_role);
+    }
+    return hides_commits(s) ||
+           (s->r->input == SIM_INPUT_WRITTEN &&
+            sim_rec_last_committed(rec, s->record).term ==
+                sim_rec_get(rec, record)->view.hard_state.term);
+}
+
 /* Returns whether the node commits more than any message since its start has
- * allowed. A node that hides commits may have made them as an unseen leader. */
+ * allowed. */
 static bool commits_beyond_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -217,7 +233,7 @@ static bool commits_beyond_request(const struct rule_step *s)
     for (uint32_t at = s->record; at != REC_NONE && best < index;) {
         const struct rec_record *r = sim_rec_get(rec, at);
         bool starts = r->kind == REC_START;
-        bool led = hides_commits(s) && (sim_rec_leads(rec, at) || rec->n == 1);
+        bool led = may_have_led(s, at);
         uint64_t end = r->view.commit_index;
         if (!starts) {
             end = led ? r->view.last.index : allowed_commit(rec, at);
