@@ -129,6 +129,39 @@ No rule covers the next two failures, but the violated check names an act of one
   called from tick_raft.c, in take_append
   called from tick_raft.c, in tick_receive
 
+## An entry that is skipped, or applied again, has its line (all)
+
+  $ example 's/raft->commit_index = index;/& raft->last_applied += index == 20;/'
+  $ build -g my_*.c && verdict | pick -o '^UNSAFE|out of order$|in apply_committed'
+  UNSAFE
+  out of order
+  in apply_committed
+  [1]
+  $ example 's/raft->voted_for = 0;/& raft->last_applied = 0;/'
+  $ build -g my_*.c && verdict | pick -o '^UNSAFE|out of order$|in apply_committed'
+  UNSAFE
+  out of order
+  in apply_committed
+  [1]
+
+## Correct code gets no line for what a start or another node has left out (all)
+
+  $ example '/.voted_for = voted_for,/d'
+  $ build -g my_*.c && verdict | unwrap | pick -o 'my_raft.c:|No line is named[^.]*'
+  No line is named, because the disk had what the node lost
+  [1]
+  $ example 's/^    raft->config.save_entry(/if (raft->role != LEADER) &/'
+  $ build -g my_*.c && verdict | unwrap | pick -o 'my_raft.c:|No line is named[^.]*'
+  No line is named, because the leader had sent entries that it had not saved
+  [1]
+
+A follower that does not save its entries has its line.
+
+  $ example 's/^    raft->config.save_entry(/if (raft->role == LEADER) &/'
+  $ build -g my_*.c && verdict | pick -o 'in on_append'
+  in on_append
+  [1]
+
 ## Code that the compiler has merged is traced to its own function (all)
 
   $ command -v clang >/dev/null || exit 80

@@ -7,6 +7,8 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   > }
   $ verdict() { raftsim test -j1 --runs required --stop-after 1 --no-shrink --node ./my.so "$@" 2>/dev/null; }
   $ play() { raftsim run "$@" --portable --rules --node ./my.so; }
+  $ outcome() { play "$@" | pick '^(FAILED|BROKEN|AS EXP)'; }
+  $ headline() { verdict --rules "$@" | pick -o '^(UNSAFE|deviates): .*|^PASSED' | sed 's/[0-9][0-9]*/N/g'; }
 
 ## init writes what help prints, and the bug is one line
 
@@ -92,6 +94,69 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   FAILED: monotonic_commit was violated (--node ./my.so)
   [1]
 
+## A leader may step down while its commit waits for its disk (all)
+
+  $ change my_raft.c '/^uint64_t raft_submit/,/^}/{/replicate/d
+  >   s/store_entry.*/raft_load(raft, raft->term, command, size); replicate(raft);\
+  >   raft->config.save_entry(raft->config.user, raft->last_index, raft->term, command, size);/}'
+  $ outcome swarm --seed 12
+  AS EXPECTED (--node ./my.so)
+
+It may not commit because it steps down.
+
+  $ change my_raft.c 's/.* Its timer was set for a heartbeat.*/& raft->commit_index = raft->last_index;/'
+  $ headline
+  UNSAFE: Node N commits more than the leader's request covers
+  [1]
+
+## A message between two saves waits only for the first (all)
+
+  $ first='s/^    switch ((enum raft_type)/save_vote(raft); &/'
+  $ change my_raft.c "$first; s/send_to(raft, candidate, reply);/& save_vote(raft);/"
+  $ headline
+  PASSED
+  $ change my_raft.c "$first; /voted_for = candidate/{n;d}; s/send_to(raft, candidate, reply);/& save_vote(raft);/"
+  $ outcome test/replication
+  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+  $ change my_raft.c "$first
+  >   s/^ *merge_entries(.*/reply.log_index = request->log_index + request->n_entries; send_to(raft, leader, reply); &/"
+  $ outcome test/replication
+  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+
+## An entry that is applied before its save does not wait for it (all)
+
+  $ change my_raft.c '/^uint64_t raft_submit/,/^}/{s/store_entry.*/raft_load(raft, raft->term, command, size);/
+  >   s/replicate.*/raft->config.save_entry(raft->config.user, raft->last_index, raft->term, command, size); &/}'
+  $ outcome test/single-node
+  FAILED: committed_on_quorum was violated (--node ./my.so)
+  [1]
+
+## Two saves are not atomic (all)
+
+  $ change my_raft.c 's/^    raft->config.save_vote(/&raft->config.user, 0, 0); &/'
+  $ outcome test/churn
+  FAILED: monotonic_term was violated (--node ./my.so)
+  [1]
+
+A library may save a new term before it clears its vote, and may save each entry twice.
+
+  $ change my_raft.c 's/^    raft->term\( = term\|++\);/& save_vote(raft);/; s/^    raft->config.save_entry(.*/& &/'
+  $ headline
+  PASSED
+
+## An adapter may hide its role, also on one node (all)
+
+  $ change my_node.c '/view->role/d; /view->leader/d
+  >   s/.timeout = timeout/&, .type.shows = SIM_SHOWS_HARD_STATE + SIM_SHOWS_COMMIT_INDEX/'
+  $ headline
+  PASSED
+  $ sed -i 's/2 . count >/2 * count + 2 >/' my_raft.c; build my_*.c
+  $ outcome test/churn
+  FAILED: durable_before_acknowledged was violated (--node ./my.so)
+  [1]
+
 ## The only voter still has to save its vote (all)
 
   $ change my_raft.c '/^static void campaign/,/^}/{/save_vote/d}'
@@ -107,6 +172,48 @@ The example in C, `raftsim init`, and adapters that are a struct sim_library.
   FAILED: durable_before_acknowledged was violated (--node ./my.so)
   [1]
 
+## A library that is told of finished writes may hold its messages back (all)
+
+Here a node's own vote and its own copy count too early, which cannot matter before its messages have left.
+
+  $ cat >more.c <<'END'
+  > static void transmit(void *node, uint32_t to, const struct raft_message *m);
+  > static struct { size_t first, end; struct { uint64_t write_id; uint32_t to; void *m; } items[1 << 16]; } held[10];
+  > #define HELD held[node->options.id]
+  > static void written(struct sim_adapter *node, uint64_t id) {
+  >   for (; HELD.first < HELD.end && HELD.items[HELD.first].write_id <= id; HELD.first++) {
+  >     transmit(node, HELD.items[HELD.first].to, HELD.items[HELD.first].m);
+  >   }
+  > }
+  > static void hold(void *user, uint32_t to, const struct raft_message *m) {
+  >   struct sim_adapter *node = user;
+  >   HELD.items[HELD.end].write_id = node->answers.last_write;
+  >   HELD.items[HELD.end].to = to;
+  >   HELD.items[HELD.end++].m = sim_answers_copy(m, m->size);
+  >   written(node, node->answers.last_durable);
+  > }
+  > END
+  $ change my_node.c '/library.h/r more.c
+  >   s/= transmit/= hold/; s/return raft;/HELD.first = HELD.end = 0; &/; s/.timeout = timeout/&, .written = written/'
+  $ outcome test/churn
+  AS EXPECTED (--node ./my.so)
+
+## A fixed cluster has snapshots (all)
+
+  $ snapshots() { sed "$1" ../tests/nodes/snapshot_library.c >s.c; build -O1 -Wall -Wextra -I.. s.c; }
+  $ snapshots ''
+  $ headline --runs 100
+  PASSED
+  $ snapshots 's/!has_entry(server.*term))/true)/'
+  $ headline
+  UNSAFE: Node N deletes a committed entry
+  [1]
+
+## An adapter with its own step() may use the names of sim/library.h
+
+  $ printf '#include "sim/answers.h"\nstruct sim_adapter { int a; };\nstruct sim_library { int b; };\n' >own.c
+  $ build own.c
+
 ## start() may campaign, and request() serves the features (all)
 
 This leader answers reads without asking whether it still leads.
@@ -118,7 +225,7 @@ This leader answers reads without asking whether it still leads.
   >   else sim_answers_reject(&node->answers, input->read.tag, SIM_NOT_LEADER, raft->leader);
   > }
   > END
-  $ change my_node.c '/answers.h/r more.c
+  $ change my_node.c '/library.h/r more.c
   >   s/.timeout = timeout/&, .start = timeout, .request = request, .type.features = SIM_FEATURE_READS/'
   $ play test/single-node --trace - | pick -o '^. *0.000000.*term 1' | sed -n 1p
   [ 0.000000] 1 campaigns in term 1
@@ -128,10 +235,26 @@ This leader answers reads without asking whether it still leads.
 
 ## A library may save its disk again while it is loaded (all)
 
-  $ raftsim init >/dev/null; build my_*.c
-  $ play test/crashes --json | members hash >before
-  $ change my_node.c 's/raft_load(.*/& sim_adapter_save_vote(node, entry->term, 0); sim_adapter_save_entry(node, i + 1, 1, "", 0);/'
-  $ play test/crashes --json | members hash | cmp - before
+  $ term='sim_adapter_save_vote(node, raft->term, 0);'
+  $ entry='sim_adapter_save_entry(node, i + 1, entry->term, entry->data, entry->size);'
+  $ change my_node.c "s/raft_load(.*/& $entry/; s/return raft;/$term sim_adapter_save_vote(node, raft->term, raft->voted_for); &/"
+  $ headline
+  PASSED
+
+What differs from the disk in the end counts.
+
+  $ change my_node.c "s/return raft;/$term &/"
+  $ play test/second-vote 2>&1 | unwrap | pick -o 'erases the saved vote' | uniq
+  erases the saved vote
+  [3]
+  $ change my_node.c 's/return raft;/sim_adapter_save_vote(node, 0, 0); &/'
+  $ outcome test/crashes
+  FAILED: monotonic_term was violated (--node ./my.so)
+  [1]
+  $ change my_node.c 's/raft_load(.*/& sim_adapter_save_entry(node, i + 1, entry->term, "", 0);/'
+  $ outcome test/crashes
+  FAILED: log_matching was violated (--node ./my.so)
+  [1]
 
 ## Mistakes of an adapter are named (all)
 
@@ -146,13 +269,10 @@ This leader answers reads without asking whether it still leads.
   receive() gets more from a message than its sender has put
   [3]
   $ mistake 's/return raft;/sim_adapter_save_vote(node, 9, 0); &/'
-  create() changes the disk; do that in start()
+  create() adds to the disk; do that in start()
   [3]
   $ mistake 's/raft_timeout(.*/sim_adapter_save_entry(node, 0, 1, "", 0);/'
   it saved entry 0, but the next one on its disk is 1
-  [3]
-  $ mistake 's/raft_timeout(.*/sim_adapter_apply(node, 2, 1, "", 0);/'
-  it applied entry 2, but the next one to apply is 1
   [3]
   $ mistake 's/.timeout = timeout/&, .type.features = SIM_FEATURE_READS/' test/reads
   its features need request()

@@ -36,6 +36,7 @@ ALLOWED_USERS = {
 PUBLIC = {
     "sim/answers.h": "sim/node",
     "sim/configuration.h": "sim/node",
+    "sim/library.h": "sim/node",
     "sim/node.h": "sim/node",
     "sim/simulation.h": "sim/run",
 }

@@ -2,7 +2,7 @@
 // messages are structs.
 #include <vector>
 
-#include "sim/answers.h"
+#include "sim/library.h"
 
 extern "C" {
 #include "tick_raft.h"

@@ -25,7 +25,8 @@ bool symbols_is_of_system(const char *path)
         "/usr/src/rustc",    "/library/core/",    "/library/std/",
         "/library/alloc/",   "/usr/share/go-",    "/usr/local/go/",
         "/raftsim/native.h", "/sim/answers.h",    "/sim/configuration.h",
-        "/sim/node.h",       "/include/raftsim/", "/native/native.h"};
+        "/sim/node.h",       "/include/raftsim/", "/native/native.h",
+        "/sim/library.h"};
     for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
         if (strncmp(path, beginnings[i], strlen(beginnings[i])) == 0) {
             return true;

@@ -31,6 +31,7 @@ Test(names, the_users_files_are_not_the_systems)
     cr_expect(symbols_is_of_system("/lib/x86_64-linux-gnu/libc.so.6"));
     cr_expect(symbols_is_of_system("/usr/include/c++/12/vector"));
     cr_expect(symbols_is_of_system("/src/raftsim/sim/answers.h"));
+    cr_expect(symbols_is_of_system("/src/raftsim/sim/library.h"));
     cr_expect_not(symbols_is_of_system("/libraft/src/raft.c"));
     cr_expect_not(symbols_is_of_system("/home/a/lib/raft.c"));
 }

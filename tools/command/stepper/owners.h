@@ -12,7 +12,7 @@ enum owner {
     /* The system, a language's runtime, or a generator of code. What such code
      * does counts for its caller. */
     OWNER_NONE,
-    OWNER_RAFTSIM, /* A function of sim/answers.h. */
+    OWNER_RAFTSIM, /* A function of sim/library.h or sim/answers.h. */
     OWNER_ADAPTER,
     OWNER_LIBRARY,
     OWNER_UNKNOWN, /* There is no debug information. */

@@ -39,7 +39,7 @@ static enum exit_code print_include_folder(void)
         folder = self_installed(RAFTSIM_INCLUDE_DIRECTORY);
     }
 
-    char *header = sim_format("%s/sim/answers.h", folder);
+    char *header = sim_format("%s/sim/library.h", folder);
     bool is_there = access(header, R_OK) == 0;
     if (is_there) {
         puts(folder);

@@ -83,7 +83,7 @@ static const struct help_line writing_an_adapter[] = {
      NULL},
     {NULL, "It links with nothing, and needs only these headers:"},
     {"sim/node.h", "the interface, and the contract that the simulator checks"},
-    {"sim/answers.h", "implements that interface, given six short functions "
+    {"sim/library.h", "implements that interface, given six short functions "
                       "that call your library"},
     {NULL, "'raftsim init' writes a small Raft with its adapter, and 'raftsim "
            "help adapters' describes how to connect your own."},
