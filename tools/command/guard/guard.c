@@ -12,6 +12,7 @@
 #include <stdio_ext.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -308,7 +309,11 @@ static void listen_to_all(void)
     if (thread.signal_stack != NULL) {
         return;
     }
-    thread.signal_stack = sim_realloc(NULL, SIGNAL_STACK_BYTES, 1);
+    thread.signal_stack = mmap(NULL, SIGNAL_STACK_BYTES, PROT_READ | PROT_WRITE,
+                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_STACK, -1, 0);
+    if (thread.signal_stack == MAP_FAILED) {
+        sim_out_of_memory();
+    }
     sigaltstack(
         &(stack_t){.ss_sp = thread.signal_stack, .ss_size = SIGNAL_STACK_BYTES},
         NULL);
@@ -442,7 +447,7 @@ void guard_confine_to_thread(struct child_end *end, _Atomic bool *has_ended)
 void guard_leave_thread(void)
 {
     sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
-    free(thread.signal_stack);
+    munmap(thread.signal_stack, SIGNAL_STACK_BYTES);
 }
 
 void guard_recover(void)
