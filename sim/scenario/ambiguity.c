@@ -8,7 +8,7 @@
 #include "sim/scenario/reader.h"
 #include "sim/scenario/spellings.h"
 
-const char scenario__moment_or_window[] =
+const char scenario__instant_or_window[] =
     "this could mean a random moment, as in \"at\": \"1s..3s\", or the whole "
     "time between, as in \"at\": \"1s\", \"for\": \"2s\"";
 const char scenario__percent_or_always[] =
@@ -56,7 +56,7 @@ const char *scenario__ambiguity(struct draft *draft, struct draft_value *value,
         return scenario__percent_or_always;
     }
     if (is_same(row->name, "at") && has_several) {
-        return scenario__moment_or_window;
+        return scenario__instant_or_window;
     }
     if (is_same(row->name, "isolate") &&
         (has_several || (sim_selector_is_plural(word.text) && !is_all))) {

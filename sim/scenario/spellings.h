@@ -75,7 +75,7 @@ void scenario__normalize_value(struct draft *draft, struct draft_value *value,
 const char *scenario__ambiguity(struct draft *draft, struct draft_value *value,
                                 const struct sim_key *row);
 
-extern const char scenario__moment_or_window[], scenario__percent_or_always[],
+extern const char scenario__instant_or_window[], scenario__percent_or_always[],
     scenario__node_or_count[];
 
 /* Turns a number, a pair of numbers or {"min": 1, "max": 5} into milliseconds.

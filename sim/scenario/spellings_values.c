@@ -139,7 +139,7 @@ static void normalize_range(struct draft *draft, struct draft_value *value,
     }
 
     if (!has_dots && type == sim_key_find("faults.at")->type) {
-        value->error = scenario__moment_or_window;
+        value->error = scenario__instant_or_window;
         return;
     }
 
