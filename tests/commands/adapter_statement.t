@@ -238,3 +238,15 @@ A follower that does not save its entries has its line.
   $ raftsim explain ../scenarios/etcd/lease-too-long.json --node etcd | statement | pick -o 'lets a read through|in raft.stepLeader'
   lets a read through
   in raft.stepLeader
+
+## The adapter of a system's library is not taken for that library (all)
+
+  $ [ -z "$(left_out libraft)" ] || exit 80
+  $ strip -g ../build/tools/nodes/libraft.so -o stripped.so
+  $ raftsim explain swarm --seed 12 --portable --node ./stripped.so >out; grep -q 'Guilty step' out || exit 80
+  $ grep -c 'In the source' out
+  0
+  [1]
+  $ raftsim explain swarm --seed 12 --portable --node libraft | grep -c 'In the source'
+  0
+  [1]

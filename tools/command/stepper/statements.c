@@ -275,6 +275,17 @@ static void add_instruction(struct statements *list, size_t position,
     }
 }
 
+/* Returns whether the adapter may have called a library of the system, which
+ * calls back here. That one is then the Raft, and its code was not recorded. */
+static bool shows_raft_outside(const struct walk *walk, size_t position,
+                               const struct context *before)
+{
+    const struct instruction *at = &walk->instructions->items[position];
+    return position > 0 && at->arrival == ARRIVAL_FROM_OUTSIDE &&
+           at->stack_pointer < at[-1].stack_pointer &&
+           (before->layer == LAYER_ADAPTER || walk->statements.is_undivided);
+}
+
 struct statements statements_of(const struct instructions *instructions)
 {
     size_t count = instructions->count;
@@ -285,6 +296,10 @@ struct statements statements_of(const struct instructions *instructions)
 
     struct context context = {.layer = LAYER_RAFTSIM};
     for (size_t i = 0; i < count; i++) {
+        if (shows_raft_outside(&walk, i, &context)) {
+            walk.statements.count = 0;
+            break;
+        }
         leave_calls(&walk, i);
         if (begins_call(&walk, i)) {
             SIM_PUSH(walk.calls, walk.depth, walk.capacity,
