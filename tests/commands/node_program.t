@@ -14,7 +14,7 @@ This is the interpreter itself, since a wrapper of it takes long to start.
 ## The template elects and commits (all)
 
   $ scenario '"faults": [{"at": "400ms", "crash": "leader", "for": "200ms"}]' >y.json
-  $ run y.json --double-check 1 --node "$(interpreter) $template" |
+  $ run y.json --details --double-check 1 --node "$(interpreter) $template" |
   > pick -o '.*elected.*|.*twice.*|.*Durable before Acknowledged \(paper, Figure 2\)|AS EXPECTED'
   leaders 2 elected, highest term 2
   double check run twice, identical in every step

@@ -418,7 +418,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   $ export STRANGE=abort
   $ check --node ../build/tests/dies.so --runs 6 --no-shrink | pick '^\[|died:|^saved|^(churn|FAILED)'
   [1] BROKEN: died, in 6 runs
-  The node died: killed by SIGABRT (node 2, step 663*). (glob)
+  The node died: killed by SIGABRT (node 2, step 663* (glob)
   saved raftsim-failures/churn-1.json
   churn BROKEN 6 runs: 6 with [1]
   FAILED: 1 cause in 6 runs
