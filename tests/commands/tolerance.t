@@ -16,7 +16,7 @@ builds the toy Raft in that way.
 `found NODE` prints the first failure within the floor, which has at most 58 runs here, and its topic.
 
   $ found() {
-  >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink -j 1 -qv 2>errors |
+  >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink --max-wall-time 10m -j 1 -qv 2>errors |
   >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]+' | xargs
   > }
 
@@ -122,7 +122,7 @@ builds the toy Raft in that way.
 ## The failure names the fault, and can be explained and shrunk (all)
 
   $ toy "$needs_all"
-  $ raftsim test --node ./toy.so --runs 10 -qv >out
+  $ raftsim test --node ./toy.so --runs 10 --max-wall-time 10m -qv >out
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority

@@ -41,10 +41,10 @@ const struct option_row plan_rows[] = {
      .value = "TIME",
      .type = &option_duration,
      .offset = offsetof(struct plan, silence_us),
-     .help = "Treat a run that takes longer than TIME, "
-             "not counting waits for a busy machine, as hung, "
-             "and kill its worker (default: 30s, but 5s in the topics of "
-             "'raftsim test'; 10m if the node is a program)."},
+     .help =
+         "Treat a run that takes longer than TIME, "
+         "not counting waits for a busy machine, as hung, "
+         "and kill its worker (default: 30s; 10m if the node is a program)."},
     {.name = "max-memory",
      .value = "SIZE",
      .type = &option_size,

@@ -67,7 +67,6 @@ static void run_further_seeds(struct test *test)
         test->verdict.pairs.runs_for_all = schedule.runs_for_pairs;
     }
     /* Swarms have long runs. */
-    stage.plan.silence_us = test->workers.silence_us;
     stage.plan.shards = test->budget.runs == 0 ? test->budget.shards : 0;
     add_slices(&stage, &schedule, 0);
     test_stage_run(&stage);

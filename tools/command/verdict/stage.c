@@ -6,12 +6,8 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
-
-/* A worker that is silent this long has hung, unless nodes are processes. */
-#define TOPIC_SILENCE_US UINT64_C(5000000)
 
 /* The time is divided into this many parts. The search leaves one of them, two
  * more for the evidence of each finding, and three for each follow-up. */
@@ -330,10 +326,6 @@ struct test_stage test_stage_new(struct test *test, bool is_required)
     stage.plan.hang_ends_batch = true;
     stage.plan.progress = PLAN_QUIET;
     stage.plan.shards = 0;
-    if (stage.plan.silence_us == 0 && !program_is_type(test->type)) {
-        stage.plan.silence_us =
-            sim_max(TOPIC_SILENCE_US, watchdog_step_limit_us(0));
-    }
     return stage;
 }
 
