@@ -218,6 +218,9 @@ void libraft_version_run_callbacks(struct libraft *self);
 /* The last entry of its log, as far as it is written, or being written. */
 uint64_t libraft_version_last(const struct libraft *self);
 
+/* Its commit index, as far as that is about the log that is written. */
+uint64_t libraft_version_commit_index(const struct libraft *self);
+
 /* Before a message is sent. */
 void libraft_version_send(const struct libraft *self,
                           struct raft_message *message);

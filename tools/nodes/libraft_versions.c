@@ -56,6 +56,19 @@ uint64_t libraft_version_last(const struct libraft *self)
                : raft_last_index((struct raft *)&self->raft);
 }
 
+/* A heartbeat can commit that waiting snapshot, which says nothing about the
+ * old log unless libraft applies it. An index beyond the snapshot is wrong for
+ * either log, so it is shown. */
+uint64_t libraft_version_commit_index(const struct libraft *self)
+{
+    const struct raft *raft = &self->raft;
+    bool is_of_snapshot =
+        raft->legacy.snapshot_pending != NULL &&
+        raft->commit_index > raft->last_applied &&
+        raft->commit_index <= raft_last_index((struct raft *)raft);
+    return is_of_snapshot ? raft->last_applied : raft->commit_index;
+}
+
 /* An answer to the leader of an older term has an uninitialized last_log_index,
  * which would keep a run from repeating. */
 void libraft_version_send(const struct libraft *self,
@@ -92,6 +105,11 @@ void libraft_version_run_callbacks(struct libraft *self)
 uint64_t libraft_version_last(const struct libraft *self)
 {
     return raft_last_index((struct raft *)&self->raft);
+}
+
+uint64_t libraft_version_commit_index(const struct libraft *self)
+{
+    return self->raft.commit_index;
 }
 
 void libraft_version_send(const struct libraft *self,

@@ -1,0 +1,17 @@
+libraft as a node, in the version that is installed.
+
+  $ [ -z "$(left_out libraft)" ] || exit 80
+
+## A leader's snapshot may be committed while it waits for the node's own (all)
+
+Node 3's disk hangs while it stores a snapshot. With 0.22, the leader's snapshot and a heartbeat arrive meanwhile.
+
+  $ cat >behind.json <<END
+  > {"nodes": 3, "duration": "1500ms", "workload": {"clients": 1, "rate": "50/s"},
+  >  "expect": {"progress_within": "never"},
+  >  "faults": [{"at": "0s", "clock": {"nodes": 1, "jump": "400ms"}},
+  >   {"at": "500ms", "disk": {"nodes": 3, "hangs": true}}, {"at": "600ms", "compact": 3},
+  >   {"at": "750ms", "isolate": 3, "for": "200ms"}, {"at": "850ms", "compact": 1}]}
+  > END
+  $ raftsim run behind.json --seed 2 --node libraft | pick -o '^AS EXPECTED'
+  AS EXPECTED
