@@ -33,7 +33,7 @@ static const struct help_line description[] = {
     {"libraft",
      "such an adapter, for libraft " LIBRAFT_VERSIONS NO_LIBRAFT_NOTE},
     {"etcd",
-     "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD_NOTE},
+     "such an adapter, for etcd's Raft library 3.4 to 3.7, in Go" NO_ETCD_NOTE},
     {"hashicorp", "hashicorp/raft, if Go and that library are installed"},
     {"pysyncobj", "PySyncObj, if that library is installed"},
     {"etcd-server, consul, nomad, nats-server, ovsdb-server, dqlite-demo",

@@ -10,7 +10,6 @@ import (
 	"unsafe" // go:linkname
 
 	"go.etcd.io/etcd/raft"
-	"go.etcd.io/etcd/raft/raftpb"
 	"go.etcd.io/etcd/raft/tracker"
 )
 
@@ -40,4 +39,4 @@ func (n *node) lastIndex() (last uint64) {
 	return last
 }
 
-func setSnapshot(message *raftpb.Message, snapshot raftpb.Snapshot) { message.Snapshot = snapshot }
+func setSnapshot(message *Message, snapshot Snapshot) { message.Snapshot = snapshot }

@@ -8,7 +8,7 @@
 //	members.go   changes of the members
 //	requests.go  commands, reads and transfers
 //	snapshots.go snapshots and log compaction
-//	*_3_6.go     what differs between versions of the library
+//	*_3_?.go     what differs between versions of the library
 package main
 
 /*

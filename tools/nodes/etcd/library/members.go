@@ -17,7 +17,7 @@ import (
 // membership is a configuration, with the position of the entry that introduced it.
 type membership struct {
 	position C.struct_sim_position
-	state    raftpb.ConfState
+	state    ConfState
 }
 
 func (n *node) isOldOrNewVoter() bool {
@@ -26,7 +26,7 @@ func (n *node) isOldOrNewVoter() bool {
 }
 
 // setMembers adopts the configuration of the entry at the log position `at`.
-func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
+func (n *node) setMembers(at C.struct_sim_position, state ConfState) {
 	n.members = append(n.members, membership{at, state})
 	n.storage.members = state
 	n.out.view.configuration = at
@@ -34,7 +34,7 @@ func (n *node) setMembers(at C.struct_sim_position, state raftpb.ConfState) {
 }
 
 // publishMembers publishes the members to raftsim's checks.
-func (n *node) publishMembers(state raftpb.ConfState) {
+func (n *node) publishMembers(state ConfState) {
 	members := &n.out.members
 	*members = C.struct_sim_configuration{}
 	addToSet(&members.voters, state.Voters)
@@ -44,9 +44,9 @@ func (n *node) publishMembers(state raftpb.ConfState) {
 }
 
 // libraryMembers returns the members as the library has them, which can differ from a restored snapshot's.
-func (n *node) libraryMembers() raftpb.ConfState {
+func (n *node) libraryMembers() ConfState {
 	config := n.raft.Status().Config
-	return raftpb.ConfState{
+	return ConfState{
 		Voters:         config.Voters[0].Slice(),
 		VotersOutgoing: config.Voters[1].Slice(),
 		Learners:       quorum.MajorityConfig(config.Learners).Slice(),
@@ -64,7 +64,7 @@ func (n *node) membersAt(index uint64) *membership {
 }
 
 // changeMembers applies a committed configuration entry.
-func (n *node) changeMembers(entry *raftpb.Entry) {
+func (n *node) changeMembers(entry *Entry) {
 	if entry.Index > 1 {
 		n.setMembers(position(entry.Term, entry.Index), *n.raft.ApplyConfChange(decodeChange(entry)))
 	} else if len(n.storage.members.Voters) == 0 {
@@ -72,24 +72,24 @@ func (n *node) changeMembers(entry *raftpb.Entry) {
 	}
 }
 
-func decodeChange(entry *raftpb.Entry) (change raftpb.ConfChangeV2) {
+func decodeChange(entry *Entry) (change ConfChangeV2) {
 	must(change.Unmarshal(entry.Data))
 	return change
 }
 
 // firstMembers returns a new cluster's members, from the context of its first entry, which changes nothing.
-func firstMembers(entry *raftpb.Entry) (members raftpb.ConfState) {
+func firstMembers(entry *Entry) (members ConfState) {
 	must(members.Unmarshal(decodeChange(entry).Context))
 	return members
 }
 
 // addFirstMembers gives the first members, one by one, to a server that has joined later.
-func (n *node) addFirstMembers(members raftpb.ConfState) {
+func (n *node) addFirstMembers(members ConfState) {
 	for _, id := range members.Voters {
-		n.raft.ApplyConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: id})
+		n.raft.ApplyConfChange(ConfChangeV2{Changes: []ConfChangeSingle{{Type: raftpb.ConfChangeAddNode, NodeID: id}}})
 	}
 	for _, id := range members.Learners {
-		n.raft.ApplyConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddLearnerNode, NodeID: id})
+		n.raft.ApplyConfChange(ConfChangeV2{Changes: []ConfChangeSingle{{Type: raftpb.ConfChangeAddLearnerNode, NodeID: id}}})
 	}
 	n.setMembers(position(1, 1), members)
 }
@@ -98,7 +98,7 @@ func (n *node) addFirstMembers(members raftpb.ConfState) {
 
 // change proposes a joint configuration, or only the first single-server change toward the requested members.
 func (n *node) change(input *C.struct_etcd_input) {
-	wanted := raftpb.ConfState{
+	wanted := ConfState{
 		Voters:   idsOf(&input.members.voters),
 		Learners: idsOf(&input.members.learners),
 	}
@@ -127,8 +127,8 @@ func (n *node) change(input *C.struct_etcd_input) {
 }
 
 // membersAfter returns the members after one change.
-func membersAfter(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.ConfState {
-	next := raftpb.ConfState{
+func membersAfter(now *ConfState, change ConfChangeSingle) ConfState {
+	next := ConfState{
 		Voters:   withoutID(now.Voters, change.NodeID),
 		Learners: withoutID(now.Learners, change.NodeID),
 	}
@@ -142,11 +142,11 @@ func membersAfter(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.
 
 // proposeChange proposes changes that lead to `members`, and reports whether the library has appended them.
 func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
-	changes []raftpb.ConfChangeSingle, members raftpb.ConfState) bool {
+	changes []ConfChangeSingle, members ConfState) bool {
 	context, err := members.Marshal()
 	must(err)
 	dropped := n.pendingChange() > n.lastIndex()
-	err = n.raft.ProposeConfChange(raftpb.ConfChangeV2{
+	err = n.raft.ProposeConfChange(ConfChangeV2{
 		Transition: transition, Changes: changes, Context: context})
 	return err == nil && !dropped
 }
@@ -165,10 +165,10 @@ func (n *node) isChanging() bool {
 	return pending > n.raft.BasicStatus().Applied && pending <= n.lastIndex()
 }
 
-func (n *node) changesBetween(now, wanted *raftpb.ConfState) (changes []raftpb.ConfChangeSingle) {
+func (n *node) changesBetween(now, wanted *ConfState) (changes []ConfChangeSingle) {
 	for id := uint64(1); id <= uint64(n.nNodes); id++ {
 		votes, learns := contains(now.Voters, id), contains(now.Learners, id)
-		change := raftpb.ConfChangeSingle{NodeID: id}
+		change := ConfChangeSingle{NodeID: id}
 		switch {
 		case contains(wanted.Voters, id) && !votes:
 			change.Type = raftpb.ConfChangeAddNode
@@ -185,8 +185,8 @@ func (n *node) changesBetween(now, wanted *raftpb.ConfState) (changes []raftpb.C
 }
 
 // enterJoint returns the joint configuration. An old voter becomes a learner only later.
-func enterJoint(now, wanted *raftpb.ConfState) raftpb.ConfState {
-	joint := raftpb.ConfState{Voters: wanted.Voters, VotersOutgoing: now.Voters}
+func enterJoint(now, wanted *ConfState) ConfState {
+	joint := ConfState{Voters: wanted.Voters, VotersOutgoing: now.Voters}
 	for _, id := range wanted.Learners {
 		if contains(now.Voters, id) {
 			joint.LearnersNext = append(joint.LearnersNext, id)
@@ -203,14 +203,14 @@ func (n *node) leaveJoint() {
 	if len(now.VotersOutgoing) == 0 || !n.leads() || n.isChanging() {
 		return
 	}
-	n.proposeChange(raftpb.ConfChangeTransitionAuto, nil, raftpb.ConfState{
+	n.proposeChange(raftpb.ConfChangeTransitionAuto, nil, ConfState{
 		Voters:   now.Voters,
 		Learners: append(append([]uint64(nil), now.Learners...), now.LearnersNext...),
 	})
 }
 
 // areCaughtUp reports whether all new voters are learners with nine tenths of the log, as etcd requires.
-func (n *node) areCaughtUp(changes []raftpb.ConfChangeSingle) bool {
+func (n *node) areCaughtUp(changes []ConfChangeSingle) bool {
 	last := n.lastIndex()
 	ready := true
 	for _, change := range changes {

@@ -22,7 +22,7 @@ type node struct {
 	answers *C.struct_sim_answers  // the outputs for the current input
 	config  raft.Config            // the library's settings
 	storage *disk                  // the durable log, hard state and members, which the library reads
-	raft    *raft.RawNode          // the library's instance for this node
+	raft    *RawNode               // the library's instance for this node
 	random  *rand.Rand             // draws the election timeouts
 
 	tickUs          uint64 // the duration of a tick, in microseconds
@@ -91,7 +91,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 
 // load fills the storage from the image of the disk.
 func (n *node) load(image *C.struct_sim_image) {
-	n.storage = &disk{MemoryStorage: raft.NewMemoryStorage()}
+	n.storage = &disk{MemoryStorage: newMemoryStorage()}
 	snapshot := &image.snapshot
 	start := uint64(snapshot.position.index)
 	n.commit = start
@@ -107,7 +107,7 @@ func (n *node) load(image *C.struct_sim_image) {
 		}
 	}
 	last, _ := n.storage.LastIndex()
-	state := raftpb.HardState{
+	state := HardState{
 		Term: uint64(image.hard_state.term),
 		Vote: uint64(image.hard_state.vote),
 	}
@@ -121,11 +121,11 @@ func (n *node) load(image *C.struct_sim_image) {
 	view.snapshot = snapshot.position
 }
 
-func logEntriesOf(image *C.struct_sim_image) []raftpb.Entry {
+func logEntriesOf(image *C.struct_sim_image) []Entry {
 	items := unsafe.Slice(image.entries, int(image.n_entries))
-	entries := make([]raftpb.Entry, len(items))
+	entries := make([]Entry, len(items))
 	for i := range items {
-		entries[i] = raftpb.Entry{
+		entries[i] = Entry{
 			Index: uint64(image.first_index) + uint64(i),
 			Term:  uint64(items[i].term),
 			Type:  raftpb.EntryNormal,
@@ -154,9 +154,8 @@ func (n *node) start(commit uint64) {
 func (n *node) boot() {
 	var err error
 	useRandomSource(n.random)
-	n.config.Storage = n.storage
 	n.config.Applied = uint64(n.out.view.last_applied)
-	n.raft, err = raft.NewRawNode(&n.config)
+	n.raft, err = newRawNode(&n.config, n.storage)
 	must(err)
 	n.ready = nil
 	n.out.view.role, n.out.view.leader = C.SIM_FOLLOWER, C.SIM_NONE
@@ -177,7 +176,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 			n.tick()
 		}
 	case C.SIM_INPUT_MESSAGE:
-		var message raftpb.Message
+		var message Message
 		must(message.Unmarshal(bytesOf(input)))
 		n.raft.Step(message) // an error means an unknown sender, which is ignored
 		if message.From == n.raft.BasicStatus().Lead {

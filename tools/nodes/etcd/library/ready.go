@@ -15,23 +15,25 @@ import (
 // disk is the library's Storage, and holds only durable data. The members are those of
 // the last entry that was applied: the library asks for them when it starts.
 type disk struct {
-	*raft.MemoryStorage
-	members raftpb.ConfState
+	*MemoryStorage
+	members ConfState
 }
 
-func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
+func (d *disk) InitialState() (HardState, ConfState, error) {
 	state, _, err := d.MemoryStorage.InitialState()
 	return state, d.members, err
 }
 
 // pendingReady is a Ready, with what is needed to finish it after its write.
 type pendingReady struct {
-	raft.Ready
-	state          raftpb.HardState // the library's term, vote and commit index when it made the Ready
-	awaitedWrite   uint64           // the ID of the write that must be durable first, or 0
-	delaysMessages bool             // whether the Ready's messages wait for a second write, of the commit index
-	isSoleVoter    bool             // whether the node leads by its own vote, which this Ready writes
+	Ready
+	state          HardState // the library's term, vote and commit index when it made the Ready
+	awaitedWrite   uint64    // the ID of the write that must be durable first, or 0
+	delaysMessages bool      // whether the Ready's messages wait for a second write, of the commit index
+	isSoleVoter    bool      // whether the node leads by its own vote, which this Ready writes
 }
+
+func (p *pendingReady) hasSnapshot() bool { return p.Snapshot.Metadata.Index > 0 }
 
 // handleReadies handles one Ready after the other, until one of them waits for the disk. The
 // library goes on taking messages and commands meanwhile, as it does behind its own Node.
@@ -51,7 +53,7 @@ func (n *node) handleReadies() {
 func (n *node) beginReady() {
 	ready := n.ready
 	n.publishReady()
-	if ready.MustSync || !raft.IsEmptySnap(ready.Snapshot) {
+	if ready.MustSync || ready.hasSnapshot() {
 		n.write()
 		ready.awaitedWrite = uint64(n.answers.last_write)
 		ready.delaysMessages = ready.changesMembers()
@@ -67,7 +69,7 @@ func (n *node) beginReady() {
 // write issues one disk write with the Ready's hard state, snapshot and entries.
 func (n *node) write() {
 	ready := n.ready
-	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
+	hasSnapshot := ready.hasSnapshot()
 	commit := ready.state.Commit
 	// A crash may leave the hard state and not what comes with it.
 	if hasSnapshot {
@@ -148,7 +150,7 @@ func (n *node) finishReady() {
 	if n.waitsForCommit() {
 		return
 	}
-	if !raft.IsEmptySnap(ready.Snapshot) {
+	if ready.hasSnapshot() {
 		n.keepSnapshot(ready.Snapshot)
 		n.publishMembers(n.libraryMembers())
 		n.restore()
@@ -183,7 +185,7 @@ func (n *node) waitsForCommit() bool {
 }
 
 // apply applies a committed entry: to the members if it changes them, and to the state machine.
-func (n *node) apply(entry *raftpb.Entry) {
+func (n *node) apply(entry *Entry) {
 	if entry.Type != raftpb.EntryNormal {
 		n.changeMembers(entry)
 	}
@@ -238,7 +240,7 @@ func position(term, index uint64) C.struct_sim_position {
 	return C.struct_sim_position{term: C.uint64_t(term), index: C.uint64_t(index)}
 }
 
-func simEntryKind(entry *raftpb.Entry) uint32 {
+func simEntryKind(entry *Entry) uint32 {
 	switch {
 	case entry.Type != raftpb.EntryNormal:
 		return C.SIM_ENTRY_CONFIGURATION

@@ -66,10 +66,10 @@ func (n *node) transfer(input *C.struct_etcd_input) {
 // --- reads -------------------------------------------------------------------
 
 type pendingRead struct {
-	context string           // identifies the read to the library
-	tag     C.uint64_t       // identifies the request to raftsim
-	status  raft.BasicStatus // the library's term and leader when the read was requested
-	tick    uint64           // the node's count of clock ticks when the read was requested
+	context string      // identifies the read to the library
+	tag     C.uint64_t  // identifies the request to raftsim
+	status  BasicStatus // the library's term and leader when the read was requested
+	tick    uint64      // the node's count of clock ticks when the read was requested
 }
 
 // read asks the leader for a read index. The answer comes with a Ready, or never.
@@ -114,7 +114,7 @@ func (n *node) rejectReads(isLost func(each *pendingRead) bool) {
 }
 
 // rejectStaleReads rejects the reads that were requested under another term or leader than `now` has.
-func (n *node) rejectStaleReads(now raft.BasicStatus) {
+func (n *node) rejectStaleReads(now BasicStatus) {
 	n.rejectReads(func(each *pendingRead) bool { return each.status.Term != now.Term || each.status.Lead != now.Lead })
 }
 

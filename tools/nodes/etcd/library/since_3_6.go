@@ -8,8 +8,6 @@ import (
 	secure "crypto/rand"
 	"math/rand"
 	"reflect"
-
-	"go.etcd.io/etcd/raft/raftpb"
 )
 
 // useRandomSource replaces crypto/rand, from which the library draws election timeouts.
@@ -22,4 +20,4 @@ func (n *node) lastIndex() uint64 {
 	return unstable.FieldByName("offset").Uint() + uint64(unstable.FieldByName("entries").Len()) - 1
 }
 
-func setSnapshot(message *raftpb.Message, snapshot raftpb.Snapshot) { message.Snapshot = &snapshot }
+func setSnapshot(message *Message, snapshot Snapshot) { message.Snapshot = &snapshot }

@@ -10,7 +10,6 @@ import (
 	"unsafe"
 
 	"go.etcd.io/etcd/raft"
-	"go.etcd.io/etcd/raft/raftpb"
 )
 
 // The election timeouts after which a snapshot without a reply counts as lost, as in etcd's own transport.
@@ -26,12 +25,12 @@ func decodePosition(data []byte) C.struct_sim_position {
 }
 
 // loadSnapshot converts a snapshot on raftsim's disk to the library's form.
-func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
+func loadSnapshot(from *C.struct_sim_snapshot) Snapshot {
 	meta := C.GoBytes(unsafe.Pointer(from.meta), C.int(from.meta_size))
 	image := C.GoBytes(unsafe.Pointer(from.image), C.int(from.image_size))
-	snapshot := raftpb.Snapshot{
+	snapshot := Snapshot{
 		Data: append(meta[:positionSize:positionSize], image...),
-		Metadata: raftpb.SnapshotMetadata{
+		Metadata: SnapshotMetadata{
 			Index: uint64(from.position.index),
 			Term:  uint64(from.position.term),
 		},
@@ -41,7 +40,7 @@ func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
 }
 
 // writeSnapshot writes a snapshot, and drops the log before an index, or all of it for 0.
-func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
+func (n *node) writeSnapshot(snapshot *Snapshot, dropBefore uint64) {
 	members, err := snapshot.Metadata.ConfState.Marshal()
 	must(err)
 	at := snapshot.Data[:positionSize:positionSize]
@@ -54,7 +53,7 @@ func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 }
 
 // keepSnapshot installs a durable snapshot that is ahead of the state machine.
-func (n *node) keepSnapshot(snapshot raftpb.Snapshot) {
+func (n *node) keepSnapshot(snapshot Snapshot) {
 	n.storage.ApplySnapshot(snapshot)
 	n.members = nil
 	n.setMembers(decodePosition(snapshot.Data), snapshot.Metadata.ConfState)
@@ -72,19 +71,19 @@ func (n *node) restore() {
 	n.out.view.last_applied = C.uint64_t(metadata.Index)
 }
 
-func buildSnapshot(term, index uint64, members *membership, image []byte) raftpb.Snapshot {
+func buildSnapshot(term, index uint64, members *membership, image []byte) Snapshot {
 	data := make([]byte, positionSize, positionSize+len(image))
 	binary.LittleEndian.PutUint64(data, uint64(members.position.term))
 	binary.LittleEndian.PutUint64(data[8:], uint64(members.position.index))
-	return raftpb.Snapshot{
+	return Snapshot{
 		Data:     append(data, image...),
-		Metadata: raftpb.SnapshotMetadata{Index: index, Term: term, ConfState: members.state},
+		Metadata: SnapshotMetadata{Index: index, Term: term, ConfState: members.state},
 	}
 }
 
 // currentSnapshot returns a new snapshot to send, as etcd does. The one on the disk may be
 // from before its receiver was a member, and the library would then ignore it.
-func (n *node) currentSnapshot() raftpb.Snapshot {
+func (n *node) currentSnapshot() Snapshot {
 	index := uint64(n.out.view.last_applied)
 	term, err := n.storage.Term(index)
 	must(err)
@@ -100,7 +99,7 @@ func (n *node) currentSnapshot() raftpb.Snapshot {
 
 // ownSnapshot is a snapshot that this node has taken, and that is not yet durable.
 type ownSnapshot struct {
-	raftpb.Snapshot
+	Snapshot
 	keepFrom     uint64 // the first log index to keep
 	awaitedWrite uint64 // the ID of the write that makes it durable
 }
