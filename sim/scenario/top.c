@@ -173,7 +173,8 @@ static const struct sim_key top_keys[] = {
      .max = UINT32_MAX, .default_text = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "
              "that `raftsim shrink` made this file on. If raftsim cannot "
-             "simulate that version, it says that a pass proves little."},
+             "simulate that version, it says that a pass proves little. The "
+             "adapters for etcd and libraft also run as in that version."},
     {"compose", &compose, .default_text = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "

@@ -33,7 +33,7 @@ is held against it. What it does wrong is.
   [1]
   $ for name in leader-crash power-loss add-server snapshot-install transfer \
   >     reads-from-followers swap-all-members; do
-  >   run $name --rules | tail -n 3
+  >   run $name --rules --seed 2 | tail -n 3
   > done | grep -c 'AS EXPECTED'
   7
   $ run nodes-9-churn --rules | pick -o 'at once, though no majority has answered'
@@ -56,7 +56,7 @@ See scenarios/etcd/README.md.
   $ needs_etcd
   $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
   $ run etcd/snapshot-ignored | unwrap | pick -o '2 answers, but its log ends .{1,150} up to entry [0-9]+' | uniq
-  2 answers, but its log ends with entry 61 of term 2, and has not changed since 0.496687 s; leader 1 began to send node 2 a snapshot up to entry 118
+  2 answers, but its log ends with entry 61 of term 2, and has not changed since 0.496687 s; leader 1 began to send node 2 a snapshot up to entry 119
   $ run etcd/dies/snapshot-unfinished | pick -o 'panic: unexpected error getting unapplied entries' | uniq
   panic: unexpected error getting unapplied entries
   [3]
@@ -91,3 +91,29 @@ and in workers.
   $ raftsim sweep ../scenarios/transfer.json --node etcd --seeds 1..2 -j 2 --double-check 1 2>/dev/null |
   > pick 'runs as expected'
   2 of 2 runs as expected (--node etcd)
+
+## The library gets changes that overlap, and refuses them (all)
+
+The request is repeated while the leader is cut off. The library appends an empty entry for each one that reaches it.
+
+  $ needs_etcd
+  $ cat >overlap.json <<END
+  > {"nodes": 3, "duration": "200ms", "workload": {"clients": 0}, "expect": {"voters": [1, 2], "progress_within": "never"},
+  >  "faults": [{"at": "0s", "expire_timer": 1}, {"at": "60ms", "isolate": 1, "for": "60ms"}, {"at": "61ms", "remove": 3}]}
+  > END
+  $ raftsim run overlap.json --node etcd --json | members verdict commits configurations
+  "verdict":"as_expected"
+  "commits":7
+  "configurations":1
+  $ raftsim run overlap.json --node etcd --set machine_version=6 --json | members verdict commits configurations
+  "verdict":"as_expected"
+  "commits":3
+  "configurations":1
+
+## A failure of a release replays without them (all)
+
+  $ needs_etcd
+  $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80
+  $ raftsim replay ../tests/released/etcd-failure.json --node etcd --json | members same_hash
+  "same_hash":true
+  [1]

@@ -147,8 +147,12 @@ static struct sim_node *create(const struct sim_node_options *options,
 
 /* --- its inputs ----------------------------------------------------------- */
 
-static bool start(struct libraft *self)
+static bool start(struct libraft *self, uint32_t machine_version)
 {
+    /* Failures of earlier versions were saved without this limit. */
+    if (machine_version == 0 || machine_version >= 7) {
+        libraft_version_limit_inflight(self);
+    }
     self->started = true;
     if (raft_start(&self->raft) != 0) {
         return false;
@@ -192,7 +196,7 @@ static enum sim_node_status step(struct sim_node *node,
     begin_step(self, input->now_us);
     switch (input->kind) {
     case SIM_INPUT_START:
-        good = start(self);
+        good = start(self, input->start.machine_version);
         break;
     case SIM_INPUT_MESSAGE:
         good = take_message(self, input);
@@ -256,6 +260,12 @@ static const char *const differences[] = {
     "A transfer is given up after an election time-out.",
     "A snapshot is one message, sent again after 30 election time-outs (its "
     "default).",
+#ifdef RAFT_VERSION_NUMBER
+    "It limits only the entries in flight, and ignores max_bytes_per_message "
+    "and max_inflight_bytes.",
+#else
+    "It ignores the limits for a message and for what is in flight.",
+#endif
     NULL,
 };
 

@@ -212,6 +212,9 @@ uint64_t libraft_log_term(const struct libraft *self, uint64_t index);
 /* After raft_init(). */
 void libraft_version_init(struct libraft *self);
 
+/* Passes on the limit for what is in flight, if the library has one. */
+void libraft_version_limit_inflight(struct libraft *self);
+
 /* Calls back for the requests that are done. */
 void libraft_version_run_callbacks(struct libraft *self);
 

@@ -16,6 +16,16 @@ void libraft_version_init(struct libraft *self)
     raft_set_capacity_threshold(&self->raft, 0);
 }
 
+/* libraft counts entries, not messages. Its own default is never raised. */
+void libraft_version_limit_inflight(struct libraft *self)
+{
+    uint64_t entries = (uint64_t)self->options.max_inflight_messages *
+                       self->options.max_entries_per_message;
+    if (entries < self->raft.max_inflight_entries) {
+        raft_set_max_inflight_entries(&self->raft, (unsigned)entries);
+    }
+}
+
 static void run_callback(struct raft_apply *req)
 {
     switch (req->type) {
@@ -95,6 +105,11 @@ void libraft_version_init(struct libraft *self)
 {
     self->tracer.emit = no_trace;
     self->raft.tracer = &self->tracer;
+}
+
+void libraft_version_limit_inflight(struct libraft *self)
+{
+    (void)self;
 }
 
 void libraft_version_run_callbacks(struct libraft *self)

@@ -263,6 +263,10 @@ static void read_scenario(struct sim_json *json, const char *path,
     } else if (PROGRAM_DRAWS_AGAIN(artifact->machine_version)) {
         artifact->scenario->machine_version =
             (uint32_t)artifact->machine_version;
+    } else if (artifact->node != NULL && artifact->machine_version <= 6 &&
+               artifact->scenario->machine_version == 0) {
+        /* The shipped adapters were the same in all versions up to this. */
+        artifact->scenario->machine_version = 6;
     }
 }
 

@@ -11,8 +11,9 @@
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 
-/* Raise it when runs with a kit get other hashes. Version 1 wrote no number. */
-#define MACHINE_VERSION 6u
+/* Raise it when runs with a kit, or with an adapter that raftsim ships, get
+ * other hashes. Version 1 wrote no number. */
+#define MACHINE_VERSION 7u
 
 /* Returns whether a run of the Raft `type` may differ from a saved run because
  * the machine has changed. The saved file has `node`, the Raft's name (NULL:
@@ -25,14 +26,15 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
      * course's lab. Version 5 differs from 4 in the Go kit's random numbers,
      * and in where the Python kit preempts threads. Only the Python kit can
      * both trace statements (`watches`) and run a debugger (`debugs`). Version
-     * 6 imitates 5 in all that it has changed. */
+     * 6 imitates 5 in all that it has changed. Version 7 differs from 6 only in
+     * the adapters for etcd and libraft, which imitate 6. */
     bool preempts_python = scenario->preempts && type != NULL &&
                            program_declared(type).watches &&
                            program_declared(type).debugs;
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
     bool is_same =
-        version == MACHINE_VERSION || version == 5 ||
+        (version >= 5 && version <= MACHINE_VERSION) ||
         (!preempts_python && (version == 4 || (version == 3 && !is_lab)));
     return node != NULL && !node_is_builtin(node) && !is_same &&
            sim_traits_of(type).makes_calls;

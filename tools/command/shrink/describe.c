@@ -328,6 +328,9 @@ void shrink_describe(struct shrink *shrink, const char *file,
                                 PROGRAM_HAS_ONE_STREAM(version) ? 4
                                 : version == 5                  ? 5
                                                : MACHINE_VERSION);
+    } else if (version != 0) { /* an adapter may have imitated it */
+        cJSON_AddNumberToObject(result->scenario, "machine_version",
+                                (double)version);
     }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_ANY_SEED) {

@@ -146,6 +146,7 @@ static struct etcd_input flatten(const struct sim_input *input)
         break;
     case SIM_INPUT_START:
         out.index = input->start.commit_index;
+        out.machine_version = input->start.machine_version;
         break;
     case SIM_INPUT_TIMER:
     case SIM_INPUT_SESSION:
@@ -190,6 +191,8 @@ static const char *const differences[] = {
     "leadership to nobody.",
     "A snapshot is one message.",
     "With leases, all reads are by lease.",
+    "It ignores max_entries_per_message unless that is 1, clock_drift, and "
+    "before version 3.6 max_inflight_bytes.",
     NULL,
 };
 

@@ -39,4 +39,7 @@ func (n *node) lastIndex() (last uint64) {
 	return last
 }
 
+// limitInflightBytes does nothing, because the library has no such limit.
+func (n *node) limitInflightBytes() {}
+
 func setSnapshot(message *Message, snapshot Snapshot) { message.Snapshot = snapshot }

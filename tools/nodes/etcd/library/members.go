@@ -115,15 +115,26 @@ func (n *node) change(input *C.struct_etcd_input) {
 	switch {
 	case !n.leads():
 		n.reject(input, C.SIM_NOT_LEADER)
-	case len(now.VotersOutgoing) > 0 || n.isChanging():
+	case len(now.VotersOutgoing) > 0, n.isChanging() && (len(changes) == 0 || !n.triesOverlap(changes)):
 		n.reject(input, C.SIM_LATER)
 	case len(idsOf(&input.members.witnesses)) > 0, len(changes) == 0:
 		n.reject(input, C.SIM_NEVER_SO)
 	case n.catchUp && !n.areCaughtUp(changes), !n.proposeChange(transition, changes, wanted):
 		n.reject(input, C.SIM_LATER)
 	default:
+		n.overlapping = nil
 		n.acceptAtLastIndex(input)
 	}
+}
+
+// triesOverlap counts a request that overlaps an earlier change, and reports whether to leave its refusal
+// to the library. That appends an empty entry each time, so only attempts 1, 2, 4, 8 and so on reach it.
+func (n *node) triesOverlap(changes []ConfChangeSingle) bool {
+	if !reflect.DeepEqual(changes, n.overlapping) {
+		n.overlapping, n.overlaps = changes, 0
+	}
+	n.overlaps++
+	return !n.imitatesVersion6 && n.overlaps&(n.overlaps-1) == 0
 }
 
 // membersAfter returns the members after one change.
@@ -145,10 +156,26 @@ func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	changes []ConfChangeSingle, members ConfState) bool {
 	context, err := members.Marshal()
 	must(err)
-	dropped := n.pendingChange() > n.lastIndex()
 	err = n.raft.ProposeConfChange(ConfChangeV2{
 		Transition: transition, Changes: changes, Context: context})
-	return err == nil && !dropped
+	return err == nil && n.logEndsWithChange()
+}
+
+// unstableLog returns the library's private record of the entries that are not yet durable.
+func (n *node) unstableLog() reflect.Value {
+	log := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("raftLog").Elem()
+	return log.FieldByName("unstable")
+}
+
+// logEndsWithChange reports whether a change that was just proposed is in the log. The library
+// returns no error if it refuses one, and appends an empty entry instead.
+func (n *node) logEndsWithChange() bool {
+	entries := n.unstableLog().FieldByName("entries")
+	if entries.Len() == 0 {
+		return false
+	}
+	kind := reflect.Indirect(reflect.Indirect(entries.Index(entries.Len() - 1)).FieldByName("Type"))
+	return kind.IsValid() && raftpb.EntryType(kind.Int()) != raftpb.EntryNormal
 }
 
 // pendingChange returns the log index of the latest change that the library has accepted.

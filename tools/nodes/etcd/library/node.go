@@ -38,24 +38,33 @@ type node struct {
 	members  []membership // the configuration of each change, from the latest snapshot on
 	snapshot *ownSnapshot // the snapshot that this node has taken and is writing, or nil
 
-	catchUp         bool              // whether learners must catch up before they vote
-	maxReads        int               // the limit on len(reads)
-	reads           []pendingRead     // the reads that wait for their read index
-	readCounter     uint64            // a counter for unique read contexts, from a random start
-	snapshotsSentAt map[uint64]uint64 // by receiver: the tick when a snapshot was last sent to it
+	overlapping []ConfChangeSingle // the latest request that has overlapped an earlier change
+	overlaps    uint64             // how often that request was made
+
+	// Whether it replays a failure of machine_version 6 or less. The library then gets neither
+	// maxInflightBytes nor a change that overlaps another.
+	imitatesVersion6 bool
+
+	maxInflightBytes uint64            // the limit on the payload in flight to one follower
+	catchUp          bool              // whether learners must catch up before they vote
+	maxReads         int               // the limit on len(reads)
+	reads            []pendingRead     // the reads that wait for their read index
+	readCounter      uint64            // a counter for unique read contexts, from a random start
+	snapshotsSentAt  map[uint64]uint64 // by receiver: the tick when a snapshot was last sent to it
 }
 
 func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	image *C.struct_sim_image) *node {
 	n := &node{
-		out:             out,
-		answers:         &out.answers,
-		random:          rand.New(rand.NewSource(int64(options.random_seed))),
-		nNodes:          uint32(options.n_nodes),
-		catchUp:         bool(options.catch_up),
-		maxReads:        int(options.max_pending_reads),
-		readCounter:     uint64(options.random_seed),
-		snapshotsSentAt: map[uint64]uint64{},
+		out:              out,
+		answers:          &out.answers,
+		random:           rand.New(rand.NewSource(int64(options.random_seed))),
+		nNodes:           uint32(options.n_nodes),
+		maxInflightBytes: uint64(options.max_inflight_bytes),
+		catchUp:          bool(options.catch_up),
+		maxReads:         int(options.max_pending_reads),
+		readCounter:      uint64(options.random_seed),
+		snapshotsSentAt:  map[uint64]uint64{},
 	}
 	electionUs := uint64(options.election_timeout_min_us)
 	heartbeatUs := uint64(options.heartbeat_interval_us)
@@ -146,6 +155,9 @@ func (n *node) start(commit uint64) {
 	state.Commit = n.commit
 	n.storage.SetHardState(state)
 	n.out.view.commit_index = C.uint64_t(n.commit)
+	if !n.imitatesVersion6 {
+		n.limitInflightBytes()
+	}
 	n.boot()
 	n.restore()
 }
@@ -169,6 +181,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 	switch input.kind {
 	case C.SIM_INPUT_START:
 		n.nextTickUs += now + 1
+		n.imitatesVersion6 = input.machine_version != 0 && input.machine_version <= 6
 		n.start(uint64(input.index))
 	case C.SIM_INPUT_TIMER:
 		if now >= n.nextTickUs {

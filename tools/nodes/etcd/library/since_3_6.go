@@ -7,7 +7,6 @@ package main
 import (
 	secure "crypto/rand"
 	"math/rand"
-	"reflect"
 )
 
 // useRandomSource replaces crypto/rand, from which the library draws election timeouts.
@@ -15,9 +14,14 @@ func useRandomSource(source *rand.Rand) { secure.Reader = source }
 
 // lastIndex returns the last log index, durable or not. A leader's own Progress counts only durable entries.
 func (n *node) lastIndex() uint64 {
-	log := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("raftLog").Elem()
-	unstable := log.FieldByName("unstable")
+	unstable := n.unstableLog()
 	return unstable.FieldByName("offset").Uint() + uint64(unstable.FieldByName("entries").Len()) - 1
+}
+
+// limitInflightBytes also limits each message, because the library refuses a window that is smaller.
+func (n *node) limitInflightBytes() {
+	n.config.MaxInflightBytes = n.maxInflightBytes
+	n.config.MaxSizePerMsg = min(n.config.MaxSizePerMsg, n.maxInflightBytes)
 }
 
 func setSnapshot(message *Message, snapshot Snapshot) { message.Snapshot = &snapshot }
