@@ -41,8 +41,9 @@ def exports(variables, changes):
 def cached(key, path):
     """Returns two shell lines: one restores `path` from the cache, and one saves it."""
     kept = f'"$JOB_CACHE/{key}"'
+    path = re.sub("^~", "$HOME", path)
     return (
-        f'[ ! -d {kept} ] || cp -R {kept} "{path}"',
+        f'[ ! -d {kept} ] || cp -RT {kept} "{path}"',
         f'rm -rf {kept}; cp -R "{path}" {kept}',
     )
 
@@ -56,6 +57,7 @@ def artifacts(paths):
 def expand(text):
     """Returns the text with GitHub's ${{ ... }} expressions translated for the shell."""
     text = text.replace("${{ runner.temp }}", "$RUNNER_TEMP")
+    text = text.replace("${{ github.sha }}", "commit")
     text = re.sub(
         r"\$\{\{ steps\.(\w+)\.outputs\.(\w+) \}\}",
         r'$(sed -n s/^\2=//p "$RUNNER_TEMP/output-\1")',

@@ -17,6 +17,13 @@ jobs:
         with:
           persist-credentials: false
       - uses: OWNER/raftsim/tools/ci@REVISION
+      # These two steps keep what Go has compiled. Other languages do not need them.
+      - run: mkdir -p ~/.cache/go-build
+      - uses: actions/cache@v5.0.3
+        with:
+          path: ~/.cache/go-build
+          key: raftsim-go-${{ github.sha }}
+          restore-keys: raftsim-go-
       - run: sh -ec "$RAFT_BUILD"
       - run: raftsim test --node "$RAFT_NODE"
           --start-from git --json test.json --junit junit.xml --html raftsim-report

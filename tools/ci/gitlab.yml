@@ -18,6 +18,8 @@ raftsim:
     - git -C /tmp/raftsim checkout REVISION
     - /tmp/raftsim/tools/install --cache .raftsim-cache /usr
     - git config --global --add safe.directory "$CI_PROJECT_DIR"
+    # The cache also keeps what Go has compiled.
+    - export GOCACHE="$CI_PROJECT_DIR/.raftsim-cache/go-build"
   script:
     - sh -ec "$RAFT_BUILD"
     - raftsim test --node "$RAFT_NODE"
