@@ -15,3 +15,25 @@ Node 3's disk hangs while it stores a snapshot. With 0.22, the leader's snapshot
   > END
   $ raftsim run behind.json --seed 2 --node libraft | pick -o '^AS EXPECTED'
   AS EXPECTED
+
+## No address in the heap changes a flag that libraft reads in the wrong role (all)
+
+  $ [ "$(uname -m)" = x86_64 ] || exit 80
+  $ cat >flag.c <<END
+  > #include <stdio.h>
+  > #include "tools/nodes/libraft_heap.c"
+  > int main(void) {
+  >     struct heap heap;
+  >     struct raft raft;
+  >     int unset = 0;
+  >     heap_init(&heap);
+  >     for (int i = 0; i < 10000; i++) {
+  >         raft.follower_state.current_leader.address = heap.functions.malloc(&heap, sizeof "1");
+  >         unset += (*(char *)&raft.candidate_state.in_pre_vote & 1) == 0;
+  >     }
+  >     heap_drop(&heap);
+  >     printf("%d\n", unset);
+  > }
+  > END
+  $ cc -I../tools/.. flag.c -o flag && ./flag
+  0

@@ -12,6 +12,12 @@ struct heap_block {
 
 #define USUAL_ALIGNMENT 16u
 
+/* A follower that gets a vote reads a candidate's flag in_pre_vote from a
+ * union, where it has the second byte of the pointer to its leader's address.
+ * That byte is 0 for one block in 256, and a run has to repeat. So this bit is
+ * set in the pointer to every block that may be such an address. */
+#define FLAG_BIT 0x100u
+
 static struct heap_block *block_of(void *memory)
 {
     return (struct heap_block *)memory - 1;
@@ -19,7 +25,9 @@ static struct heap_block *block_of(void *memory)
 
 static void *take(struct heap *heap, size_t alignment, size_t size)
 {
-    size_t head = sizeof(struct heap_block) + alignment;
+    bool needs_flag = size <= WIRE_ADDRESS_SIZE && alignment <= FLAG_BIT;
+    size_t head =
+        sizeof(struct heap_block) + alignment + (needs_flag ? FLAG_BIT : 0);
     /* Zeroed: libraft pads what it encodes with bytes that it never wrote, and
      * a run has to repeat. */
     char *raw = size > SIZE_MAX - head ? NULL : calloc(1, head + size);
@@ -28,6 +36,9 @@ static void *take(struct heap *heap, size_t alignment, size_t size)
     }
     uintptr_t at = (uintptr_t)raw + head;
     char *memory = raw + head - at % alignment;
+    if (needs_flag && ((uintptr_t)memory & FLAG_BIT) == 0) {
+        memory -= FLAG_BIT;
+    }
     struct heap_block *block = block_of(memory);
     *block = (struct heap_block){
         .next = heap->blocks, .link = &heap->blocks, .size = size, .raw = raw};
