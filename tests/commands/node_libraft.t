@@ -37,3 +37,16 @@ Node 3's disk hangs while it stores a snapshot. With 0.22, the leader's snapshot
   > END
   $ cc -I../tools/.. flag.c -o flag && ./flag
   0
+
+## A snapshot waits for the write of the entries that it covers (all)
+
+With 0.22, node 3 has a snapshot due when one message brings it a change of members that is committed already.
+
+  $ cat >due.json <<END
+  > {"nodes": 5, "duration": "900ms", "workload": {"clients": 0}, "expect": {"progress_within": "never"},
+  >  "faults": [{"at": "0s", "clock": {"nodes": 1, "jump": "400ms"}}, {"at": "300ms", "propose": {"to": 1, "key": "k0"}},
+  >   {"at": "500ms", "isolate": 3, "for": "200ms"}, {"at": "510ms", "remove": 5},
+  >   {"at": "700ms", "compact": 3}]}
+  > END
+  $ raftsim run due.json --seed 2 --node libraft | pick -o '^AS EXPECTED'
+  AS EXPECTED

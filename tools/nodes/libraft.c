@@ -149,8 +149,8 @@ static struct sim_node *create(const struct sim_node_options *options,
 
 static bool start(struct libraft *self, uint32_t machine_version)
 {
-    /* Failures of earlier versions were saved without this limit. */
-    if (machine_version == 0 || machine_version >= 7) {
+    self->imitates_version_6 = machine_version != 0 && machine_version <= 6;
+    if (!self->imitates_version_6) {
         libraft_version_limit_inflight(self);
     }
     self->started = true;

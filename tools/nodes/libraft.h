@@ -133,6 +133,7 @@ struct libraft {
     struct raft_tracer tracer; /* of 0.15 */
     struct sim_node_options options;
     bool started;
+    bool imitates_version_6; /* of the machine, for a failure saved with it */
     uint64_t now_us;
     uint64_t random;
     uint64_t message_term; /* of the message of this step, or UINT64_MAX */

@@ -30,6 +30,16 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf,
     return 0;
 }
 
+/* A write stores its snapshot before its entries, so the snapshot must not
+ * cover any of them. libraft asks for it again at its next event. */
+static bool must_delay_snapshot(const struct libraft *self)
+{
+    const struct sim_answers *answers = &self->answers;
+    return !self->imitates_version_6 && answers->has_write &&
+           answers->n_written > 0 &&
+           self->applied.index >= answers->write.first_index;
+}
+
 static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[],
                         unsigned *n_bufs)
 {
@@ -37,7 +47,8 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[],
     const struct sim_state_machine_functions *functions =
         self->options.state_machine;
     libraft_log_apply(self, self->raft.last_applied);
-    if (self->applied.index != self->raft.last_applied) {
+    if (self->applied.index != self->raft.last_applied ||
+        must_delay_snapshot(self)) {
         return RAFT_BUSY;
     }
     struct raft_buffer *one = raft_malloc(sizeof *one);
