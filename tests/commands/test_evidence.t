@@ -148,6 +148,32 @@ The node notes what has been printed when it is started for shrinking, whose fol
   "verdict":"undecided"
   1
 
+## --allow takes the names of limits and of a missed expectation
+
+  $ raftsim run leader-crash --max-steps 9 --allow step_limit | pick -o '^ALLOWED: [a-z_]*'
+  ALLOWED: step_limit
+  $ raftsim run leader-crash --max-virtual-time 1ms --allow time_limit | pick -o '^ALLOWED: [a-z_]*'
+  ALLOWED: time_limit
+  $ raftsim run leader-crash --set expect.terms_at_most=1 --allow expectation | pick -o '^ALLOWED: [a-z_]*'
+  ALLOWED: expectation
+  $ raftsim run leader-crash --allow contract.program_hung >out
+
+## Waived checks count once, decide the test, and pass no topic whose runs they all ended
+
+  $ raftsim test --node ./tick.so --runs 45 --json r.json -q >out
+  $ rest='"allowed":true,"scenario":"churn","place":1,"seed":"1","steps":9,"text":"x","topics":{"churn":2}'
+  $ vote='"what":"settings_obeyed","kind":"settings_obeyed.pre_vote_ignored"'
+  $ with() { sed "s/\"findings\":\[/&$1/" r.json | raftsim merge - -v | pick -o '^churn *[a-z]*|^[A-Z]*: 45.*early'; }
+  $ with "{$vote,$rest},{$vote,$rest,\"first_rule\":\"one_vote\"}"
+  churn passed
+  PASSED: 45 runs; 1 check waived by --allow, which ended 4 runs early
+  $ with "{$vote,$rest},{$vote,$rest},{$vote,$rest}"
+  churn allowed
+  PASSED: 45 runs; 1 check waived by --allow, which ended 6 runs early
+  $ with "{\"what\":\"step_limit\",$rest}"
+  churn allowed
+  PASSED: 45 runs; 1 check waived by --allow, which ended 2 runs early
+
 ## An attack on a new cluster is repeated from its seed too (all)
 
   $ sed 's/\[self.term_at(len(self.log)), len(self.log)\]/[len(self.log), self.term_at(len(self.log))]/' <(raftsim help example) >my_raft.py

@@ -162,6 +162,9 @@ const char *failure_check_name(const struct failure *failure)
 bool failure_is_allowed(const struct failure *failure,
                         const struct strvec *names)
 {
+    if (failure->type == FAILURE_EXPECTATION && failure->rule[0] == '\0') {
+        return strvec_has(names, failure->what);
+    }
     if (failure->type == FAILURE_EXPECTATION) {
         return strvec_has(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;

@@ -101,14 +101,16 @@ const struct option_type request_seeds = {
     .read = read_seeds, .write = write_seeds, .is_joined = true};
 
 /* These failures belong to neither a property nor a rule (failure.h). */
-static const char *const other_failures[] = {"contract", "died",
-                                             "not_repeatable", NULL};
+static const char *const other_failures[] = {
+    "contract",   "died",       "expectation", "not_repeatable",
+    "step_limit", "time_limit", NULL};
 
 static struct strvec list_checks(void)
 {
     struct strvec names = {0};
     strvec_add_words(&names, other_failures);
     strvec_add(&names, RULE_FOLDER_SYNCED);
+    strvec_add(&names, PROGRAM_HUNG);
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         strvec_add(&names, "%s", sim_property_name((enum sim_property)i));
     }

@@ -108,8 +108,10 @@ static const struct option_row run_request_rows[] = {
      .commands = "run test sweep",
      .help = "Waive a known defect: a run that fails this check ends there, "
              "and is counted and named but does not fail. CHECK is a check's "
-             "identifier, a property, a rule, 'contract', 'died' or "
-             "'not_repeatable'. May be given several times."},
+             "identifier, a property, or another name from a report, such as "
+             "'died' or 'step_limit'. A rule waives only its own breach, and "
+             "not a violation that follows from it. May be given several "
+             "times."},
     {.name = "portable",
      OPTION_FIELD(struct run_request, portable),
      .forwarding = FORWARD_TO_REPRO,

@@ -131,6 +131,19 @@ uint64_t test_cause_runs(const struct test_verdict *verdict,
     return runs;
 }
 
+/* Returns whether each run of the topic ended early, at a waived failure. */
+static bool is_wholly_waived(const struct test_verdict *verdict, uint32_t topic)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (finding->is_allowed && finding->result != TEST_DEVIATES) {
+            runs += finding->runs[topic];
+        }
+    }
+    return runs == verdict->runs[topic];
+}
+
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic)
 {
@@ -139,12 +152,14 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
                 verdict->counts[RUN_COUNT_NO_LASTING_FAULT][topic]
             ? TEST_PASSED
             : TEST_NOT_TESTED;
+    bool is_waived = is_wholly_waived(verdict, topic);
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         enum test_result own =
             finding->is_allowed ? TEST_ALLOWED : finding->result;
-        worst =
-            test_finding_runs(finding, topic) > 0 && own > worst ? own : worst;
+        bool counts = test_finding_runs(finding, topic) > 0 ||
+                      (is_waived && finding->runs[topic] > 0);
+        worst = counts && own > worst ? own : worst;
     }
     return worst;
 }
@@ -238,7 +253,8 @@ test_why_undecided(const struct test_verdict *verdict)
         if (test_awaits_follow_up(&verdict->findings[i])) {
             return TEST_FOLLOW_UP_UNFINISHED;
         }
-        if (verdict->findings[i].result == TEST_UNDECIDED) {
+        if (verdict->findings[i].result == TEST_UNDECIDED &&
+            !verdict->findings[i].is_allowed) {
             return TEST_RUN_UNDECIDED;
         }
     }

@@ -54,12 +54,15 @@ static void add_deviations(struct test_last_line *end,
 static void add_waived_checks(struct test_last_line *end,
                               const struct test_verdict *verdict)
 {
-    size_t count = 0;
+    struct strvec checks = {0};
     uint64_t cut_runs = 0; /* Runs that a waived check ended. */
     struct sim_text suffix = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        count += finding->is_allowed ? 1 : 0;
+        const char *check = failure_check_name(&finding->id);
+        if (finding->is_allowed && !strvec_has(&checks, check)) {
+            strvec_add(&checks, "%s", check);
+        }
         cut_runs += finding->is_allowed && finding->result != TEST_DEVIATES
                         ? test_sum(finding->runs)
                         : 0;
@@ -70,7 +73,8 @@ static void add_waived_checks(struct test_last_line *end,
         test_add_count(&suffix, cut_runs, "run");
         sim_text_put(&suffix, " early");
     }
-    note_count(end, count, "check", suffix.bytes);
+    note_count(end, checks.count, "check", suffix.bytes);
+    strvec_free(&checks);
     free(suffix.bytes);
 }
 
