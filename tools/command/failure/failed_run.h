@@ -34,7 +34,7 @@ struct failed_run {
     char *detail;        /* A violation, a difference or a stack in full. */
     char *unmet;         /* Message of the last unmet expectation. */
     char *last_steps;    /* Lines of the trace before a death. */
-    char *diagnosis;     /* That of a death, as JSON. */
+    char *diagnosis;     /* That of a death or of --diagnose, as JSON. */
     char *repro_command; /* Command that reproduces the run. */
     char *saved_path;    /* Path of the saved failure, or NULL. */
 };

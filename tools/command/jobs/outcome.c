@@ -146,6 +146,11 @@ static bool read_failure(const cJSON *line, const char *verdict,
                                              failure->headline);
     }
     read_rule_violations(json_member(line, "breaches"), failure);
+    if (cJSON_IsTrue(json_member(line, "diagnosed"))) {
+        struct diagnosis diagnosis = diagnosis_read(line);
+        failed_run_set_diagnosis(failure, &diagnosis);
+        diagnosis_clear(&diagnosis);
+    }
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 

@@ -364,7 +364,10 @@ static void put_ending(struct sim_json_writer *json,
     if (result->n_breaches > 0) {
         put_rule_violations(json, result);
     }
-    if (failure.type != FAILURE_NONE) {
+    if (report->diagnosis != NULL) {
+        sim_json_put_bool(json, "diagnosed", true);
+        diagnosis_put(json, report->diagnosis);
+    } else if (failure.type != FAILURE_NONE) {
         struct diagnosis diagnosis =
             diagnosis_of_notes(report->options->simulation.node_type, result);
         diagnosis_put(json, &diagnosis);

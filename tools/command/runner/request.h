@@ -38,9 +38,11 @@ struct run_request {
     char draws[DRAWS_SIZE];         /* Seeds of random settings, or "". */
     bool until_failure;             /* Whether to stop at the first failure. */
     struct option_seeds seeds;      /* The range of seeds to run. */
-    bool guided;                    /* Whether coverage steers later runs. */
-    const char *failures;           /* Directory for saved failures, or NULL. */
-    uint64_t max_alike;          /* Limit on the listed failures of one kind. */
+    bool diagnose;        /* Whether JSON has each failure's full diagnosis. */
+    bool diagnose_rules;  /* The same for a run that only broke a rule. */
+    bool guided;          /* Whether coverage steers later runs. */
+    const char *failures; /* Directory for saved failures, or NULL. */
+    uint64_t max_alike;   /* Limit on the listed failures of one kind. */
     struct option_number search; /* How many seeds to try if a replay passes. */
     bool strict;       /* Whether e.g. a fault without effect fails the run. */
     const char *trace; /* File to write each step to, or NULL. */
@@ -291,6 +293,18 @@ static const struct option_row run_request_rows[] = {
      .commands = "run",
      .help = "With --json: add the lines of a program's source that have run, "
              "from which 'raftsim test' makes its coverage."},
+    {.name = "diagnose",
+     OPTION_FIELD(struct run_request, diagnose),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "With --json: add the diagnosis of 'raftsim explain' to each "
+             "violation and crash. A baseline identifies causes by it."},
+    {.name = "diagnose-rules",
+     OPTION_FIELD(struct run_request, diagnose_rules),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "With --json and --rules: add that diagnosis to each run that "
+             "only broke a rule."},
     {.name = "quiet",
      .letter = 'q',
      OPTION_FIELD(struct run_request, quiet),

@@ -1,5 +1,6 @@
 command_sources += files(
   'format.c',
   'plot.c',
+  'rates.c',
   'statistics.c',
 )

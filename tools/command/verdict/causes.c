@@ -1,6 +1,7 @@
 /* Groups the findings (distinct failures) of `raftsim test` by cause. Two have
  * the same cause if the same source statement led to both; or, where that is
- * not known, the same broken rule; or else the same failed check. */
+ * not known, the same broken rule; or else the same failed check. With
+ * a baseline, each run has an identity, and that alone decides. */
 #include <string.h>
 
 #include "tools/command/verdict/verdict.h"
@@ -142,11 +143,29 @@ first_with_cause(const struct test_verdict *verdict,
     return first;
 }
 
+/* A finding that fails is never put under one that is accepted. */
+static const struct test_finding *
+first_with_identity(const struct test_verdict *verdict,
+                    const struct test_finding *finding)
+{
+    if (identity_is_empty(&finding->identity)) {
+        return finding;
+    }
+    const struct test_finding *first = verdict->findings;
+    while (identity_compare(&first->identity, &finding->identity) != 0 ||
+           first->is_allowed != finding->is_allowed) {
+        first++;
+    }
+    return first;
+}
+
 void test_find_causes(struct test_verdict *verdict)
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         struct test_finding *finding = &verdict->findings[i];
-        finding->cause =
-            (size_t)(first_with_cause(verdict, finding) - verdict->findings);
+        const struct test_finding *first =
+            verdict->has_baseline ? first_with_identity(verdict, finding)
+                                  : first_with_cause(verdict, finding);
+        finding->cause = (size_t)(first - verdict->findings);
     }
 }

@@ -42,7 +42,10 @@ static int compare_examples(const struct test_example *a,
 static bool is_same_finding(const struct test_finding *a,
                             const struct test_finding *b)
 {
-    return test_is_same_harm(a, b) && strcmp(a->first_rule, b->first_rule) == 0;
+    return test_is_same_harm(a, b) &&
+           strcmp(a->first_rule, b->first_rule) == 0 &&
+           identity_compare(&a->identity, &b->identity) == 0 &&
+           strvec_equal(&a->broken_rules, &b->broken_rules);
 }
 
 /* Adds up two shards' attacks on one broken rule. Takes over `other`. */
@@ -69,6 +72,7 @@ void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
         for (uint32_t topic = 0; topic < test_n_topics; topic++) {
             there->runs[topic] += finding.runs[topic];
         }
+        strvec_free(&finding.broken_rules);
         join_follow_ups(&there->follow_up, finding.follow_up);
         if (compare_examples(&finding.example, &there->example) < 0) {
             free_example(&there->example);
@@ -108,7 +112,9 @@ void test_verdict_clear(struct test_verdict *verdict)
     for (size_t i = 0; i < verdict->n_findings; i++) {
         free_example(&verdict->findings[i].example);
         free(verdict->findings[i].follow_up.harm);
+        strvec_free(&verdict->findings[i].broken_rules);
     }
+    strvec_free(&verdict->absent_causes);
     strvec_free(&verdict->substituted);
     strvec_free(&verdict->guesses);
     strvec_free(&verdict->set);

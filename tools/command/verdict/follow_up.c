@@ -194,6 +194,7 @@ void test_clear(struct test *test)
     strvec_free(&test->scratch_files);
     free(test->scratch);
     free(test->broken_rules);
+    baseline_clear(&test->baseline);
     test_plan_clear(&test->plan);
     test_verdict_clear(&test->verdict);
 }
@@ -281,6 +282,17 @@ static void add_new_cluster_attacks(struct attack_series *series)
     }
 }
 
+/* Returns whether an attack ran into a known cause that is not about its rule.
+ * That must not end the attacks on what may be a new defect. */
+static bool is_other_known_cause(const struct attack_series *series,
+                                 const struct failed_run *failure)
+{
+    const struct baseline *baseline = &series->stage.test->baseline;
+    const struct identity identity = identity_of(failure);
+    return (baseline->updates || baseline_find(baseline, &identity) != NULL) &&
+           strcmp(identity.parts[IDENTITY_RULE], series->rule) != 0;
+}
+
 /* Takes the outcome of an attack, and returns whether to go on. Nearly every
  * attack breaks the rule again, which is not a new finding. */
 static bool take_attack_outcome(struct test_stage *self,
@@ -300,7 +312,7 @@ static bool take_attack_outcome(struct test_stage *self,
                        source, outcome->seed, &failure->rule_violations[i]);
         }
     }
-    if (result == TEST_UNSAFE) {
+    if (result == TEST_UNSAFE && !is_other_known_cause(series, failure)) {
         series->has_harmed = true;
         series->harm = failure->id;
     }

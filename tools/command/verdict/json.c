@@ -39,6 +39,9 @@ const struct field test_verdict_fields[] = {
     {"limits_values", FIELD_FLAG, AT(limits_values), FIELD_IF_SET,
      .mismatch = test_other_node},
     {"rules", FIELD_FLAG, AT(rules)},
+    {"baseline", FIELD_FLAG, AT(has_baseline), FIELD_IF_SET,
+     .mismatch =
+         "only some of the tests had --baseline; give it to all shards"},
     {"settings", FIELD_HASH, AT(settings), FIELD_REQUIRED,
      .mismatch = "its test had other options (--runs, --start-from, --set, "
                  "--rules, --allow) than those of the other reports"},
@@ -48,6 +51,7 @@ const struct field test_verdict_fields[] = {
 static const struct field finding_fields[] = {
     {"rule", FIELD_LINE, FINDING_AT(example.rule), FIELD_IF_SET},
     {"first_rule", FIELD_CHARS, FINDING_AT(first_rule), FIELD_IF_SET},
+    {"broken_rules", FIELD_STRINGS, FINDING_AT(broken_rules), FIELD_IF_SET},
     {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
     {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
     {"place", FIELD_NUMBER, FINDING_AT(example.position), FIELD_REQUIRED},
@@ -78,6 +82,13 @@ const struct field test_follow_up_fields[] = {
 };
 
 /* --- writing -------------------------------------------------------------- */
+
+static const char *const standing_names[] = {
+    [STANDING_KNOWN] = "known",       [STANDING_OTHER_CHECK] = "other_check",
+    [STANDING_NEW] = "new",           [STANDING_NEW_RULE] = "new_rule",
+    [STANDING_NEW_HARM] = "new_harm", [STANDING_RISEN] = "risen",
+    [STANDING_NO_RATE] = "no_rate",
+};
 
 static void put_topic(struct sim_json_writer *json,
                       const struct test_verdict *verdict, uint32_t topic)
@@ -122,6 +133,8 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_identifier(&finding->id));
     json_put_if_any(json, "site", finding->id.site);
+    identity_put(json, &finding->identity);
+    json_put_if_any(json, "standing", standing_names[finding->standing]);
     const struct field *rest =
         field_rows_put(json, finding_fields, finding, "scenario");
     sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
@@ -163,6 +176,10 @@ char *test_verdict_json(const struct test_verdict *verdict)
                       test_verdict_is_undecided(verdict) ? "undecided" : word);
     sim_json_put_number(json, "exit_code", test_verdict_exit_code(verdict));
     sim_json_put_number(json, "runs", test_verdict_runs(verdict));
+    if (verdict->has_baseline) {
+        sim_json_put_number(json, "known_runs", test_known_runs(verdict));
+        json_put_strings(json, "absent_causes", &verdict->absent_causes);
+    }
     sim_json_open_object(json, "floor");
     sim_json_put_number(json, "runs", test_sum(verdict->required));
     sim_json_put_number(json, "made", verdict->required_made);
@@ -215,7 +232,11 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     failure_read_site(&finding.id, json_text_or_empty(item, "site"));
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&
-                finding.id.type != FAILURE_NONE;
+                finding.id.type != FAILURE_NONE &&
+                (json_member(item, "standing") == NULL ||
+                 identity_read(&finding.identity, item));
+    /* Whether it is known is decided anew, from the runs of all shards. */
+    finding.is_allowed &= identity_is_empty(&finding.identity);
     /* The example is from the first topic that has the finding. */
     for (uint32_t topic = test_n_topics; topic-- > 0;) {
         json_number(

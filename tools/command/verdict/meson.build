@@ -1,5 +1,7 @@
 command_sources += files(
   'attacks.c',
+  'baseline.c',
+  'baseline_file.c',
   'causes.c',
   'findings.c',
   'fit.c',

@@ -71,6 +71,7 @@ static bool record_posix_run(struct test_stage *self,
     failure_read(&finding.id, "expectation", "", "/expect/keeps_rules",
                  RULE_FOLDER_SYNCED);
     finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
+    baseline_identify(&test->baseline, &test->verdict, &finding);
     finding.runs[source->topic] = 1;
     test->progress.n_failed += test_finding_fails(&test->verdict, &finding);
     test_verdict_add(&test->verdict, finding);

@@ -182,6 +182,7 @@ void test_take_run(struct test *test, const struct test_source *source,
         memcpy(finding.first_rule, outcome->failure->rule_violations[0].rule,
                sizeof finding.first_rule);
     }
+    baseline_identify(&test->baseline, verdict, &finding);
     finding.runs[topic] = 1;
     /* test_note_broken_rules() takes this back if the run broke a new rule. */
     finding.follow_up.is_over = true;
@@ -194,9 +195,11 @@ void test_take_run(struct test *test, const struct test_source *source,
     }
     size_t n_known = verdict->n_findings;
     test_verdict_add(verdict, finding);
-    /* A run goes on after a broken rule, and can still find more. */
-    bool is_repeat =
-        verdict->n_findings == n_known && finding.result != TEST_DEVIATES;
+    /* A run goes on after a broken rule, and can still find more. The rate of a
+     * known cause holds only if its scenarios keep their share of the runs. */
+    bool is_repeat = verdict->n_findings == n_known &&
+                     finding.result != TEST_DEVIATES &&
+                     !test_is_known(&finding);
     *repeats = is_repeat ? *repeats + 1 : 0;
     if (finding.result == TEST_DEVIATES) {
         test_note_broken_rules(test, source, outcome);
@@ -344,6 +347,10 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     *item = test_item(stage->test, &source);
     item->request.seeds.range = (struct seeds){
         first, count - 1 > UINT64_MAX - first ? UINT64_MAX : first + count - 1};
+    item->request.diagnose = stage->test->verdict.has_baseline;
+    item->request.diagnose_rules =
+        item->request.diagnose && stage->test->verdict.rules &&
+        test_topics[source.topic].kind != TOPIC_FOLLOW_UP;
     item->batch_size = 1;
     return item;
 }

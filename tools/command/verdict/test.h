@@ -5,6 +5,7 @@
 #define TOOLS_TEST_H
 
 #include "tools/command/jobs/progress.h"
+#include "tools/command/verdict/baseline.h"
 #include "tools/command/verdict/schedule.h"
 
 #define TEST_MAX_UNSYNCED_RUNS 12u /* Most `unsynced_runs` that are kept. */
@@ -36,6 +37,7 @@ struct test {
     uint64_t stop_after;        /* Failed runs that end the search, or 0. */
     bool no_shrink, verbose;    /* Whether to skip minimizing; to say more. */
     struct report_files files;  /* Paths of the JSON and JUnit reports. */
+    struct baseline baseline;   /* The known causes, if it has a `path`. */
     const char *pages;          /* Folder for the HTML pages, or NULL. */
     char *index_page;           /* Path of the verdict's page in `pages`. */
 

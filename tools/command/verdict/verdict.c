@@ -9,6 +9,7 @@ const struct test_label test_labels[TEST_RESULTS] = {
     [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
     [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
     [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
+    [TEST_KNOWN] = {"known", "known", TERMINAL_CAUTION},
     [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
     [TEST_UNDECIDED] = {"undecided", "undecided", TERMINAL_CAUTION},
     [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
@@ -67,6 +68,33 @@ enum test_result test_result_of(const struct failure *failure)
     }
     return strcmp(failure->what, "settings_obeyed") == 0 ? TEST_DISOBEYS
                                                          : TEST_UNSAFE;
+}
+
+bool test_is_known(const struct test_finding *finding)
+{
+    return finding->standing == STANDING_KNOWN ||
+           finding->standing == STANDING_OTHER_CHECK;
+}
+
+enum test_result test_shown_result(const struct test_finding *finding)
+{
+    if (test_is_known(finding)) {
+        return TEST_KNOWN;
+    }
+    return finding->is_allowed ? TEST_ALLOWED : finding->result;
+}
+
+uint64_t test_known_runs(const struct test_verdict *verdict)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_is_known(finding) && finding->result != TEST_DEVIATES) {
+            runs += test_sum(finding->runs) -
+                    finding->runs[test_topic_of(TOPIC_FOLLOW_UP)];
+        }
+    }
+    return runs;
 }
 
 bool test_finding_fails(const struct test_verdict *verdict,
@@ -131,8 +159,7 @@ uint64_t test_cause_runs(const struct test_verdict *verdict,
     return runs;
 }
 
-/* Returns whether each run of the topic ended early, at a waived failure. */
-static bool is_wholly_waived(const struct test_verdict *verdict, uint32_t topic)
+bool test_is_wholly_waived(const struct test_verdict *verdict, uint32_t topic)
 {
     uint64_t runs = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
@@ -141,7 +168,7 @@ static bool is_wholly_waived(const struct test_verdict *verdict, uint32_t topic)
             runs += finding->runs[topic];
         }
     }
-    return runs == verdict->runs[topic];
+    return runs > 0 && runs == verdict->runs[topic];
 }
 
 enum test_result test_topic_result(const struct test_verdict *verdict,
@@ -152,11 +179,10 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
                 verdict->counts[RUN_COUNT_NO_LASTING_FAULT][topic]
             ? TEST_PASSED
             : TEST_NOT_TESTED;
-    bool is_waived = is_wholly_waived(verdict, topic);
+    bool is_waived = test_is_wholly_waived(verdict, topic);
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        enum test_result own =
-            finding->is_allowed ? TEST_ALLOWED : finding->result;
+        enum test_result own = test_shown_result(finding);
         bool counts = test_finding_runs(finding, topic) > 0 ||
                       (is_waived && finding->runs[topic] > 0);
         worst = counts && own > worst ? own : worst;

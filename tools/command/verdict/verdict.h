@@ -16,6 +16,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/identity.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/report/field_rows.h"
@@ -23,6 +24,7 @@
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/statistics/rates.h"
 #include "tools/command/verdict/pairs.h"
 #include "tools/command/verdict/topics.h"
 
@@ -31,6 +33,7 @@ enum test_result {
     TEST_NOT_TESTED,
     TEST_PASSED,
     TEST_ALLOWED,  /* --allow waives all findings of the topic. */
+    TEST_KNOWN,    /* The baseline accepts those that are not waived. */
     TEST_DEVIATES, /* A rule was broken, and no harm followed. */
     /* A flood of messages ended a run, and is not proved to be a stall. */
     TEST_UNDECIDED,
@@ -81,17 +84,35 @@ struct test_follow_up {
     char *harm;    /* Owned name of the check that an attack failed, or NULL. */
 };
 
+/* What a baseline says of a finding. */
+enum test_standing {
+    STANDING_NONE,        /* There is no baseline, or it is not asked. */
+    STANDING_KNOWN,       /* It is accepted. */
+    STANDING_OTHER_CHECK, /* It is accepted, but its entry lacks this check. */
+    STANDING_NEW,         /* Its cause has no entry. */
+    STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
+    STANDING_NEW_HARM,    /* Its cause was a harmless breach before. */
+    STANDING_RISEN,       /* Its rate has risen beyond chance. */
+    STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
+};
+
 /* All runs that failed in the same way. */
 struct test_finding {
     struct failure id; /* What failed; it identifies the finding. */
     /* For TEST_UNSAFE, the first rule of Raft that its runs broke; or "". */
     char first_rule[FAILURE_WHAT_SIZE];
     enum test_result result;
-    bool is_allowed;                /* Whether --allow waives it. */
+    bool is_allowed;                /* Whether it is waived, or known. */
     uint64_t runs[TEST_MAX_TOPICS]; /* Its runs, by topic. */
     struct test_example example;
     struct test_follow_up follow_up;
     size_t cause; /* Index in `findings` of the first one with its defect. */
+
+    /* The rest is zero unless a baseline is asked about it. */
+    struct identity identity;   /* The cause that each of its runs has. */
+    struct strvec broken_rules; /* The rules that each of them broke, sorted. */
+    enum test_standing standing;
+    struct rates_stratum rates; /* Of its cause and check: then, and now. */
 };
 
 /* Why the plan leaves a scenario out. A topic that loses all of its scenarios
@@ -153,6 +174,8 @@ struct test_verdict {
     struct test_pairs pairs;       /* Which kind of fault has followed which. */
     struct test_finding *findings; /* The worst first, once sorted. */
     size_t n_findings, capacity;   /* Used and allocated `findings`. */
+    bool has_baseline;             /* Whether its runs were identified. */
+    struct strvec absent_causes; /* Headlines of known ones that no run had. */
 };
 
 /* Each result has a `name` in JSON, and a `word` in `style` on the screen. */
@@ -193,6 +216,15 @@ void test_verdict_clear(struct test_verdict *verdict);
 bool test_omits(const struct test_verdict *verdict, uint32_t topic,
                 enum test_omission reason);
 
+/* Returns whether the baseline accepts the finding. */
+bool test_is_known(const struct test_finding *finding);
+
+/* Returns the finding's result, or else TEST_ALLOWED or TEST_KNOWN. */
+enum test_result test_shown_result(const struct test_finding *finding);
+
+/* Returns how many runs, without attacks, ended at a known cause. */
+uint64_t test_known_runs(const struct test_verdict *verdict);
+
 /* Returns whether the finding fails the test. */
 bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding);
@@ -219,6 +251,9 @@ uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 /* Counts a topic's runs that failed for this cause; 0 if it is not a cause. */
 uint64_t test_cause_runs(const struct test_verdict *verdict,
                          const struct test_finding *cause, uint32_t topic);
+
+/* Returns whether each run of the topic ended at a waived or known failure. */
+bool test_is_wholly_waived(const struct test_verdict *verdict, uint32_t topic);
 
 /* Returns the worst result of a topic. */
 enum test_result test_topic_result(const struct test_verdict *verdict,

@@ -9,11 +9,13 @@
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/report.h"
+#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
 struct option_values {
     struct report_files files;  /* The reports to write. */
     struct run_request request; /* Only its --strict and --max-alike. */
+    struct baseline baseline;
     bool verbose;
 };
 
@@ -24,6 +26,8 @@ static const struct option_row options[] = {
      .offset = offsetof(struct option_values, files)},
     {.group = run_request_rows,
      .offset = offsetof(struct option_values, request)},
+    {.group = baseline_rows,
+     .offset = offsetof(struct option_values, baseline)},
     {.name = "verbose",
      .letter = 'v',
      OPTION_FIELD(struct option_values, verbose),
@@ -74,10 +78,13 @@ static enum exit_code publish_sweep(const struct sweep_report *all,
 
 static enum exit_code publish_test(struct test_verdict *all,
                                    const char *program,
-                                   const struct option_values *command)
+                                   struct option_values *command)
 {
     FILE *out = report_files_out(&command->files);
     all->is_missing_shards = all->shards.count > 1;
+    if (!test_apply_baseline(&command->baseline, all, program)) {
+        return EXIT_BAD_INPUT;
+    }
     if (command->verbose) {
         test_print(all, program, out);
     } else {
@@ -126,6 +133,21 @@ static bool read_report(struct any_report *report, const char *path,
     return good;
 }
 
+/* Only a test with a baseline identifies its runs, and only the merged runs
+ * show whether a rate has risen. So either both commands have one, or neither.
+ */
+static bool load_baseline(struct baseline *baseline,
+                          const struct test_verdict *verdict)
+{
+    if (verdict->has_baseline == (baseline->path != NULL)) {
+        return baseline_load(baseline, "merge");
+    }
+    return options_usage_error(
+        "merge", verdict->has_baseline
+                     ? "the test had --baseline, so give it here too"
+                     : "--baseline needs reports of 'raftsim test --baseline'");
+}
+
 /* Merges all reports or none, because a missing one would go unnoticed. */
 static enum exit_code cmd_merge(const struct command_line *line)
 {
@@ -135,7 +157,8 @@ static enum exit_code cmd_merge(const struct command_line *line)
     enum exit_code code = EXIT_BAD_INPUT;
     files->strict = command->request.strict;
     files->merged = true;
-    if (read_report(&all, line->operands[0], true, files)) {
+    if (read_report(&all, line->operands[0], true, files) &&
+        load_baseline(&command->baseline, &all.verdict)) {
         sweep_report_finalize(&all.sweep);
         code = EXIT_AS_EXPECTED;
     }
@@ -157,6 +180,7 @@ static enum exit_code cmd_merge(const struct command_line *line)
                            : publish_sweep(&all.sweep, line->program, files,
                                            command->request.max_alike);
     }
+    baseline_clear(&command->baseline);
     test_verdict_clear(&all.verdict);
     sweep_report_clear(&all.sweep);
     return code;

@@ -8,6 +8,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/load/line_counters.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
@@ -243,6 +244,45 @@ static char *rerun_failure(const struct run *run, struct report *report,
     return last_steps;
 }
 
+static bool wants_diagnosis(const struct run *run, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    enum failure_type type = failure_type_of(result);
+    if (!run->request.json || report->differs) {
+        return false;
+    }
+    if (type == FAILURE_EXPECTATION) {
+        return run->request.diagnose_rules && result->rule != NULL;
+    }
+    return run->request.diagnose &&
+           (type == FAILURE_VIOLATION || type == FAILURE_CONTRACT);
+}
+
+/* Repeats a failed run with a record of its steps, unless it hangs or is too
+ * long for that. The diagnosis is empty if the run then ends differently. */
+static struct diagnosis diagnose(const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    struct runner_options options = {.simulation = report->options->simulation,
+                                     .node = report->options->node,
+                                     .is_brief = true,
+                                     .is_quiet = true};
+    if (result->is_silent || result->steps > RUNNER_MAX_RECORDED_STEPS) {
+        return diagnosis_of_notes(options.simulation.node_type, result);
+    }
+
+    struct runner_outcome again;
+    struct sim_why_story story;
+    options.simulation.explain = true;
+    if (runner_explain(report->scenario, &options, NULL, 0, &again, &story)) {
+        sim_why_story_free(&story);
+    }
+    if (again.result.hash != result->hash) {
+        return (struct diagnosis){.node = SIM_NONE};
+    }
+    return diagnosis_make(report->scenario, &options, &again);
+}
+
 enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed)
@@ -299,6 +339,11 @@ enum exit_code run_scenario(struct run *run, const char *path,
     bool surplus = is_surplus(run, path, &report);
     char *saved_path = surplus ? NULL : save_failure(run, path, text, &report);
     report.saved_path = saved_path;
+    struct diagnosis diagnosis = {.node = SIM_NONE};
+    if (wants_diagnosis(run, &report)) {
+        diagnosis = diagnose(&report);
+        report.diagnosis = &diagnosis;
+    }
     /* Repeats of the run come before this, so none counts for the next run. */
     struct lines lines = program_take_lines(simulation->node_type);
     if (run->request.lines) {
@@ -307,6 +352,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
     report.line_coverage = run->request.lines ? &lines : NULL;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);
+    diagnosis_clear(&diagnosis);
     free(saved_path);
     free(last_steps);
     sim_remarks_clear(&remarks);

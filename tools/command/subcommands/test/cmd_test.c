@@ -19,6 +19,7 @@
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"
 #include "tools/command/subcommands/test/evidence.h"
+#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
 
@@ -74,6 +75,7 @@ static const struct option_row options[] = {
          "composed runs at one that follows from it; 'git' derives it from the "
          "hash of the checked-out commit. The other topics keep their seeds."},
     {.group = plan_rows, .offset = offsetof(struct test, workers)},
+    {.group = baseline_rows, .offset = offsetof(struct test, baseline)},
     {.name = "stop-after",
      .value = "N",
      OPTION_FIELD(struct test, stop_after),
@@ -141,6 +143,11 @@ static bool check_options(const struct test *test,
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
     }
+    if (test->baseline.updates && test->workers.shards > 1) {
+        return options_usage_error("test",
+                                   "a shard cannot update the baseline; give "
+                                   "--update-baseline to 'raftsim merge'");
+    }
     return check_shipped_scenarios(test) &&
            artifact_check_folder(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
@@ -206,6 +213,7 @@ static void init_test(struct test *test)
     strvec_add_all(&verdict->set, &test->request.set);
     verdict->scope = scope_of_test(test->type);
     verdict->unchecked = hidden_properties(test->type);
+    verdict->has_baseline = test->baseline.path != NULL;
     verdict->rules = test->request.rules;
     verdict->shards = shards_one(test->workers.shard, test->workers.shards);
     test->budget.first_seed = test->start.given ? test->start.value : 1;
@@ -240,6 +248,19 @@ static void advise_on_time(const struct test *test)
     }
 }
 
+/* Tells of baselines if a test fails in CI, or despite waivers. Other users
+ * want to fix the defect, and need the screen for its source. */
+static void advise_on_baseline(const struct test *test, FILE *out)
+{
+    if (test_n_failing_causes(&test->verdict) > 0 && !test->request.quiet &&
+        !test->verdict.has_baseline &&
+        (test->files.junit != NULL || test->request.allow.count > 0)) {
+        fputs("To fail only on new causes, record these: --baseline FILE "
+              "--update-baseline\n",
+              out);
+    }
+}
+
 /* Returns whether an undeclared limit on the size of the server's commands may
  * explain the findings, and prints it. False if any finding violates safety
  * or is a hang. */
@@ -267,9 +288,13 @@ static enum exit_code run_and_report(struct test *test)
         return EXIT_BAD_INPUT;
     }
     verdict->settings = hash_settings(test);
-    bool good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP;
+    bool good = !test->baseline.updates || test_save_new_attacks(test);
+    progress_bar_clear(&test->bar);
+    good = test_apply_baseline(&test->baseline, verdict, program) && good;
+    good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP && good;
     FILE *out = report_files_out(&test->files);
     progress_bar_clear(&test->bar);
+    advise_on_baseline(test, out);
     if (!test->verbose) {
         test_print_short_causes(verdict, program, test->request.quiet, out);
         fflush(out);
@@ -313,7 +338,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->plan.folder = shipped_folder();
     test->plan.swarms = shipped_swarms();
     enum exit_code code = EXIT_BAD_INPUT;
-    if (check_options(test, line)) {
+    if (check_options(test, line) && baseline_load(&test->baseline, "test")) {
         report_files_warn_of_builtin(&test->files, test->pages,
                                      test->request.node);
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);

@@ -210,7 +210,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
 static bool is_saved_cause(const struct test *test,
                            const struct test_finding *finding)
 {
-    return finding->example.run.saved_path != NULL &&
+    return finding->example.run.saved_path != NULL && !finding->is_allowed &&
            test_is_cause(&test->verdict, finding);
 }
 
@@ -227,7 +227,7 @@ static void measure_rates(struct test *test)
     for (size_t i = 0; i < verdict->n_findings && runs >= RATE_MIN_FAILED;
          i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (finding->example.run.saved_path != NULL &&
+        if (finding->example.run.saved_path != NULL && !finding->is_allowed &&
             !runner_is_interrupted() &&
             (test->budget.runs == 0 || is_saved_cause(test, finding)) &&
             verdict->election_timeout_us == 0 &&
@@ -482,6 +482,19 @@ void test_preview(struct test *test, bool may_explain)
     free(example->rule);
 }
 
+bool test_save_new_attacks(struct test *test)
+{
+    bool good = true;
+    for (size_t i = 0; i < test->verdict.n_findings && good; i++) {
+        struct test_finding *finding = &test->verdict.findings[i];
+        if (test_is_known(finding) && finding->example.file != NULL &&
+            baseline_find(&test->baseline, &finding->identity) == NULL) {
+            good = save(test, finding, test->request.failures);
+        }
+    }
+    return good;
+}
+
 bool test_explain_findings(struct test *test)
 {
     struct test_finding *findings = test->verdict.findings;
@@ -489,11 +502,12 @@ bool test_explain_findings(struct test *test)
     bool good = true;
     for (size_t i = 0; i < count && good; i++) {
         good = findings[i].is_allowed ||
+               findings[i].example.run.saved_path != NULL ||
                save(test, &findings[i], test->request.failures);
     }
     uint64_t began_us = wall_clock_us();
     for (size_t i = 0; i < count; i++) {
-        if (needs_explanation(test, &findings[i])) {
+        if (!findings[i].is_allowed && needs_explanation(test, &findings[i])) {
             explain(test, &findings[i]);
         }
     }

@@ -18,4 +18,8 @@ bool test_explain_findings(struct test *test);
 /* Shrinks each cause's example, as time allows, and makes its web page. */
 void test_shrink_and_draw(struct test *test);
 
+/* Saves the attacks whose causes an update will add to the baseline, because no
+ * seed repeats them. Returns false if a file cannot be written. */
+bool test_save_new_attacks(struct test *test);
+
 #endif

@@ -84,6 +84,7 @@ static const struct help_line results[] = {
     {"undecided", "A flood of messages stopped a run, but does not prove a "
                   "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
+    {"known", "Runs failed only for causes that --baseline accepts."},
     {"not tested", "The topic's line, which -v prints, says why. With --json, "
                    "each topic also lists the scenarios that were left out, "
                    "with their reasons, as \"omitted\"."},
@@ -91,7 +92,8 @@ static const struct help_line results[] = {
 };
 
 static const struct help_line exit_status[] = {
-    {"0", "Passed, possibly with deviations and allowed checks. A shard has "
+    {"0", "Passed, possibly with deviations, known causes and allowed checks. "
+          "A shard has "
           "passed its part only."},
     {"1", "Unsafe, stalls or disobeys; with --rules, also deviates. Or "
           "undecided: the budget ended before the floor or a follow-up."},

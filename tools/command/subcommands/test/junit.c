@@ -3,7 +3,9 @@
  * check. */
 #include <stdlib.h>
 
+#include "sim/base/memory.h"
 #include "tools/command/report/junit.h"
+#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
 static const struct test_finding *
@@ -40,6 +42,9 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
         set_location(&one, failure);
         one.failure = test_labels[failure->result].name;
         sim_text_put(&one.message, failure->example.text);
+        test_add_standing(&one.message, failure);
+    } else if (verdict->has_baseline && test_is_wholly_waived(verdict, topic)) {
+        sim_text_put(&one.message, "each run ended at a known or waived cause");
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
         test_add_why_untested(&one.message, verdict, topic);
     }
@@ -70,6 +75,20 @@ static void add_warning(struct junit_suite *suite,
     free(warning);
 }
 
+/* Adds a skipped case, under a name that stays from commit to commit. */
+static void add_known_cause(struct junit_suite *suite,
+                            const struct test_finding *cause)
+{
+    char *identity = identity_describe(&cause->identity);
+    char *name = sim_format("known cause: %s", identity);
+    struct junit_case one = {.name = name};
+    set_location(&one, cause);
+    sim_text_put(&one.message, test_title_of(cause));
+    junit_add(suite, one);
+    free(name);
+    free(identity);
+}
+
 static void add_property_results(struct junit_suite *suite,
                                  const struct test_verdict *verdict)
 {
@@ -95,8 +114,11 @@ char *test_verdict_junit(const struct test_verdict *verdict,
         junit_add(&suite, case_of_topic(verdict, topic, program));
     }
     for (size_t i = 0; i < verdict->n_findings; i++) {
-        if (test_is_warning(verdict, &verdict->findings[i])) {
-            add_warning(&suite, &verdict->findings[i]);
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_is_warning(verdict, finding)) {
+            add_warning(&suite, finding);
+        } else if (test_is_known(finding) && test_is_cause(verdict, finding)) {
+            add_known_cause(&suite, finding);
         }
     }
     /* An undecided test must not look green in CI. */

@@ -3,6 +3,7 @@ command_sources += files(
   'evidence.c',
   'help.c',
   'junit.c',
+  'known.c',
   'page.c',
   'publish.c',
   'screen.c',

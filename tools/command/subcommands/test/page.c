@@ -7,6 +7,7 @@
 
 #include "tools/command/report/html.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
 /* The text of page.css, which the build embeds. */
@@ -147,8 +148,7 @@ static void add_commands(struct sim_text *html,
 static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program)
 {
-    const struct test_label *label =
-        &test_labels[cause->is_allowed ? TEST_ALLOWED : cause->result];
+    const struct test_label *label = &test_labels[test_shown_result(cause)];
     sim_text_add(html, "<article class=\"%s\">\n<p class=\"muted\">[%zu] ",
                  css_classes[label->style], test_cause_number(verdict, cause));
     add_label(html, label);
@@ -210,6 +210,9 @@ static void add_caveats(struct sim_text *html,
                         const struct test_verdict *verdict)
 {
     struct strvec caveats = test_caveats(verdict, false);
+    struct strvec notes = test_baseline_notes(verdict);
+    strvec_add_all(&caveats, &notes);
+    strvec_free(&notes);
     for (size_t i = 0; i < verdict->guesses.count; i++) {
         strvec_add(&caveats, "Remark: %s", verdict->guesses.items[i]);
     }

@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
+#include "tools/command/subcommands/test/known.h"
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
@@ -86,6 +87,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     implementation_print_guesses(&verdict->guesses, out);
     test_add_shards(&text, verdict);
     test_print_paragraph(&text, 0, out);
+    test_print_baseline_notes(verdict, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
     struct test_last_line end = test_last_line_of(verdict, SIZE_MAX);

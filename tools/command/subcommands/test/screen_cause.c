@@ -187,7 +187,7 @@ void test_print_cause(const struct test_verdict *verdict,
     const char *rule = cause->example.rule;
     const struct diagnosis *diagnosis = &cause->example.diagnosis;
     struct sim_text text = {0};
-    enum test_result result = cause->is_allowed ? TEST_ALLOWED : cause->result;
+    enum test_result result = test_shown_result(cause);
     uint64_t runs = 0;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         runs += test_cause_runs(verdict, cause, topic);

@@ -1,5 +1,6 @@
 /* Builds and prints the last line of `raftsim test`. Scripts read its first
  * word, so it is never wrapped: a note that does not fit goes above it. */
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -60,12 +61,14 @@ static void add_waived_checks(struct test_last_line *end,
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         const char *check = failure_check_name(&finding->id);
-        if (finding->is_allowed && !strvec_has(&checks, check)) {
+        if (test_shown_result(finding) != TEST_ALLOWED) {
+            continue;
+        }
+        if (!strvec_has(&checks, check)) {
             strvec_add(&checks, "%s", check);
         }
-        cut_runs += finding->is_allowed && finding->result != TEST_DEVIATES
-                        ? test_sum(finding->runs)
-                        : 0;
+        cut_runs +=
+            finding->result != TEST_DEVIATES ? test_sum(finding->runs) : 0;
     }
     sim_text_put(&suffix, "waived by --allow");
     if (cut_runs > 0) {
@@ -76,6 +79,25 @@ static void add_waived_checks(struct test_last_line *end,
     note_count(end, checks.count, "check", suffix.bytes);
     strvec_free(&checks);
     free(suffix.bytes);
+}
+
+static void add_known_causes(struct test_last_line *end,
+                             const struct test_verdict *verdict)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        count += test_is_known(finding) && test_is_cause(verdict, finding);
+    }
+
+    uint64_t runs = test_known_runs(verdict);
+    uint64_t all = test_verdict_runs(verdict);
+    uint64_t percent = all > 0 ? 100 * runs / all : 0;
+    struct sim_phrase share = runs > 0 && percent == 0
+                                  ? sim_phrase("under 1")
+                                  : sim_phrase("%" PRIu64, percent);
+    note_count(end, count, "known cause",
+               sim_phrase("ended %s%% of the runs", share.text).text);
 }
 
 static void add_untested_notes(struct test_last_line *end,
@@ -122,6 +144,7 @@ struct test_last_line test_last_line_of(const struct test_verdict *verdict,
     }
     test_add_count(&end.line, test_verdict_runs(verdict), "run");
     add_deviations(&end, verdict);
+    add_known_causes(&end, verdict);
     add_waived_checks(&end, verdict);
     add_untested_notes(&end, verdict);
     if (end.above.size > 0) {

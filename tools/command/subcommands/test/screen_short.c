@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define INDENT 4u /* Columns before a cause's details. */
@@ -30,7 +31,7 @@ struct screen {
 const char *test_title_of(const struct test_finding *cause)
 {
     const struct test_example *example = &cause->example;
-    if (cause->is_allowed) {
+    if (test_shown_result(cause) == TEST_ALLOWED) {
         return failure_check_name(&cause->id);
     }
     if (example->diagnosis.led_there && example->diagnosis.headline != NULL) {
@@ -42,8 +43,7 @@ const char *test_title_of(const struct test_finding *cause)
 
 static void print_title(const struct test_finding *cause, FILE *out)
 {
-    const struct test_label *label =
-        &test_labels[cause->is_allowed ? TEST_ALLOWED : cause->result];
+    const struct test_label *label = &test_labels[test_shown_result(cause)];
     terminal_print(out, label->style, label->word);
     fputs(": ", out);
     terminal_hang(out, TERMINAL_TITLE, test_title_of(cause),
@@ -257,6 +257,7 @@ static void print_failed_test(const struct screen *screen, FILE *out)
             fputc('\n', out);
         }
     }
+    test_print_baseline_notes(verdict, out);
     print_fully(screen, worst, source_rows_for(screen, worst), out);
 }
 
@@ -333,6 +334,7 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
         test_add_shards(&text, verdict);
         test_print_paragraph(&text, 0, out);
     }
+    test_print_baseline_notes(verdict, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
     test_print_last_line(&screen->end, out);

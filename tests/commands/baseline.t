@@ -1,0 +1,224 @@
+A baseline accepts the known causes of a test, and no others.
+
+  $ [ "$(uname -m)" = x86_64 ] && [ -z "$(left_out symbols)" ] || exit 80
+  $ toy() {
+  >   sed -e '1i#include <stdlib.h>' -e "$1" ../tests/nodes/tick_raft.c >toy.c
+  >   cc -g -w -shared -fPIC -I../tests/.. -I../tests/nodes ../tests/nodes/tick_node.c toy.c -o toy.so
+  > }
+  $ check() { raftsim test --node ./toy.so --runs required --no-shrink -q --baseline b.json "$@"; }
+  $ last() { pick -o '^(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
+  $ edit() { python3 -c "import json; b = json.load(open('$1')); $2; json.dump(b, open('$1', 'w'))"; }
+  $ identities() { python3 -c "import json; [print(c['identity'], c.get('ambiguous', False)) for c in json.load(open('b.json'))['causes']]"; }
+  $ abort_in() { echo "s/raft->role = TICK_LEADER;/if (raft->term == $1)\nabort();\n&/"; }
+
+`report FINDINGS` writes r.json, a test with 100 runs of churn and these findings. `finding IDENTITY CHECK RUNS [MORE]` makes one.
+
+  $ empty='{"format":"raftsim baseline","version":1,"causes":[],"broken_rules":[],"runs":{}}'
+  $ report() {
+  >   [ -f r.json ] || raftsim test --node ../build/tests/tick.so --runs 1 --baseline <(echo "$empty") --json r.json -q >out
+  >   edit r.json "b['node'] = 'x'; b['floor']['made'] = b['floor']['runs']; b['topics'][0]['runs'] = 100; b['findings'] = [$1]"
+  > }
+  $ finding() {
+  >   echo "dict(identity=dict($1), standing='new', what='${2%.*}', kind='$2', topics=dict(churn=$3), scenario='churn', place=0, seed='1', steps=9, text='x', $4),"
+  > }
+  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*)|not seen: [a-z_.]*|(PASSED|FAILED)[^(]*[a-z]'; }
+  $ vote="rule='one_vote', function='f'" leaders=election_safety.second_leader_in_term
+  $ stall="stall='no_leader'" slow=progress.not_recovered_in_time
+
+## A known crash survives moved lines and other seeds, and another one in its function fails (all)
+
+  $ toy "$(abort_in 3)"; check --update-baseline | last; identities
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 45 runs; 1 known cause ended 44% of the runs
+  {'crash': 'crash in lead@toy.c from count_votes@toy.c', 'function': 'lead', 'statement': 'if (raft->term == 3) abort(); from if (n > raft->settings.members / 2) { lead(raft);'} False
+  $ toy "1i// moved
+  > $(abort_in 3)"; check --runs 55 --start-from 9000 --junit r.xml | last
+  PASSED: 55 runs; 1 known cause ended 41% of the runs
+  $ pick -A1 'name="known cause' <r.xml | pick -o '<skipped'
+  <skipped
+  $ toy "$(abort_in 3); $(abort_in 5)"; check --stop-after 1 --json r.json >out
+  [3]
+  $ edit r.json "[print(f['identity']['statement']) for f in b['findings'] if f['fails']]"
+  if (raft->term == 5) abort(); from if (n > raft->settings.members / 2) { lead(raft);
+
+## A violation is known by its rule and function, and another one fails (all)
+
+  $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
+  $ toy "$twice"; check --update-baseline | last; identities
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 45 runs; 1 known cause ended 31% of the runs
+  {'rule': 'one_vote', 'function': 'take_ask'} False
+  $ toy "$twice; s/if (n > raft/if (n >= raft/"; check --stop-after 1 --json r.json | last
+  FAILED: 1 cause in 1 run; 14 topics not reached
+  [1]
+  $ edit r.json "[print(f['check'], f['identity']) for f in b['findings'] if f['fails']]"
+  election_safety.leader_without_majority {'rule': 'majority_elects', 'function': 'lead'}
+
+## Without debug information, a cause is ambiguous (all)
+
+  $ toy 's/if (n > raft/if (n >= raft/'; strip -g toy.so; echo "$empty" >b.json
+  $ check --runs 1 --json r.json >out; edit r.json "print(b['findings'][0]['identity'])"
+  {'rule': 'majority_elects'}
+
+## A job that fails is told of baselines
+
+  $ toy "$(abort_in 'raft->term')"
+  $ raftsim test --node ./toy.so --runs 1 --no-shrink --junit r.xml | pick '^To fail'
+  To fail only on new causes, record these: --baseline FILE --update-baseline
+  [3]
+
+## Shards give the same baseline as one test (all)
+
+  $ toy "$(abort_in 3)"; check --update-baseline >out; cp b.json whole.json
+  Wrote b.json with 1 cause, 1 of them new.
+  $ for i in 1 2; do check --shard $i/2 --json $i.json >out; done; rm b.json
+  $ raftsim merge 1.json --baseline b.json --update-baseline >out
+  raftsim: b.json was not updated, because the test is incomplete
+  [3]
+  $ raftsim merge 2.json 1.json --baseline b.json --update-baseline | last; cmp b.json whole.json
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 45 runs; 1 known cause ended 44% of the runs
+  $ refused raftsim merge 1.json 2.json
+  raftsim: the test had --baseline, so give it here too
+  $ refused check --shard 1/2 --update-baseline
+  raftsim: a shard cannot update the baseline; give --update-baseline to 'raftsim merge'
+
+## An exception of a program keeps its identity when lines move (all)
+
+  $ raftsim help example-node >my_node.py
+  $ raftsim help example | sed 's/def campaign.*/&\n        assert self.term < 0/' >my_raft.py
+  $ echo "$empty" >b.json
+  $ identity() { check --node my_node.py --runs 1 --json r.json >out; edit r.json "print(b['findings'][0]['identity'])"; }
+  $ identity | tee first
+  {'crash': 'contract.program_crashed: AssertionError in my_raft.py', 'function': 'Raft.campaign', 'statement': 'assert self.term < 0'}
+  $ sed -i '1i# moved' my_raft.py; identity | cmp - first
+
+## A known cause fails if its rate rises beyond chance, unless a fix explains that
+
+  $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 40)" --update-baseline; identities
+  Wrote b.json with 2 causes, 2 of them new.
+  PASSED: 100 runs; 2 known causes ended 45% of the runs; 14 topics not reached
+  {'stall': 'no_leader'} True
+  {'rule': 'one_vote', 'function': 'f'} False
+  $ judge "$(finding "$stall" $slow 12) $(finding "$vote" $leaders 40)"
+  PASSED: 100 runs; 2 known causes ended 52% of the runs; 14 topics not reached
+  $ judge "$(finding "$stall" $slow 40) $(finding "$vote" $leaders 40)"
+  A known cause (stall no_leader) fails progress.not_recovered_in_time in 40 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
+  FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
+  [1]
+  $ judge "$(finding "$stall" $slow 40)"
+  not seen: election_safety.second_leader_in_term
+  PASSED: 100 runs; 1 known cause ended 40% of the runs; 14 topics not reached
+  $ judge "$(finding "$stall" $slow '5, swarms=1') $(finding "$vote" $leaders 40)"
+  A known cause (stall no_leader) is ambiguous, and occurs in a topic of which the baseline has no run. Update the baseline with a larger budget
+  FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
+  [1]
+
+## A known breach may fail another check, but is no cover for a new defect
+
+  $ judge "$(finding "$vote" $leaders 9)" --update-baseline
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 100 runs; 1 known cause ended 9% of the runs; 14 topics not reached
+  $ judge "$(finding "$vote" leader_append_only.log_overwritten 1)"
+  A known cause (rule one_vote, function f) is now also blamed for leader_append_only.log_overwritten, as rarely as chance allows
+  PASSED: 100 runs; 1 known cause ended 1% of the runs; 14 topics not reached
+  $ judge "$(finding "$vote" leader_append_only.log_overwritten 30)"
+  A known cause (rule one_vote, function f) fails leader_append_only.log_overwritten in 30 of 100 runs, against 0 of 100 before. That is beyond chance, so some of these runs may have a new defect
+  FAILED: 1 cause in 100 runs; 14 topics not reached
+  [1]
+  $ judge "$(finding "$vote" $leaders 9) $(finding "$vote" $leaders 1 "broken_rules=['durable_first']")"
+  A known cause (rule one_vote, function f) occurs in runs that break a rule which the baseline lacks. They break durable_first.
+  FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
+  [1]
+  $ judge "$(finding "$vote" $leaders 9) $(finding "rule='one_vote', function='g'" $leaders 1)"
+  FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
+  [1]
+  $ edit b.json "b['causes'][0]['checks'] = dict(one_vote={})"; judge "$(finding "$vote" $leaders 1)"
+  A known cause (rule one_vote, function f) did no harm before, but now fails election_safety.second_leader_in_term.
+  FAILED: 1 cause in 100 runs; 14 topics not reached
+  [1]
+
+## With --rules, a harmless breach can be known too (all)
+
+  $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
+  $ check --rules --update-baseline | last; identities
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 45 runs; 1 known cause ended 2% of the runs
+  {'rule': 'own_term_commits', 'function': 'commit'} False
+  $ edit b.json "print('own_term_commits' in b['causes'][0]['checks'])"
+  True
+
+## An update keeps entries and notes
+
+  $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out
+  Wrote b.json with 1 cause, 1 of them new.
+  $ edit b.json "b['causes'][0]['note'] = 'See <7>,\n\u00e4'"
+  $ judge "$(finding "$stall" $slow 100)" --update-baseline --junit r.xml; cat b.json
+  Wrote b.json with 2 causes, 1 of them new.
+  not seen: election_safety.second_leader_in_term
+  PASSED: 100 runs; 1 known cause ended 100% of the runs; 14 topics not reached
+  {
+    "format": "raftsim baseline",
+    "version": 1,
+    "causes": [
+      {
+        "headline": "progress.not_recovered_in_time",
+        "note": "",
+        "identity": {"stall": "no_leader"},
+        "ambiguous": true,
+        "repeat": "raftsim run test/churn --seed 1 --node x --portable",
+        "checks": {"progress.not_recovered_in_time": {"churn": 100}}
+      },
+      {
+        "headline": "election_safety.second_leader_in_term",
+        "note": "See <7>,\\u000a\xc3\xa4", (esc)
+        "identity": {"rule": "one_vote", "function": "f"},
+        "repeat": "raftsim run test/churn --seed 1 --node x --portable",
+        "checks": {"election_safety.second_leader_in_term": {}}
+      }
+    ],
+    "broken_rules": [],
+    "runs": {"churn": 100}
+  }
+  $ pick -o 'skipped message="each run[^"]*' <r.xml
+  skipped message="each run ended at a known or waived cause
+
+## The file fits its schema
+
+  $ python3 -c 'import jsonschema' 2>/dev/null || exit 80
+  $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 9)" --update-baseline >out
+  Wrote b.json with 2 causes, 2 of them new.
+  $ python3 -W ignore -m jsonschema -i b.json ../tests/../tools/ci/baseline.schema.json
+
+## A damaged baseline is refused, and is not overwritten
+
+  $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out; mv b.json good.json
+  Wrote b.json with 1 cause, 1 of them new.
+  $ update() { cp b.json before; refused raftsim test --runs 1 --baseline b.json --update-baseline; cmp b.json before; }
+  $ damage() { cp good.json b.json; edit b.json "c = b['causes'][0]; $1"; update; }
+  $ refused raftsim test --baseline b.json
+  raftsim: b.json: no such baseline; 'raftsim test' creates it with --update-baseline
+  $ refused raftsim test --update-baseline
+  raftsim: name the baseline's file with --baseline FILE
+  $ head -n 5 good.json >b.json; update
+  b.json:6:1: the file ends here, where JSON expects a key in quotation marks
+  $ cp r.json b.json; update
+  raftsim: b.json: not a baseline, because its "format" is not "raftsim baseline"
+  $ damage "b['version'] = 2"
+  raftsim: b.json: /version: this raftsim reads only version 1
+  $ damage "c['owner'] = 'me'"
+  raftsim: b.json: /causes/0/owner: unknown or repeated key; put your own text in a cause's "note"
+  $ damage "c['note'] = 7"
+  raftsim: b.json: /causes/0/note: expected a string
+  $ damage "c['identity']['line'] = '7'"
+  raftsim: b.json: /causes/0/identity: not an identity that raftsim wrote; restore it, or remove the cause
+  $ damage "b['causes'] += [c]"
+  raftsim: b.json: /causes/1/identity: an earlier cause has it too; remove one of them
+  $ damage "b['causes'] += [[1]]"
+  raftsim: b.json: /causes/1/headline: expected a string
+  $ damage "b['runs']['churn'] = 8"
+  raftsim: b.json: /causes/0/checks/election_safety.second_leader_in_term/churn: more runs than the topic has in /runs
+  $ damage "b['runs']['churn'] = -1"
+  raftsim: b.json: /runs/churn: expected a number of runs
+  $ refused raftsim test --runs 1 --baseline good.json --json good.json
+  raftsim: --json good.json would overwrite a file that is not a report of 'raftsim test'; choose another name, or remove the file first

@@ -1,0 +1,347 @@
+/* Reads and writes a baseline. The reader refuses all that the writer would
+ * drop, so that an update loses nothing that a user wrote. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/json_pretty.h"
+#include "sim/base/memory.h"
+#include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/verdict/baseline.h"
+
+#define FORMAT "raftsim baseline"
+#define FORMAT_VERSION 1u
+
+const struct option_row baseline_rows[] = {
+    {.name = "baseline",
+     .value = "FILE",
+     OPTION_FIELD(struct baseline, path),
+     .hint = HINT_FILE,
+     .help = "Accept the known causes in FILE. Any other cause fails the test, "
+             "and so does a known one whose rate has risen beyond chance."},
+    {.name = "update-baseline",
+     OPTION_FIELD(struct baseline, updates),
+     .help = "Add the causes that the test found to the file of --baseline, or "
+             "create it. Entries and notes stay, and all rates are replaced."},
+    {0},
+};
+
+struct baseline_entry *baseline_find(const struct baseline *baseline,
+                                     const struct identity *identity)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        if (identity_compare(&baseline->entries[i].identity, identity) == 0) {
+            return &baseline->entries[i];
+        }
+    }
+    return NULL;
+}
+
+struct baseline_entry *baseline_add(struct baseline *baseline,
+                                    const struct identity *identity,
+                                    const char *headline, const char *repeat,
+                                    const char *note)
+{
+    struct baseline_entry entry = {.identity = *identity,
+                                   .headline = sim_strdup(headline),
+                                   .repeat = sim_strdup(repeat),
+                                   .note = sim_strdup(note)};
+    SIM_PUSH(baseline->entries, baseline->n_entries, baseline->capacity, entry);
+    return &baseline->entries[baseline->n_entries - 1];
+}
+
+struct baseline_check *baseline_add_check(struct baseline_entry *entry,
+                                          const char *name)
+{
+    for (size_t i = 0; i < entry->n_checks; i++) {
+        if (strcmp(entry->checks[i].name, name) == 0) {
+            return &entry->checks[i];
+        }
+    }
+
+    struct baseline_check check = {0};
+    snprintf(check.name, sizeof check.name, "%s", name);
+    SIM_PUSH(entry->checks, entry->n_checks, entry->checks_capacity, check);
+    return &entry->checks[entry->n_checks - 1];
+}
+
+void baseline_clear(struct baseline *baseline)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        free(baseline->entries[i].headline);
+        free(baseline->entries[i].repeat);
+        free(baseline->entries[i].note);
+        free(baseline->entries[i].checks);
+    }
+    free(baseline->entries);
+    free(baseline->schema);
+    strvec_free(&baseline->broken_rules);
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+struct member {
+    const char *key;
+    cJSON_bool (*has_type)(const cJSON *item);
+    const char *type;
+    bool is_required;
+};
+
+static const struct member file_members[] = {
+    {"$schema", cJSON_IsString, "a string", false},
+    {"format", cJSON_IsString, "a string", true},
+    {"version", cJSON_IsNumber, "a number", true},
+    {"causes", cJSON_IsArray, "a list", true},
+    {"broken_rules", cJSON_IsArray, "a list", true},
+    {"runs", cJSON_IsObject, "an object", true},
+    {0},
+};
+
+static const struct member entry_members[] = {
+    {"headline", cJSON_IsString, "a string", true},
+    {"note", cJSON_IsString, "a string", false},
+    {"identity", cJSON_IsObject, "an object", true},
+    {"ambiguous", cJSON_IsBool, "true or false", false},
+    {"repeat", cJSON_IsString, "a string", false},
+    {"checks", cJSON_IsObject, "an object", true},
+    {0},
+};
+
+/* Prints what is wrong with the member `key` at `pointer`, and returns false.
+ */
+static bool refuse(const struct baseline *baseline, const char *pointer,
+                   const char *key, const char *problem)
+{
+    struct sim_phrase place = sim_phrase("%s/%s", pointer, key);
+    terminal_make_plain(place.text, TERMINAL_ONE_LINE);
+    return complain("%s: %s: %s", baseline->path, place.text, problem);
+}
+
+static bool check_members(const struct baseline *baseline, const char *pointer,
+                          const cJSON *object, const struct member *members)
+{
+    for (const struct member *row = members; row->key != NULL; row++) {
+        const cJSON *item = json_member(object, row->key);
+        if (item != NULL ? !row->has_type(item) : row->is_required) {
+            return refuse(baseline, pointer, row->key,
+                          sim_phrase("expected %s", row->type).text);
+        }
+    }
+
+    JSON_FOR_EACH (item, object) {
+        const struct member *row = members;
+        while (row->key != NULL && json_member(object, row->key) != item) {
+            row++;
+        }
+        if (row->key == NULL) {
+            return refuse(baseline, pointer, item->string,
+                          "unknown or repeated key; put your own text in a "
+                          "cause's \"note\"");
+        }
+    }
+    return true;
+}
+
+/* Reads counts by topic, none of which may exceed the baseline's own. */
+static bool read_runs(const struct baseline *baseline, const char *pointer,
+                      const cJSON *object, uint64_t runs[TEST_MAX_TOPICS])
+{
+    JSON_FOR_EACH (item, object) {
+        uint32_t topic = 0;
+        while (topic < test_n_topics &&
+               json_member(object, test_topics[topic].name) != item) {
+            topic++;
+        }
+        if (topic == test_n_topics) {
+            return refuse(baseline, pointer, item->string,
+                          "unknown or repeated topic");
+        }
+        if (!json_number(item, &runs[topic])) {
+            return refuse(baseline, pointer, item->string,
+                          "expected a number of runs");
+        }
+        if (runs[topic] > baseline->runs[topic]) {
+            return refuse(baseline, pointer, item->string,
+                          "more runs than the topic has in /runs");
+        }
+    }
+    return true;
+}
+
+static bool read_entry(struct baseline *baseline, const cJSON *object)
+{
+    const struct sim_phrase pointer =
+        sim_phrase("/causes/%zu", baseline->n_entries);
+    struct identity identity;
+    if (!check_members(baseline, pointer.text, object, entry_members)) {
+        return false;
+    }
+    if (!identity_read(&identity, object)) {
+        return refuse(baseline, pointer.text, "identity",
+                      "not an identity that raftsim wrote; restore it, or "
+                      "remove the cause");
+    }
+    if (baseline_find(baseline, &identity) != NULL) {
+        return refuse(baseline, pointer.text, "identity",
+                      "an earlier cause has it too; remove one of them");
+    }
+
+    struct baseline_entry *entry =
+        baseline_add(baseline, &identity, json_text(object, "headline"),
+                     json_text_or_empty(object, "repeat"),
+                     json_text_or_empty(object, "note"));
+    const struct sim_phrase checks = sim_phrase("%s/checks", pointer.text);
+    JSON_FOR_EACH (item, json_member(object, "checks")) {
+        if (!cJSON_IsObject(item)) {
+            return refuse(baseline, checks.text, item->string,
+                          "expected an object");
+        }
+        if (!read_runs(baseline,
+                       sim_phrase("%s/%s", checks.text, item->string).text,
+                       item, baseline_add_check(entry, item->string)->runs)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool read_file(struct baseline *baseline, const cJSON *object)
+{
+    uint64_t version = 0;
+    if (strcmp(json_text_or_empty(object, "format"), FORMAT) != 0) {
+        return complain(
+            "%s: not a baseline, because its \"format\" is not \"" FORMAT "\"",
+            baseline->path);
+    }
+    if (!json_number(json_member(object, "version"), &version) ||
+        version != FORMAT_VERSION) {
+        return refuse(
+            baseline, "", "version",
+            sim_phrase("this raftsim reads only version %u", FORMAT_VERSION)
+                .text);
+    }
+    if (!check_members(baseline, "", object, file_members) ||
+        !read_runs(baseline, "/runs", json_member(object, "runs"),
+                   baseline->runs)) {
+        return false;
+    }
+
+    const char *schema = json_text(object, "$schema");
+    baseline->schema = schema != NULL ? sim_strdup(schema) : NULL;
+    JSON_FOR_EACH (item, json_member(object, "broken_rules")) {
+        if (!cJSON_IsString(item)) {
+            return refuse(baseline, "", "broken_rules",
+                          "expected a list of strings");
+        }
+        strvec_add(&baseline->broken_rules, "%s", item->valuestring);
+    }
+    JSON_FOR_EACH (item, json_member(object, "causes")) {
+        if (!read_entry(baseline, item)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool baseline_load(struct baseline *baseline, const char *command)
+{
+    const char *path = baseline->path;
+    if (path == NULL || output_is_stdout(path)) {
+        return (path == NULL && !baseline->updates) ||
+               options_usage_error(
+                   command, "name the baseline's file with --baseline FILE");
+    }
+    if (baseline->updates && !atomic_file_probe(path)) {
+        return false;
+    }
+    if (access(path, F_OK) != 0 && errno == ENOENT) {
+        return baseline->updates ||
+               complain("%s: no such baseline; 'raftsim test' creates it with "
+                        "--update-baseline",
+                        path);
+    }
+
+    size_t size = 0;
+    char *text = input_read_any(path, &size);
+    cJSON *object = text != NULL ? input_tree(path, text, size) : NULL;
+    bool good = object != NULL && read_file(baseline, object);
+    cJSON_Delete(object);
+    free(text);
+    return good;
+}
+
+/* --- writing -------------------------------------------------------------- */
+
+static int compare_entries(const void *first, const void *second)
+{
+    const struct baseline_entry *a = first;
+    const struct baseline_entry *b = second;
+    return identity_compare(&a->identity, &b->identity);
+}
+
+static int compare_checks(const void *first, const void *second)
+{
+    const struct baseline_check *a = first;
+    const struct baseline_check *b = second;
+    return strcmp(a->name, b->name);
+}
+
+static void put_runs(struct sim_json_writer *json, const char *key,
+                     const uint64_t runs[TEST_MAX_TOPICS])
+{
+    sim_json_open_object(json, key);
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        json_put_if_nonzero(json, test_topics[topic].name, runs[topic]);
+    }
+    sim_json_close_object(json);
+}
+
+static void put_entry(struct sim_json_writer *json,
+                      struct baseline_entry *entry)
+{
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "headline", entry->headline);
+    sim_json_put_text(json, "note", entry->note);
+    identity_put(json, &entry->identity);
+    json_put_if_true(json, "ambiguous",
+                     identity_is_ambiguous(&entry->identity));
+    json_put_if_any(json, "repeat", entry->repeat);
+
+    sim_sort(entry->checks, entry->n_checks, sizeof *entry->checks,
+             compare_checks);
+    sim_json_open_object(json, "checks");
+    for (size_t i = 0; i < entry->n_checks; i++) {
+        put_runs(json, entry->checks[i].name, entry->checks[i].runs);
+    }
+    sim_json_close_object(json);
+    sim_json_close_object(json);
+}
+
+bool baseline_write(struct baseline *baseline)
+{
+    sim_sort(baseline->entries, baseline->n_entries, sizeof *baseline->entries,
+             compare_entries);
+    strvec_sort(&baseline->broken_rules);
+
+    struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
+    sim_json_open_object(json, NULL);
+    json_put_if_any(json, "$schema", baseline->schema);
+    sim_json_put_text(json, "format", FORMAT);
+    sim_json_put_number(json, "version", FORMAT_VERSION);
+    sim_json_open_list(json, "causes");
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        put_entry(json, &baseline->entries[i]);
+    }
+    sim_json_close_list(json);
+    json_put_strings(json, "broken_rules", &baseline->broken_rules);
+    put_runs(json, "runs", baseline->runs);
+    sim_json_close_object(json);
+
+    bool good =
+        output_put(baseline->path, sim_json_pretty(json->text, json->size));
+    sim_json_writer_clear(json);
+    return good;
+}
