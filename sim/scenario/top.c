@@ -166,15 +166,15 @@ static const struct sim_key top_keys[] = {
              "empty, the name of the file is used."},
     {"shrunk_with", &shrunk_with, AT(shrunk_with), .min = 1,
      .text = "The `--node` that `raftsim shrink` made this file with. It is "
-             "never run, and does not change the run. If the built-in library "
-             "runs the file, raftsim says so and prints the command with that "
-             "`--node`."},
+             "never run. If the built-in library runs the file, raftsim says "
+             "so and prints the command with that `--node`."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "
              "that `raftsim shrink` made this file on. If raftsim cannot "
              "simulate that version, it says that a pass proves little. The "
-             "adapters for etcd and libraft also run as in that version."},
+             "adapters for etcd and libraft also run as in that version, or "
+             "as in version 6 if a shrunk file has none."},
     {"compose", &compose, .default_text = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "

@@ -110,6 +110,19 @@ The request is repeated while the leader is cut off. The library appends an empt
   "commits":3
   "configurations":1
 
+Releases wrote no version into a scenario that they shrank with an adapter. Such a file runs as it did, and a new one has its version.
+
+  $ raftsim run overlap.json --node etcd --set shrunk_with=etcd --json | members commits
+  "commits":3
+  $ sed 's/"voters": .1, 2./"elections_at_most": 0/' overlap.json >new.json
+  $ sed '1s/{/{"shrunk_with": "etcd", /' new.json >old.json
+  $ for age in new old; do
+  >   raftsim shrink $age.json --node etcd -j 1 -o small-$age.json >out 2>&1
+  >   pick -o '"machine_version": [0-9]+' <small-$age.json
+  > done
+  "machine_version": 7
+  "machine_version": 6
+
 ## A failure of a release replays without them (all)
 
   $ needs_etcd

@@ -26,7 +26,7 @@
 static const struct exemption {
     const char *path, *reason;
 } exemptions[] = {
-    {"shrunk_with", "It does not change a run."},
+    {"shrunk_with", "It tells where a file is from."},
     {"compose", "The command replaces such a file by a scenario."},
     {"machine_version", "It is for the files of older versions."},
     {"workload.full_size", "It is for the few runs of `test` about size."},

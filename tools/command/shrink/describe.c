@@ -310,12 +310,21 @@ static void drop_placeholders(cJSON *scenario)
     }
 }
 
+/* Returns whether it is an adapter whose runs depend on "machine_version". */
+static bool imitates_versions(const struct sim_node_type *type)
+{
+    return type != NULL && type->name != NULL &&
+           (strcmp(type->name, "etcd") == 0 ||
+            strcmp(type->name, "libraft") == 0);
+}
+
 void shrink_describe(struct shrink *shrink, const char *file,
                      unsigned long long seed, const char *node)
 {
     const struct repro *result = &shrink->result;
     char *text = new_description(shrink, file, seed);
     put(result->scenario, "description", cJSON_CreateString(text));
+    bool was_shrunk = get(result->scenario, "shrunk_with") != NULL;
     drop(result->scenario, "shrunk_with");
     if (!node_is_builtin(node)) {
         cJSON_AddStringToObject(result->scenario, "shrunk_with", node);
@@ -328,7 +337,10 @@ void shrink_describe(struct shrink *shrink, const char *file,
                                 PROGRAM_HAS_ONE_STREAM(version) ? 4
                                 : version == 5                  ? 5
                                                : MACHINE_VERSION);
-    } else if (version != 0) { /* an adapter may have imitated it */
+    } else if (imitates_versions(shrink->oracle.node_type)) {
+        if (version == 0) { /* A shrunk file without a number has run as 6. */
+            version = was_shrunk ? 6 : MACHINE_VERSION;
+        }
         cJSON_AddNumberToObject(result->scenario, "machine_version",
                                 (double)version);
     }
