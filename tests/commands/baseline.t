@@ -183,6 +183,25 @@ A baseline accepts the known causes of a test, and no others.
   $ pick -o 'skipped message="each run[^"]*' <r.xml
   skipped message="each run ended at a known or waived cause
 
+## An update keeps what was written during its test
+
+`merge` reads the baseline before its second report, for which it has to wait here.
+
+  $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out
+  Wrote b.json with 1 cause, 1 of them new.
+  $ toy "$(abort_in 'raft->term')"; for i in 1 2; do check --shard $i/2 --json $i.json >out || true; done
+  $ mkfifo late
+  $ meanwhile() {
+  >   { edit b.json "$1"; cat 2.json; } >late &
+  >   raftsim merge 1.json late --baseline b.json --update-baseline >out
+  > }
+  $ meanwhile "b['causes'][0]['note'] = 'mine'"; grep -c mine b.json
+  Wrote b.json with 2 causes, 1 of them new.
+  1
+  $ meanwhile "b['version'] = 2"
+  raftsim: b.json: /version: this raftsim reads only version 1
+  [2]
+
 ## The file fits its schema
 
   $ python3 -c 'import jsonschema' 2>/dev/null || exit 80

@@ -19,6 +19,19 @@ static const struct test_finding *easiest_of(const struct test_verdict *verdict,
     return finding;
 }
 
+/* Reads the file again, because it may have been edited during the test. */
+static bool reload(struct baseline *baseline)
+{
+    struct baseline now = {.path = baseline->path, .updates = true};
+    if (!baseline_load(&now, "test")) {
+        baseline_clear(&now);
+        return false;
+    }
+    baseline_clear(baseline);
+    *baseline = now;
+    return true;
+}
+
 static bool update(struct baseline *baseline,
                    const struct test_verdict *verdict, const char *program)
 {
@@ -27,6 +40,9 @@ static bool update(struct baseline *baseline,
         complain("%s was not updated, because the test is incomplete",
                  baseline->path);
         return true;
+    }
+    if (!reload(baseline)) {
+        return false;
     }
 
     size_t n_before = baseline->n_entries;
