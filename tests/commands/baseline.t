@@ -60,6 +60,13 @@ A baseline accepts the known causes of a test, and no others.
   $ check --runs 1 --json r.json >out; edit r.json "print(b['findings'][0]['identity'])"
   {'rule': 'majority_elects'}
 
+## A statement that is not UTF-8 is recognised again (all)
+
+  $ toy 's|raft->role = TICK_LEADER;|abort(); // \xe4\n&|'; check --update-baseline >out
+  Wrote b.json with 1 cause, 1 of them new.
+  $ check --update-baseline >out
+  Wrote b.json with 1 cause, 0 of them new.
+
 ## A job that fails is told of baselines
 
   $ toy "$(abort_in 'raft->term')"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/base/utf8.h"
 #include "tools/command/cli/terminal.h"
 
 /* Baselines and reports hold these keys: never change them. */
@@ -29,6 +30,7 @@ static void set_part(struct identity *identity, enum identity_part part,
         }
         text += size + strspn(text + size, " ");
     }
+    sim_utf8_clean(identity->parts[part]); /* JSON has to keep each byte. */
     terminal_make_plain(identity->parts[part], TERMINAL_ONE_LINE);
 }
 
