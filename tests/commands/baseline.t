@@ -115,10 +115,25 @@ A baseline accepts the known causes of a test, and no others.
   [1]
   $ judge "$(finding "$stall" $slow 40)"
   not seen: election_safety.second_leader_in_term
+  A known cause (stall no_leader) fails progress.not_recovered_in_time in 40 of 100 runs, against 5 of 100 before. If you have not fixed the causes that were not seen, these runs may have a new defect
   PASSED: 100 runs; 1 known cause ended 40% of the runs; 14 topics not reached
   $ judge "$(finding "$stall" $slow '5, swarms=1') $(finding "$vote" $leaders 40)"
   A known cause (stall no_leader) is ambiguous, and occurs in a topic of which the baseline has no run. Update the baseline with a larger budget
   FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
+  [1]
+
+## A cause that is gone does not excuse every rise
+
+A breach without harm has ended no run. A cause that ends every run may be the reason why the other is not seen.
+
+  $ judge "$(finding "$stall" $slow 5) $(finding "$vote" $leaders 90)" --update-baseline >out
+  Wrote b.json with 2 causes, 2 of them new.
+  $ judge "$(finding "$stall" $slow 100)" | last
+  FAILED: 1 cause in 100 runs; 14 topics not reached
+  [1]
+  $ edit b.json "b['causes'][1]['checks'] = dict(one_vote=dict(churn=90))"
+  $ judge "$(finding "$stall" $slow 80)" | last
+  FAILED: 1 cause in 100 runs; 14 topics not reached
   [1]
 
 ## A known breach may fail another check, but is no cover for a new defect

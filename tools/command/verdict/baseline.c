@@ -127,7 +127,7 @@ static bool occurs(const struct test_verdict *verdict,
     return false;
 }
 
-/* Counts the baseline's runs of a topic that had a cause which no longer
+/* Counts the baseline's runs of a topic that ended at a cause which no longer
  * occurs. After that fix, each of them may go on to any other cause. */
 static uint64_t count_freed(const struct baseline *baseline,
                             const struct test_verdict *verdict, uint32_t topic)
@@ -137,10 +137,17 @@ static uint64_t count_freed(const struct baseline *baseline,
         const struct baseline_entry *entry = &baseline->entries[i];
         for (size_t k = 0; k < entry->n_checks && !occurs(verdict, entry);
              k++) {
-            runs += entry->checks[k].runs[topic];
+            const struct baseline_check *check = &entry->checks[k];
+            runs += is_harmless(entry, check) ? 0 : check->runs[topic];
         }
     }
     return runs;
+}
+
+bool baseline_has_risen(const struct rates_stratum *strata, size_t count)
+{
+    return rates_chance_of_rise(strata, count, TOLERATED_ODDS_RATIO) <
+           MIN_CHANCE;
 }
 
 /* Attacks have no rate, because they repeat a few runs with small changes. */
@@ -151,6 +158,7 @@ static void judge_rate(const struct baseline *baseline,
     const struct baseline_check *check = find_check(
         baseline_find(baseline, &finding->identity), check_of(finding));
     struct rates_stratum strata[TEST_MAX_TOPICS] = {0};
+    struct rates_stratum after_fixes[TEST_MAX_TOPICS] = {0};
     struct rates_stratum *total = &finding->rates;
     bool lacks_rate = false;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
@@ -160,9 +168,11 @@ static void judge_rate(const struct baseline *baseline,
         uint64_t old_hits = check != NULL ? check->runs[topic] : 0;
         uint64_t old_runs = baseline->runs[topic];
         strata[topic] = (struct rates_stratum){
-            sim_min(old_hits + count_freed(baseline, verdict, topic), old_runs),
-            old_runs, count_alike(verdict, finding, topic),
+            old_hits, old_runs, count_alike(verdict, finding, topic),
             verdict->runs[topic]};
+        after_fixes[topic] = strata[topic];
+        after_fixes[topic].old_hits =
+            sim_min(old_hits + count_freed(baseline, verdict, topic), old_runs);
         lacks_rate |= old_runs == 0 && finding->runs[topic] > 0;
 
         total->old_hits += old_hits;
@@ -171,8 +181,10 @@ static void judge_rate(const struct baseline *baseline,
         total->new_runs += strata[topic].new_runs;
     }
 
-    if (rates_chance_of_rise(strata, test_n_topics, TOLERATED_ODDS_RATIO) <
-        MIN_CHANCE) {
+    /* A cause that ends every run hides the others, and shows no fix. */
+    bool hides_others = total->new_hits == total->new_runs;
+    if (baseline_has_risen(hides_others ? strata : after_fixes,
+                           test_n_topics)) {
         set_standing(finding, STANDING_RISEN);
     } else if (lacks_rate && identity_is_ambiguous(&finding->identity)) {
         set_standing(finding, STANDING_NO_RATE);

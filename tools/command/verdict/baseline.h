@@ -71,6 +71,9 @@ void baseline_identify(const struct baseline *baseline,
                        const struct test_verdict *verdict,
                        struct test_finding *finding);
 
+/* Returns whether the rate in these strata has risen beyond chance. */
+bool baseline_has_risen(const struct rates_stratum *strata, size_t count);
+
 /* Replaces the counts with those of the verdict, and adds its broken rules.
  * Each identified finding has to have an entry. */
 void baseline_recount(struct baseline *baseline,

@@ -127,6 +127,22 @@ void test_add_standing(struct sim_text *text,
     free(clause.bytes);
 }
 
+/* Tells of a rise that is accepted because other causes seem to be fixed. */
+static void add_allowed_rise(struct sim_text *text,
+                             const struct test_finding *finding)
+{
+    const struct rates_stratum *rates = &finding->rates;
+    char *cause = identity_describe(&finding->identity);
+    sim_text_add(text,
+                 "A known cause (%s) fails %s in %" PRIu64 " of %" PRIu64
+                 " runs, against %" PRIu64 " of %" PRIu64
+                 " before. If you have not fixed the causes that were not "
+                 "seen, these runs may have a new defect.",
+                 cause, failure_check_name(&finding->id), rates->new_hits,
+                 rates->new_runs, rates->old_hits, rates->old_runs);
+    free(cause);
+}
+
 struct strvec test_baseline_notes(const struct test_verdict *verdict)
 {
     struct strvec notes = {0};
@@ -136,7 +152,13 @@ struct strvec test_baseline_notes(const struct test_verdict *verdict)
     }
     for (size_t i = verdict->n_findings; i-- > 0;) {
         struct sim_text text = {0};
-        test_add_standing(&text, &verdict->findings[i]);
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_is_known(finding) && verdict->absent_causes.count > 0 &&
+            baseline_has_risen(&finding->rates, 1)) {
+            add_allowed_rise(&text, finding);
+        } else {
+            test_add_standing(&text, finding);
+        }
         if (text.size > 0 && !strvec_has(&notes, text.bytes)) {
             strvec_add(&notes, "%s", text.bytes);
         }
