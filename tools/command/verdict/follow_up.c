@@ -332,7 +332,6 @@ static bool attack(struct test *test, struct attack_series *series,
     }
     series->stage = test_stage_new(test, true);
     series->stage.take = take_attack_outcome;
-    /* An origin may be a long run of a swarm. */
     if (origins == NULL) {
         add_new_cluster_attacks(series);
     }

@@ -66,7 +66,6 @@ static void run_further_seeds(struct test *test)
             compose_n_kinds(test->plan.target.compose_support);
         test->verdict.pairs.runs_for_all = schedule.runs_for_pairs;
     }
-    /* Swarms have long runs. */
     stage.plan.shards = test->budget.runs == 0 ? test->budget.shards : 0;
     add_slices(&stage, &schedule, 0);
     test_stage_run(&stage);
