@@ -21,7 +21,7 @@ A baseline accepts the known causes of a test, and no others.
   $ finding() {
   >   echo "dict(identity=dict($1), standing='new', what='${2%.*}', kind='$2', topics=dict(churn=$3), scenario='churn', place=0, seed='1', steps=9, text='x', $4),"
   > }
-  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*)|not seen: [a-z_.]*|(PASSED|FAILED)[^(]*[a-z]'; }
+  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
   $ vote="rule='one_vote', function='f'" leaders=election_safety.second_leader_in_term
   $ stall="stall='no_leader'" slow=progress.not_recovered_in_time
 
@@ -178,7 +178,7 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   $ judge "$(finding "$stall" $slow 100)" --update-baseline --junit r.xml; cat b.json
   Wrote b.json with 2 causes, 1 of them new.
   not seen: election_safety.second_leader_in_term
-  PASSED: 100 runs; 1 known cause ended 100% of the runs; 14 topics not reached
+  UNDECIDED: 100 runs; 1 known cause ended 100% of the runs; 14 topics not reached
   {
     "format": "raftsim baseline",
     "version": 1,

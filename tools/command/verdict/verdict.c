@@ -292,7 +292,12 @@ test_why_undecided(const struct test_verdict *verdict)
             test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;
     }
-    return test_verdict_runs(verdict) == 0 ? TEST_EMPTY_SHARD : TEST_DECIDED;
+    if (test_verdict_runs(verdict) == 0) {
+        return TEST_EMPTY_SHARD;
+    }
+    bool is_all_known = verdict->shards.count == 1 &&
+                        test_known_runs(verdict) == test_verdict_runs(verdict);
+    return is_all_known ? TEST_ALL_KNOWN : TEST_DECIDED;
 }
 
 bool test_verdict_is_undecided(const struct test_verdict *verdict)

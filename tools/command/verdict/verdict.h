@@ -291,6 +291,7 @@ enum test_undecided_reason {
     TEST_FOLLOW_UP_UNFINISHED, /* Some attacks were not made. */
     TEST_RUN_UNDECIDED,        /* A flood of messages ended a run. */
     TEST_SERVED_TOO_LATE, /* Most runs served no write before faults ended. */
+    TEST_ALL_KNOWN,       /* Each run ended at a cause in the baseline. */
     TEST_EMPTY_SHARD,     /* No run was made. */
 };
 
