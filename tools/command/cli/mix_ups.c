@@ -410,7 +410,12 @@ static char *check_option(struct search *search, const struct option_use *use,
     if (use->row == NULL) {
         return unknown_option(search, use, next);
     }
-    if (!has_other_meaning(search, use->spelling.text)) {
+    /* Listing the options of all commands is slow beside a short run. --node
+     * means the same in each, and a flag with nothing after it is right. */
+    bool is_bare_flag =
+        use->row->value == NULL && use->value == NULL && next == NULL;
+    if (is_bare_flag || strcmp(use->spelling.text, "--node") == 0 ||
+        !has_other_meaning(search, use->spelling.text)) {
         return NULL;
     }
     return use->row->value == NULL ? flag_with_value(search, use, next)
