@@ -12,6 +12,9 @@
 #include <string.h>
 
 #include "sim/answers.h"
+
+/* NOLINTBEGIN(bugprone-reserved-identifier): two underscores mark an internal
+ * name, as in the rest of raftsim. Only C++ reserves such names. */
 #include "sim/configuration.h"
 #include "sim/node.h"
 
@@ -403,7 +406,8 @@ static inline void sim_adapter_send(void *node, uint32_t to,
     size_t contents_size = self->draft_size;
     sim_adapter_put(self, (uint64_t)kind);
     sim_adapter_put(self, summary->term);
-    sim_adapter_put(self, !is_append && !is_install && summary->granted);
+    sim_adapter_put(self,
+                    !is_append && !is_install && summary->granted ? 1 : 0);
     sim_adapter_put(self, acknowledges ? summary->match_index : 0);
     sim_adapter_put(self, is_append ? summary->n_entries : 0);
     sim_adapter_put(self, has_position ? summary->place.term : 0);
@@ -1007,5 +1011,7 @@ sim_adapter__type(const struct sim_library *library)
 #ifdef __cplusplus
 }
 #endif
+
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 #endif
