@@ -48,8 +48,10 @@ Test(pool_limits, limits_memory_and_core_files, .init = allow_cores)
     recorder_submit(&recorder, "ulimit -v; ulimit -c",
                     &(struct pool_limits){.memory_bytes = UINT64_C(64) << 20});
     cr_assert(pool_run(recorder.pool));
-    cr_expect_str_eq(recorder.transcript, "0:65536\n0:0\n0.\n", "%s",
-                     recorder.transcript);
+    /* A worker with ASan could not even start with that limit. */
+    const char *wanted =
+        child_has_asan() ? "0:unlimited\n0:0\n0.\n" : "0:65536\n0:0\n0.\n";
+    cr_expect_str_eq(recorder.transcript, wanted, "%s", recorder.transcript);
     pool_free(recorder.pool);
 }
 
