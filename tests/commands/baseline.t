@@ -64,8 +64,10 @@ A baseline accepts the known causes of a test, and no others.
 
   $ toy 's|raft->role = TICK_LEADER;|abort(); // \xe4\n&|'; check --update-baseline >out
   Wrote b.json with 1 cause, 1 of them new.
+  [1]
   $ check --update-baseline >out
   Wrote b.json with 1 cause, 0 of them new.
+  [1]
 
 ## A job that fails is told of baselines
 
