@@ -33,20 +33,24 @@ bool files__is_full(const struct sim_kernel *kernel)
            world->is_disk_full(world->context, kernel->node);
 }
 
-int64_t files__fail(struct sim_kernel *kernel, const char *what,
-                    const struct sim_inode *inode)
+static int64_t fail_on(struct sim_kernel *kernel, const char *what,
+                       const char *target)
 {
     assert(!kernel->all->is_alone);
     bool lacks_space = files__is_full(kernel);
     if (!kernel->has_failed) {
-        kernel__report(kernel, sim_format("%s %s fails with %s", what,
-                                          inode != NULL && inode->label != NULL
-                                              ? inode->label
-                                              : "a folder",
+        kernel__report(kernel, sim_format("%s %s fails with %s", what, target,
                                           lacks_space ? "ENOSPC" : "EIO"));
     }
     kernel->has_failed = true;
     return lacks_space ? -LINUX_ENOSPC : -LINUX_EIO;
+}
+
+int64_t files__fail(struct sim_kernel *kernel, const char *what,
+                    const struct sim_inode *inode)
+{
+    bool has_label = inode != NULL && inode->label != NULL;
+    return fail_on(kernel, what, has_label ? inode->label : "a folder");
 }
 
 int64_t files__space(struct sim_kernel *kernel,
@@ -56,6 +60,18 @@ int64_t files__space(struct sim_kernel *kernel,
     kernel__give_number(kernel, DISK_SIZE);
     kernel__give_number(kernel, files__is_full(kernel) ? 0 : DISK_SIZE / 4 * 3);
     return 0;
+}
+
+int64_t files__admit(struct sim_kernel *kernel,
+                     const struct sim_call_value *arguments)
+{
+    (void)arguments;
+    const struct sim_kernel_world *world = &kernel->all->world;
+    if (kernel->all->is_alone || !kernel->is_in_step ||
+        !world->refuses_write(world->context, kernel->node)) {
+        return 0;
+    }
+    return fail_on(kernel, "a write to", "its own data");
 }
 
 bool sim_kernel_exceeds_disk(struct sim_kernel *kernel)

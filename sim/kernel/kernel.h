@@ -132,6 +132,8 @@ struct sim_kernel_world {
     /* Asks for a call of sim_kernel_end_sync() when the disk has finished. */
     void (*begin_sync)(void *context, uint32_t node, uint64_t ticket);
     bool (*is_disk_full)(void *context, uint32_t node);
+    /* Draws whether a write fails before it has changed anything. */
+    bool (*refuses_write)(void *context, uint32_t node);
     /* Reports what has happened to a node's files. */
     void (*report)(void *context, uint32_t node, const char *text);
 };

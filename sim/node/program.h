@@ -214,6 +214,8 @@ struct sim_program {
      * clock is scaled to match the scenario's mean. 0: it uses the latter. */
     uint64_t timeouts_us;
     bool takes_initial; /* It accepts the scenario's /initial state. */
+    /* The first machine version in which it has SIM_FEATURE_READS, or 0. */
+    uint32_t reads_since;
     /* The user's client programs, which create() makes for ids above those of
      * the nodes. Bit i of `hooks`: program i runs after each start of a node.
      */

@@ -53,3 +53,11 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
 #include "sim/node/exemptions.def"
     return traits;
 }
+
+uint32_t sim_features_of(const struct sim_node_type *type,
+                         uint32_t machine_version)
+{
+    bool lacks_reads = type->program != NULL && machine_version != 0 &&
+                       machine_version < type->program->reads_since;
+    return type->features & ~(lacks_reads ? (uint32_t)SIM_FEATURE_READS : 0u);
+}

@@ -73,4 +73,9 @@ struct sim_traits {
  * stands for a node of which nothing is known. */
 struct sim_traits sim_traits_of(const struct sim_node_type *type);
 
+/* Returns the type's features in a run that imitates this version of the
+ * simulated machine (0: the current one). */
+uint32_t sim_features_of(const struct sim_node_type *type,
+                         uint32_t machine_version);
+
 #endif

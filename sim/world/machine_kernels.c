@@ -79,6 +79,15 @@ static bool is_disk_full(void *context, uint32_t node)
     return node <= cluster->n && sim_disk_is_full(cluster->machines[node].disk);
 }
 
+static bool refuses_write(void *context, uint32_t node)
+{
+    struct sim_cluster *cluster = context;
+    bool refuses =
+        node <= cluster->n && sim_disk_draw_error(cluster->machines[node].disk);
+    cluster->counts.write_errors += refuses;
+    return refuses;
+}
+
 static void report_file_event(void *context, uint32_t node, const char *text)
 {
     crashes__add_files(context, node, text);
@@ -115,6 +124,7 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .set_alarm = set_alarm,
         .begin_sync = begin_sync,
         .is_disk_full = is_disk_full,
+        .refuses_write = refuses_write,
         .report = report_file_event};
     world_of(cluster)->kernels =
         sim_kernels_new(cluster->n + world.n_clients, &world);

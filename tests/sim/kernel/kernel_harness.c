@@ -89,6 +89,7 @@ struct pair *pair_with_names(uint64_t seed, bool fsync_keeps_names)
                                       .set_alarm = set_alarm,
                                       .begin_sync = begin_sync,
                                       .is_disk_full = is_disk_full,
+                                      .refuses_write = is_disk_full,
                                       .report = report});
     restart(pair, 1);
     restart(pair, 2);

@@ -400,6 +400,7 @@ static void take_all_keys(const struct declaration *in)
     program->declared.debugs = is_true(in, "debugs");
     take_size_limits(in);
     type->features = read_flags(in, "features", features);
+    program->traits.reads_since = (uint32_t)number_or_0(in, "reads_since");
     program->traits.lacks_learners =
         member(in, "learners") != NULL && !is_true(in, "learners");
     if (member(in, "offers") != NULL) {

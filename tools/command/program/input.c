@@ -190,6 +190,9 @@ static void put_declared(struct program_node *node,
     if (PROGRAM_DRAWS_AGAIN(start->machine_version)) {
         sim_json_put_bool(line, "draws_again", true);
     }
+    if (start->machine_version != 0) {
+        sim_json_put_number(line, "machine_version", start->machine_version);
+    }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {
         put_stored_data(line, start);
     }

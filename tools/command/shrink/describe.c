@@ -335,8 +335,9 @@ void shrink_describe(struct shrink *shrink, const char *file,
     if (sim_traits_of(shrink->oracle.node_type).makes_calls) {
         cJSON_AddNumberToObject(result->scenario, "machine_version",
                                 PROGRAM_HAS_ONE_STREAM(version) ? 4
-                                : version == 5                  ? 5
-                                               : MACHINE_VERSION);
+                                : version == 5 || version == 6
+                                    ? (double)version
+                                    : MACHINE_VERSION);
     } else if (imitates_versions(shrink->oracle.node_type)) {
         if (version == 0) { /* A shrunk file without a number has run as 6. */
             version = was_shrunk ? 6 : MACHINE_VERSION;

@@ -22,7 +22,7 @@ var (
 
 // The features that raftsim may test, and a setter for pre-vote. pre_vote.go extends both.
 var (
-	features   = []string{"check_quorum", "snapshots", "members", "transfer"}
+	features   = []string{"check_quorum", "snapshots", "members", "transfer", "reads"}
 	setPreVote = func(*raft.Config, bool) {}
 )
 
@@ -34,6 +34,7 @@ const noticesInStep = 16
 
 // A server is a running node: the library, and the parts that this adapter gives it.
 type server struct {
+	choices
 	raft      *raft.Raft
 	store     *store
 	machine   *machine
@@ -42,6 +43,8 @@ type server struct {
 
 	notices    chan bool // the library's NotifyCh
 	lastNotice bool      // the last value read from notices: whether the node leads
+
+	barrierTerm uint64 // the last term in which a barrier has succeeded
 }
 
 func must(err error) {
@@ -125,6 +128,22 @@ func (s *server) propose(command string) bool {
 	return err != raft.ErrNotLeader && err != raft.ErrLeadershipTransferInProgress
 }
 
+// read returns true when the state machine may be read. Like Consul, it relies on VerifyLeader only after a
+// barrier in the same term. It also takes a barrier if the state machine is behind the commit index.
+func (s *server) read(bool) bool {
+	if !s.leads() {
+		return false
+	}
+	term := s.store.term
+	if s.verifiesReads && s.barrierTerm == term && s.machine.applied >= s.commit.Uint() {
+		return s.raft.VerifyLeader().Error() == nil && s.store.term == term
+	} else if s.raft.Barrier(0).Error() != nil {
+		return false
+	}
+	s.barrierTerm = term
+	return true
+}
+
 // change makes one single-server change toward the wanted members, and reports whether it has succeeded.
 func (s *server) change(wanted raftsim.Members) bool {
 	if !s.leads() {
@@ -159,7 +178,7 @@ func (s *server) transfer(to int) bool {
 	return firstMissing([]int{to}, voters) == 0 && s.raft.LeadershipTransferToServer(serverIDAndAddress(to)).Error() == nil
 }
 
-func configure(n *raftsim.Node) *raft.Config {
+func configure(n *raftsim.Node, chosen choices) *raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID, _ = serverIDAndAddress(n.ID)
 	c.LeaderLeaseTimeout = c.HeartbeatTimeout
@@ -170,6 +189,9 @@ func configure(n *raftsim.Node) *raft.Config {
 	c.SnapshotThreshold, c.TrailingLogs = 1<<60, n.SnapshotKeep // raftsim asks for snapshots
 	c.ShutdownOnRemove = false
 	setPreVote(c, n.PreVote)
+	if field := reflect.ValueOf(c).Elem().FieldByName("BatchApplyCh"); field.IsValid() { // older versions lack it
+		field.SetBool(chosen.batchesInput)
+	}
 	if c.LogOutput, c.LogLevel = io.Discard, "ERROR"; *verbose {
 		c.LogOutput, c.LogLevel = os.Stderr, "DEBUG"
 	}
@@ -178,8 +200,11 @@ func configure(n *raftsim.Node) *raft.Config {
 
 // start starts the library from the node's disk, and returns the functions that raftsim calls.
 func start(n *raftsim.Node) raftsim.Raft {
-	s := &server{store: loadStore(n), machine: &machine{node: n}}
-	c, t := configure(n), &transport{node: n, store: s.store, rpcs: make(chan raft.RPC)}
+	chosen := drawChoices(n)
+	s := &server{choices: chosen, store: loadStore(n, chosen), machine: &machine{node: n}}
+	c := configure(n, chosen)
+	t := &transport{node: n, store: s.store, rpcs: make(chan raft.RPC),
+		pipelineDepth: chosen.pipelineDepth, turns: map[pipelinePosition]chan struct{}{}}
 	s.transport, s.notices = t, make(chan bool, noticesInStep)
 	c.NotifyCh = s.notices
 	if len(n.Initial.Log) > 0 {
@@ -187,8 +212,12 @@ func start(n *raftsim.Node) raftsim.Raft {
 	} else if n.Life == 1 && firstMissing([]int{n.ID}, n.Members.Voters, n.Members.Learners) == 0 {
 		must(raft.BootstrapCluster(c, s.store, s.store, s.store, t, toConfiguration(n.Members)))
 	}
+	var fsm raft.FSM = s.machine
+	if chosen.batchesApply {
+		fsm = batchingMachine{s.machine}
+	}
 	var err error
-	s.raft, err = raft.NewRaft(c, s.machine, s.store, s.store, s.store, t)
+	s.raft, err = raft.NewRaft(c, fsm, s.store, s.store, s.store, t)
 	if err != nil && n.Life > 1 {
 		panic(err) // the library cannot start from what it has stored
 	}
@@ -197,6 +226,7 @@ func start(n *raftsim.Node) raftsim.Raft {
 	return raftsim.Raft{
 		State:    s.state,
 		Propose:  s.propose,
+		Read:     s.read,
 		Serve:    t.serve,
 		Snapshot: func(_, _ uint64) { s.raft.Snapshot() },
 		Change:   s.change,
@@ -215,5 +245,6 @@ func main() {
 		Assumes:         []string{"first_entry", "heartbeats_apart"},
 		Storage:         "synced",
 		TakesInitial:    true,
+		More:            map[string]interface{}{"reads_since": choicesSince},
 	}, start)
 }

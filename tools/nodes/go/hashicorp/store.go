@@ -25,8 +25,10 @@ const (
 var errNotFound = errors.New("not found") // the library compares the text
 
 // store is hashicorp/raft's log store, stable store and snapshot store, on raftsim's disk. As in BoltDB, each
-// write is atomic, has to wait for the one before, and blocks until it is durable.
+// write is atomic, has to wait for the one before, and blocks until it is durable. A write that returns
+// an error has changed nothing.
 type store struct {
+	choices
 	node   *raftsim.Node
 	writer chan struct{} // a lock: full during a write
 
@@ -36,6 +38,7 @@ type store struct {
 
 	logs        map[uint64]*entry // the log entries, by index
 	first, last uint64            // the range of indexes in logs; 0 if it is empty
+	isInternal  map[uint64]bool   // by index, also after compaction: whether the entry is a no-op or a barrier
 
 	snapshots map[string]*snapshot // the snapshots loaded or written since the node's start, by ID
 	latest    *snapshot            // the snapshot that is on the disk, or nil
@@ -52,8 +55,9 @@ type snapshot struct {
 	store *store // the store that Close saves it in
 }
 
-func loadStore(n *raftsim.Node) *store {
-	s := &store{node: n, writer: make(chan struct{}, 1), logs: map[uint64]*entry{}, snapshots: map[string]*snapshot{}}
+func loadStore(n *raftsim.Node, chosen choices) *store {
+	s := &store{choices: chosen, node: n, writer: make(chan struct{}, 1), logs: map[uint64]*entry{},
+		isInternal: map[uint64]bool{}, snapshots: map[string]*snapshot{}}
 	for _, key := range n.Keys(logKey) {
 		b := n.Load(key)
 		s.cacheEntry(&raft.Log{Index: uint64(parseOrZero(key[len(logKey):])), Term: binary.BigEndian.Uint64(b),
@@ -101,13 +105,24 @@ func (s *store) state() raftsim.State {
 	return state
 }
 
+// admit returns the error with which the disk refuses a write, or nil.
+func (s *store) admit() error {
+	if !s.failsWrites {
+		return nil
+	}
+	return s.node.Admit()
+}
+
 // write calls `change` under the lock, stores the changes that it returns, and waits until they are durable.
 func (s *store) write(change func() []raftsim.Change) error {
 	s.writer <- struct{}{}
-	s.node.Store(change()...)
-	s.node.Sync()
+	err := s.admit()
+	if err == nil {
+		s.node.Store(change()...)
+		s.node.Sync()
+	}
 	<-s.writer
-	return nil
+	return err
 }
 
 // --- the stable store
@@ -119,12 +134,16 @@ func (s *store) cacheTermAndVote() {
 }
 
 func (s *store) Set(key, value []byte) error {
-	return s.write(func() []raftsim.Change {
+	err := s.write(func() []raftsim.Change {
 		s.node.Store(raftsim.Set(string(key), value))
 		s.isVoteHalfWritten = string(key) == voteTermKey || s.isVoteHalfWritten && string(key) != voteKey
 		s.cacheTermAndVote()
 		return nil
 	})
+	if err != nil && string(key) == voteKey {
+		s.isVoteHalfWritten = false // the library now takes the earlier candidate for its vote in this term
+	}
+	return err
 }
 
 func (s *store) Get(key []byte) ([]byte, error) {
@@ -152,6 +171,7 @@ func (s *store) cacheEntry(l *raft.Log) {
 	} else {
 		e.reported.Command = string(l.Data)
 	}
+	s.isInternal[l.Index] = l.Type == raft.LogNoop || l.Type == raft.LogBarrier
 	if s.logs[l.Index] = e; s.first == 0 || l.Index < s.first {
 		s.first = l.Index
 	}
@@ -163,6 +183,9 @@ func (s *store) cacheEntry(l *raft.Log) {
 func (s *store) FirstIndex() (uint64, error) { return s.first, nil }
 func (s *store) LastIndex() (uint64, error)  { return s.last, nil }
 func (s *store) StoreLog(l *raft.Log) error  { return s.StoreLogs([]*raft.Log{l}) }
+
+// IsMonotonic makes the library delete the whole log when it installs a snapshot, in the versions that ask.
+func (s *store) IsMonotonic() bool { return s.isMonotonic }
 
 func (s *store) GetLog(index uint64, l *raft.Log) error {
 	if s.logs[index] == nil {
@@ -236,6 +259,9 @@ func (p *snapshot) Write(b []byte) (int, error) {
 // Close keeps the newer of two snapshots, as FileSnapshotStore does.
 func (p *snapshot) Close() error {
 	s := p.store
+	if err := s.admit(); err != nil {
+		return err
+	}
 	s.snapshots[p.ID()] = p
 	if s.latest == nil || p.Index >= s.latest.Index {
 		b, _ := json.Marshal(p)

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// transport is hashicorp/raft's Transport. Each RPC is a call on raftsim's network. It has no pipelines.
+// transport is hashicorp/raft's Transport. Each RPC is a call on raftsim's network.
 type transport struct {
 	node      *raftsim.Node
 	store     *store
@@ -18,6 +18,10 @@ type transport struct {
 	heartbeat func(raft.RPC) // the library's handler for heartbeats, which bypasses that loop
 
 	preVoteTerm uint64 // the last term for which the node has asked for pre-votes
+
+	pipelineDepth int                                // see choices
+	pipelines     int                                // how many the library has opened
+	turns         map[pipelinePosition]chan struct{} // see turnOf
 }
 
 type snapshotRequest struct {
@@ -28,7 +32,10 @@ type snapshotRequest struct {
 // call sends args as the body of m, which describes the RPC to raftsim, and waits to decode the reply.
 func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
 	m.Body = encode(args)
-	got := t.node.Call(parseOrZero(string(to)), m, 0)
+	return decodeReply(t.node.Call(parseOrZero(string(to)), m, 0), reply)
+}
+
+func decodeReply(got *raftsim.Message, reply interface{}) error {
 	if got == nil {
 		return raftsim.ErrNoReply
 	} else if got.Body == nil {
@@ -40,8 +47,12 @@ func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply inter
 
 func (t *transport) AppendEntries(to raft.ServerID, _ raft.ServerAddress,
 	a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
-	return t.call(to, &raftsim.Message{Kind: "append_request", Term: a.Term, PrevTerm: a.PrevLogTerm,
-		PrevIndex: a.PrevLogEntry, Entries: len(a.Entries), Commit: a.LeaderCommitIndex}, a, r)
+	return t.call(to, describeAppend(a), a, r)
+}
+
+func describeAppend(a *raft.AppendEntriesRequest) *raftsim.Message {
+	return &raftsim.Message{Kind: "append_request", Term: a.Term, PrevTerm: a.PrevLogTerm,
+		PrevIndex: a.PrevLogEntry, Entries: len(a.Entries), Commit: a.LeaderCommitIndex}
 }
 
 func (t *transport) RequestVote(to raft.ServerID, _ raft.ServerAddress,
@@ -61,10 +72,6 @@ func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress,
 func (t *transport) TimeoutNow(to raft.ServerID, _ raft.ServerAddress,
 	a *raft.TimeoutNowRequest, r *raft.TimeoutNowResponse) error {
 	return t.call(to, &raftsim.Message{Kind: "timeout_now", Term: t.store.term}, a, r)
-}
-
-func (t *transport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
-	return nil, raft.ErrPipelineReplicationNotSupported
 }
 
 func (t *transport) LocalAddr() raft.ServerAddress {
@@ -96,7 +103,15 @@ func decodeRPC(m *raftsim.Message) (rpc raft.RPC) {
 
 // serve passes a request from another node to the library, and returns its reply.
 func (t *transport) serve(_ int, m *raftsim.Message) *raftsim.Message {
-	rpc, done := decodeRPC(m), make(chan raft.RPCResponse, 1)
+	if m.Label == pipelineLabel {
+		return t.servePipelined(m)
+	}
+	return t.handle(m, decodeRPC(m))
+}
+
+// handle passes rpc, which is the body of m, to the library, and waits for the reply.
+func (t *transport) handle(m *raftsim.Message, rpc raft.RPC) *raftsim.Message {
+	done := make(chan raft.RPCResponse, 1)
 	rpc.RespChan = done
 	if *fastHeartbeats && m.Kind == "append_request" && m.PrevIndex == 0 && m.Entries == 0 && m.Commit == 0 {
 		t.heartbeat(rpc)

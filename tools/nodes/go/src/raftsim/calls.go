@@ -42,7 +42,18 @@ func (n *Node) Call(to int, request *Message, timeout time.Duration) *Message {
 	return n.call(&packet{To: to, Message: *request}, timeout)
 }
 
+// StartCall is a Call that returns when the request is sent. Call its result once, to wait for the reply.
+func (n *Node) StartCall(to int, request *Message, timeout time.Duration) func() *Message {
+	p := &packet{To: to, Message: *request}
+	waiting := n.startCall(p, timeout)
+	return func() *Message { return n.calls.await(p, waiting) }
+}
+
 func (n *Node) call(p *packet, timeout time.Duration) *Message {
+	return n.calls.await(p, n.startCall(p, timeout))
+}
+
+func (n *Node) startCall(p *packet, timeout time.Duration) *call {
 	c := &n.calls
 	if timeout == 0 {
 		timeout = max(n.ElectionMin/3, 2*c.slowest)
@@ -55,6 +66,10 @@ func (n *Node) call(p *packet, timeout time.Duration) *Message {
 	waiting := &call{timeout: n.clock.alarm(timeout)}
 	c.waiting[p.Call] = waiting
 	n.send(p)
+	return waiting
+}
+
+func (c *calls) await(p *packet, waiting *call) *Message {
 	<-waiting.timeout.rung
 	delete(c.waiting, p.Call)
 	return waiting.reply

@@ -34,6 +34,17 @@ type disk struct {
 	waiting []chan struct{}   // one for each pending sync, oldest first; closed when it completes
 }
 
+// Admit asks whether the disk takes another write. After an error, leave out the Store, and return the error
+// to the Raft, which may then go on or end the process. A Sync that fails takes the node down in any case.
+func (n *Node) Admit() error {
+	if n.step.starting || isStandalone() {
+		return nil
+	} else if _, err := n.kernel.ask("admit"); err != 0 {
+		return err
+	}
+	return nil
+}
+
 // Store writes to the simulated disk. A crash leaves all of the changes or none.
 func (n *Node) Store(changes ...Change) {
 	for _, c := range changes {

@@ -60,6 +60,7 @@ type input struct {
 	SnapshotKeep            uint64              `json:"snapshot_keep"`     // entries to keep behind a snapshot
 	PreemptsUntil           int64               `json:"preempts_until_us"` // when preemptions end; 0: none
 	OneStream               bool                `json:"one_stream"`        // the scheduler uses one random generator
+	MachineVersion          int                 `json:"machine_version"`   // the version to imitate; 0: the current one
 }
 
 // output is the node's answer to raftsim at the end of a step. Times are in microseconds.

@@ -163,6 +163,8 @@ type Node struct {
 	PreVote, CheckQuorum                bool
 	SnapshotEvery, SnapshotKeep         uint64 // entries between snapshots (0: none), and kept behind one
 
+	MachineVersion int // in a saved failure or a shrunk scenario, the version of the simulated machine; otherwise 0
+
 	// With Options.TakesInitial, in the first incarnation: what to store before the Raft starts.
 	Initial struct {
 		Term uint64
