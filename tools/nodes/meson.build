@@ -26,6 +26,7 @@ if etcd_missing == ''
     input: [
       'etcd/library/before_3_6.go',
       'etcd/library/before_3_7.go',
+      'etcd/library/choices.go',
       'etcd/library/main.go',
       'etcd/library/members.go',
       'etcd/library/node.go',

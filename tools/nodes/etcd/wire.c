@@ -74,7 +74,9 @@ static void write_varint(uint8_t *bytes, size_t *size, uint64_t number)
 /* The field numbers of raftpb.ConfState. */
 enum { VOTERS = 1, LEARNERS, VOTERS_OUTGOING, LEARNERS_NEXT };
 
-#define CONTEXT_OF_CHANGE 3u /* field number of ConfChangeV2's context */
+/* The field numbers of the context in ConfChangeV2, and in ConfChange. */
+#define CONTEXT_OF_CHANGE 3u
+#define CONTEXT_OF_OLD_CHANGE 4u
 
 static bool read_members(struct reader reader,
                          struct sim_configuration *members)
@@ -104,7 +106,9 @@ bool etcd_configuration(const uint8_t *payload, size_t size,
     struct reader reader = reader_of(payload, size);
     struct field field;
     while (read_field(&reader, &field)) {
-        if (field.id == CONTEXT_OF_CHANGE) {
+        /* Field 3 of a ConfChange is a number. */
+        if (field.bytes.at != NULL && (field.id == CONTEXT_OF_CHANGE ||
+                                       field.id == CONTEXT_OF_OLD_CHANGE)) {
             return read_members(field.bytes, members);
         }
     }

@@ -39,7 +39,7 @@ func (n *node) lastIndex() (last uint64) {
 	return last
 }
 
-// limitInflightBytes does nothing, because the library has no such limit.
-func (n *node) limitInflightBytes() {}
+// configureSince36 does nothing, because the library lacks those settings.
+func (n *node) configureSince36() {}
 
 func setSnapshot(message *Message, snapshot Snapshot) { message.Snapshot = snapshot }

@@ -31,3 +31,14 @@ func newRawNode(config *raft.Config, storage *disk) (*RawNode, error) {
 	config.Storage = storage
 	return raft.NewRawNode(config)
 }
+
+func (n *node) proposeOldChange(change ConfChangeSingle, context []byte) error {
+	return n.raft.ProposeConfChange(raftpb.ConfChange{
+		ID: oldChangeID, Type: change.Type, NodeID: change.NodeID, Context: context})
+}
+
+func decodeOldChange(data []byte) ConfChangeV2 {
+	var change raftpb.ConfChange
+	must(change.Unmarshal(data))
+	return change.AsV2()
+}

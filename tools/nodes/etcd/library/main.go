@@ -4,6 +4,7 @@
 //
 //	main.go      the functions that C calls
 //	node.go      a node's start and its inputs
+//	choices.go   the settings that a node draws
 //	ready.go     what the library asks for: the disk, messages, entries to apply
 //	members.go   changes of the members
 //	requests.go  commands, reads and transfers

@@ -6,6 +6,7 @@ package main
 import "C"
 
 import (
+	"bytes"
 	"reflect"
 
 	"go.etcd.io/etcd/raft"
@@ -72,7 +73,23 @@ func (n *node) changeMembers(entry *Entry) {
 	}
 }
 
+// oldChangeID is the ID of each ConfChange. A ConfChangeV2 has its Transition in that
+// field, which is lower. raftsim's disk keeps only the bytes, so they have to tell the type.
+const oldChangeID = 127
+
+func typeOfChange(data []byte) raftpb.EntryType {
+	const firstField = 1 << 3
+	if bytes.HasPrefix(data, []byte{firstField, oldChangeID}) {
+		return raftpb.EntryConfChange
+	}
+	return raftpb.EntryConfChangeV2
+}
+
+// decodeChange decodes a change of either type.
 func decodeChange(entry *Entry) (change ConfChangeV2) {
+	if entry.Type == raftpb.EntryConfChange {
+		return decodeOldChange(entry.Data)
+	}
 	must(change.Unmarshal(entry.Data))
 	return change
 }
@@ -156,8 +173,12 @@ func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	changes []ConfChangeSingle, members ConfState) bool {
 	context, err := members.Marshal()
 	must(err)
-	err = n.raft.ProposeConfChange(ConfChangeV2{
-		Transition: transition, Changes: changes, Context: context})
+	if n.proposesOldType && transition == raftpb.ConfChangeTransitionAuto && len(changes) == 1 {
+		err = n.proposeOldChange(changes[0], context)
+	} else {
+		err = n.raft.ProposeConfChange(ConfChangeV2{
+			Transition: transition, Changes: changes, Context: context})
+	}
 	return err == nil && n.logEndsWithChange()
 }
 

@@ -24,6 +24,7 @@ type node struct {
 	storage *disk                  // the durable log, hard state and members, which the library reads
 	raft    *RawNode               // the library's instance for this node
 	random  *rand.Rand             // draws the election timeouts
+	choices
 
 	tickUs          uint64 // the duration of a tick, in microseconds
 	nextTickUs      uint64 // the node's clock when the next tick is due
@@ -42,7 +43,7 @@ type node struct {
 	overlaps    uint64             // how often that request was made
 
 	// Whether it replays a failure of machine_version 6 or less. The library then gets neither
-	// maxInflightBytes nor a change that overlaps another.
+	// maxInflightBytes nor a change that overlaps another, and the node has no choices.
 	imitatesVersion6 bool
 
 	maxInflightBytes uint64            // the limit on the payload in flight to one follower
@@ -51,6 +52,7 @@ type node struct {
 	reads            []pendingRead     // the reads that wait for their read index
 	readCounter      uint64            // a counter for unique read contexts, from a random start
 	snapshotsSentAt  map[uint64]uint64 // by receiver: the tick when a snapshot was last sent to it
+	unansweredSince  map[uint64]uint64 // by receiver: the tick of the first MsgApp since its last message
 }
 
 func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
@@ -65,6 +67,8 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 		maxReads:         int(options.max_pending_reads),
 		readCounter:      uint64(options.random_seed),
 		snapshotsSentAt:  map[uint64]uint64{},
+		unansweredSince:  map[uint64]uint64{},
+		choices:          drawChoices(uint64(options.random_seed)),
 	}
 	electionUs := uint64(options.election_timeout_min_us)
 	heartbeatUs := uint64(options.heartbeat_interval_us)
@@ -141,7 +145,7 @@ func logEntriesOf(image *C.struct_sim_image) []Entry {
 			Data:  C.GoBytes(unsafe.Pointer(items[i].data), C.int(items[i].size)),
 		}
 		if items[i].kind == C.SIM_ENTRY_CONFIGURATION {
-			entries[i].Type = raftpb.EntryConfChangeV2
+			entries[i].Type = typeOfChange(entries[i].Data)
 		}
 	}
 	return entries
@@ -155,8 +159,13 @@ func (n *node) start(commit uint64) {
 	state.Commit = n.commit
 	n.storage.SetHardState(state)
 	n.out.view.commit_index = C.uint64_t(n.commit)
-	if !n.imitatesVersion6 {
-		n.limitInflightBytes()
+	if n.imitatesVersion6 {
+		n.choices = choices{}
+	} else {
+		n.configureSince36()
+	}
+	if n.maxCommittedBytes != 0 {
+		n.config.MaxCommittedSizePerReady = n.maxCommittedBytes
 	}
 	n.boot()
 	n.restore()
@@ -192,6 +201,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 		var message Message
 		must(message.Unmarshal(bytesOf(input)))
 		n.raft.Step(message) // an error means an unknown sender, which is ignored
+		delete(n.unansweredSince, message.From)
 		if message.From == n.raft.BasicStatus().Lead {
 			n.leaderHeardTick = n.ticks
 		}
@@ -233,6 +243,25 @@ func (n *node) tick() {
 	n.raft.Tick()
 	n.giveUpReads()
 	n.giveUpSnapshots()
+	n.reportUnreachable()
+}
+
+// noteAppend records that entries were sent to a follower.
+func (n *node) noteAppend(to uint64) {
+	if _, waits := n.unansweredSince[to]; n.reportsUnreachable && !waits {
+		n.unansweredSince[to] = n.ticks
+	}
+}
+
+// reportUnreachable reports the followers that have been silent for half an election timeout
+// after they were sent entries. It stands in for a transport that notices a broken connection.
+func (n *node) reportUnreachable() {
+	for id := uint64(1); len(n.unansweredSince) > 0 && id <= uint64(n.nNodes); id++ {
+		if since, waits := n.unansweredSince[id]; waits && n.ticks-since > uint64(n.config.ElectionTick/2) {
+			delete(n.unansweredSince, id)
+			n.raft.ReportUnreachable(id)
+		}
+	}
 }
 
 // bytesOf returns a copy of the input's bytes, because the library keeps them.

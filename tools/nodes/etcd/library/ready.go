@@ -117,6 +117,8 @@ func (n *node) sendReadyMessages() {
 		if message.Type == raftpb.MsgSnap {
 			setSnapshot(message, n.currentSnapshot())
 			n.snapshotsSentAt[message.To] = n.ticks
+		} else if message.Type == raftpb.MsgApp {
+			n.noteAppend(message.To)
 		}
 		bytes, err := message.Marshal()
 		must(err)

@@ -18,8 +18,10 @@ func (n *node) lastIndex() uint64 {
 	return unstable.FieldByName("offset").Uint() + uint64(unstable.FieldByName("entries").Len()) - 1
 }
 
-// limitInflightBytes also limits each message, because the library refuses a window that is smaller.
-func (n *node) limitInflightBytes() {
+// configureSince36 passes on the settings that earlier versions lack. The limit on the bytes in flight
+// also limits each message, because the library refuses a window that is smaller.
+func (n *node) configureSince36() {
+	n.config.StepDownOnRemoval = n.stepsDownOnRemoval
 	n.config.MaxInflightBytes = n.maxInflightBytes
 	n.config.MaxSizePerMsg = min(n.config.MaxSizePerMsg, n.maxInflightBytes)
 }

@@ -95,8 +95,18 @@ func (c ConfChangeV2) toProto() *raftpb.ConfChangeV2 {
 func (c *ConfChangeV2) Unmarshal(bytes []byte) error {
 	var decoded raftpb.ConfChangeV2
 	err := proto.Unmarshal(bytes, &decoded)
-	*c = ConfChangeV2{decoded.GetTransition(), convertAll(decoded.Changes, singleChangeOf), decoded.Context}
+	*c = changeOf(&decoded)
 	return err
+}
+
+func changeOf(c *raftpb.ConfChangeV2) ConfChangeV2 {
+	return ConfChangeV2{c.GetTransition(), convertAll(c.Changes, singleChangeOf), c.Context}
+}
+
+func decodeOldChange(data []byte) ConfChangeV2 {
+	var change raftpb.ConfChange
+	must(proto.Unmarshal(data, &change))
+	return changeOf(change.AsV2())
 }
 
 type SnapshotMetadata struct {
@@ -223,6 +233,11 @@ func (n *RawNode) Step(message Message) error { return n.RawNode.Step(message.or
 
 func (n *RawNode) ProposeConfChange(change ConfChangeV2) error {
 	return n.RawNode.ProposeConfChange(change.toProto())
+}
+
+func (n *node) proposeOldChange(change ConfChangeSingle, context []byte) error {
+	return n.raft.RawNode.ProposeConfChange(&raftpb.ConfChange{
+		Id: proto.Uint64(oldChangeID), Type: &change.Type, NodeId: &change.NodeID, Context: context})
 }
 
 func (n *RawNode) ApplyConfChange(change ConfChangeV2) *ConfState {

@@ -1,0 +1,23 @@
+// Draws the ways to use etcd's Raft library for which a scenario has no key.
+
+package main
+
+import "math/rand"
+
+// choices are drawn anew at each start of a node. A failure of machine_version 6 or less has the zero value.
+type choices struct {
+	maxCommittedBytes  uint64 // MaxCommittedSizePerReady, or 0 for no limit
+	reportsUnreachable bool   // whether to call ReportUnreachable for a silent follower
+	stepsDownOnRemoval bool   // StepDownOnRemoval, from version 3.6 on
+	proposesOldType    bool   // whether a single change is a ConfChange, and not a ConfChangeV2
+}
+
+func drawChoices(seed uint64) choices {
+	random := rand.New(rand.NewSource(int64(^seed))) // election timeouts are drawn from the seed itself
+	return choices{
+		maxCommittedBytes:  []uint64{0, 0, 1, 256}[random.Intn(4)], // a Ready has at least one entry
+		reportsUnreachable: random.Intn(2) == 0,
+		stepsDownOnRemoval: random.Intn(2) == 0,
+		proposesOldType:    random.Intn(2) == 0,
+	}
+}
