@@ -29,6 +29,29 @@ static void applied(struct raft_apply *req, int status, void *result)
     raft_free(req);
 }
 
+static void barrier_passed(struct raft_barrier *req, int status)
+{
+    (void)status;
+    raft_free(req);
+}
+
+/* In every other incarnation, a barrier follows each command at an index that
+ * is a multiple of this. */
+#define BARRIER_PERIOD 16u
+
+static void maybe_add_barrier(struct libraft *self)
+{
+    bool uses_barriers = (self->options.random_seed >> 32) % 2 == 0;
+    if (self->imitates_version_6 || !uses_barriers ||
+        raft_last_index(&self->raft) % BARRIER_PERIOD != 0) {
+        return;
+    }
+    struct raft_barrier *req = raft_calloc(1, sizeof *req);
+    if (raft_barrier(&self->raft, req, barrier_passed) != 0) {
+        raft_free(req);
+    }
+}
+
 void libraft_take_proposal(struct libraft *self, const struct sim_input *input)
 {
     struct raft_apply *req = raft_calloc(1, sizeof *req);
@@ -40,6 +63,7 @@ void libraft_take_proposal(struct libraft *self, const struct sim_input *input)
     int error = raft_apply(&self->raft, req, &buffer, 1, applied);
     if (error == 0) {
         accept(self, input->proposal.tag);
+        maybe_add_barrier(self);
         return;
     }
     raft_free(buffer.base);
