@@ -11,6 +11,7 @@ const choicesSince = 7
 
 // choices are the ways to use the library for which a scenario has no key. Each node draws its own.
 type choices struct {
+	servesReads   bool // whether raftsim asks for reads, so that the log can have barriers
 	failsWrites   bool // whether the stores return the disk's errors to the library
 	pipelineDepth int  // the most requests in flight in a pipeline; 0: the transport has no pipelines
 	batchesInput  bool // the library's BatchApplyCh
@@ -32,6 +33,7 @@ func drawChoices(n *raftsim.Node) choices {
 	}
 	random := rand.New(rand.NewSource(int64(binary.BigEndian.Uint64(n.Load(choicesKey)))))
 	return choices{
+		servesReads:   true,
 		failsWrites:   true,
 		pipelineDepth: []int{0, 2, 128}[random.Intn(3)], // NetworkTransport has had both limits
 		batchesInput:  random.Intn(2) == 0,

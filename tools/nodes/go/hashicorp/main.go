@@ -203,8 +203,7 @@ func start(n *raftsim.Node) raftsim.Raft {
 	chosen := drawChoices(n)
 	s := &server{choices: chosen, store: loadStore(n, chosen), machine: &machine{node: n}}
 	c := configure(n, chosen)
-	t := &transport{node: n, store: s.store, rpcs: make(chan raft.RPC),
-		pipelineDepth: chosen.pipelineDepth, turns: map[pipelinePosition]chan struct{}{}}
+	t := &transport{node: n, store: s.store, rpcs: make(chan raft.RPC), pipelineDepth: chosen.pipelineDepth}
 	s.transport, s.notices = t, make(chan bool, noticesInStep)
 	c.NotifyCh = s.notices
 	if len(n.Initial.Log) > 0 {
@@ -245,6 +244,6 @@ func main() {
 		Assumes:         []string{"first_entry", "heartbeats_apart"},
 		Storage:         "synced",
 		TakesInitial:    true,
-		More:            map[string]interface{}{"reads_since": choicesSince},
+		ReadsSince:      choicesSince,
 	}, start)
 }

@@ -97,6 +97,9 @@ func (f *appendFuture) Error() error {
 
 // turnOf returns a channel that is closed when the request before this one has been handled.
 func (t *transport) turnOf(position pipelinePosition) chan struct{} {
+	if t.turns == nil { // not at the start, because a map takes random numbers from runs of earlier versions
+		t.turns = map[pipelinePosition]chan struct{}{}
+	}
 	if t.turns[position] == nil {
 		t.turns[position] = make(chan struct{})
 	}

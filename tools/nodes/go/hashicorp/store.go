@@ -38,7 +38,7 @@ type store struct {
 
 	logs        map[uint64]*entry // the log entries, by index
 	first, last uint64            // the range of indexes in logs; 0 if it is empty
-	isInternal  map[uint64]bool   // by index, also after compaction: whether the entry is a no-op or a barrier
+	isInternal  map[uint64]bool   // with servesReads, by index, also after compaction: whether the entry is a no-op or a barrier
 
 	snapshots map[string]*snapshot // the snapshots loaded or written since the node's start, by ID
 	latest    *snapshot            // the snapshot that is on the disk, or nil
@@ -57,7 +57,10 @@ type snapshot struct {
 
 func loadStore(n *raftsim.Node, chosen choices) *store {
 	s := &store{choices: chosen, node: n, writer: make(chan struct{}, 1), logs: map[uint64]*entry{},
-		isInternal: map[uint64]bool{}, snapshots: map[string]*snapshot{}}
+		snapshots: map[string]*snapshot{}}
+	if chosen.servesReads {
+		s.isInternal = map[uint64]bool{}
+	}
 	for _, key := range n.Keys(logKey) {
 		b := n.Load(key)
 		s.cacheEntry(&raft.Log{Index: uint64(parseOrZero(key[len(logKey):])), Term: binary.BigEndian.Uint64(b),
@@ -171,7 +174,9 @@ func (s *store) cacheEntry(l *raft.Log) {
 	} else {
 		e.reported.Command = string(l.Data)
 	}
-	s.isInternal[l.Index] = l.Type == raft.LogNoop || l.Type == raft.LogBarrier
+	if s.servesReads {
+		s.isInternal[l.Index] = l.Type == raft.LogNoop || l.Type == raft.LogBarrier
+	}
 	if s.logs[l.Index] = e; s.first == 0 || l.Index < s.first {
 		s.first = l.Index
 	}

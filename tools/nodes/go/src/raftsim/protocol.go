@@ -187,6 +187,7 @@ func (o *Options) declaration() map[string]interface{} {
 	declareIf(o.Name != "", "name", o.Name)
 	declareIf(o.Storage != "", "storage", o.Storage)
 	declareIf(o.MinNodes != 0, "min_nodes", o.MinNodes)
+	declareIf(o.ReadsSince != 0, "reads_since", o.ReadsSince)
 	declareIf(timeout[0] != 0, "election_timeout_us", []int64{timeout[0].Microseconds(), timeout[1].Microseconds()})
 	for key, value := range o.More {
 		declared[key] = value

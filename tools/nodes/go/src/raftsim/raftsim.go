@@ -56,6 +56,10 @@ type Options struct {
 	Describe func(args, reply interface{}) Message
 
 	More map[string]interface{} // further JSON keys for the line that describes the Raft to raftsim
+
+	// ReadsSince is only for raftsim's own adapters: the first MachineVersion with the feature "reads". It is not
+	// in More, because making a map takes a random number, which would change the runs of earlier versions.
+	ReadsSince int
 }
 
 // Raft is how raftsim reaches the code under test. State is required, and Propose
