@@ -8,10 +8,36 @@ hashicorp/raft as a node, where Go and the library are installed.
 
 ## It elects, restarts, takes snapshots, changes members and transfers, by the rules (all)
 
-Its candidates ask for votes while they write their own.
+Its candidates ask for votes while they write their own. Clients only write, because its reads break a rule.
 
-  $ run ../scenarios/{leader-crash,snapshot-install,add-server,transfer}.json --rules | tail -n 1
+  $ run ../scenarios/{leader-crash,snapshot-install,add-server,transfer}.json --rules --seed 2 \
+  >   --set 'workload.operations={"set": 1}' | tail -n 1
   4 of 4 scenarios as expected (--node hashicorp)
+
+## Its reads are linearizable, but count replies to earlier requests (all)
+
+  $ scenario '"expect": {"reads_at_least": 5}' >reads.json
+  $ run reads.json | pick -o '^AS EXPECTED'
+  AS EXPECTED
+  $ run reads.json --rules | pick '^FAILED'
+  FAILED: the rule read_confirmed was broken (--node hashicorp)
+  [1]
+
+## A write that the disk refuses reaches the library (all)
+
+The leader cannot store a command, and steps down. In runs of earlier versions, it goes down without getting the error.
+
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >     {"at": "300ms", "disk": {"nodes": 1, "full": true}, "for": "20ms"}, {"at": "305ms", "propose": {"to": 1, "key": "k"}}]' >full.json
+  $ events() { run full.json --trace - "$@" | pick -o 'fails with ENOSPC|steps down|node 1 is down|^AS EXPECTED'; }
+  $ events
+  fails with ENOSPC
+  steps down
+  node 1 is down
+  AS EXPECTED
+  $ events --set machine_version=6
+  node 1 is down
+  AS EXPECTED
 
 ## It has pre-vote if the library has it (all)
 
