@@ -39,6 +39,8 @@ enum sim_remark_kind {
                             number, without proof of a leak */
     SIM_REMARK_OTHER_NODE, /* a restart or resume that selects anew, and so can
                               miss the node of an earlier crash or pause */
+    SIM_REMARK_SURVIVED,   /* a failed check of /continue_after; `pointer`
+                              holds the check's name */
     SIM_REMARK_KIND_COUNT
 };
 

@@ -425,24 +425,43 @@ static void add_last_step(struct why_walk *walk)
     }
 }
 
+static void walk_back(struct why_walk *walk,
+                      const struct sim_violation *violation,
+                      const struct sim_evidence *evidence)
+{
+    if (violation != NULL) {
+        walk->violating_node =
+            violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
+        why__find_roots(walk, violation, evidence);
+    } else {
+        add_last_step(walk);
+    }
+    why__walk(walk);
+}
+
 void why__explain(const struct sim_recorder *rec,
                   const struct sim_violation *violation,
                   const struct sim_evidence *evidence,
                   const struct sim_clients *clients, size_t max_lines,
                   struct sim_why_story *story)
 {
-    struct why_walk walk = {
+    const struct why_walk start = {
         .rec = rec, .clients = clients, .current = REC_NONE};
-    *story = (struct sim_why_story){0};
-    if (violation != NULL) {
-        walk.violating_node =
-            violation->n_nodes > 0 ? violation->nodes[0] : SIM_NONE;
-        why__find_roots(&walk, violation, evidence);
-    } else {
-        add_last_step(&walk);
+    struct why_walk walk = start;
+    walk_back(&walk, violation, evidence);
+
+    /* A breach that the run went on after must not cover for another defect. So
+     * it is blamed only if no other step is, and only for harm to safety. */
+    if (!walk.has_broken_rule && rec->survived != NULL &&
+        rec->survived->n_steps > 0 &&
+        (violation == NULL || (violation->property != SIM_PROGRESS &&
+                               violation->property != SIM_SETTINGS_OBEYED))) {
+        free(walk.facts);
+        walk = start;
+        walk.blames_survived = true;
+        walk_back(&walk, violation, evidence);
     }
-    story->told = walk.n > 0;
-    why__walk(&walk);
+    *story = (struct sim_why_story){.told = walk.n > 0};
     why__find_world(&walk);
 
     /* The blame comes first, so that it does not depend on the named facts. */

@@ -16,6 +16,7 @@
 #define SIM_RECORDER_H
 
 #include "sim/check/checks.h"
+#include "sim/check/survivable.h"
 #include "sim/clients/clients.h"
 #include "sim/node/traits.h"
 #include "sim/record/timeline.h"
@@ -148,6 +149,8 @@ struct sim_recorder {
     /* Whether the records will be printed; the owner sets it before the run.
      * Only then do operations get a text, which is expensive. */
     bool is_shown;
+    /* The breaches that the run went on after, or NULL. The owner sets it. */
+    const struct sim_survived *survived;
     uint64_t step, time_us;       /* The step count and time for new records. */
     uint32_t *latest;             /* By node: its last START, CRASH or STEP. */
     uint32_t *stored;             /* By node: its last START or DURABLE. */

@@ -399,7 +399,8 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
             safety_only && record_passes(rec, at, &filter)
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
-        if (is_selected(rule, safety_only)) {
+        if (is_selected(rule, safety_only) &&
+            !sim_survived_has_step(rec->survived, sim_rec_get(rec, at)->step)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, at, REC_NONE});
@@ -410,7 +411,8 @@ size_t sim_rules_find_violations(const struct sim_recorder *rec,
             safety_only && message_passes(rec, i, &filter)
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
-        if (is_selected(rule, safety_only)) {
+        if (is_selected(rule, safety_only) &&
+            !sim_survived_has_step(rec->survived, rec->messages[i].left_step)) {
             count =
                 add_violation(violations, count,
                               (struct sim_rule_violation){rule, REC_NONE, i});

@@ -111,7 +111,8 @@ struct sim_rule_violation sim_rules_check_run(const struct sim_recorder *rec,
                                               bool safety_only);
 
 /* Finds the first violation of each rule, among records and then messages, up
- * to `capacity` of them. Returns their number. */
+ * to `capacity` of them. Returns their number. It skips the steps whose failed
+ * check the run went on after. */
 size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  bool safety_only,
                                  struct sim_rule_violation *violations,

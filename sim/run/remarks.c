@@ -146,6 +146,13 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_host(simulation->cluster, remarks);
         remark_storage(simulation->cluster, remarks);
     }
+    for (size_t bit = 0; sim_survivable_name(bit) != NULL; bit++) {
+        if ((simulation->result.survived >> bit & 1) != 0) {
+            sim_remarks_add(remarks, SIM_REMARK_SURVIVED,
+                            sim_survivable_name(bit),
+                            "failed, and the run went on");
+        }
+    }
     if (simulation->result.has_piled_up) {
         sim_remarks_add(remarks, SIM_REMARK_PILED_UP, "/expect/no_leaks", "%s",
                         simulation->leaks.remark);

@@ -3,6 +3,7 @@
  * first. Each sim_key_type says how to read the key of the same name. */
 #include <string.h>
 
+#include "sim/check/survivable.h"
 #include "sim/scenario/reader.h"
 
 static void read_description(struct scenario_reader *reader,
@@ -142,6 +143,30 @@ static void read_compose(struct scenario_reader *reader,
     }
 }
 
+static void read_checks(struct scenario_reader *reader,
+                        const struct sim_json_value *value,
+                        const struct sim_key *key, void *out)
+{
+    const struct sim_key item = {key->name, .type = key->type->item};
+    if (!scenario__is_list(reader, value, key->type)) {
+        return;
+    }
+    SIM_JSON_FOR_EACH (each, &reader->json, value) {
+        uint64_t bit = 0;
+        if (scenario__parse_keyword(reader, each, &item, &bit)) {
+            *(uint32_t *)out |= UINT32_C(1) << bit;
+        }
+    }
+}
+
+static const struct sim_key_type survivable_check = {
+    SIM_FORM_KEYWORD, "check", .name_of = sim_survivable_name,
+    .parse = scenario__parse_keyword};
+static const struct sim_key_type survivable_checks = {
+    SIM_FORM_LIST, .item = &survivable_check,
+    .hint = "write the names of checks, such as "
+            "[\"settings_obeyed.pre_vote_ignored\"]",
+    .read = read_checks};
 static const struct sim_key_type compose = {SIM_FORM_FLAG,
                                             .read = read_compose};
 static const struct sim_key_type description = {SIM_FORM_TEXT,
@@ -168,6 +193,10 @@ static const struct sim_key top_keys[] = {
      .text = "The `--node` that `raftsim shrink` made this file with. It is "
              "never run. If the built-in library runs the file, raftsim says "
              "so and prints the command with that `--node`."},
+    {"continue_after", &survivable_checks, AT(continue_after),
+     .text = "The run goes on after it has failed one of these "
+             "[checks](checks.md#going-on-after-a-breach), so that a known "
+             "defect does not hide what follows."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .default_text = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/check/survivable.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
@@ -15,7 +16,9 @@ static void print_property(FILE *out, const struct report *report,
         sim_property_hidden(property, report->options->simulation.node_type);
     const char *limit =
         scope_limit(property, report->options->simulation.node_type, result);
-    bool violated = result->violated && result->violation.property == property;
+    bool violated =
+        (result->violated && result->violation.property == property) ||
+        sim_survivable_has_property(result->survived, property);
     uint64_t evaluated = sim_result_evaluated(result, property);
     fputs("    ", out);
     if (violated) {
@@ -98,6 +101,9 @@ static char *caveat_of(const struct report *report, enum sim_property property)
     const char *limit = scope_limit(property, type, result);
     if (result->violated && result->violation.property == property) {
         return sim_strdup("Violated");
+    }
+    if (sim_survivable_has_property(result->survived, property)) {
+        return sim_strdup("Violated, but the run went on");
     }
     if (hidden != NULL) {
         return sim_format("Not evaluated, because %s", hidden);

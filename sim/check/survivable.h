@@ -1,0 +1,44 @@
+/* A run can go on after it has failed a survivable check. Such a check finds a
+ * risk, and not yet damage: the logs still form one tree with one committed
+ * path, so all other checks stay sound. Harm that follows fails one of those.
+ *
+ * A set of survivable checks is a mask, with one bit for each. The bits are not
+ * stored anywhere. */
+#ifndef SIM_CHECK_SURVIVABLE_H
+#define SIM_CHECK_SURVIVABLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "sim/check/checks.h"
+
+/* Returns the identifier of the check with this bit; NULL after the last. */
+const char *sim_survivable_name(size_t bit);
+
+/* Returns the set with only this check. It is empty for any other check, and
+ * for SIM_CHECK_COUNT. */
+uint32_t sim_survivable_mask(enum sim_check check);
+
+/* Returns whether the set has a check of this property. */
+bool sim_survivable_has_property(uint32_t checks, enum sim_property property);
+
+/* The breaches that a run has gone on after. */
+struct sim_survived {
+    uint32_t checks; /* The set of those that have failed. */
+    uint64_t *steps; /* The steps in which they did, ascending. */
+    size_t n_steps, capacity;
+};
+
+void sim_survived_add(struct sim_survived *survived, enum sim_check check,
+                      uint64_t step);
+
+/* `survived` may be NULL. */
+bool sim_survived_has_step(const struct sim_survived *survived, uint64_t step);
+
+/* Lets the run go on after the checks in this set. Returns the record of their
+ * failures, which the checker owns. */
+const struct sim_survived *sim_checker_survive(struct sim_checker *checker,
+                                               uint32_t checks);
+
+#endif
