@@ -387,6 +387,10 @@ static void blame_violation(const struct sim_recorder *rec,
     blame->led_there = story->breach_on_path;
     blame->node = line->node;
     blame->step = line->step;
+    const struct rec_message *input = sim_rec_input(
+        rec, is_message ? rec->messages[line->number].made : line->record);
+    blame->message =
+        input != NULL ? sim_message_kind_name(input->message.kind) : NULL;
     if (is_message) {
         add_message(rec, line->number, blame);
     } else if (sim_rec_get(rec, line->record)->kind == REC_START) {

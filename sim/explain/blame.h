@@ -51,6 +51,8 @@ struct sim_blame {
     bool led_there; /* `step` caused the failure; else it only broke `rule`. */
     uint32_t node;  /* The node that took `step`; SIM_NONE if none is blamed. */
     uint64_t step;
+    /* With `rule`: the kind of message that `step` has handled, or NULL. */
+    const char *message;
 
     /* The suspects. The first whose source statement is found is blamed. */
     struct sim_state_change changes[SIM_BLAME_MAX_CHANGES];

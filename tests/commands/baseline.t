@@ -21,7 +21,7 @@ A baseline accepts the known causes of a test, and no others.
   $ finding() {
   >   echo "dict(identity=dict($1), standing='new', what='${2%.*}', kind='$2', topics=dict(churn=$3), scenario='churn', place=0, seed='1', steps=9, text='x', $4),"
   > }
-  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
+  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*|such runs)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
   $ vote="rule='one_vote', function='f'" leaders=election_safety.second_leader_in_term
   $ stall="stall='no_leader'" slow=progress.not_recovered_in_time
 
@@ -54,6 +54,80 @@ A baseline accepts the known causes of a test, and no others.
   $ edit r.json "[print(f['check'], f['identity']) for f in b['findings'] if f['fails']]"
   election_safety.leader_without_majority {'rule': 'majority_elects', 'function': 'lead'}
 
+## A second function that breaks a known rule is a new cause (all)
+
+  $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
+  $ toy "$twice"; check --update-baseline >out
+  Wrote b.json with 1 cause, 1 of them new.
+  $ toy "$twice; s/take_ask/take_request/g"; check --json r.json | last
+  FAILED: 1 cause in 45 runs
+  [1]
+  $ edit r.json "print({f['identity'].get('function') for f in b['findings'] if f['fails']})"
+  {'take_request'}
+
+## A run goes on after a known breach, and shows the defect behind it (all)
+
+The first defect answers with a vote that is not stored. The second crashes a node that leads.
+
+  $ unsaved='s/raft->calls.save_vote(raft->user, raft->term, from);//'
+  $ toy "$unsaved"; check --update-baseline | last; identities
+  Wrote b.json with 1 cause, 1 of them new.
+  PASSED: 45 runs; 1 known cause ended 4% of the runs
+  {'rule': 'durable_first', 'function': 'answer'} False
+  $ toy "$unsaved; $(abort_in 'raft->term')"; check --runs 1 --json r.json | last
+  FAILED: 1 cause in 1 run; 1 known cause ended 0% of the runs
+  [3]
+  $ edit r.json "[print(f['check'], f['standing'], f.get('continue_after')) for f in b['findings']]"
+  died new ['durable_before_acknowledged.vote_not_durable']
+  durable_before_acknowledged.vote_not_durable known None
+  $ raftsim replay raftsim-failures/*.json --node ./toy.so >out 2>&1; pick -o 'SIGABRT' <out | uniq
+  SIGABRT
+
+Without a baseline, the run ends at the breach, unless it is told to go on.
+
+  $ vote_check=durable_before_acknowledged.vote_not_durable
+  $ toy "$unsaved"; echo '{"nodes": 3}' >calm.json
+  $ raftsim run calm.json --node ./toy.so | pick -o '^FAILED: [a-z_]*'
+  FAILED: durable_before_acknowledged
+  [1]
+  $ raftsim run calm.json --node ./toy.so --continue-after $vote_check | pick 'went on'
+  Violated, but the run went on: durable_before_acknowledged.
+  durable_before_acknowledged.vote_not_durable: failed, and the run went on
+  $ refused raftsim run calm.json --continue-after $leaders
+  raftsim: --continue-after 'election_safety.second_leader_in_term': not a check that a run can go on after; 'raftsim help scenario continue_after' lists them
+
+## A sweep takes a baseline too, also in shards (all)
+
+  $ twice='s/free_to = .*/free_to = true;/; s/yes && raft->voted_for == 0/yes/'
+  $ sweep() { raftsim sweep test/churn --portable --node ./toy.so --seeds 1..100 -q --baseline b.json "$@"; }
+  $ brief() { pick -o '^(known|BROKEN|UNSAFE).*|.*known causes? ended.*|^[0-9]* of [0-9]* runs'; }
+  $ toy "$(abort_in 3)"; sweep --update-baseline | brief; cp b.json whole.json; test ! -e raftsim-failures
+  Wrote b.json with 1 cause, 1 of them new.
+  known: Node 2 aborts in lead (60 runs)
+  1 known cause ended 60% of the runs
+  40 of 100 runs
+  $ sweep --junit r.xml >out; pick -A1 'name="known cause' <r.xml | pick -o '<skipped'
+  <skipped
+  $ echo "$empty" >b.json; for i in 1 2; do sweep --shard $i/2 --json $i.json >out || true; done
+  $ raftsim merge 2.json 1.json --baseline b.json --update-baseline >out; cmp b.json whole.json
+  Wrote b.json with 1 cause, 1 of them new.
+  $ refused raftsim merge 1.json 1.json --baseline b.json
+  raftsim: 1.json: another report has some of its seeds, so a baseline's rates would count them twice; give each seed once
+  $ refused sweep --guided
+  raftsim: --guided makes rare failures frequent, so their rates cannot be compared with a baseline; leave it out
+  $ toy "$(abort_in 3); $twice"; sweep | brief
+  known: Node 2 aborts in lead (38 runs)
+  UNSAFE: Node 3 votes a second time in a term (62 runs)
+  1 known cause ended 38% of the runs
+  0 of 100 runs
+  [1]
+
+A test's update keeps the sweep's rates.
+
+  $ toy "$(abort_in 3)"; check --update-baseline >out; edit b.json "print(b['runs']['churn.json'], b['runs']['churn'])"
+  Wrote b.json with 1 cause, 0 of them new.
+  100 6
+
 ## Without debug information, a cause is ambiguous (all)
 
   $ toy 's/if (n > raft/if (n >= raft/'; strip -g toy.so; echo "$empty" >b.json
@@ -69,10 +143,10 @@ A baseline accepts the known causes of a test, and no others.
   Wrote b.json with 1 cause, 0 of them new.
   [1]
 
-## A job that fails is told of baselines
+## A test that fails is told of baselines
 
   $ toy "$(abort_in 'raft->term')"
-  $ raftsim test --node ./toy.so --runs 1 --no-shrink --junit r.xml | pick '^To fail'
+  $ raftsim test --node ./toy.so --runs 1 --no-shrink | pick '^To fail'
   To fail only on new causes, record these: --baseline FILE --update-baseline
   [3]
 
@@ -82,13 +156,13 @@ A baseline accepts the known causes of a test, and no others.
   Wrote b.json with 1 cause, 1 of them new.
   $ for i in 1 2; do check --shard $i/2 --json $i.json >out; done; rm b.json
   $ raftsim merge 1.json --baseline b.json --update-baseline >out
-  raftsim: b.json was not updated, because the test is incomplete
+  raftsim: b.json was not updated, because runs are missing
   [3]
   $ raftsim merge 2.json 1.json --baseline b.json --update-baseline | last; cmp b.json whole.json
   Wrote b.json with 1 cause, 1 of them new.
   PASSED: 45 runs; 1 known cause ended 44% of the runs
   $ refused raftsim merge 1.json 2.json
-  raftsim: the test had --baseline, so give it here too
+  raftsim: the shards had --baseline, so give it here too
   $ refused check --shard 1/2 --update-baseline
   raftsim: a shard cannot update the baseline; give --update-baseline to 'raftsim merge'
 
@@ -99,7 +173,7 @@ A baseline accepts the known causes of a test, and no others.
   $ echo "$empty" >b.json
   $ identity() { check --node my_node.py --runs 1 --json r.json >out; edit r.json "print(b['findings'][0]['identity'])"; }
   $ identity | tee first
-  {'crash': 'contract.program_crashed: AssertionError in my_raft.py', 'function': 'Raft.campaign', 'statement': 'assert self.term < 0'}
+  {'crash': 'contract.program_crashed: AssertionError in my_raft.py', 'function': 'campaign', 'statement': 'assert self.term < 0'}
   $ sed -i '1i# moved' my_raft.py; identity | cmp - first
 
 ## A known cause fails if its rate rises beyond chance, unless a fix explains that
@@ -115,12 +189,19 @@ A baseline accepts the known causes of a test, and no others.
   A known cause (stall no_leader) fails progress.not_recovered_in_time in 40 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
   FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
   [1]
-  $ judge "$(finding "$stall" $slow 40)"
+  $ judge "$(finding "$stall" $slow 12)"
   not seen: election_safety.second_leader_in_term
-  A known cause (stall no_leader) fails progress.not_recovered_in_time in 40 of 100 runs, against 5 of 100 before. If you have not fixed the causes that were not seen, these runs may have a new defect
-  PASSED: 100 runs; 1 known cause ended 40% of the runs; 14 topics not reached
+  PASSED: 100 runs; 1 known cause ended 12% of the runs; 14 topics not reached
+  $ judge "$(finding "$stall" $slow 60)"
+  not seen: election_safety.second_leader_in_term
+  A known cause (stall no_leader) fails progress.not_recovered_in_time in 60 of 100 runs, against 5 of 100 before. That is beyond chance, so some of these runs may have a new defect
+  FAILED: 1 cause in 100 runs; 14 topics not reached
+  [1]
+  $ judge "$(finding "$vote" $leaders 45)"
+  not seen: progress.not_recovered_in_time
+  PASSED: 100 runs; 1 known cause ended 45% of the runs; 14 topics not reached
   $ judge "$(finding "$stall" $slow '5, swarms=1') $(finding "$vote" $leaders 40)"
-  A known cause (stall no_leader) is ambiguous, and occurs in a topic of which the baseline has no run. Update the baseline with a larger budget
+  A known cause (stall no_leader) is ambiguous, and occurs in a topic or scenario of which the baseline has no run. Update the baseline with such runs
   FAILED: 1 cause in 100 runs; 1 known cause ended 40% of the runs
   [1]
 
@@ -240,7 +321,7 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   $ update() { cp b.json before; refused raftsim test --runs 1 --baseline b.json --update-baseline; cmp b.json before; }
   $ damage() { cp good.json b.json; edit b.json "c = b['causes'][0]; $1"; update; }
   $ refused raftsim test --baseline b.json
-  raftsim: b.json: no such baseline; 'raftsim test' creates it with --update-baseline
+  raftsim: b.json: no such baseline; create it with --update-baseline
   $ refused raftsim test --update-baseline
   raftsim: name the baseline's file with --baseline FILE
   $ head -n 5 good.json >b.json; update

@@ -65,6 +65,7 @@ It stays that short with many findings and long names, and its last line keeps t
 ## A failed test ends with its cause and a command that works
 
   $ raftsim test --node ./logged-twice.so --runs 1 &>out; sed '/^    In step\|^    No line/,/^$/{/./d}' out; fits 23 <out
+  To fail only on new causes, record these: --baseline FILE --update-baseline
   UNSAFE: Node 1 logs what no client asked for
       Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
       1 has a command as entry 3 of term 1, but no leader accepted one from a
@@ -83,7 +84,7 @@ It stays that short with many findings and long names, and its last line keeps t
   $ changed r.json 'first = findings[0]
   > findings.append(first | dict(what="progress", check="progress.not_recovered_in_time", rule="", first_rule="",
   >     kind="progress.not_recovered_in_time", headline="No leader was elected in time", text="This is its clue.",
-  >     diagnosis={}))
+  >     diagnosis={}, identity=dict(stall="no_leader")))
   > first["diagnosis"] = dict(led_there=True, statement=dict(at(10), decision=at(100), reply=at(200)))' >two.json
   $ raftsim merge two.json >out
   [1]

@@ -1,7 +1,6 @@
 tools_units += files(
   'plans.c',
   'test_attacks.c',
-  'test_causes.c',
   'test_omissions.c',
   'test_schedule.c',
   'test_verdict.c',

@@ -36,18 +36,14 @@ static struct test_verdict *finished_verdict(struct planned_test *of,
 }
 
 /* Returns the finding of one run, which has broken the rule one_vote. */
-static struct test_finding deviation(const char *topic, const char *scenario)
+static struct finding deviation(const char *topic, const char *scenario)
 {
-    struct test_finding finding = {.result = TEST_DEVIATES,
-                                   .follow_up.is_over = true,
-                                   .example = {.run = failed_run_new(),
-                                               .topic = topic_named(topic),
-                                               .scenario = sim_strdup(scenario),
-                                               .text = sim_strdup("x"),
-                                               .rule = sim_strdup("one_vote")}};
-    failure_read_identifier(&finding.id, "expectation", "/expect/keeps_rules",
+    struct failed_run run = failed_run_new();
+    failure_read_identifier(&run.id, "expectation", "/expect/keeps_rules",
                             "one_vote");
-    finding.runs[finding.example.topic] = 1;
+    struct finding finding =
+        finding_of_run(&run, scenario, topic_named(topic), test_n_topics);
+    failed_run_free(&run);
     return finding;
 }
 
@@ -123,9 +119,9 @@ Test(verdict, another_run_is_advised_after_an_interrupt_but_not_after_an_error)
 Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
 {
     struct test_verdict *verdict = finished_verdict(&test, 1, 1);
-    test_verdict_add(verdict, deviation("churn", "churn"));
+    findings_add(&verdict->findings, deviation("churn", "churn"));
     expect_undecided(TEST_DECIDED);
-    verdict->findings[0].follow_up.is_over = false;
+    verdict->findings.items[0].follow_up.is_over = false;
     expect_undecided(TEST_FOLLOW_UP_UNFINISHED);
     cr_expect_eq(test_why_undecided(read_back()), TEST_FOLLOW_UP_UNFINISHED);
     verdict->rules = true;
@@ -138,14 +134,14 @@ Test(verdict, a_deviation_passes_after_its_follow_up_and_without_rules)
 Test(verdict, the_follow_up_of_one_shard_does_not_stand_in_for_another)
 {
     for (unsigned i = 0; i < 4; i++) {
-        struct test_finding first = deviation("churn", "churn");
-        struct test_finding second = deviation("churn", "churn");
+        struct finding first = deviation("churn", "churn");
+        struct finding second = deviation("churn", "churn");
         first.is_allowed = second.is_allowed = i / 2 == 1;
         second.follow_up.is_over = i % 2 == 1;
-        test_verdict_add(finished_verdict(&test, 1, 2), first);
-        test_verdict_add(finished_verdict(&other_test, 2, 2), second);
+        findings_add(&finished_verdict(&test, 1, 2)->findings, first);
+        findings_add(&finished_verdict(&other_test, 2, 2)->findings, second);
         cr_assert(test_verdict_merge(&test.verdict, &other_test.verdict, "r"));
-        cr_expect_eq(test.verdict.n_findings, 1);
+        cr_expect_eq(test.verdict.findings.count, 1);
         expect_undecided(second.follow_up.is_over ? TEST_DECIDED
                                                   : TEST_FOLLOW_UP_UNFINISHED);
         clear_tests();
@@ -187,10 +183,11 @@ Test(verdict, an_earlier_report_gives_only_the_reasons_that_it_has)
 Test(verdict, the_example_is_from_the_first_topic_whatever_its_name)
 {
     struct test_verdict *verdict = finished_verdict(&test, 1, 1);
-    test_verdict_add(verdict, deviation("swarms", "swarm"));
-    test_verdict_add(verdict, deviation("disks", "swarm-like"));
-    test_verdict_add(verdict, deviation("composed", "composed"));
-    const struct test_example *example = &read_back()->findings[0].example;
+    findings_add(&verdict->findings, deviation("swarms", "swarm"));
+    findings_add(&verdict->findings, deviation("disks", "swarm-like"));
+    findings_add(&verdict->findings, deviation("composed", "composed"));
+    const struct finding_example *example =
+        &read_back()->findings.items[0].example;
     cr_expect_str_eq(example->scenario, "swarm-like");
     cr_expect_eq(example->topic, topic_named("disks"));
 }

@@ -64,6 +64,15 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     return diagnosis;
 }
 
+struct diagnosis diagnosis_of_blame(const struct sim_node_type *type,
+                                    const struct runner_outcome *outcome)
+{
+    struct diagnosis diagnosis =
+        diagnosis__find(&outcome->blame, &(struct source_trace){0});
+    diagnosis__add_notes(&diagnosis, type, &outcome->result);
+    return diagnosis;
+}
+
 const struct diagnosis_location *
 diagnosis_first_location(const struct diagnosis *diagnosis)
 {

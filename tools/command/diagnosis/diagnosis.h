@@ -87,6 +87,8 @@ struct diagnosis {
     /* If progress stopped: a sentence on the likely cause, and the request that
      * keeps failing, such as "append_request rejected". Each may be NULL. */
     const char *clue, *exchange;
+    /* The kind of message that the guilty step has handled, or NULL. */
+    const char *message;
     struct diagnosis_statement statement;
     const char *hint; /* A sentence on how to get a missing line, or NULL. */
     struct diagnosis_thread *threads; /* Waiting or failing; worst first. */
@@ -101,6 +103,11 @@ struct diagnosis {
 struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);
+
+/* Returns as much of that as needs no further run: the guilty step, but a
+ * statement only after a crash or a hang. */
+struct diagnosis diagnosis_of_blame(const struct sim_node_type *type,
+                                    const struct runner_outcome *outcome);
 
 /* Returns what the last run of a program shows without being repeated: the
  * stack of a crash or a hang, and the last lines. It is empty for a pass. */

@@ -131,6 +131,7 @@ void diagnosis_put(struct sim_json_writer *json,
     json_put_if_any(json, "rule", diagnosis->rule);
     json_put_if_any(json, "clue", diagnosis->clue);
     json_put_if_any(json, "exchange", diagnosis->exchange);
+    json_put_if_any(json, "message", diagnosis->message);
     json_put_if_any(json, "hint", diagnosis->hint);
     if (diagnosis->node != SIM_NONE ||
         diagnosis->statement.location.text != NULL) {
@@ -303,6 +304,7 @@ struct diagnosis diagnosis_read(const cJSON *object)
     diagnosis.headline = diagnosis__copy(memory, json_text(object, "headline"));
     diagnosis.clue = diagnosis__copy(memory, json_text(object, "clue"));
     diagnosis.exchange = diagnosis__copy(memory, json_text(object, "exchange"));
+    diagnosis.message = diagnosis__copy(memory, json_text(object, "message"));
     diagnosis.hint = diagnosis__copy(memory, json_text(object, "hint"));
     diagnosis.statement =
         read_statement(memory, json_member(object, "statement"));

@@ -451,6 +451,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     diagnosis->step = blame->step;
     diagnosis->led_there = blame->led_there;
     diagnosis->rule = blame->rule;
+    diagnosis->message = blame->message;
     if (blame->headline[0] != '\0') {
         diagnosis->headline =
             diagnosis__copy(&diagnosis->memory, blame->headline);

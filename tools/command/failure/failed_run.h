@@ -29,14 +29,16 @@ struct failed_run {
     struct rule_violation rule_violations[SIM_MAX_BREACHES];
     uint32_t n_rule_violations;
     enum sim_stall_kind stall; /* How the cluster was stuck, if it was. */
-    char *problem;             /* One line: "... was violated in step 8". */
-    char *headline;            /* Short title of a violation. */
-    char *detail;        /* A violation, a difference or a stack in full. */
-    char *unmet;         /* Message of the last unmet expectation. */
-    char *last_steps;    /* Lines of the trace before a death. */
-    char *diagnosis;     /* That of a death or of --diagnose, as JSON. */
-    char *repro_command; /* Command that reproduces the run. */
-    char *saved_path;    /* Path of the saved failure, or NULL. */
+    uint32_t continue_after; /* The checks that it had gone on after before. */
+    bool is_survived;        /* The run went on after this failure too. */
+    char *problem;           /* One line: "... was violated in step 8". */
+    char *headline;          /* Short title of a violation. */
+    char *detail;            /* A violation, a difference or a stack in full. */
+    char *unmet;             /* Message of the last unmet expectation. */
+    char *last_steps;        /* Lines of the trace before a death. */
+    char *diagnosis;         /* That of a death or of --identify, as JSON. */
+    char *repro_command;     /* Command that reproduces the run. */
+    char *saved_path;        /* Path of the saved failure, or NULL. */
 };
 
 /* Returns a summary in which nothing is known. */

@@ -195,6 +195,29 @@ int identity_compare(const struct identity *a, const struct identity *b)
     return order;
 }
 
+bool identity_is_alike(const struct identity *a, const struct identity *b)
+{
+    for (enum identity_part i = 0; i < IDENTITY_PARTS; i++) {
+        if (i != IDENTITY_FUNCTION && strcmp(a->parts[i], b->parts[i]) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool identity_fits(const struct identity *run, const struct identity *cause)
+{
+    return has_part(run, IDENTITY_FUNCTION) ? identity_compare(run, cause) == 0
+                                            : identity_is_alike(run, cause);
+}
+
+bool identity_is_symptom(const struct identity *identity)
+{
+    return !has_part(identity, IDENTITY_CRASH) &&
+           !has_part(identity, IDENTITY_RULE) &&
+           !has_part(identity, IDENTITY_FUNCTION);
+}
+
 char *identity_describe(const struct identity *identity)
 {
     struct sim_text text = {0};

@@ -7,8 +7,10 @@
  *   stall, exchange, function    The cluster was stuck in this way.
  *   check, exchange, function    Only the symptom is known.
  *
- * A part that is not known is "". Users commit identities in their baselines,
- * so a change to what a part holds needs a new version of that format. */
+ * A part that is not known is "". Finding the guilty function takes several
+ * more runs, so most identities lack it, except those of crashes. Users commit
+ * identities in their baselines, so a change to what a part holds needs a new
+ * version of that format. */
 #ifndef TOOLS_IDENTITY_H
 #define TOOLS_IDENTITY_H
 
@@ -34,7 +36,8 @@ struct identity {
     char parts[IDENTITY_PARTS][FAILURE_SITE_SIZE];
 };
 
-/* Returns the identity of a run, which a worker has made with --diagnose. */
+/* Returns the identity of a run, which a worker has made with --identify or
+ * with --diagnose. */
 struct identity identity_of(const struct failed_run *run);
 
 bool identity_is_empty(const struct identity *identity);
@@ -45,6 +48,16 @@ bool identity_is_ambiguous(const struct identity *identity);
 
 /* Orders identities as strcmp() does. 0 means the same cause. */
 int identity_compare(const struct identity *a, const struct identity *b);
+
+/* Returns whether they are equal but for their functions. */
+bool identity_is_alike(const struct identity *a, const struct identity *b);
+
+/* Returns whether a run with the identity `run` counts as having `cause`: they
+ * are equal, or `run` only lacks the function. */
+bool identity_fits(const struct identity *run, const struct identity *cause);
+
+/* Returns whether only the symptom is known, and nothing of the defect. */
+bool identity_is_symptom(const struct identity *identity);
 
 /* Returns "rule one_vote, function take_ask", to be freed. */
 char *identity_describe(const struct identity *identity);

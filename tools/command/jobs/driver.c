@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/check/survivable.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/load/node.h"
@@ -125,6 +126,7 @@ static void resume(struct driver *driver, struct job *job)
 {
     struct run_request request = job->request;
     request.seeds.range = seeds_left(job);
+    outcome_clear(&job->earlier);
     submit(driver, (struct driver_worker){.job = job, .limits = job->limits},
            &request);
 }
@@ -139,6 +141,8 @@ static void ask_for_last_steps(struct driver *driver, struct job *job,
     struct driver_worker worker = {job, death, .limits = job->limits};
     assert(death != NULL);
     memcpy(request.draws, death->draws, DRAWS_SIZE);
+    request.continue_after = death->continue_after;
+    request.keep_going = false;
     request.failures = NULL;
     request.verbose = true;
     worker.limits.cpu_us = worker.limits.silence_us;
@@ -219,6 +223,7 @@ static void release(struct driver *driver, uint32_t number)
     struct job *job = driver->workers[number].job;
     driver->workers[number].job = NULL;
     if (job != NULL && --job->n_workers == 0) {
+        outcome_clear(&job->earlier);
         job->end(job);
     }
 }
@@ -242,6 +247,28 @@ static void give_next_job(struct driver *driver, uint32_t number)
 
 /* --- outcomes ------------------------------------------------------------- */
 
+/* Returns the checks that the job's present run has gone on after so far. */
+static uint32_t survived_checks(const struct job *job)
+{
+    uint32_t checks = job->request.continue_after;
+    for (size_t i = 0; i < job->earlier.n_survived; i++) {
+        checks |= sim_survivable_mask(
+            sim_check_named(job->earlier.survived[i].id.check));
+    }
+    return checks;
+}
+
+/* Keeps the failure until the worker has made its run again, past it. */
+static void keep_survived(struct job *job, struct outcome *outcome)
+{
+    struct outcome *earlier = &job->earlier;
+    struct failed_run failure = failed_run_copy(outcome->failure);
+    failure.continue_after = survived_checks(job);
+    SIM_PUSH(earlier->survived, earlier->n_survived, earlier->survived_capacity,
+             failure);
+    outcome_clear(outcome);
+}
+
 /* Hands on the outcome of the job's present run. Returns false if that ends the
  * job early. */
 static bool yield(struct driver *driver, uint32_t number,
@@ -256,7 +283,11 @@ static bool yield(struct driver *driver, uint32_t number,
     if (failed) {
         outcome->failure->seed = outcome->seed;
         memcpy(outcome->failure->draws, job->draws, DRAWS_SIZE);
+        outcome->failure->continue_after = survived_checks(job);
     }
+    outcome->survived = job->earlier.survived;
+    outcome->n_survived = job->earlier.n_survived;
+    job->earlier = (struct outcome){.survived = NULL};
     bool is_last =
         seeds.first == seeds.last && outcome->file + 1 == job->n_files;
     job->n_done++;
@@ -351,6 +382,9 @@ static void take_line(struct pool_client *self, uint32_t number,
     if (worker->death != NULL) {
         worker->was_good = line == OUTCOME_RESULT && outcome.failure == NULL;
         outcome_clear(&outcome);
+    } else if (line == OUTCOME_RESULT && is_due(job, &outcome) &&
+               outcome.failure != NULL && outcome.failure->is_survived) {
+        keep_survived(job, &outcome);
     } else if (line == OUTCOME_RESULT && is_due(job, &outcome)) {
         take_result(driver, number, &outcome, &remarks);
     } else if (line == OUTCOME_RESULT || line == OUTCOME_GARBAGE) {

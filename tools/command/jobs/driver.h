@@ -55,6 +55,7 @@ struct job {
     bool was_terminated;    /* the present run is a retry after a signal */
     uint32_t n_workers;     /* workers that run this job now */
     char draws[DRAWS_SIZE]; /* seeds of this run's settings, or "" */
+    struct outcome earlier; /* only this run's `survived` failures so far */
 };
 
 enum driver_end {

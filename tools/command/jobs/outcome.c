@@ -40,6 +40,12 @@ void outcome_clear(struct outcome *outcome)
     }
     free(outcome->failure);
     outcome->failure = NULL;
+    for (size_t i = 0; i < outcome->n_survived; i++) {
+        failed_run_free(&outcome->survived[i]);
+    }
+    free(outcome->survived);
+    outcome->survived = NULL;
+    outcome->n_survived = outcome->survived_capacity = 0;
     if (outcome->samples != NULL) {
         sim_samples_clear(outcome->samples);
     }
@@ -146,6 +152,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
                                              failure->headline);
     }
     read_rule_violations(json_member(line, "breaches"), failure);
+    failure->is_survived = cJSON_IsTrue(json_member(line, "continues"));
     if (cJSON_IsTrue(json_member(line, "diagnosed"))) {
         struct diagnosis diagnosis = diagnosis_read(line);
         failed_run_set_diagnosis(failure, &diagnosis);

@@ -33,9 +33,12 @@ struct outcome {
     uint64_t seed;
     uint32_t file;              /* Index of the scenario in the job. */
     struct failed_run *failure; /* Owned; NULL for a good run. */
-    uint64_t steps;             /* Simulated events. */
-    char hash[RUN_HASH_SIZE];   /* Hash of all steps; "" after a death. */
-    uint64_t cpu_us;            /* Worker's processor time at the run's end. */
+    /* The earlier failures that the run went on after, in order. Owned. */
+    struct failed_run *survived;
+    size_t n_survived, survived_capacity;
+    uint64_t steps;           /* Simulated events. */
+    char hash[RUN_HASH_SIZE]; /* Hash of all steps; "" after a death. */
+    uint64_t cpu_us;          /* Worker's processor time at the run's end. */
     /* Masks of the SIM_FEATURE_... that the node does not have. */
     uint32_t lacks;          /* Those that the scenario requires. */
     uint32_t lacks_optional; /* Those that it can do without. */

@@ -44,7 +44,8 @@ struct report {
     const struct sim_remarks *remarks;
     const struct sim_samples *samples; /* Measured latencies, or NULL. */
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
-    const struct diagnosis *diagnosis; /* That of --diagnose, or NULL. */
+    const struct diagnosis *diagnosis; /* That of --identify or --diagnose. */
+    bool continues;  /* The run is made again, past the check that it failed. */
     bool strict;     /* --strict: remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */

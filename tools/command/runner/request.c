@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/json.h"
+#include "sim/check/survivable.h"
 #include "sim/rules/rules.h"
 #include "sim/scenario/spellings.h"
 #include "sim/scenario/units.h"
@@ -152,6 +153,29 @@ const struct option_type request_allow = {.read = read_allow,
                                           .write = option_write_list,
                                           .release = option_release_list};
 
+static bool read_continue_after(const struct option_row *row, const char *text,
+                                void *field)
+{
+    uint32_t check = sim_survivable_mask(sim_check_named(text));
+    *(uint32_t *)field |= check;
+    return check != 0 ||
+           options_refuse(row->name, text,
+                          "not a check that a run can go on after; 'raftsim "
+                          "help scenario continue_after' lists them");
+}
+
+static void write_continue_after(const void *field, struct strvec *values)
+{
+    for (size_t bit = 0; sim_survivable_name(bit) != NULL; bit++) {
+        if ((*(const uint32_t *)field >> bit & 1) != 0) {
+            strvec_add(values, "%s", sim_survivable_name(bit));
+        }
+    }
+}
+
+const struct option_type request_continue_after = {
+    .read = read_continue_after, .write = write_continue_after};
+
 static bool read_set(const struct option_row *row, const char *text,
                      void *field)
 {
@@ -289,6 +313,34 @@ static char *expect_rules(char *bytes, size_t *size)
                 sim_json_member(&json, expect, "keeps_rules"),
                 "\"keeps_rules\": true");
         }
+    }
+    return take_edited(&json, &text, bytes, size);
+}
+
+/* Adds the checks to those that the scenario goes on after. */
+static char *add_continue_after(uint32_t checks, char *bytes, size_t *size)
+{
+    struct sim_json json = {0};
+    struct sim_text text = {0};
+    if (checks != 0 && sim_json_open(&json, bytes, *size)) {
+        const struct sim_json_value *top = sim_json_top(&json);
+        const struct sim_json_value *there =
+            sim_json_member(&json, top, "continue_after");
+        if (there != NULL && there->kind == SIM_JSON_LIST) {
+            SIM_JSON_FOR_EACH (each, &json, there) {
+                checks |=
+                    sim_survivable_mask(sim_check_named(sim_json_string(each)));
+            }
+        }
+
+        struct strvec names = {0};
+        struct sim_json_writer member = {0};
+        write_continue_after(&checks, &names);
+        json_put_strings(&member, "continue_after", &names);
+        sim_json_put_end(&member);
+        set(&text, bytes, top, there, member.text);
+        free(member.text);
+        strvec_free(&names);
     }
     return take_edited(&json, &text, bytes, size);
 }
@@ -496,6 +548,7 @@ char *run_request_edit(const struct run_request *request, const char *path,
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }
+    bytes = add_continue_after(request->continue_after, bytes, size);
     return request->rules ? expect_rules(bytes, size) : bytes;
 }
 
@@ -519,6 +572,8 @@ struct input_text run_request_instantiate(const struct run_request *request,
     struct input_text made =
         draws_make(own.bytes != NULL ? &own : text, seed, draws);
     free((char *)own.bytes);
+    made.bytes = add_continue_after(request->continue_after, (char *)made.bytes,
+                                    &made.size);
     return made;
 }
 

@@ -38,11 +38,13 @@ struct run_request {
     char draws[DRAWS_SIZE];         /* Seeds of random settings, or "". */
     bool until_failure;             /* Whether to stop at the first failure. */
     struct option_seeds seeds;      /* The range of seeds to run. */
-    bool diagnose;        /* Whether JSON has each failure's full diagnosis. */
-    bool diagnose_rules;  /* The same for a run that only broke a rule. */
-    bool guided;          /* Whether coverage steers later runs. */
-    const char *failures; /* Directory for saved failures, or NULL. */
-    uint64_t max_alike;   /* Limit on the listed failures of one kind. */
+    uint32_t continue_after;        /* Checks to go on after (survivable.h). */
+    bool keep_going; /* Whether to repeat a run past each survivable check. */
+    bool identify;   /* Whether JSON has each failure's guilty step. */
+    bool diagnose;   /* Whether it also has the guilty statement. */
+    bool guided;     /* Whether coverage steers later runs. */
+    const char *failures;        /* Directory for saved failures, or NULL. */
+    uint64_t max_alike;          /* Limit on the listed failures of one kind. */
     struct option_number search; /* How many seeds to try if a replay passes. */
     bool strict;       /* Whether e.g. a fault without effect fails the run. */
     const char *trace; /* File to write each step to, or NULL. */
@@ -53,7 +55,8 @@ struct run_request {
 
 /* Parsers and printers: request_node is for the field `node`, and so on. */
 extern const struct option_type request_node, request_without, request_draws,
-    request_seeds, request_set, request_allow, request_election_timeout;
+    request_seeds, request_set, request_allow, request_election_timeout,
+    request_continue_after;
 
 /* The options, in the order in which help pages and command lines list them. */
 static const struct option_row run_request_rows[] = {
@@ -114,6 +117,16 @@ static const struct option_row run_request_rows[] = {
              "'died' or 'step_limit'. A rule waives only its own breach, and "
              "not a violation that follows from it. May be given several "
              "times."},
+    {.name = "continue-after",
+     .value = "CHECK",
+     .type = &request_continue_after,
+     .offset = offsetof(struct run_request, continue_after),
+     .forwarding = FORWARD_TO_REPRO,
+     .commands = "run shrink explain view",
+     .help = "Go on after this check has failed, as a test with a baseline "
+             "does, and as \"continue_after\" in a scenario does. That is "
+             "possible only for checks that find a risk and not yet damage. "
+             "May be given several times."},
     {.name = "portable",
      OPTION_FIELD(struct run_request, portable),
      .forwarding = FORWARD_TO_REPRO,
@@ -293,18 +306,25 @@ static const struct option_row run_request_rows[] = {
      .commands = "run",
      .help = "With --json: add the lines of a program's source that have run, "
              "from which 'raftsim test' makes its coverage."},
+    {.name = "identify",
+     OPTION_FIELD(struct run_request, identify),
+     .forwarding = FORWARD_TO_WORKERS,
+     .commands = "run",
+     .help = "With --json: add the guilty step and its rule to each violation, "
+             "by which 'raftsim test' tells causes apart."},
     {.name = "diagnose",
      OPTION_FIELD(struct run_request, diagnose),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
-     .help = "With --json: add the diagnosis of 'raftsim explain' to each "
-             "violation and crash. A baseline identifies causes by it."},
-    {.name = "diagnose-rules",
-     OPTION_FIELD(struct run_request, diagnose_rules),
+     .help = "With --json: add the whole diagnosis of 'raftsim explain' to "
+             "each failure, with the guilty statement. That is much slower."},
+    {.name = "keep-going",
+     OPTION_FIELD(struct run_request, keep_going),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
-     .help = "With --json and --rules: add that diagnosis to each run that "
-             "only broke a rule."},
+     .help = "With --json: if a run fails a check that it can go on after, "
+             "report that with \"continues\": true, and make the run again "
+             "with --continue-after."},
     {.name = "quiet",
      .letter = 'q',
      OPTION_FIELD(struct run_request, quiet),
@@ -363,7 +383,8 @@ bool run_request_composes(const char *path);
 bool run_request_is_fixed(const char *command, const char *path);
 
 /* Returns a copy of the scenario `text` (free its `bytes`) with the choices of
- * `draws`, if any, made. A "compose": true one is generated anew for `seed`. */
+ * `draws`, if any, made, and with the request's `continue_after`. A "compose":
+ * true one is generated anew for `seed`. */
 struct input_text run_request_instantiate(const struct run_request *request,
                                           const char *path,
                                           const struct input_text *text,

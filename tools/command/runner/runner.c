@@ -265,7 +265,8 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
 {
     struct live_run live;
     live_run_begin(&live, options);
-    live.options.explain = live.options.explain || options->rule != NULL;
+    live.options.explain =
+        live.options.explain || options->rule != NULL || options->finds_blame;
     program_begin_notes(live.options.node_type, !options->is_brief);
     struct sim_simulation *simulation =
         sim_simulation_new(scenario, &live.options);
@@ -331,11 +332,28 @@ bool runner_run_twice(const struct sim_scenario *scenario,
     return differs;
 }
 
+static void find_blame(struct sim_simulation *simulation,
+                       struct sim_blame *blame)
+{
+    struct sim_why_story story;
+    *blame = (struct sim_blame){.rule = NULL};
+    if (sim_simulation_tell_why(simulation, 0, &story) ||
+        sim_simulation_tell_missed(simulation, 0, &story)) {
+        sim_simulation_blame(simulation, &story, blame);
+        sim_why_story_free(&story);
+    }
+}
+
 void runner_run(const struct sim_scenario *scenario,
                 const struct runner_options *options, struct progress_bar *bar,
                 struct runner_outcome *outcome)
 {
-    sim_simulation_free(run_to_end(scenario, options, bar, outcome));
+    struct sim_simulation *simulation =
+        run_to_end(scenario, options, bar, outcome);
+    if (options->finds_blame) {
+        find_blame(simulation, &outcome->blame);
+    }
+    sim_simulation_free(simulation);
 }
 
 static void find_obstacles(const struct sim_simulation *simulation,
@@ -390,6 +408,23 @@ static struct sim_simulation *rerun(const struct sim_scenario *scenario,
                SIM_VERDICT_RUNNING) {
     }
     return simulation;
+}
+
+bool runner_find_blame(const struct sim_scenario *scenario,
+                       const struct runner_options *options,
+                       struct runner_outcome *outcome)
+{
+    struct sim_options settings = options->simulation;
+    settings.explain = true;
+    struct sim_simulation *simulation =
+        rerun(scenario, settings, NULL, UINT64_MAX);
+    bool repeats =
+        same_end(&outcome->result, sim_simulation_result(simulation));
+    if (repeats) {
+        find_blame(simulation, &outcome->blame);
+    }
+    sim_simulation_free(simulation);
+    return repeats;
 }
 
 void runner_find_obstacles(const struct sim_scenario *scenario,

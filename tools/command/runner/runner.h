@@ -34,6 +34,7 @@ struct runner_options {
     bool situations;    /* Whether the summary lists each coverage point. */
     bool is_brief;      /* Whether to skip statistics, for speed. */
     bool is_quiet;      /* Whether to discard what the nodes print. */
+    bool finds_blame;   /* Whether runner_run() sets the outcome's `blame`. */
     const char *rule;   /* Name of a rule to check in each step, or NULL. */
 
     /* Each of the rest may be NULL. */
@@ -91,6 +92,12 @@ bool runner_explain(const struct sim_scenario *scenario,
                     struct progress_bar *bar, size_t max_lines,
                     struct runner_outcome *outcome,
                     struct sim_why_story *story);
+
+/* Repeats a failed run with a record of its steps, and sets `outcome->blame`.
+ * Returns false if the second run has ended differently. */
+bool runner_find_blame(const struct sim_scenario *scenario,
+                       const struct runner_options *options,
+                       struct runner_outcome *outcome);
 
 /* Fills `outcome->obstacles` by repeating a run that missed expectations,
  * unless that run is too long to be recorded. */

@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/text.h"
 
 /* Each list ends with NULL. */
 static const char *const interface_names[] = {
@@ -32,8 +35,26 @@ static bool contains_any(const char *text, const char *const *parts)
     return *parts != NULL;
 }
 
+/* Returns whether the file is of Go's standard library, wherever that is. */
+static bool is_in_goroot(const char *path)
+{
+    bool is_found = false;
+    for (const char *at = path; !is_found && (at = strstr(at, "/src/")) != NULL;
+         at++) {
+        char *runtime =
+            sim_format("%.*s/src/runtime/proc.go", (int)(at - path), path);
+        is_found = access(runtime, F_OK) == 0;
+        free(runtime);
+    }
+    return is_found;
+}
+
 static enum owner read_owner(const char *path, bool is_first)
 {
+    if (is_in_goroot(path)) {
+        return OWNER_NONE;
+    }
+
     struct stat status;
     FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode)
                      ? fopen(path, "r")
@@ -86,9 +107,11 @@ enum owner owner_of(struct sim_table *files, const struct source_frame *frame)
     if (!frame->has_source) { /* The compiler's helpers begin like this. */
         return strncmp(function, "__", 2) == 0 ? OWNER_NONE : OWNER_UNKNOWN;
     }
-    if (owner_is_go(frame)) { /* Only this package can export to C. */
+    enum owner owner = owner_of_file(files, frame->file);
+    /* Only the package main can export to C. */
+    if (owner != OWNER_NONE && owner_is_go(frame)) {
         return strncmp(function, "main.", 5) == 0 ? OWNER_ADAPTER
                                                   : OWNER_LIBRARY;
     }
-    return owner_of_file(files, frame->file);
+    return owner;
 }

@@ -66,11 +66,10 @@ static void add_origin(struct attack_origin *origins, uint32_t *count,
 }
 
 /* Returns the finding of the runs that broke this rule first, or NULL. */
-static struct test_finding *finding_of(const struct test *test,
-                                       const char *rule)
+static struct finding *finding_of(const struct test *test, const char *rule)
 {
-    for (size_t i = 0; i < test->verdict.n_findings; i++) {
-        struct test_finding *finding = &test->verdict.findings[i];
+    for (size_t i = 0; i < test->verdict.findings.count; i++) {
+        struct finding *finding = &test->verdict.findings.items[i];
         if (finding->result == TEST_DEVIATES &&
             strcmp(finding->id.rule, rule) == 0) {
             return finding;

@@ -12,9 +12,6 @@
 /* --- tables that map JSON keys to struct fields --------------------------- */
 
 #define AT(field) FIELD_AT(struct test_verdict, field)
-#define FINDING_AT(field) FIELD_AT(struct test_finding, field)
-#define SHRINKING_AT(field) FIELD_AT(struct test_shrinking, field)
-#define FOLLOW_UP_AT(field) FIELD_AT(struct test_follow_up, field)
 
 const char test_other_node[] =
     "it tested another Raft implementation (--node) than the other reports";
@@ -48,47 +45,7 @@ const struct field test_verdict_fields[] = {
     {0},
 };
 
-static const struct field finding_fields[] = {
-    {"rule", FIELD_LINE, FINDING_AT(example.rule), FIELD_IF_SET},
-    {"first_rule", FIELD_CHARS, FINDING_AT(first_rule), FIELD_IF_SET},
-    {"broken_rules", FIELD_STRINGS, FINDING_AT(broken_rules), FIELD_IF_SET},
-    {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
-    {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
-    {"place", FIELD_NUMBER, FINDING_AT(example.position), FIELD_REQUIRED},
-    {"staged", FIELD_FLAG, FINDING_AT(example.is_on_new_cluster), FIELD_IF_SET},
-    {"seed", FIELD_SEED, FINDING_AT(example.run.seed), FIELD_REQUIRED},
-    {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
-    {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},
-    {"text", FIELD_LINE, FINDING_AT(example.text), FIELD_REQUIRED},
-    {"faults", FIELD_LINE, FINDING_AT(example.faults), FIELD_IF_SET},
-    {"saved", FIELD_LINE, FINDING_AT(example.run.saved_path), FIELD_IF_SET},
-    {"shrunk", FIELD_LINE, FINDING_AT(example.shrunk), FIELD_IF_SET},
-    {"page", FIELD_LINE, FINDING_AT(example.page), FIELD_IF_SET},
-    {0},
-};
-
-const struct field test_shrinking_fields[] = {
-    {"steps_before", FIELD_NUMBER, SHRINKING_AT(steps_before)},
-    {"steps", FIELD_NUMBER, SHRINKING_AT(steps)},
-    {"out_of_time", FIELD_FLAG, SHRINKING_AT(is_out_of_time)},
-    {0},
-};
-
-const struct field test_follow_up_fields[] = {
-    {"runs", FIELD_NUMBER, FOLLOW_UP_AT(runs), .merge = FIELD_SUM},
-    {"finished", FIELD_FLAG, FOLLOW_UP_AT(is_over), .merge = FIELD_ALL},
-    {"harm", FIELD_LINE, FOLLOW_UP_AT(harm), FIELD_IF_SET},
-    {0},
-};
-
 /* --- writing -------------------------------------------------------------- */
-
-static const char *const standing_names[] = {
-    [STANDING_KNOWN] = "known",       [STANDING_OTHER_CHECK] = "other_check",
-    [STANDING_NEW] = "new",           [STANDING_NEW_RULE] = "new_rule",
-    [STANDING_NEW_HARM] = "new_harm", [STANDING_RISEN] = "risen",
-    [STANDING_NO_RATE] = "no_rate",
-};
 
 static void put_topic(struct sim_json_writer *json,
                       const struct test_verdict *verdict, uint32_t topic)
@@ -122,48 +79,6 @@ static void put_topic(struct sim_json_writer *json,
     free(reason.bytes);
 }
 
-static void put_finding(struct sim_json_writer *json,
-                        const struct test_verdict *verdict,
-                        const struct test_finding *finding)
-{
-    const struct test_example *example = &finding->example;
-    sim_json_open_object(json, NULL);
-    sim_json_put_text(json, "result", test_labels[finding->result].name);
-    sim_json_put_text(json, "check", failure_check_name(&finding->id));
-    sim_json_put_text(json, "what", finding->id.what);
-    sim_json_put_text(json, "kind", failure_identifier(&finding->id));
-    json_put_if_any(json, "site", finding->id.site);
-    identity_put(json, &finding->identity);
-    json_put_if_any(json, "standing", standing_names[finding->standing]);
-    const struct field *rest =
-        field_rows_put(json, finding_fields, finding, "scenario");
-    sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
-    sim_json_put_number(json, "runs", test_sum(finding->runs));
-    sim_json_open_object(json, "topics");
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        json_put_if_nonzero(json, test_topics[topic].name,
-                            finding->runs[topic]);
-    }
-    sim_json_close_object(json);
-    rest = field_rows_put(json, rest, finding, "headline");
-    json_put_if_any(json, "stall", sim_stall_kind_name(example->run.stall));
-    rest = field_rows_put(json, rest, finding, "saved");
-    diagnosis_put(json, &example->diagnosis);
-    rest = field_rows_put(json, rest, finding, "page");
-    if (example->shrinking.steps_before > 0) {
-        field_rows_put_object(json, "shrinking", test_shrinking_fields,
-                              &example->shrinking);
-    } else if (example->shrinking.is_out_of_time) {
-        sim_json_put_bool(json, "no_time_to_shrink", true);
-    }
-    field_rows_put(json, rest, finding, NULL);
-    if (finding->result == TEST_DEVIATES) {
-        field_rows_put_object(json, "follow_up", test_follow_up_fields,
-                              &finding->follow_up);
-    }
-    sim_json_close_object(json);
-}
-
 char *test_verdict_json(const struct test_verdict *verdict)
 {
     struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
@@ -178,7 +93,8 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_put_number(json, "runs", test_verdict_runs(verdict));
     if (verdict->has_baseline) {
         sim_json_put_number(json, "known_runs", test_known_runs(verdict));
-        json_put_strings(json, "absent_causes", &verdict->absent_causes);
+        json_put_strings(json, "absent_causes",
+                         &verdict->findings.absent_causes);
     }
     sim_json_open_object(json, "floor");
     sim_json_put_number(json, "runs", test_sum(verdict->required));
@@ -201,9 +117,13 @@ char *test_verdict_json(const struct test_verdict *verdict)
     }
     sim_json_close_list(json);
     sim_json_open_list(json, "findings");
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        put_finding(json, verdict, &verdict->findings[i]);
+    struct topic_list topics = test_topic_list(verdict);
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
+        finding_put(json, finding, &topics,
+                    test_finding_fails(verdict, finding));
     }
+    free(topics.items);
     sim_json_close_list(json);
     struct lines_count count =
         lines_count(verdict->lines.files, verdict->lines.count);
@@ -216,46 +136,6 @@ char *test_verdict_json(const struct test_verdict *verdict)
 }
 
 /* --- reading -------------------------------------------------------------- */
-
-/* Adds the finding even if it is damaged, so that the verdict frees it. */
-static bool read_finding(struct test_verdict *verdict, const cJSON *item)
-{
-    struct test_finding finding = {.example.run = failed_run_new()};
-    struct test_example *example = &finding.example;
-    const char *what = json_text_or_empty(item, "what");
-    const char *kind = json_text_or_empty(item, "kind");
-    failure_read_identifier(&finding.id, what, kind, "");
-    if (finding.id.type == FAILURE_EXPECTATION) {
-        failure_read_identifier(&finding.id, what, kind,
-                                json_text_or_empty(item, "rule"));
-    }
-    failure_read_site(&finding.id, json_text_or_empty(item, "site"));
-    finding.result = test_result_of(&finding.id);
-    bool good = field_rows_read(item, finding_fields, &finding) &&
-                finding.id.type != FAILURE_NONE &&
-                (json_member(item, "standing") == NULL ||
-                 identity_read(&finding.identity, item));
-    /* Whether it is known is decided anew, from the runs of all shards. */
-    finding.is_allowed &= identity_is_empty(&finding.identity);
-    /* The example is from the first topic that has the finding. */
-    for (uint32_t topic = test_n_topics; topic-- > 0;) {
-        json_number(
-            json_member(json_member(item, "topics"), test_topics[topic].name),
-            &finding.runs[topic]);
-        example->topic = finding.runs[topic] > 0 ? topic : example->topic;
-    }
-    example->run.stall =
-        sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
-    example->diagnosis = diagnosis_read(item);
-    example->shrinking.is_out_of_time =
-        cJSON_IsTrue(json_member(item, "no_time_to_shrink"));
-    field_rows_read(json_member(item, "shrinking"), test_shrinking_fields,
-                    &example->shrinking);
-    field_rows_read(json_member(item, "follow_up"), test_follow_up_fields,
-                    &finding.follow_up);
-    test_verdict_add(verdict, finding);
-    return good;
-}
 
 /* Returns why a scenario was not run: by `name`, or if NULL by its `clause`. */
 static enum test_omission read_omission(const char *name, const char *clause)
@@ -323,10 +203,9 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     JSON_FOR_EACH (item, topics) {
         good = good && read_topic(verdict, item);
     }
-    JSON_FOR_EACH (item, findings) {
-        good = good && read_finding(verdict, item);
-    }
-    test_verdict_sort(verdict);
+    struct topic_list list = test_topic_list(verdict);
+    good = good && findings_read(&verdict->findings, findings, &list);
+    free(list.items);
     return good;
 }
 

@@ -51,10 +51,6 @@ bool test_verdict_merge(struct test_verdict *verdict,
             verdict->counts[i][topic] += other->counts[i][topic];
         }
     }
-    for (size_t i = 0; i < other->n_findings; i++) {
-        test_verdict_add(verdict, other->findings[i]);
-    }
-    other->n_findings = 0;
-    test_verdict_sort(verdict);
+    findings_merge(&verdict->findings, &other->findings);
     return true;
 }

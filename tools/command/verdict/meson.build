@@ -1,9 +1,5 @@
 command_sources += files(
   'attacks.c',
-  'baseline.c',
-  'baseline_file.c',
-  'causes.c',
-  'findings.c',
   'fit.c',
   'follow_up.c',
   'json.c',

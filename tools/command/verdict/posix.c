@@ -47,8 +47,10 @@ static bool record_posix_run(struct test_stage *self,
         return true;
     }
     test->verdict.runs[source->topic]++;
-    struct test_finding finding = {
+    struct finding finding = {
         .result = TEST_DEVIATES,
+        .runs = sim_calloc(test_n_topics, sizeof *finding.runs),
+        .n_topics = test_n_topics,
         .follow_up.is_over = true,
         .example = {
             .run = failed_run_copy(outcome->failure),
@@ -71,10 +73,11 @@ static bool record_posix_run(struct test_stage *self,
     failure_read(&finding.id, "expectation", "", "/expect/keeps_rules",
                  RULE_FOLDER_SYNCED);
     finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
-    baseline_identify(&test->baseline, &test->verdict, &finding);
+    finding.identity = identity_of(&(struct failed_run){.id = finding.id});
+    test_consult_baseline(test, &finding);
     finding.runs[source->topic] = 1;
     test->progress.n_failed += test_finding_fails(&test->verdict, &finding);
-    test_verdict_add(&test->verdict, finding);
+    findings_add(&test->verdict.findings, finding);
     posix->has_failed = true;
     return true;
 }

@@ -164,7 +164,7 @@ bool test_search(struct test *test)
     verdict->has_error = test->end == DRIVER_GIVEN_UP;
     verdict->is_cut_short =
         verdict->has_error || test->end == DRIVER_INTERRUPTED;
-    test_verdict_sort(verdict);
+    findings_sort(&verdict->findings);
     /* The required runs may have taken the time that the evidence needs. */
     uint64_t reserve_us = test_reserve_us(test, true);
     if (!test->has_budget && test_left_us(test) < reserve_us) {

@@ -10,7 +10,8 @@
 #include "tools/command/report/implementation.h"
 
 /* The time is divided into this many parts. The search leaves one of them, two
- * more for the evidence of each finding, and three for each follow-up. */
+ * more for the evidence of each finding, three for each follow-up, and two
+ * for the guilty functions that a baseline needs. */
 #define PARTS 20u
 #define MAX_RESERVED_PARTS 8u
 
@@ -43,43 +44,6 @@ struct plan_item test_item(const struct test *test,
 
 /* --- outcomes ------------------------------------------------------------- */
 
-static char *sentence_of(const struct outcome *outcome)
-{
-    const struct failed_run *failure = outcome->failure;
-    enum failure_type type = failure->id.type;
-    if (type == FAILURE_VIOLATION) {
-        return sim_strdup(failure->detail);
-    }
-    if (type == FAILURE_EXPECTATION) {
-        return sim_format("No property was violated, but %s.", failure->unmet);
-    }
-    if (failure_is_hang(&failure->id) && !failure_is_slow_run(&failure->id)) {
-        return sim_format(
-            "The node hangs, or needs a higher RAFTSIM_STEP_SECONDS: %s.",
-            failure->problem);
-    }
-    if (failure_is_hang(&failure->id) && failure->headline[0] != '\0') {
-        return sim_format(
-            "The nodes may flood each other with messages, which --trace "
-            "shows, or need a longer --max-wall-time: %s.",
-            failure->problem);
-    }
-    if (failure_is_hang(&failure->id)) {
-        return sim_format(
-            "The node hangs, or needs a longer --max-wall-time: %s.",
-            failure->problem);
-    }
-    if (type == FAILURE_DIED) {
-        return sim_format("The node died: %s.", failure->problem);
-    }
-    if (type == FAILURE_CONTRACT && failure->headline[0] != '\0') {
-        return sim_format("On %s.", failure->problem);
-    }
-    return sim_format("The %s %s.",
-                      type == FAILURE_CONTRACT ? "node" : "run is",
-                      failure->problem);
-}
-
 /* Appends a sentence, unless that is NULL, to an allocated text. */
 static void add_sentence(char **text, const char *sentence)
 {
@@ -111,11 +75,88 @@ static char *take_composed(struct test *test, const struct outcome *outcome)
     struct composition composition =
         composition_new(test->plan.target.compose_support, outcome->seed);
     test_pairs_add_run(&test->verdict.pairs, &composition, outcome->struck);
-    char *faults = outcome->failure != NULL
+    char *faults = outcome->failure != NULL || outcome->n_survived > 0
                        ? compose_name_faults(&composition, outcome->struck)
                        : NULL;
     free(composition.scenario);
     return faults;
+}
+
+void test_consult_baseline(const struct test *test, struct finding *finding)
+{
+    if (finding->result != TEST_DEVIATES || test->verdict.rules) {
+        baseline_consult(&test->baseline, finding);
+    }
+}
+
+/* Returns the finding of a failure in a run of `source`. */
+static struct finding finding_of(const struct test *test,
+                                 const struct test_source *source,
+                                 const struct failed_run *failure,
+                                 const char *faults)
+{
+    const struct test_topic *topic = &test_topics[source->topic];
+    struct finding finding =
+        finding_of_run(failure, source->name, source->topic, test_n_topics);
+    struct finding_example *example = &finding.example;
+    finding.is_allowed = failure_is_allowed(&failure->id, &test->request.allow);
+    example->position = source->entry;
+    example->faults = faults != NULL ? sim_strdup(faults) : NULL;
+    example->file = source->file;
+    example->is_on_new_cluster =
+        topic->kind == TOPIC_FOLLOW_UP && source->file == NULL;
+
+    add_sentence(&example->text, topic->note);
+    add_sentence(&example->text, program_is_type(test->type)
+                                     ? topic->program_advice
+                                     : topic->adapter_advice);
+    test_consult_baseline(test, &finding);
+    return finding;
+}
+
+/* Adds the failures that the run went on after. Returns false at one that is
+ * not accepted, because what follows may only be its consequence. */
+static bool take_survived(struct test *test, const struct test_source *source,
+                          const struct outcome *outcome, const char *faults)
+{
+    bool is_accepted = true;
+    for (size_t i = 0; i < outcome->n_survived && is_accepted; i++) {
+        struct finding finding =
+            finding_of(test, source, &outcome->survived[i], faults);
+        is_accepted = finding.is_allowed;
+        findings_add(&test->verdict.findings, finding);
+    }
+    test->progress.n_failed += is_accepted ? 0 : 1;
+    return is_accepted;
+}
+
+/* Adds the failure that has ended a run, and returns whether it says nothing
+ * new. */
+static bool take_failure(struct test *test, const struct test_source *source,
+                         const struct outcome *outcome, const char *faults)
+{
+    struct test_verdict *verdict = &test->verdict;
+    const struct failure *id = &outcome->failure->id;
+    struct finding finding = finding_of(test, source, outcome->failure, faults);
+    test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
+
+    /* Each further run might wait as long for the same step. */
+    bool step_hangs = failure_is_hung_program(id) ||
+                      (failure_is_hang(id) && !failure_is_slow_run(id));
+    if (step_hangs && !finding.is_allowed) {
+        test->stop_after = test->progress.n_failed;
+    }
+
+    size_t n_before = verdict->findings.count;
+    findings_add(&verdict->findings, finding);
+    /* A run goes on after a broken rule, and can still find more. */
+    if (finding.result == TEST_DEVIATES) {
+        test_note_broken_rules(test, source, outcome);
+        return false;
+    }
+    /* The rate of a known cause holds only if its scenarios keep their share of
+     * the runs. */
+    return verdict->findings.count == n_before && !finding_is_known(&finding);
 }
 
 void test_take_run(struct test *test, const struct test_source *source,
@@ -143,67 +184,16 @@ void test_take_run(struct test *test, const struct test_source *source,
                             ? &(uint32_t){0} /* Attacks are not in the plan. */
                             : &test->plan.entries[source->entry].repeats;
     char *faults = kind == TOPIC_COMPOSED ? take_composed(test, outcome) : NULL;
-    if (outcome->failure == NULL) {
-        *repeats = 0;
-        test_note_unsynced(test, source, outcome);
-        return;
+    bool is_repeat = false;
+    if (take_survived(test, source, outcome, faults)) {
+        if (outcome->failure != NULL) {
+            is_repeat = take_failure(test, source, outcome, faults);
+        } else if (outcome->n_survived == 0) {
+            test_note_unsynced(test, source, outcome);
+        }
     }
-    const struct failure *id = &outcome->failure->id;
-    struct test_finding finding = {
-        .id = *id,
-        .result = test_result_of(id),
-        .is_allowed = failure_is_allowed(id, &test->request.allow),
-        .example = {.run = failed_run_copy(outcome->failure),
-                    .diagnosis = failed_run_diagnosis(outcome->failure),
-                    .topic = topic,
-                    .position = source->entry,
-                    .scenario = sim_strdup(source->name),
-                    .text = sentence_of(outcome),
-                    .faults = faults,
-                    .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
-                    .file = source->file,
-                    .is_on_new_cluster =
-                        kind == TOPIC_FOLLOW_UP && source->file == NULL}};
-    if (id->type == FAILURE_NOT_REPEATABLE) { /* Its violation may be chance. */
-        failed_run_set(&finding.example.run.headline,
-                       sim_strdup("Two runs with the same seed differ"));
-    }
-    if (finding.result == TEST_UNDECIDED) {
-        failed_run_set(&finding.example.run.headline,
-                       sim_strdup("A flood of messages stopped a run"));
-    }
-    add_sentence(&finding.example.text, test_topics[topic].note);
-    add_sentence(&finding.example.text,
-                 program_is_type(test->type)
-                     ? test_topics[topic].program_advice
-                     : test_topics[topic].adapter_advice);
-    if (finding.result == TEST_UNSAFE &&
-        outcome->failure->n_rule_violations > 0) {
-        memcpy(finding.first_rule, outcome->failure->rule_violations[0].rule,
-               sizeof finding.first_rule);
-    }
-    baseline_identify(&test->baseline, verdict, &finding);
-    finding.runs[topic] = 1;
-    /* test_note_broken_rules() takes this back if the run broke a new rule. */
-    finding.follow_up.is_over = true;
-    test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
-    /* Each further run might wait as long for the same step. */
-    bool step_hangs = failure_is_hung_program(id) ||
-                      (failure_is_hang(id) && !failure_is_slow_run(id));
-    if (step_hangs && !finding.is_allowed) {
-        test->stop_after = test->progress.n_failed;
-    }
-    size_t n_known = verdict->n_findings;
-    test_verdict_add(verdict, finding);
-    /* A run goes on after a broken rule, and can still find more. The rate of a
-     * known cause holds only if its scenarios keep their share of the runs. */
-    bool is_repeat = verdict->n_findings == n_known &&
-                     finding.result != TEST_DEVIATES &&
-                     !test_is_known(&finding);
     *repeats = is_repeat ? *repeats + 1 : 0;
-    if (finding.result == TEST_DEVIATES) {
-        test_note_broken_rules(test, source, outcome);
-    }
+    free(faults);
 }
 
 static bool has_enough(const struct test *test)
@@ -283,9 +273,9 @@ uint64_t test_left_us(const struct test *test)
 
 uint64_t test_reserve_us(const struct test *test, bool for_follow_ups)
 {
-    uint64_t parts = 1;
-    for (size_t i = 0; i < test->verdict.n_findings; i++) {
-        const struct test_finding *finding = &test->verdict.findings[i];
+    uint64_t parts = test->verdict.has_baseline ? 3 : 1;
+    for (size_t i = 0; i < test->verdict.findings.count; i++) {
+        const struct finding *finding = &test->verdict.findings.items[i];
         parts += finding->is_allowed || test->no_shrink ? 0 : 2;
         parts += for_follow_ups && test_awaits_follow_up(finding) ? 3 : 0;
     }
@@ -347,10 +337,8 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     *item = test_item(stage->test, &source);
     item->request.seeds.range = (struct seeds){
         first, count - 1 > UINT64_MAX - first ? UINT64_MAX : first + count - 1};
-    item->request.diagnose = stage->test->verdict.has_baseline;
-    item->request.diagnose_rules =
-        item->request.diagnose && stage->test->verdict.rules &&
-        test_topics[source.topic].kind != TOPIC_FOLLOW_UP;
+    item->request.identify = true;
+    item->request.keep_going = stage->test->verdict.has_baseline;
     item->batch_size = 1;
     return item;
 }

@@ -51,6 +51,10 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
+/* Asks the baseline about a new finding, unless that could not fail the test.
+ */
+void test_consult_baseline(const struct test *test, struct finding *finding);
+
 /* Notes the rules that a run has broken, so that they are attacked later. The
  * verdict must already count the run as one that broke a rule. */
 void test_note_broken_rules(struct test *test, const struct test_source *source,

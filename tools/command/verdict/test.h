@@ -4,8 +4,8 @@
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
+#include "tools/command/causes/baseline.h"
 #include "tools/command/jobs/progress.h"
-#include "tools/command/verdict/baseline.h"
 #include "tools/command/verdict/schedule.h"
 
 #define TEST_MAX_UNSYNCED_RUNS 12u /* Most `unsynced_runs` that are kept. */

@@ -1,22 +1,10 @@
 /* Decides what the runs and findings mean for each topic and for the test. */
 #include "tools/command/verdict/verdict.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-
-const struct test_label test_labels[TEST_RESULTS] = {
-    [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
-    [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
-    [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
-    [TEST_KNOWN] = {"known", "known", TERMINAL_CAUTION},
-    [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
-    [TEST_UNDECIDED] = {"undecided", "undecided", TERMINAL_CAUTION},
-    [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
-    [TEST_DISOBEYS] = {"disobeys", "DISOBEYS", TERMINAL_BAD},
-    [TEST_STALLS] = {"stalls", "STALLS", TERMINAL_BAD},
-    [TEST_UNSAFE] = {"unsafe", "UNSAFE", TERMINAL_BAD},
-};
 
 const struct test_label test_property_labels[TEST_PROPERTY_RESULTS] = {
     [TEST_NOT_EVALUATED] = {"not_evaluated", "not evaluated", TERMINAL_PLAIN},
@@ -55,59 +43,40 @@ bool test_omits(const struct test_verdict *verdict, uint32_t topic,
     return false;
 }
 
-enum test_result test_result_of(const struct failure *failure)
+struct topic_list test_topic_list(const struct test_verdict *verdict)
 {
-    if (failure->type == FAILURE_STEP_LIMIT) {
-        return TEST_UNDECIDED;
+    struct topic_list list = {sim_calloc(test_n_topics, sizeof *list.items),
+                              test_n_topics};
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        list.items[topic] = (struct topic_runs){
+            sim_phrase("%s", test_topics[topic].name), verdict->runs[topic],
+            test_topics[topic].kind != TOPIC_FOLLOW_UP};
     }
-    if (failure->type != FAILURE_VIOLATION) {
-        return failure->rule[0] != '\0' ? TEST_DEVIATES : TEST_BROKEN;
-    }
-    if (strcmp(failure->what, sim_property_name(SIM_PROGRESS)) == 0) {
-        return TEST_STALLS;
-    }
-    return strcmp(failure->what, "settings_obeyed") == 0 ? TEST_DISOBEYS
-                                                         : TEST_UNSAFE;
-}
-
-bool test_is_known(const struct test_finding *finding)
-{
-    return finding->standing == STANDING_KNOWN ||
-           finding->standing == STANDING_OTHER_CHECK;
-}
-
-enum test_result test_shown_result(const struct test_finding *finding)
-{
-    if (test_is_known(finding)) {
-        return TEST_KNOWN;
-    }
-    return finding->is_allowed ? TEST_ALLOWED : finding->result;
+    return list;
 }
 
 uint64_t test_known_runs(const struct test_verdict *verdict)
 {
     uint64_t runs = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
-        if (test_is_known(finding) && finding->result != TEST_DEVIATES) {
-            runs += test_sum(finding->runs) -
-                    finding->runs[test_topic_of(TOPIC_FOLLOW_UP)];
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (test_topics[topic].kind != TOPIC_FOLLOW_UP) {
+            runs += findings_known_runs(&verdict->findings, topic);
         }
     }
     return runs;
 }
 
 bool test_finding_fails(const struct test_verdict *verdict,
-                        const struct test_finding *finding)
+                        const struct finding *finding)
 {
     return !finding->is_allowed && finding->result != TEST_UNDECIDED &&
            (finding->result != TEST_DEVIATES || verdict->rules);
 }
 
-const struct test_finding *test_cause_of(const struct test_verdict *verdict,
-                                         const struct test_finding *finding)
+const struct finding *test_cause_of(const struct test_verdict *verdict,
+                                    const struct finding *finding)
 {
-    return &verdict->findings[finding->cause];
+    return &verdict->findings.items[finding->cause];
 }
 
 static bool owns(const struct test_topic *topic, const struct failure *failure)
@@ -137,7 +106,7 @@ static uint32_t blamed(const struct failure *failure, uint32_t topic)
     return topic;
 }
 
-uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic)
+uint64_t test_finding_runs(const struct finding *finding, uint32_t topic)
 {
     uint64_t runs = 0;
     for (uint32_t from = 0; from < test_n_topics; from++) {
@@ -147,11 +116,11 @@ uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic)
 }
 
 uint64_t test_cause_runs(const struct test_verdict *verdict,
-                         const struct test_finding *cause, uint32_t topic)
+                         const struct finding *cause, uint32_t topic)
 {
     uint64_t runs = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         runs += test_cause_of(verdict, finding) == cause
                     ? test_finding_runs(finding, topic)
                     : 0;
@@ -162,9 +131,9 @@ uint64_t test_cause_runs(const struct test_verdict *verdict,
 bool test_is_wholly_waived(const struct test_verdict *verdict, uint32_t topic)
 {
     uint64_t runs = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
-        if (finding->is_allowed && finding->result != TEST_DEVIATES) {
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
+        if (finding->is_allowed && finding_ends_runs(finding)) {
             runs += finding->runs[topic];
         }
     }
@@ -180,9 +149,9 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
             ? TEST_PASSED
             : TEST_NOT_TESTED;
     bool is_waived = test_is_wholly_waived(verdict, topic);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
-        enum test_result own = test_shown_result(finding);
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
+        enum test_result own = finding_shown_result(finding);
         bool counts = test_finding_runs(finding, topic) > 0 ||
                       (is_waived && finding->runs[topic] > 0);
         worst = counts && own > worst ? own : worst;
@@ -194,8 +163,8 @@ enum test_property_result
 test_property_result(const struct test_verdict *verdict, uint32_t property)
 {
     const char *name = sim_property_name((enum sim_property)property);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct failure *id = &verdict->findings[i].id;
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct failure *id = &verdict->findings.items[i].id;
         if (id->type == FAILURE_VIOLATION && strcmp(id->what, name) == 0) {
             return TEST_VIOLATED;
         }
@@ -241,7 +210,7 @@ uint64_t test_required_of_shards(const struct test_verdict *verdict)
     return due;
 }
 
-bool test_awaits_follow_up(const struct test_finding *finding)
+bool test_awaits_follow_up(const struct finding *finding)
 {
     return finding->result == TEST_DEVIATES && !finding->follow_up.is_over;
 }
@@ -249,8 +218,8 @@ bool test_awaits_follow_up(const struct test_finding *finding)
 size_t test_n_failing_causes(const struct test_verdict *verdict)
 {
     size_t count = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         count += test_finding_fails(verdict, finding) &&
                  test_is_cause(verdict, finding);
     }
@@ -275,12 +244,12 @@ test_why_undecided(const struct test_verdict *verdict)
     if (verdict->required_made < test_required_of_shards(verdict)) {
         return TEST_REQUIRED_UNFINISHED;
     }
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        if (test_awaits_follow_up(&verdict->findings[i])) {
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        if (test_awaits_follow_up(&verdict->findings.items[i])) {
             return TEST_FOLLOW_UP_UNFINISHED;
         }
-        if (verdict->findings[i].result == TEST_UNDECIDED &&
-            !verdict->findings[i].is_allowed) {
+        if (verdict->findings.items[i].result == TEST_UNDECIDED &&
+            !verdict->findings.items[i].is_allowed) {
             return TEST_RUN_UNDECIDED;
         }
     }
@@ -310,12 +279,25 @@ enum exit_code test_verdict_exit_code(const struct test_verdict *verdict)
 {
     enum exit_code code =
         test_verdict_is_undecided(verdict) ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (test_finding_fails(verdict, finding) && code == EXIT_AS_EXPECTED) {
             code =
                 finding->result == TEST_BROKEN ? EXIT_BROKEN : EXIT_UNEXPECTED;
         }
     }
     return code;
+}
+
+void test_verdict_clear(struct test_verdict *verdict)
+{
+    findings_clear(&verdict->findings);
+    strvec_free(&verdict->substituted);
+    strvec_free(&verdict->guesses);
+    strvec_free(&verdict->set);
+    strvec_free(&verdict->left_out);
+    free(verdict->omitted);
+    lines_clear(&verdict->lines);
+    free(verdict->node);
+    *verdict = (struct test_verdict){.node = NULL};
 }

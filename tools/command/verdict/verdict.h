@@ -13,10 +13,7 @@
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
 
-#include "tools/command/cli/terminal.h"
-#include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/failure/failed_run.h"
-#include "tools/command/failure/identity.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/report/field_rows.h"
@@ -24,26 +21,8 @@
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 #include "tools/command/report/scope.h"
-#include "tools/command/statistics/rates.h"
 #include "tools/command/verdict/pairs.h"
 #include "tools/command/verdict/topics.h"
-
-/* The results are ordered from harmless to worst. */
-enum test_result {
-    TEST_NOT_TESTED,
-    TEST_PASSED,
-    TEST_ALLOWED,  /* --allow waives all findings of the topic. */
-    TEST_KNOWN,    /* The baseline accepts those that are not waived. */
-    TEST_DEVIATES, /* A rule was broken, and no harm followed. */
-    /* A flood of messages ended a run, and is not proved to be a stall. */
-    TEST_UNDECIDED,
-    /* The node died, hung or misused its interface, or a run did not repeat. */
-    TEST_BROKEN,
-    TEST_DISOBEYS, /* The node ignored a setting, such as pre-vote. */
-    TEST_STALLS,   /* The cluster made no progress. */
-    TEST_UNSAFE,   /* A safety property was violated. */
-    TEST_RESULTS,  /* The number of results. */
-};
 
 /* The result for one `property`: a guarantee of Raft (an enum sim_property). */
 enum test_property_result {
@@ -52,67 +31,6 @@ enum test_property_result {
     TEST_HELD_PARTLY, /* It held, but raftsim itself ensured a part of it. */
     TEST_VIOLATED,    /* Even if --allow waives the violation. */
     TEST_PROPERTY_RESULTS, /* The number of results. */
-};
-
-/* How far a failure was made smaller, in steps (inputs to nodes) of its run. */
-struct test_shrinking {
-    uint64_t steps_before, steps; /* Before and after; 0 without a result. */
-    bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
-};
-
-/* An example is the run that stands for a finding: the shortest one of the
- * easiest scenario. It owns its texts, which are NULL if they are unknown. */
-struct test_example {
-    struct failed_run run; /* Its seed, its failure and its saved file. */
-    uint32_t topic;
-    uint64_t position; /* Its scenario's index in the plan; lower is easier. */
-    char *scenario;    /* Name of its scenario. */
-    char *text;        /* Sentence that says what failed. */
-    char *faults;      /* Line that names the faults of a composed run. */
-    char *rule;        /* Broken rule that led to the failure. */
-    char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
-    struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
-    struct test_shrinking shrinking;
-    const char *file;       /* Borrowed path, if a changed scenario was run. */
-    bool is_on_new_cluster; /* Whether it is an attack that starts afresh. */
-};
-
-/* A follow-up is the series of attacks on one deviation. */
-struct test_follow_up {
-    uint64_t runs; /* Attacks made so far. */
-    bool is_over;  /* Whether all attacks were made, or one did harm. */
-    char *harm;    /* Owned name of the check that an attack failed, or NULL. */
-};
-
-/* What a baseline says of a finding. */
-enum test_standing {
-    STANDING_NONE,        /* There is no baseline, or it is not asked. */
-    STANDING_KNOWN,       /* It is accepted. */
-    STANDING_OTHER_CHECK, /* It is accepted, but its entry lacks this check. */
-    STANDING_NEW,         /* Its cause has no entry. */
-    STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
-    STANDING_NEW_HARM,    /* Its cause was a harmless breach before. */
-    STANDING_RISEN,       /* Its rate has risen beyond chance. */
-    STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
-};
-
-/* All runs that failed in the same way. */
-struct test_finding {
-    struct failure id; /* What failed; it identifies the finding. */
-    /* For TEST_UNSAFE, the first rule of Raft that its runs broke; or "". */
-    char first_rule[FAILURE_WHAT_SIZE];
-    enum test_result result;
-    bool is_allowed;                /* Whether it is waived, or known. */
-    uint64_t runs[TEST_MAX_TOPICS]; /* Its runs, by topic. */
-    struct test_example example;
-    struct test_follow_up follow_up;
-    size_t cause; /* Index in `findings` of the first one with its defect. */
-
-    /* The rest is zero unless a baseline is asked about it. */
-    struct identity identity;   /* The cause that each of its runs has. */
-    struct strvec broken_rules; /* The rules that each of them broke, sorted. */
-    enum test_standing standing;
-    struct rates_stratum rates; /* Of its cause and check: then, and now. */
 };
 
 /* Why the plan leaves a scenario out. A topic that loses all of its scenarios
@@ -169,39 +87,18 @@ struct test_verdict {
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     uint64_t required[TEST_MAX_TOPICS]; /* Required runs, of all shards. */
     uint64_t required_made;             /* Required runs that were made. */
-    uint64_t digest;               /* Sum of the hashes of non-attack runs. */
-    struct lines lines;            /* Line coverage, without attacks. */
-    struct test_pairs pairs;       /* Which kind of fault has followed which. */
-    struct test_finding *findings; /* The worst first, once sorted. */
-    size_t n_findings, capacity;   /* Used and allocated `findings`. */
-    bool has_baseline;             /* Whether its runs were identified. */
-    struct strvec absent_causes; /* Headlines of known ones that no run had. */
+    uint64_t digest;         /* Sum of the hashes of non-attack runs. */
+    struct lines lines;      /* Line coverage, without attacks. */
+    struct test_pairs pairs; /* Which kind of fault has followed which. */
+    struct findings findings;
+    bool has_baseline; /* Whether known causes are accepted. */
 };
 
-/* Each result has a `name` in JSON, and a `word` in `style` on the screen. */
-extern const struct test_label {
-    const char *name, *word;
-    enum terminal_style style;
-} test_labels[TEST_RESULTS], test_property_labels[TEST_PROPERTY_RESULTS];
-
-/* Classifies a failure, as TEST_UNSAFE or TEST_STALLS for example. */
-enum test_result test_result_of(const struct failure *failure);
+extern const struct test_label test_property_labels[TEST_PROPERTY_RESULTS];
 
 /* Records that the plan leaves a scenario out. */
 void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
                        const char *scenario, enum test_omission reason);
-
-/* Adds a finding, and takes ownership of it. Equal findings are joined. */
-void test_verdict_add(struct test_verdict *verdict,
-                      struct test_finding finding);
-
-/* Sorts the findings: worst first, and allowed ones last. It then groups them
- * by their causes. */
-void test_verdict_sort(struct test_verdict *verdict);
-
-/* Sets the `cause` of each finding. Call it again when their examples have been
- * explained (causes.c). */
-void test_find_causes(struct test_verdict *verdict);
 
 /* Adds the shards of `other`, read from `path`, and takes its findings. Returns
  * false, after printing why, if the two verdicts do not belong together. */
@@ -216,41 +113,34 @@ void test_verdict_clear(struct test_verdict *verdict);
 bool test_omits(const struct test_verdict *verdict, uint32_t topic,
                 enum test_omission reason);
 
-/* Returns whether the baseline accepts the finding. */
-bool test_is_known(const struct test_finding *finding);
-
-/* Returns the finding's result, or else TEST_ALLOWED or TEST_KNOWN. */
-enum test_result test_shown_result(const struct test_finding *finding);
+/* Returns the topics and their runs. Free its `items`. */
+struct topic_list test_topic_list(const struct test_verdict *verdict);
 
 /* Returns how many runs, without attacks, ended at a known cause. */
 uint64_t test_known_runs(const struct test_verdict *verdict);
 
 /* Returns whether the finding fails the test. */
 bool test_finding_fails(const struct test_verdict *verdict,
-                        const struct test_finding *finding);
+                        const struct finding *finding);
 
 /* Returns the first finding with the same defect; that may be this one. */
-const struct test_finding *test_cause_of(const struct test_verdict *verdict,
-                                         const struct test_finding *finding);
+const struct finding *test_cause_of(const struct test_verdict *verdict,
+                                    const struct finding *finding);
 
 /* Returns whether the finding is the first with its cause (defect). */
 static inline bool test_is_cause(const struct test_verdict *verdict,
-                                 const struct test_finding *finding)
+                                 const struct finding *finding)
 {
     return test_cause_of(verdict, finding) == finding;
 }
 
-/* Returns whether both failed the same check, with the same kind of stall. */
-bool test_is_same_harm(const struct test_finding *a,
-                       const struct test_finding *b);
-
 /* Returns how many of the finding's runs count against a topic. A check in a
  * topic's `owned_checks` may count there although it failed in another. */
-uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
+uint64_t test_finding_runs(const struct finding *finding, uint32_t topic);
 
 /* Counts a topic's runs that failed for this cause; 0 if it is not a cause. */
 uint64_t test_cause_runs(const struct test_verdict *verdict,
-                         const struct test_finding *cause, uint32_t topic);
+                         const struct finding *cause, uint32_t topic);
 
 /* Returns whether each run of the topic ended at a waived or known failure. */
 bool test_is_wholly_waived(const struct test_verdict *verdict, uint32_t topic);
@@ -276,7 +166,7 @@ uint64_t test_required_of_shards(const struct test_verdict *verdict);
 
 /* Returns whether the finding is a deviation with attacks still to be made. A
  * waived one has attacks only if its runs broke another rule as well. */
-bool test_awaits_follow_up(const struct test_finding *finding);
+bool test_awaits_follow_up(const struct finding *finding);
 
 /* Returns how many causes there are for which the test fails. */
 size_t test_n_failing_causes(const struct test_verdict *verdict);
@@ -306,10 +196,8 @@ enum exit_code test_verdict_exit_code(const struct test_verdict *verdict);
 /* Returns the report, to be freed. */
 char *test_verdict_json(const struct test_verdict *verdict);
 
-/* Tables that map the structs above to JSON keys. The output of `shrink --json`
- * also has the keys of test_shrinking_fields. */
-extern const struct field test_verdict_fields[], test_shrinking_fields[],
-    test_follow_up_fields[];
+/* The table that maps the verdict to JSON keys. */
+extern const struct field test_verdict_fields[];
 
 /* The error for merging reports that are about different implementations. */
 extern const char test_other_node[];

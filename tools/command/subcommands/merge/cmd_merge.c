@@ -9,7 +9,7 @@
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/report.h"
-#include "tools/command/subcommands/test/known.h"
+#include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
 
 struct option_values {
@@ -133,19 +133,18 @@ static bool read_report(struct any_report *report, const char *path,
     return good;
 }
 
-/* Only a test with a baseline identifies its runs, and only the merged runs
- * show whether a rate has risen. So either both commands have one, or neither.
- */
+/* Only shards with a baseline go on after a breach, and only the merged runs
+ * show whether a rate has risen. So all commands have one, or none. */
 static bool load_baseline(struct baseline *baseline,
-                          const struct test_verdict *verdict)
+                          const struct any_report *report)
 {
-    if (verdict->has_baseline == (baseline->path != NULL)) {
-        return baseline_load(baseline, "merge");
+    bool had_one = report->verdict.has_baseline || report->sweep.has_baseline;
+    if (had_one == (baseline->path != NULL)) {
+        return baseline_load(baseline, "merge", 1);
     }
     return options_usage_error(
-        "merge", verdict->has_baseline
-                     ? "the test had --baseline, so give it here too"
-                     : "--baseline needs reports of 'raftsim test --baseline'");
+        "merge", had_one ? "the shards had --baseline, so give it here too"
+                         : "--baseline needs reports that were made with it");
 }
 
 /* Merges all reports or none, because a missing one would go unnoticed. */
@@ -158,7 +157,7 @@ static enum exit_code cmd_merge(const struct command_line *line)
     files->strict = command->request.strict;
     files->merged = true;
     if (read_report(&all, line->operands[0], true, files) &&
-        load_baseline(&command->baseline, &all.verdict)) {
+        load_baseline(&command->baseline, &all)) {
         sweep_report_finalize(&all.sweep);
         code = EXIT_AS_EXPECTED;
     }
@@ -174,6 +173,10 @@ static enum exit_code cmd_merge(const struct command_line *line)
         }
         test_verdict_clear(&one.verdict);
         sweep_report_clear(&one.sweep);
+    }
+    if (code == EXIT_AS_EXPECTED && !all.is_test &&
+        !sweep_apply_baseline(&command->baseline, &all.sweep, false)) {
+        code = EXIT_BAD_INPUT;
     }
     if (code == EXIT_AS_EXPECTED) {
         code = all.is_test ? publish_test(&all.verdict, line->program, command)

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/check/survivable.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
@@ -186,6 +187,7 @@ static void make_run(const struct run *run, struct report *report,
 {
     uint64_t seed = run->runner.simulation.seed;
     report->twice = run_request_is_twice(&run->request, seed);
+    outcome->blame = (struct sim_blame){.rule = NULL};
     if (!report->twice) {
         runner_run(report->scenario, &run->runner, bar, outcome);
     } else if (runner_run_twice(report->scenario, &run->runner, bar, outcome,
@@ -216,15 +218,16 @@ bool run_is_brief(const struct run *run)
  * Returns its last steps, to be freed, or NULL. A stall of child processes can
  * take a minute, so a brief report has only its beginning checked. */
 static char *rerun_failure(const struct run *run, struct report *report,
-                           struct runner_outcome *outcome)
+                           struct runner_outcome *outcome, bool has_repeated)
 {
     const struct sim_result *result = &outcome->result;
     enum exit_code code = report_exit_code(report);
     char *last_steps = NULL;
-    if ((run->many_seeds && !run->request.json) || report->differs) {
+    if ((run->many_seeds && !run->request.json) || report->differs ||
+        (run->request.diagnose && run_is_brief(run))) {
         return NULL;
     }
-    if (!report_fails_strict(report) &&
+    if (!report_fails_strict(report) && !(has_repeated && run_is_brief(run)) &&
         (code == EXIT_BROKEN ||
          (code == EXIT_UNEXPECTED && result->violated))) {
         if (run_is_brief(run) && result->violated &&
@@ -252,40 +255,71 @@ static bool wants_diagnosis(const struct run *run, const struct report *report)
         return false;
     }
     if (type == FAILURE_EXPECTATION) {
-        return run->request.diagnose_rules && result->rule != NULL;
+        return run->request.diagnose && result->rule != NULL;
     }
-    return run->request.diagnose &&
+    return (run->request.identify || run->request.diagnose) &&
            (type == FAILURE_VIOLATION || type == FAILURE_CONTRACT);
 }
 
-/* Repeats a failed run with a record of its steps, unless it hangs or is too
- * long for that. The diagnosis is empty if the run then ends differently. */
-static struct diagnosis diagnose(const struct report *report)
+/* Returns whether to record the first run. That slows a Raft in this process
+ * down, so its failures are repeated instead; a program's would take long. */
+static bool finds_blame_at_once(const struct run *run)
 {
-    const struct sim_result *result = &report->outcome->result;
-    struct runner_options options = {.simulation = report->options->simulation,
-                                     .node = report->options->node,
-                                     .is_brief = true,
-                                     .is_quiet = true};
-    if (result->is_silent || result->steps > RUNNER_MAX_RECORDED_STEPS) {
-        return diagnosis_of_notes(options.simulation.node_type, result);
-    }
-
-    struct runner_outcome again;
-    struct sim_why_story story;
-    options.simulation.explain = true;
-    if (runner_explain(report->scenario, &options, NULL, 0, &again, &story)) {
-        sim_why_story_free(&story);
-    }
-    if (again.result.hash != result->hash) {
-        return (struct diagnosis){.node = SIM_NONE};
-    }
-    return diagnosis_make(report->scenario, &options, &again);
+    return run->request.json &&
+           (run->request.diagnose ||
+            (run->request.identify &&
+             program_is_type(run->runner.simulation.node_type)));
 }
 
-enum exit_code run_scenario(struct run *run, const char *path,
-                            const struct input_text *text,
-                            const struct sim_scenario *scenario, uint64_t seed)
+/* Repeats a failed run for its guilty step, unless that is known, or the run
+ * hangs or is too long to be recorded. Returns whether it was repeated. */
+static bool repeat_for_blame(const struct run *run, struct report *report,
+                             struct runner_outcome *outcome)
+{
+    const struct sim_result *result = &outcome->result;
+    if (!wants_diagnosis(run, report) ||
+        (run->runner.finds_blame && !report->twice) || result->is_silent ||
+        (result->steps > RUNNER_MAX_RECORDED_STEPS &&
+         !report->scenario->expect.keeps_rules)) {
+        return false;
+    }
+    report->differs =
+        !runner_find_blame(report->scenario, &run->runner, outcome) &&
+        !runner_is_interrupted() && !runner_is_ended_by_node(result);
+    return true;
+}
+
+static struct diagnosis diagnose(const struct run *run,
+                                 const struct report *report)
+{
+    struct runner_options options = {.simulation = run->runner.simulation,
+                                     .node = run->runner.node,
+                                     .is_brief = true,
+                                     .is_quiet = true};
+    options.simulation.explain = true;
+    return run->request.diagnose
+               ? diagnosis_make(report->scenario, &options, report->outcome)
+               : diagnosis_of_blame(options.simulation.node_type,
+                                    report->outcome);
+}
+
+/* Returns the check that --keep-going goes on after, as a set; or 0. */
+static uint32_t check_to_survive(const struct run *run,
+                                 const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    return run->request.keep_going && run->request.json && !report->differs &&
+                   !report->is_allowed &&
+                   failure_type_of(result) == FAILURE_VIOLATION
+               ? sim_survivable_mask(sim_check_named(result->check))
+               : 0;
+}
+
+/* Makes and reports one run. `*survived` is then its check_to_survive(). */
+static enum exit_code run_once(struct run *run, const char *path,
+                               const struct input_text *text,
+                               const struct sim_scenario *scenario,
+                               uint64_t seed, uint32_t *survived)
 {
     struct sim_options *simulation = &run->runner.simulation;
     struct runner_outcome outcome;
@@ -296,6 +330,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
     run->runner.remarks = &remarks;
     run->runner.is_brief = run_is_brief(run) && !run->request.guided;
     run->runner.trace = run->trace;
+    run->runner.finds_blame = finds_blame_at_once(run);
     if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {
         fprintf(run->trace, "# %s, seed %" PRIu64 "\n", input_name(path),
                 simulation->seed);
@@ -323,11 +358,12 @@ enum exit_code run_scenario(struct run *run, const char *path,
         return EXIT_BAD_INPUT;
     }
     report.is_allowed = waive_if_allowed(run, &report, &remarks);
-    if (run->remarks != NULL) {
+    if (run->remarks != NULL && check_to_survive(run, &report) == 0) {
         remark_counts_add_run(run->remarks, &remarks, seed);
     }
     guide_learn(run->guide, &outcome.result);
-    char *last_steps = rerun_failure(run, &report, &outcome);
+    bool has_repeated = repeat_for_blame(run, &report, &outcome);
+    char *last_steps = rerun_failure(run, &report, &outcome, has_repeated);
     if (program_report_refusal(simulation->node_type)) {
         free(last_steps);
         sim_remarks_clear(&remarks);
@@ -341,12 +377,16 @@ enum exit_code run_scenario(struct run *run, const char *path,
     report.saved_path = saved_path;
     struct diagnosis diagnosis = {.node = SIM_NONE};
     if (wants_diagnosis(run, &report)) {
-        diagnosis = diagnose(&report);
+        diagnosis = diagnose(run, &report);
         report.diagnosis = &diagnosis;
     }
     /* Repeats of the run come before this, so none counts for the next run. */
-    struct lines lines = program_take_lines(simulation->node_type);
-    if (run->request.lines) {
+    *survived = check_to_survive(run, &report);
+    report.continues = *survived != 0;
+    struct lines lines = report.continues
+                             ? (struct lines){0}
+                             : program_take_lines(simulation->node_type);
+    if (run->request.lines && !report.continues) {
         line_counters_take(&lines);
     }
     report.line_coverage = run->request.lines ? &lines : NULL;
@@ -362,7 +402,37 @@ enum exit_code run_scenario(struct run *run, const char *path,
         implementation_join_guesses(&run->guesses,
                                     program_guesses(simulation->node_type));
     }
-    program_forget_guesses(simulation->node_type);
+    if (!report.continues) {
+        program_forget_guesses(simulation->node_type);
+    }
     sim_difference_clear(&difference);
+    return code;
+}
+
+enum exit_code run_scenario(struct run *run, const char *path,
+                            const struct input_text *text,
+                            const struct sim_scenario *scenario, uint64_t seed)
+{
+    uint32_t survived = 0;
+    enum exit_code code = run_once(run, path, text, scenario, seed, &survived);
+    if (survived == 0) {
+        return code;
+    }
+
+    /* Each run adds a check, so there are only so many. */
+    struct sim_scenario continued = *scenario;
+    uint32_t requested = run->request.continue_after;
+    while (survived != 0) {
+        continued.continue_after |= survived;
+        run->request.continue_after = continued.continue_after;
+        struct input_text edited =
+            run_request_instantiate(&run->request, path, text, seed, "");
+        survived = 0;
+        enum exit_code next =
+            run_once(run, path, &edited, &continued, seed, &survived);
+        code = next > code ? next : code;
+        free((char *)edited.bytes);
+    }
+    run->request.continue_after = requested;
     return code;
 }

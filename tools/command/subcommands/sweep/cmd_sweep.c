@@ -23,6 +23,7 @@ struct option_values {
     struct strvec scenarios;   /* Paths of the scenario files. */
     struct report_files files; /* The reports to write. */
     const char *pages;         /* Directory of --html, or NULL. */
+    struct baseline baseline;
 };
 
 static const struct option_row options[] = {
@@ -54,6 +55,8 @@ static const struct option_row options[] = {
     {.group = run_request_rows,
      .offset = offsetof(struct option_values, sweep.request)},
     {.group = plan_rows, .offset = offsetof(struct option_values, sweep.plan)},
+    {.group = baseline_rows,
+     .offset = offsetof(struct option_values, baseline)},
     {.name = "stop-after",
      .value = "N",
      OPTION_FIELD(struct option_values, sweep.stop_after),
@@ -157,6 +160,12 @@ static bool prepare_options(struct option_values *command,
                                    "--corpus and --failures both say where "
                                    "failures are saved; give one of them");
     }
+    if (command->baseline.path != NULL && request->guided) {
+        return options_usage_error(
+            "sweep", "--guided makes rare failures frequent, so their rates "
+                     "cannot be compared with a baseline; leave it out");
+    }
+    command->sweep.baseline = &command->baseline;
     command->sweep.corpus = command->corpus != NULL;
     if (request->failures == NULL) {
         request->failures =
@@ -169,6 +178,8 @@ static bool prepare_options(struct option_values *command,
     command->sweep.scenarios = command->scenarios.items;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && choose_seeds(command) &&
+           baseline_load(&command->baseline, "sweep",
+                         command->sweep.plan.shards) &&
            report_files_check(&command->files, FILE_SWEEP_REPORT) &&
            (command->pages == NULL || subcommand_prepare_pages(command->pages));
 }
@@ -266,6 +277,7 @@ static enum exit_code run_sweep(const struct option_values *command,
     enum exit_code code = EXIT_BAD_INPUT;
     if (sweep_init(&sweep, &command->sweep)) {
         sweep_run(&sweep);
+        bool is_judged = sweep_judge(&sweep);
         print_final_summary(&sweep, command->sweep.out);
         code = sweep_report_code(&sweep.report);
         *has_failed_runs = sweep_report_failed(&sweep.report) > 0;
@@ -282,7 +294,8 @@ static enum exit_code run_sweep(const struct option_values *command,
         }
         bool drawn = draw_failures(&sweep, command->pages);
         bool written = sweep_publish(&files, &sweep.report);
-        if ((sweep.end == DRIVER_GIVEN_UP || !written || !drawn) &&
+        if ((sweep.end == DRIVER_GIVEN_UP || !is_judged || !written ||
+             !drawn) &&
             code < EXIT_BAD_INPUT) {
             code = EXIT_BAD_INPUT;
         }
@@ -324,6 +337,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         free(path);
     }
     strvec_free(&command->scenarios);
+    baseline_clear(&command->baseline);
     return code;
 }
 

@@ -2,6 +2,7 @@
  * its other forms. The corpus is the saved failures that were replayed (`kept`:
  * one). A remark names a part of a scenario that tested nothing. A digest is a
  * hash of how a batch of seeds ended. Readers return false on bad input. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -41,6 +42,9 @@ const struct field sweep_report_fields[] = {
     {"single", FIELD_FLAG, REPORT_AT(single), FIELD_IF_SET,
      .mismatch = "its nodes are programs, and those of the other reports are "
                  "not, or the other way round"},
+    {"baseline", FIELD_FLAG, REPORT_AT(has_baseline), FIELD_IF_SET,
+     .mismatch =
+         "only some of the sweeps had --baseline; give it to all shards"},
     {0},
 };
 
@@ -196,6 +200,20 @@ static void put_scenario(struct sim_json_writer *writer,
     sim_json_close_object(writer);
 }
 
+static void put_findings(struct sim_json_writer *writer,
+                         const struct sweep_report *report)
+{
+    struct topic_list topics = sweep_topic_list(report);
+    json_put_strings(writer, "absent_causes", &report->findings.absent_causes);
+    sim_json_open_list(writer, "findings");
+    for (size_t i = 0; i < report->findings.count; i++) {
+        const struct finding *finding = &report->findings.items[i];
+        finding_put(writer, finding, &topics, !finding->is_allowed);
+    }
+    sim_json_close_list(writer);
+    free(topics.items);
+}
+
 char *sweep_report_json(const struct sweep_report *report)
 {
     struct sim_json_writer writer = {0};
@@ -218,6 +236,9 @@ char *sweep_report_json(const struct sweep_report *report)
         put_scenario(&writer, &report->scenarios[i], sweep_batch_size(report));
     }
     sim_json_close_list(&writer);
+    if (report->has_baseline) {
+        put_findings(&writer, report);
+    }
     return json_finish(&writer);
 }
 
@@ -410,6 +431,20 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
            read_digests(scenario, json_member(item, "batches"), size);
 }
 
+static bool read_findings(struct sweep_report *report, const cJSON *list)
+{
+    struct topic_list topics = sweep_topic_list(report);
+    bool good =
+        cJSON_IsArray(list) && findings_read(&report->findings, list, &topics);
+    free(topics.items);
+    for (size_t i = 0; i < report->findings.count && good; i++) {
+        const char *repeat =
+            report->findings.items[i].example.run.repro_command;
+        good = quoting_is_safe_repeat(repeat);
+    }
+    return good;
+}
+
 static bool read_report(struct sweep_report *report, const cJSON *object)
 {
     const cJSON *scenarios = json_member(object, "scenarios");
@@ -433,7 +468,9 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
             return false;
         }
     }
-    return report->n_scenarios > 0;
+    return report->n_scenarios > 0 &&
+           (!report->has_baseline ||
+            read_findings(report, json_member(object, "findings")));
 }
 
 /* Reads the report. Returns NULL, or why this command cannot read it. */

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "tools/command/causes/known.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/sweep/report.h"
 
@@ -98,7 +99,18 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         bool is_untested = strict && sweep_scenario_is_idle(report, scenario);
-        junit_add(&suites[1], case_of_scenario(scenario, is_untested));
+        struct junit_case one = case_of_scenario(scenario, is_untested);
+        if (one.message.size == 0 &&
+            findings_known_runs(&report->findings, i) ==
+                ranges_size(&scenario->seeds_run)) {
+            sim_text_put(&one.message, "each run ended at a known cause");
+        }
+        junit_add(&suites[1], one);
+    }
+    for (size_t i = 0; i < report->findings.count; i++) {
+        if (findings_is_cause(&report->findings, &report->findings.items[i])) {
+            known_add_case(&suites[1], &report->findings.items[i]);
+        }
     }
     if (merged && !sweep_report_is_complete(report)) {
         struct junit_case one = {.name = "all shards", .failure = "incomplete"};

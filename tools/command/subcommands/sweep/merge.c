@@ -33,6 +33,19 @@ static bool same_scenarios(const struct sweep_report *report,
     return true;
 }
 
+/* Returns the number of seeds that both have run. */
+static uint64_t count_shared(const struct sweep_scenario *scenario,
+                             const struct sweep_scenario *other)
+{
+    struct ranges both = {0};
+    ranges_join(&both, &scenario->seeds_run);
+    ranges_join(&both, &other->seeds_run);
+    uint64_t shared = ranges_size(&scenario->seeds_run) +
+                      ranges_size(&other->seeds_run) - ranges_size(&both);
+    ranges_clear(&both);
+    return shared;
+}
+
 /* Returns why the sweeps had different settings, or NULL. */
 static const char *misfit(const struct sweep_report *report,
                           const struct sweep_report *other)
@@ -47,6 +60,14 @@ static const char *misfit(const struct sweep_report *report,
     }
     if (report->by_time != other->by_time) {
         return "a sweep by --time cannot be joined with one by --seeds";
+    }
+    for (uint32_t i = 0; report->has_baseline && i < report->n_scenarios &&
+                         i < other->n_scenarios;
+         i++) {
+        if (count_shared(&report->scenarios[i], &other->scenarios[i]) > 0) {
+            return "another report has some of its seeds, so a baseline's "
+                   "rates would count them twice; give each seed once";
+        }
     }
     if (report->shards.count != other->shards.count &&
         report->shards.count > 1 && other->shards.count > 1) {
@@ -184,19 +205,6 @@ static void join_digests(struct sweep_scenario *scenario,
     scenario->digests_capacity = room + 1;
 }
 
-/* Before the seeds are joined. */
-static void join_remarks(struct sweep_scenario *scenario,
-                         const struct sweep_scenario *other)
-{
-    struct ranges both = {0};
-    ranges_join(&both, &scenario->seeds_run);
-    ranges_join(&both, &other->seeds_run);
-    uint64_t shared = ranges_size(&scenario->seeds_run) +
-                      ranges_size(&other->seeds_run) - ranges_size(&both);
-    ranges_clear(&both);
-    remark_counts_join(&scenario->remarks, &other->remarks, shared);
-}
-
 static void join_shards(struct sweep_report *report,
                         const struct sweep_report *other)
 {
@@ -208,8 +216,7 @@ static void join_shards(struct sweep_report *report,
 }
 
 enum exit_code sweep_report_merge(struct sweep_report *report,
-                                  const struct sweep_report *other,
-                                  const char *path)
+                                  struct sweep_report *other, const char *path)
 {
     const char *problem = misfit(report, other);
     if (!same_scenarios(report, other, path)) {
@@ -233,11 +240,13 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         struct sweep_scenario *scenario = &report->scenarios[i];
         field_rows_merge(sweep_scenario_fields, scenario, &other->scenarios[i]);
-        join_remarks(scenario, &other->scenarios[i]);
+        remark_counts_join(&scenario->remarks, &other->scenarios[i].remarks,
+                           count_shared(scenario, &other->scenarios[i]));
         ranges_join(&scenario->seeds_run, &other->scenarios[i].seeds_run);
         join_failures(scenario, &other->scenarios[i]);
         join_digests(scenario, &other->scenarios[i]);
     }
+    findings_merge(&report->findings, &other->findings);
     join_shards(report, other);
     sweep_report_finalize(report);
     return EXIT_AS_EXPECTED;

@@ -7,6 +7,7 @@ command_sources += files(
   'json.c',
   'junit.c',
   'kept.c',
+  'known.c',
   'merge.c',
   'pictures.c',
   'ranges.c',

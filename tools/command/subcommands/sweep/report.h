@@ -13,6 +13,7 @@
 #ifndef TOOLS_SWEEP_REPORT_H
 #define TOOLS_SWEEP_REPORT_H
 
+#include "tools/command/causes/baseline.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
@@ -57,6 +58,10 @@ struct sweep_report {
     struct sweep_corpus corpus; /* Saved failures that were replayed first. */
     struct sweep_scenario *scenarios; /* In the order given. */
     uint32_t n_scenarios;
+    /* With a baseline, each failure counts in `findings`, whose topics are the
+     * scenarios. Only those that were new at once are in their `failures`. */
+    bool has_baseline;
+    struct findings findings;
     /* Mermaid diagram of the first failure, or NULL; not in JSON. */
     char *diagram;
 };
@@ -121,12 +126,30 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
 
 /* --- joined (merge.c) ----------------------------------------------------- */
 
-/* Adds `other`, which is from the file `path`, and returns EXIT_AS_EXPECTED.
- * Otherwise it prints why on stderr, and returns EXIT_BAD_INPUT for different
- * kinds of sweep, or EXIT_BROKEN if the same run ended differently in them. */
+/* Adds `other`, from the file `path`, takes its findings, and returns
+ * EXIT_AS_EXPECTED. Otherwise it prints why on stderr, and returns
+ * EXIT_BAD_INPUT for different kinds of sweep, or EXIT_BROKEN if the same run
+ * ended differently in them. */
 enum exit_code sweep_report_merge(struct sweep_report *report,
-                                  const struct sweep_report *other,
-                                  const char *path);
+                                  struct sweep_report *other, const char *path);
+
+/* --- with a baseline (known.c) -------------------------------------------- */
+
+/* Returns the scenarios as topics, by their file names. Free its `items`. */
+struct topic_list sweep_topic_list(const struct sweep_report *report);
+
+/* Updates the baseline if that was asked for, and judges the findings by it.
+ * Returns false, after printing why, if the file cannot be written. */
+bool sweep_apply_baseline(struct baseline *baseline,
+                          struct sweep_report *report, bool is_cut_short);
+
+/* Returns how many runs of a scenario ended at a finding, but are not among its
+ * `failures`. */
+uint64_t sweep_unlisted_runs(const struct sweep_report *report,
+                             uint32_t scenario);
+
+/* Prints each cause, and the share of the runs that ended at known ones. */
+void sweep_print_causes(const struct sweep_report *report, FILE *out);
 
 /* --- for people and other programs ---------------------------------------- */
 

@@ -40,6 +40,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     report->max_time_us = options->request.max_time_us;
     report->double_check = options->request.double_check;
     report->guided = options->request.guided;
+    report->has_baseline = options->baseline->path != NULL;
     report->single = program_is_type(options->type);
     report->node = sim_strdup(options->request.node);
     strvec_add_all(&report->substituted, program_substituted(options->type));

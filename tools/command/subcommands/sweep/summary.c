@@ -56,9 +56,12 @@ static void print_missing_features(uint32_t lacks, FILE *out)
 
 /* Prints a scenario's lines. Guided runs get no bound, because they are not a
  * random sample of what a seed may draw. */
-static void print_scenario(const struct sweep_scenario *scenario, bool guided,
+static void print_scenario(const struct sweep_report *report, uint32_t number,
                            bool strict, FILE *out)
 {
+    const struct sweep_scenario *scenario = &report->scenarios[number];
+    uint64_t failed =
+        scenario->n_failures + sweep_unlisted_runs(report, number);
     uint64_t runs = ranges_size(&scenario->seeds_run);
     char *seeds = ranges_text(&scenario->seeds_run, MAX_SEED_RANGES);
     fprintf(out, "%s: ", scenario->path);
@@ -66,9 +69,10 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
         fputs("no seed was run\n", out);
     } else {
         fprintf(out, "%" PRIu64 " of %" PRIu64 " seeds as expected (%s)\n",
-                runs - scenario->n_failures, runs, seeds);
+                runs - failed, runs, seeds);
     }
-    if (scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND && !guided &&
+    if (scenario->n_failures == 0 && runs >= MIN_RUNS_FOR_BOUND &&
+        !report->guided && report->findings.count == 0 &&
         remark_counts_allowed(&scenario->remarks) == 0) {
         fprintf(out,
                 "    clean: 95%% sure that fewer than %u in %" PRIu64
@@ -127,14 +131,17 @@ void sweep_print_summary(const struct sweep_report *report,
     uint64_t failed = sweep_report_failed(report);
     sweep_corpus_print(&report->corpus, out);
     for (uint32_t i = 0; i < report->n_scenarios && !summary->quiet; i++) {
-        print_scenario(&report->scenarios[i], report->guided, summary->strict,
-                       out);
+        print_scenario(report, i, summary->strict, out);
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         remark_counts_print_allowed(&report->scenarios[i].remarks,
                                     report->scenarios[i].path, out);
     }
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        failed += sweep_unlisted_runs(report, i);
+    }
     print_unlisted(report, summary, &duplicates, out);
+    sweep_print_causes(report, out);
     print_origins(report, summary, out);
     implementation_print_guesses(&report->guesses, out);
     fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,

@@ -6,9 +6,14 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/tracer.h"
 #include "tools/command/cli/folder.h"
+#include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/implementation.h"
+
+/* After a sweep by time, samples are traced for its time divided by this. */
+#define TRACING_DIVISOR 10u
 
 struct sweeper {
     struct plan plan;
@@ -18,14 +23,22 @@ struct sweeper {
     bool cannot_save;
 };
 
+/* Returns the scenario as the failed run had it. Free its `bytes`. */
+static struct input_text text_of(const struct sweeper *sweeper, size_t item,
+                                 const struct failed_run *failure)
+{
+    struct run_request request = sweeper->sweep->options.request;
+    request.continue_after = failure->continue_after;
+    return run_request_instantiate(&request, sweeper->plan.items[item].path,
+                                   &sweeper->sweep->texts[item], failure->seed,
+                                   failure->draws);
+}
+
 static void save(struct sweeper *sweeper, size_t item,
-                 const struct outcome *outcome)
+                 const struct failed_run *failure)
 {
     const struct run_request *request = &sweeper->sweep->options.request;
-    const struct failed_run *failure = outcome->failure;
-    struct input_text text = run_request_instantiate(
-        &sweeper->sweep->options.request, sweeper->plan.items[item].path,
-        &sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    struct input_text text = text_of(sweeper, item, failure);
     if (!sweeper->cannot_save) {
         char *saved = failed_run_save(failure, request,
                                       sweeper->plan.items[item].path, &text);
@@ -40,7 +53,7 @@ static void save_death(struct plan *self, size_t item,
                        const struct outcome *outcome)
 {
     if (!duplicates_are_enough(self->items[item].path, &outcome->failure->id)) {
-        save((struct sweeper *)self, item, outcome);
+        save((struct sweeper *)self, item, outcome->failure);
     }
 }
 
@@ -49,22 +62,20 @@ static void save_death(struct plan *self, size_t item,
  * A death has its last steps by now. Returns the path of the file, to be freed;
  * NULL if there is none. */
 static char *keep_or_remove_file(struct sweeper *sweeper, size_t item,
-                                 const struct outcome *outcome, bool is_surplus)
+                                 const struct failed_run *failure,
+                                 bool is_surplus)
 {
-    const struct failed_run *failure = outcome->failure;
-    struct input_text text = run_request_instantiate(
-        &sweeper->sweep->options.request, sweeper->plan.items[item].path,
-        &sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    struct input_text text = text_of(sweeper, item, failure);
     char *path = artifact_path(sweeper->sweep->options.request.failures,
                                sweeper->plan.items[item].path, &text,
-                               outcome->seed, failure->id.what);
+                               failure->seed, failure->id.what);
     free((char *)text.bytes);
     bool was_there = strvec_has(&sweeper->before, strrchr(path, '/') + 1);
     if (is_surplus && !was_there) {
         unlink(path); /* The file may not exist. */
     } else if (!is_surplus &&
                (failure->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
-        save(sweeper, item, outcome);
+        save(sweeper, item, failure);
     }
     if (access(path, R_OK) != 0) {
         free(path);
@@ -75,25 +86,55 @@ static char *keep_or_remove_file(struct sweeper *sweeper, size_t item,
 
 /* Returns the command that repeats a run that failed, to be freed. */
 static char *repeat_of(const struct sweep_options *options, const char *path,
-                       const struct outcome *outcome)
+                       const struct failed_run *failure)
 {
-    enum failure_type type = outcome_type(outcome);
-    bool twice = run_request_is_twice(&options->request, outcome->seed) &&
+    enum failure_type type = failure->id.type;
+    bool twice = run_request_is_twice(&options->request, failure->seed) &&
                  (type == FAILURE_NOT_REPEATABLE || type == FAILURE_DIED);
     struct run_request single =
-        run_request_single(&options->request, outcome->seed, twice);
-    memcpy(single.draws, outcome->failure->draws, DRAWS_SIZE);
+        run_request_single(&options->request, failure->seed, twice);
+    memcpy(single.draws, failure->draws, DRAWS_SIZE);
+    single.continue_after = failure->continue_after;
     return run_request_command(&single, options->program, "run", path);
 }
 
+/* Counts a failure in the findings, and returns whether its cause is known. */
+static bool add_finding(struct sweep *sweep, size_t item,
+                        const struct failed_run *failure)
+{
+    const char *path = sweep->report.scenarios[item].path;
+    struct finding finding = finding_of_run(failure, path, (uint32_t)item,
+                                            sweep->report.n_scenarios);
+    failed_run_set(&finding.example.run.repro_command,
+                   repeat_of(&sweep->options, path, failure));
+    baseline_consult(sweep->options.baseline, &finding);
+    findings_add(&sweep->report.findings, finding);
+    return finding.is_allowed;
+}
+
+/* Returns the run's first failure that is not known, or NULL. */
+static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
+                                               const struct outcome *outcome)
+{
+    for (size_t i = 0; i < outcome->n_survived; i++) {
+        if (!add_finding(sweep, item, &outcome->survived[i])) {
+            return &outcome->survived[i];
+        }
+    }
+    return outcome->failure != NULL && sweep->report.has_baseline &&
+                   add_finding(sweep, item, outcome->failure)
+               ? NULL
+               : outcome->failure;
+}
+
 static void take_failure(struct sweeper *sweeper, size_t item,
-                         const struct outcome *outcome, struct driver *driver)
+                         const struct failed_run *run, struct driver *driver)
 {
     const struct sweep_options *options = &sweeper->sweep->options;
     struct sweep_scenario *scenario = &sweeper->sweep->report.scenarios[item];
-    struct failed_run failure = failed_run_copy(outcome->failure);
+    struct failed_run failure = failed_run_copy(run);
     failed_run_set(&failure.repro_command,
-                   repeat_of(options, scenario->path, outcome));
+                   repeat_of(options, scenario->path, run));
     uint64_t count = duplicates_add(&sweeper->duplicates, scenario->path,
                                     &failure.id, failure.seed);
     bool is_surplus = count > options->request.max_alike;
@@ -104,8 +145,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     if (!is_surplus) {
         progress_bar_clear(&driver->bar);
     }
-    failure.saved_path =
-        keep_or_remove_file(sweeper, item, outcome, is_surplus);
+    failure.saved_path = keep_or_remove_file(sweeper, item, run, is_surplus);
     if (!is_surplus) {
         sweep_print_failure(scenario, &failure, options->out);
     }
@@ -146,8 +186,10 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
             batch->outcomes[i].lacks | batch->outcomes[i].lacks_optional;
         implementation_join_guesses(&sweep->report.guesses,
                                     &batch->outcomes[i].guesses);
-        if (batch->outcomes[i].failure != NULL) {
-            take_failure(sweeper, batch->item, &batch->outcomes[i], driver);
+        const struct failed_run *failure =
+            new_failure_of(sweep, batch->item, &batch->outcomes[i]);
+        if (failure != NULL) {
+            take_failure(sweeper, batch->item, failure, driver);
         }
     }
     fflush(sweep->options.out);
@@ -182,6 +224,10 @@ void sweep_run(struct sweep *sweep)
                                       .type = options->type,
                                       .path = options->scenarios[i]};
         items[i].request.seeds.range = options->seeds;
+        if (sweep->report.has_baseline) {
+            items[i].request.identify = items[i].request.keep_going = true;
+            items[i].request.failures = NULL; /* Known ones are not saved. */
+        }
     }
     struct sweeper sweeper = {.plan = options->plan, .sweep = sweep};
     /* A directory that is not there is made with the first failure. */
@@ -189,8 +235,10 @@ void sweep_run(struct sweep *sweep)
     sweeper.plan.items = items;
     sweeper.plan.n_items = options->n_scenarios;
     sweeper.plan.take = take_batch;
-    sweeper.plan.note_death = save_death;
-    sweeper.plan.wants_last_steps = true;
+    if (!sweep->report.has_baseline) {
+        sweeper.plan.note_death = save_death;
+        sweeper.plan.wants_last_steps = true;
+    }
     sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
     sweep->end = plan_run(&sweeper.plan);
     sweep__look_for_changes(sweep);
@@ -198,6 +246,43 @@ void sweep_run(struct sweep *sweep)
     duplicates_clear(&sweeper.duplicates);
     strvec_free(&sweeper.before);
     free(items);
+}
+
+struct sweep_tracer {
+    struct tracer base;
+    const struct sweep_options *options;
+};
+
+static struct plan_item item_of(const struct tracer *self,
+                                const struct finding_example *example)
+{
+    const struct sweep_options *options =
+        ((const struct sweep_tracer *)self)->options;
+    return (struct plan_item){
+        options->request, options->type,
+        .path = sim_strdup(options->scenarios[example->topic])};
+}
+
+bool sweep_judge(struct sweep *sweep)
+{
+    const struct sweep_options *options = &sweep->options;
+    struct findings *findings = &sweep->report.findings;
+    if (!sweep->report.has_baseline) {
+        return true;
+    }
+
+    const struct sweep_tracer tracer = {{&options->plan, options->request.node,
+                                         options->type, .item_of = item_of},
+                                        options};
+    uint64_t time_us = options->plan.time_us;
+    tracer_identify(&tracer.base, findings,
+                    time_us > 0 ? wall_clock_us() + time_us / TRACING_DIVISOR
+                                : UINT64_MAX);
+    bool good = sweep_apply_baseline(options->baseline, &sweep->report,
+                                     sweep->end != DRIVER_DONE);
+    return tracer_save_failing(&tracer.base, findings,
+                               options->request.failures) &&
+           good;
 }
 
 const char *sweep_first_saved(const struct sweep *sweep,

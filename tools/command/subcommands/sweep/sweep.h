@@ -22,7 +22,8 @@ struct sweep_options {
     bool by_time;        /* Whether only --time limits the seeds. */
     uint64_t stop_after; /* Number of failures that ends the sweep, or 0. */
     bool corpus;         /* Whether the saved failures are replayed first. */
-    FILE *out;           /* Stream on which failures are printed. */
+    struct baseline *baseline; /* The known causes, if it has a `path`. */
+    FILE *out;                 /* Stream on which failures are printed. */
 };
 
 struct sweep_corpus_file;
@@ -43,6 +44,10 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
 /* Runs the sweep until it ends or is interrupted. It shows a progress bar on a
  * terminal, and elsewhere prints a line on stderr now and then. */
 void sweep_run(struct sweep *sweep);
+
+/* Traces the findings, judges them by the baseline, and saves those that fail.
+ * Returns false, after printing why, if a file cannot be written. */
+bool sweep_judge(struct sweep *sweep);
 
 /* Returns the path of the first saved failure that `fits` accepts, or NULL. */
 const char *sweep_first_saved(const struct sweep *sweep,

@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/node/node_type.h"
+#include "tools/command/causes/known.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/wall_clock.h"
@@ -19,7 +20,6 @@
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"
 #include "tools/command/subcommands/test/evidence.h"
-#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
 
@@ -82,7 +82,8 @@ static const struct option_row options[] = {
      .help = "End the search with the Nth run that fails."},
     {.name = "no-shrink",
      OPTION_FIELD(struct test, no_shrink),
-     .help = "Save and explain the failures, but do not shrink them."},
+     .help = "Save and explain the failures, but do not shrink them, and try "
+             "few other seeds, so that the test ends soon after its search."},
     {.name = "failures",
      .letter = 'f',
      .value = "DIR",
@@ -142,11 +143,6 @@ static bool check_options(const struct test *test,
         return options_usage_error(
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
-    }
-    if (test->baseline.updates && test->workers.shards > 1) {
-        return options_usage_error("test",
-                                   "a shard cannot update the baseline; give "
-                                   "--update-baseline to 'raftsim merge'");
     }
     return check_shipped_scenarios(test) &&
            artifact_check_folder(test->request.failures) &&
@@ -248,32 +244,19 @@ static void advise_on_time(const struct test *test)
     }
 }
 
-/* Tells of baselines if a test fails in CI, or despite waivers. Other users
- * want to fix the defect, and need the screen for its source. */
-static void advise_on_baseline(const struct test *test, FILE *out)
-{
-    if (test_n_failing_causes(&test->verdict) > 0 && !test->request.quiet &&
-        !test->verdict.has_baseline &&
-        (test->files.junit != NULL || test->request.allow.count > 0)) {
-        fputs("To fail only on new causes, record these: --baseline FILE "
-              "--update-baseline\n",
-              out);
-    }
-}
-
 /* Returns whether an undeclared limit on the size of the server's commands may
  * explain the findings, and prints it. False if any finding violates safety
  * or is a hang. */
 static bool is_explained_by_limit(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        if (verdict->findings[i].result == TEST_UNSAFE ||
-            failure_is_hung_program(&verdict->findings[i].id)) {
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        if (verdict->findings.items[i].result == TEST_UNSAFE ||
+            failure_is_hung_program(&verdict->findings.items[i].id)) {
             return false;
         }
     }
-    return verdict->n_findings > 0 && !runner_is_interrupted() &&
+    return verdict->findings.count > 0 && !runner_is_interrupted() &&
            smoke_print_unstated_limit(test->type);
 }
 
@@ -288,13 +271,13 @@ static enum exit_code run_and_report(struct test *test)
         return EXIT_BAD_INPUT;
     }
     verdict->settings = hash_settings(test);
-    bool good = !test->baseline.updates || test_save_new_attacks(test);
-    progress_bar_clear(&test->bar);
-    good = test_apply_baseline(&test->baseline, verdict, program) && good;
-    good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP && good;
+    bool good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP;
     FILE *out = report_files_out(&test->files);
     progress_bar_clear(&test->bar);
-    advise_on_baseline(test, out);
+    if (test_n_failing_causes(verdict) > 0 && !test->request.quiet &&
+        !verdict->has_baseline) {
+        known_print_advice(out);
+    }
     if (!test->verbose) {
         test_print_short_causes(verdict, program, test->request.quiet, out);
         fflush(out);
@@ -338,7 +321,8 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->plan.folder = shipped_folder();
     test->plan.swarms = shipped_swarms();
     enum exit_code code = EXIT_BAD_INPUT;
-    if (check_options(test, line) && baseline_load(&test->baseline, "test")) {
+    if (check_options(test, line) &&
+        baseline_load(&test->baseline, "test", test->workers.shards)) {
         report_files_warn_of_builtin(&test->files, test->pages,
                                      test->request.node);
         code = run_request_load(&test->request, NULL, NULL, line, &test->type);

@@ -2,7 +2,7 @@
  * runs the node again, which may die or hang.
  *
  * Only shrinking and rates (how often other seeds fail alike) depend on the
- * time left. Saving, explaining and drawing take at most two runs each. */
+ * time left. Saving, explaining and drawing take a few runs each. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -12,6 +12,8 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/causes/known.h"
+#include "tools/command/causes/tracer.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
@@ -41,6 +43,10 @@
 /* Without a budget, measuring one rate takes at most this long. */
 #define USUAL_RATE_US UINT64_C(15000000)
 
+/* With --no-shrink, all rates together get the search's runs divided by this.
+ */
+#define QUICK_RATE_DIVISOR 20u
+
 /* For the rate of a step that hangs, a run is given this long. One that is only
  * slow has another site, so it lowers the rate. */
 #define RATE_OF_HANG_US UINT64_C(500000)
@@ -51,7 +57,6 @@ struct evidence_runs {
     struct test *test;
     const char *activity;     /* Text for the progress bar. */
     uint64_t end_us;          /* Deadline by the wall clock. */
-    struct failed_run *run;   /* Receiver of the last steps of a death. */
     struct artifact artifact; /* Saved failure whose rate is measured. */
 };
 
@@ -81,62 +86,40 @@ static void run_item(struct evidence_runs *runs, const struct plan_item *item)
 /* --- saving --------------------------------------------------------------- */
 
 /* Spares the workers that repeat a hang the whole wait for it. */
-static void announce_hang(const struct test_finding *finding)
+static void announce_hang(const struct finding *finding)
 {
     if (failure_is_hung_program(&finding->id)) {
         program_announce_hang(finding->example.run.steps);
     }
 }
 
-static void take_last_steps(struct plan *self, const struct plan_batch *batch,
-                            struct driver *driver)
+struct test_tracer {
+    struct tracer base;
+    struct test *test;
+};
+
+static struct plan_item item_of(const struct tracer *self,
+                                const struct finding_example *example)
 {
-    (void)driver;
-    if (batch->n_outcomes > 0 && batch->outcomes[0].failure != NULL) {
-        failed_run_set(&((struct evidence_runs *)self)->run->last_steps,
-                       sim_strdup(batch->outcomes[0].failure->last_steps));
+    const struct test_source source = {
+        example->topic, .name = example->scenario, .file = example->file};
+    return test_item(((const struct test_tracer *)self)->test, &source);
+}
+
+static void show_tracing(const struct tracer *self)
+{
+    struct test *test = ((const struct test_tracer *)self)->test;
+    if (!test->request.quiet && progress_bar_due(&test->bar)) {
+        progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
+                          test->time_us, "explaining failures");
     }
 }
 
-/* Has a worker run the example again and save it. If that dies, hangs or does
- * not fail again, this saves what is known. Returns false if the file cannot be
- * written. */
-static bool save(struct test *test, struct test_finding *finding,
-                 const char *directory)
+static struct test_tracer tracer_of(struct test *test)
 {
-    struct test_example *example = &finding->example;
-    struct failed_run *run = &example->run;
-    const struct test_source source = {
-        example->topic, .name = example->scenario, .file = example->file};
-    struct plan_item item = test_item(test, &source);
-    struct evidence_runs saver = {test->workers, test, "saving failures",
-                                  UINT64_MAX, .run = run};
-    struct input_text text;
-    item.request.seeds =
-        (struct option_seeds){.given = true, .range = {run->seed, run->seed}};
-    item.request.failures = directory;
-    saver.plan.take = take_last_steps;
-    saver.plan.wants_last_steps = true;
-    text.bytes = run_request_read(&item.request, item.path, &text.size);
-    if (text.bytes != NULL) {
-        if (!failure_is_hang(&finding->id)) {
-            announce_hang(finding);
-            run_item(&saver, &item);
-            program_announce_hang(0);
-        }
-        run->saved_path =
-            artifact_path(directory, item.path, &text, run->seed, run->id.what);
-        if (finding->id.type == FAILURE_DIED ||
-            access(run->saved_path, F_OK) != 0) {
-            failed_run_set(&run->problem, sim_strdup(example->text));
-            free(run->saved_path);
-            run->saved_path =
-                failed_run_save(run, &item.request, item.path, &text);
-        }
-    }
-    free((char *)text.bytes);
-    free((char *)item.path);
-    return run->saved_path != NULL;
+    return (struct test_tracer){
+        {&test->workers, test->request.node, test->type, item_of, show_tracing},
+        test};
 }
 
 /* --- rates ---------------------------------------------------------------- */
@@ -208,35 +191,43 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
 }
 
 static bool is_saved_cause(const struct test *test,
-                           const struct test_finding *finding)
+                           const struct finding *finding)
 {
     return finding->example.run.saved_path != NULL && !finding->is_allowed &&
            test_is_cause(&test->verdict, finding);
 }
 
-/* Measures the rates, in half of the time left. None is measured if the test
- * scaled its times to the node's own timeout, because a replay would not. */
+/* Measures the rates, in half of the time left. With --no-shrink, they take
+ * only a small share of the search's runs and time. None is measured if the
+ * test scaled its times to the node's own timeout, because a replay would not.
+ */
 static void measure_rates(struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
     uint64_t runs = test_verdict_runs(verdict);
     uint64_t began_us = wall_clock_us();
     uint64_t all_us = test_left_us(test) / 2;
+    uint64_t usual_us = USUAL_RATE_US;
+    if (test->no_shrink) {
+        size_t n_causes = sim_max(test_n_failing_causes(verdict), 1);
+        runs /= QUICK_RATE_DIVISOR * n_causes;
+        usual_us = test->time_us / QUICK_RATE_DIVISOR / n_causes;
+    }
     bool is_capped = test->no_shrink || test->budget.runs > 0;
     runs = is_capped && runs < RATE_MAX_RUNS ? runs : RATE_MAX_RUNS;
-    for (size_t i = 0; i < verdict->n_findings && runs >= RATE_MIN_FAILED;
+    for (size_t i = 0; i < verdict->findings.count && runs >= RATE_MIN_FAILED;
          i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+        const struct finding *finding = &verdict->findings.items[i];
         if (finding->example.run.saved_path != NULL && !finding->is_allowed &&
             !runner_is_interrupted() &&
-            (test->budget.runs == 0 || is_saved_cause(test, finding)) &&
+            (!is_capped || is_saved_cause(test, finding)) &&
             verdict->election_timeout_us == 0 &&
             !failure_is_hung_program(&finding->id) &&
             !failure_is_slow_run(&finding->id) &&
             finding->id.type != FAILURE_NOT_REPEATABLE) {
             measure_rate(test, finding->example.run.saved_path, runs,
-                         test->has_budget ? all_us / verdict->n_findings
-                                          : USUAL_RATE_US);
+                         test->has_budget ? all_us / verdict->findings.count
+                                          : usual_us);
         }
     }
     test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
@@ -281,10 +272,10 @@ static void show_subcommand(struct pool_client *client)
 }
 
 /* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
- * Returns its output, to be freed; NULL if it ended worse than with `worst`. */
+ * Returns its output, to be freed; NULL if it has failed. */
 static char *run_subcommand(struct test *test, const char *const *argv_start,
-                            const char *saved, enum exit_code worst,
-                            uint64_t limit_us, const char *activity)
+                            const char *saved, uint64_t limit_us,
+                            const char *activity)
 {
     uint64_t timeout_us = node_run_timeout_us(test->type) + HUNG_US;
     struct evidence_command command = {
@@ -305,69 +296,16 @@ static char *run_subcommand(struct test *test, const char *const *argv_start,
     subcommand_run(&command.base);
     progress_bar_clear(&command.bar);
     strvec_free(&argv);
-    if ((worst == EXIT_UNEXPECTED ? command.base.n_done
-                                  : command.base.n_good) == 0) {
+    if (command.base.n_good == 0) {
         free(command.base.output.bytes);
         return NULL;
     }
     return command.base.output.bytes;
 }
 
-/* A deviation is itself the broken rule, so it needs no path to any harm. */
-static void keep_only_rule(struct test_example *example)
-{
-    struct diagnosis *diagnosis = &example->diagnosis;
-    if (diagnosis->rule != NULL && example->rule != NULL &&
-        strcmp(diagnosis->rule, example->rule) == 0) {
-        diagnosis->led_there = true;
-        diagnosis->n_threads = 0;
-    } else {
-        diagnosis_clear(diagnosis);
-    }
-}
-
-static void explain(struct test *test, struct test_finding *finding)
-{
-    struct test_example *example = &finding->example;
-    bool deviates = finding->result == TEST_DEVIATES;
-    static const char *const argv_start[] = {"explain", "--json", NULL};
-    announce_hang(finding);
-    char *output = run_subcommand(test, argv_start, example->run.saved_path,
-                                  deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
-                                  UINT64_MAX, "explaining failures");
-    program_announce_hang(0);
-    cJSON *explanation = cJSON_Parse(output);
-    diagnosis_clear(&example->diagnosis);
-    example->diagnosis = diagnosis_read(explanation);
-    if (deviates) {
-        keep_only_rule(example);
-    }
-    if (example->diagnosis.clue != NULL) {
-        failed_run_set(&example->text, sim_format("%s %s", example->text,
-                                                  example->diagnosis.clue));
-    }
-    const char *rule = example->diagnosis.rule;
-    if (example->rule == NULL && rule != NULL && example->diagnosis.led_there) {
-        example->rule = sim_strdup(rule);
-    }
-    cJSON_Delete(explanation);
-    free(output);
-}
-
-/* Returns whether an explanation can tell more than the failure does. */
-static bool needs_explanation(const struct test *test,
-                              const struct test_finding *finding)
-{
-    return finding->id.type == FAILURE_VIOLATION ||
-           finding->id.type == FAILURE_CONTRACT ||
-           (finding->result == TEST_DEVIATES &&
-            (program_traces_changes(test->type) ||
-             diagnosis_traces_adapter(test->request.node, test->type)));
-}
-
 /* Shrinks into a subfolder, so that the saved failures can be a corpus. A
  * result that is not smaller is not kept. */
-static void shrink(struct test *test, struct test_example *example,
+static void shrink(struct test *test, struct finding_example *example,
                    uint64_t time_us)
 {
     char *folder = sim_format("%s/shrunk", test->request.failures);
@@ -387,9 +325,8 @@ static void shrink(struct test *test, struct test_example *example,
                                     "--time", time.text, "--output", path,
                                     by_runs,  NULL};
         uint64_t began_us = wall_clock_us();
-        char *output =
-            run_subcommand(test, argv_start, example->run.saved_path,
-                           EXIT_AS_EXPECTED, time_us + GRACE_US, "shrinking");
+        char *output = run_subcommand(test, argv_start, example->run.saved_path,
+                                      time_us + GRACE_US, "shrinking");
         cJSON *result = parse_last_line(output);
         /* This stays if the command gave no result. */
         example->shrinking.is_out_of_time =
@@ -408,14 +345,14 @@ static void shrink(struct test *test, struct test_example *example,
     free(folder);
 }
 
-static void draw(struct test *test, struct test_example *example)
+static void draw(struct test *test, struct finding_example *example)
 {
     char *path = failed_run_path_in(&example->run, test->pages, ".html");
     const char *argv_start[] = {"view", "--output", path, NULL};
     const char *file =
         example->shrunk != NULL ? example->shrunk : example->run.saved_path;
-    char *output = run_subcommand(test, argv_start, file, EXIT_AS_EXPECTED,
-                                  UINT64_MAX, "drawing failures");
+    char *output =
+        run_subcommand(test, argv_start, file, UINT64_MAX, "drawing failures");
     example->page = output != NULL ? sim_strdup(path) : NULL;
     free(output);
     free(path);
@@ -424,7 +361,7 @@ static void draw(struct test *test, struct test_example *example)
 /* --- all findings --------------------------------------------------------- */
 
 static bool needs_shrinking(const struct test *test,
-                            const struct test_finding *finding)
+                            const struct finding *finding)
 {
     return !test->no_shrink && !failure_is_hung_program(&finding->id) &&
            is_saved_cause(test, finding) &&
@@ -436,13 +373,13 @@ static void shrink_all(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
     uint64_t n_left = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        n_left += needs_shrinking(test, &verdict->findings[i]) ? 1 : 0;
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        n_left += needs_shrinking(test, &verdict->findings.items[i]) ? 1 : 0;
     }
-    for (size_t i = 0; i < verdict->n_findings && n_left > 0; i++) {
-        if (needs_shrinking(test, &verdict->findings[i])) {
+    for (size_t i = 0; i < verdict->findings.count && n_left > 0; i++) {
+        if (needs_shrinking(test, &verdict->findings.items[i])) {
             /* A tenth is left for its start and its end. */
-            shrink(test, &verdict->findings[i].example,
+            shrink(test, &verdict->findings.items[i].example,
                    test_left_us(test) / n_left / 10 * 9);
             n_left--;
         }
@@ -451,22 +388,24 @@ static void shrink_all(struct test *test)
 
 void test_preview(struct test *test, bool may_explain)
 {
-    const struct test_finding *first = test->verdict.findings;
+    const struct finding *first = test->verdict.findings.items;
     while (!test_finding_fails(&test->verdict, first)) {
         first++;
     }
-    struct test_finding copy = *first;
-    struct test_example *example = &copy.example;
+    struct finding copy = *first;
+    struct finding_example *example = &copy.example;
     example->run = failed_run_copy(&first->example.run);
     example->diagnosis = failed_run_diagnosis(&example->run);
     example->text = sim_strdup(example->text);
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;
     /* A later run may become the example, so this file is not kept. */
-    if (may_explain && needs_explanation(test, &copy) &&
-        test_scratch_folder(test) != NULL && save(test, &copy, test->scratch)) {
+    const struct test_tracer tracer = tracer_of(test);
+    struct finding *shown = &copy;
+    if (may_explain && copy.id.type != FAILURE_DIED &&
+        test_scratch_folder(test) != NULL &&
+        tracer_save(&tracer.base, &shown, 1, test->scratch)) {
         strvec_add(&test->scratch_files, "%s", example->run.saved_path);
-        explain(test, &copy);
     }
     progress_bar_clear(&test->bar);
     if (!runner_is_interrupted()) {
@@ -482,14 +421,42 @@ void test_preview(struct test *test, bool may_explain)
     free(example->rule);
 }
 
-bool test_save_new_attacks(struct test *test)
+bool test_apply_baseline(struct baseline *baseline,
+                         struct test_verdict *verdict, const char *program)
+{
+    if (baseline->path == NULL) {
+        return true;
+    }
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        struct finding *finding = &verdict->findings.items[i];
+        failed_run_set(&finding->example.run.repro_command,
+                       test_repeat_command(verdict, finding, program));
+    }
+
+    enum known_extent extent = KNOWN_OF_ALL;
+    if (verdict->shards.count > 1) {
+        extent = KNOWN_OF_SHARD;
+    } else if (verdict->is_cut_short ||
+               verdict->required_made < test_sum(verdict->required)) {
+        extent = KNOWN_OF_INCOMPLETE;
+    }
+    struct topic_list topics = test_topic_list(verdict);
+    bool good = known_apply(baseline, &verdict->findings, &topics, extent);
+    free(topics.items);
+    return good;
+}
+
+/* Saves the attacks that are about to get an entry in the baseline, because
+ * only a file can repeat them. */
+static bool save_new_attacks(struct test *test, const struct tracer *tracer)
 {
     bool good = true;
-    for (size_t i = 0; i < test->verdict.n_findings && good; i++) {
-        struct test_finding *finding = &test->verdict.findings[i];
-        if (test_is_known(finding) && finding->example.file != NULL &&
+    for (size_t i = 0; i < test->verdict.findings.count && good; i++) {
+        struct finding *finding = &test->verdict.findings.items[i];
+        if (finding_is_known(finding) && finding->example.file != NULL &&
+            findings_is_cause(&test->verdict.findings, finding) &&
             baseline_find(&test->baseline, &finding->identity) == NULL) {
-            good = save(test, finding, test->request.failures);
+            good = tracer_save(tracer, &finding, 1, test->request.failures);
         }
     }
     return good;
@@ -497,32 +464,34 @@ bool test_save_new_attacks(struct test *test)
 
 bool test_explain_findings(struct test *test)
 {
-    struct test_finding *findings = test->verdict.findings;
-    size_t count = test->verdict.n_findings;
-    bool good = true;
-    for (size_t i = 0; i < count && good; i++) {
-        good = findings[i].is_allowed ||
-               findings[i].example.run.saved_path != NULL ||
-               save(test, &findings[i], test->request.failures);
-    }
+    const struct test_tracer tracer = tracer_of(test);
+    struct findings *findings = &test->verdict.findings;
     uint64_t began_us = wall_clock_us();
-    for (size_t i = 0; i < count; i++) {
-        if (!findings[i].is_allowed && needs_explanation(test, &findings[i])) {
-            explain(test, &findings[i]);
-        }
+    if (test->verdict.has_baseline) {
+        tracer_identify(&tracer.base, findings,
+                        test->time_us > 0 ? began_us + test_left_us(test)
+                                          : UINT64_MAX);
     }
+
+    bool good = !test->baseline.updates || save_new_attacks(test, &tracer.base);
+    progress_bar_clear(&test->bar);
+    good =
+        test_apply_baseline(&test->baseline, &test->verdict, test->program) &&
+        good;
+    good =
+        tracer_save_failing(&tracer.base, findings, test->request.failures) &&
+        good;
     /* Without a budget, this takes no time from shrinking. */
     test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
-    test_find_causes(&test->verdict);
     return good;
 }
 
 void test_shrink_and_draw(struct test *test)
 {
-    struct test_finding *findings = test->verdict.findings;
+    struct finding *findings = test->verdict.findings.items;
     measure_rates(test);
     shrink_all(test);
-    for (size_t i = 0; i < test->verdict.n_findings && test->pages != NULL;
+    for (size_t i = 0; i < test->verdict.findings.count && test->pages != NULL;
          i++) {
         if (is_saved_cause(test, &findings[i]) &&
             !failure_is_hang(&findings[i].id)) {

@@ -11,15 +11,18 @@
  * workers first find its lines in the Raft's source. Nothing is kept. */
 void test_preview(struct test *test, bool may_explain);
 
-/* Saves and explains the examples, and groups them by cause. Returns false,
- * after printing why, if a file could not be written. */
+/* Applies the baseline, saves and explains the examples that fail, and groups
+ * them by cause. Returns false, after printing why, if a file could not be
+ * written. */
 bool test_explain_findings(struct test *test);
 
 /* Shrinks each cause's example, as time allows, and makes its web page. */
 void test_shrink_and_draw(struct test *test);
 
-/* Saves the attacks whose causes an update will add to the baseline, because no
- * seed repeats them. Returns false if a file cannot be written. */
-bool test_save_new_attacks(struct test *test);
+/* Updates the baseline if that was asked for and the test is complete, and then
+ * judges the verdict by it. Returns false, after printing why, if the file
+ * cannot be written. Without a baseline, it does nothing. */
+bool test_apply_baseline(struct baseline *baseline,
+                         struct test_verdict *verdict, const char *program);
 
 #endif

@@ -4,15 +4,15 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/known.h"
 #include "tools/command/report/junit.h"
-#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
-static const struct test_finding *
+static const struct finding *
 worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)
 {
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (test_finding_runs(finding, topic) > 0 &&
             test_finding_fails(verdict, finding)) {
             return finding;
@@ -21,28 +21,16 @@ worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)
     return NULL;
 }
 
-/* Lets the case link to the source of a finding, if that is known. */
-static void set_location(struct junit_case *one,
-                         const struct test_finding *finding)
-{
-    const struct diagnosis_location *location =
-        diagnosis_guilty_location(&finding->example.diagnosis);
-    if (location != NULL && location->frames->line > 0) {
-        one->file = location->frames->file;
-        one->line = location->frames->line;
-    }
-}
-
 static struct junit_case case_of_topic(const struct test_verdict *verdict,
                                        uint32_t topic, const char *program)
 {
-    const struct test_finding *failure = worst_failure_of_topic(verdict, topic);
+    const struct finding *failure = worst_failure_of_topic(verdict, topic);
     struct junit_case one = {.name = test_topics[topic].name};
     if (failure != NULL) {
-        set_location(&one, failure);
+        known_set_location(&one, failure);
         one.failure = test_labels[failure->result].name;
         sim_text_put(&one.message, failure->example.text);
-        test_add_standing(&one.message, failure);
+        known_add_standing(&one.message, failure);
     } else if (verdict->has_baseline && test_is_wholly_waived(verdict, topic)) {
         sim_text_put(&one.message, "each run ended at a known or waived cause");
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
@@ -50,8 +38,8 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
     }
     struct output_capture causes; /* as on the screen */
     output_capture_begin(&causes);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *cause = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *cause = &verdict->findings.items[i];
         if (test_cause_runs(verdict, cause, topic) > 0) {
             test_print_cause(verdict, cause, program, causes.file);
         }
@@ -64,29 +52,15 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
 /* Adds a case for a broken rule that does not fail the test. It is marked as
  * skipped, because CI services show nothing of a case that passes. */
 static void add_warning(struct junit_suite *suite,
-                        const struct test_finding *finding)
+                        const struct finding *finding)
 {
     struct sim_phrase name = sim_phrase("safety rule %s", finding->id.rule);
     struct junit_case one = {.name = name.text};
     char *warning = test_warning(finding);
-    set_location(&one, finding);
+    known_set_location(&one, finding);
     sim_text_put(&one.message, warning);
     junit_add(suite, one);
     free(warning);
-}
-
-/* Adds a skipped case, under a name that stays from commit to commit. */
-static void add_known_cause(struct junit_suite *suite,
-                            const struct test_finding *cause)
-{
-    char *identity = identity_describe(&cause->identity);
-    char *name = sim_format("known cause: %s", identity);
-    struct junit_case one = {.name = name};
-    set_location(&one, cause);
-    sim_text_put(&one.message, test_title_of(cause));
-    junit_add(suite, one);
-    free(name);
-    free(identity);
 }
 
 static void add_property_results(struct junit_suite *suite,
@@ -113,12 +87,13 @@ char *test_verdict_junit(const struct test_verdict *verdict,
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         junit_add(&suite, case_of_topic(verdict, topic, program));
     }
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (test_is_warning(verdict, finding)) {
             add_warning(&suite, finding);
-        } else if (test_is_known(finding) && test_is_cause(verdict, finding)) {
-            add_known_cause(&suite, finding);
+        } else if (finding_is_known(finding) &&
+                   test_is_cause(verdict, finding)) {
+            known_add_case(&suite, finding);
         }
     }
     /* An undecided test must not look green in CI. */

@@ -3,7 +3,6 @@ command_sources += files(
   'evidence.c',
   'help.c',
   'junit.c',
-  'known.c',
   'page.c',
   'publish.c',
   'screen.c',

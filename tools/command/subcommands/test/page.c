@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/causes/known.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
 /* The text of page.css, which the build embeds. */
@@ -127,9 +127,9 @@ static void add_viewer_link(struct sim_text *html, const char *path)
 
 static void add_commands(struct sim_text *html,
                          const struct test_verdict *verdict,
-                         const struct test_finding *cause, const char *program)
+                         const struct finding *cause, const char *program)
 {
-    const struct test_example *example = &cause->example;
+    const struct finding_example *example = &cause->example;
     if (example->page != NULL) {
         add_viewer_link(html, example->page);
     }
@@ -146,14 +146,14 @@ static void add_commands(struct sim_text *html,
 }
 
 static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
-                      const struct test_finding *cause, const char *program)
+                      const struct finding *cause, const char *program)
 {
-    const struct test_label *label = &test_labels[test_shown_result(cause)];
+    const struct test_label *label = &test_labels[finding_shown_result(cause)];
     sim_text_add(html, "<article class=\"%s\">\n<p class=\"muted\">[%zu] ",
                  css_classes[label->style], test_cause_number(verdict, cause));
     add_label(html, label);
     html_add_text(html, ": ", failure_check_name(&cause->id), "</p>\n");
-    html_add_text(html, "<h2>", test_title_of(cause), "</h2>\n");
+    html_add_text(html, "<h2>", finding_title(cause), "</h2>\n");
     html_add_text(html, "<p>", cause->example.text, "</p>\n");
     if (cause->example.faults != NULL) {
         html_add_text(html, "<p>Faults: ", cause->example.faults, "</p>\n");
@@ -210,7 +210,7 @@ static void add_caveats(struct sim_text *html,
                         const struct test_verdict *verdict)
 {
     struct strvec caveats = test_caveats(verdict, false);
-    struct strvec notes = test_baseline_notes(verdict);
+    struct strvec notes = known_notes(&verdict->findings);
     strvec_add_all(&caveats, &notes);
     strvec_free(&notes);
     for (size_t i = 0; i < verdict->guesses.count; i++) {
@@ -240,8 +240,8 @@ char *test_verdict_page(const struct test_verdict *verdict, const char *program)
     struct sim_text html = {0};
     add_head(&html, verdict);
     sim_text_put(&html, "<main>\n");
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (test_is_cause(verdict, finding)) {
             add_cause(&html, verdict, finding, program);
         }

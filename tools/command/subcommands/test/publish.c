@@ -7,8 +7,8 @@
 static void annotate_causes_for_github(const struct test_verdict *verdict,
                                        const char *program, FILE *out)
 {
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (finding->is_allowed || !test_is_cause(verdict, finding)) {
             continue;
         }

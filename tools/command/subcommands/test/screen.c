@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/known.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
-#include "tools/command/subcommands/test/known.h"
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
@@ -44,8 +44,8 @@ static void print_replay(const struct test_verdict *verdict,
                          const char *program, FILE *out)
 {
     const struct run_request request = {.node = verdict->node};
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const char *saved = verdict->findings[i].example.run.saved_path;
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const char *saved = verdict->findings.items[i].example.run.saved_path;
         if (saved != NULL) {
             char *copy = sim_strdup(saved);
             char *line =
@@ -65,8 +65,8 @@ void test_print(const struct test_verdict *verdict, const char *program,
     fputs("raftsim test", out);
     implementation_end_line(verdict->node, &verdict->substituted, out);
     fputc('\n', out);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (test_is_cause(verdict, finding)) {
             test_print_cause(verdict, finding, program, out);
             fputc('\n', out);
@@ -87,7 +87,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     implementation_print_guesses(&verdict->guesses, out);
     test_add_shards(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    test_print_baseline_notes(verdict, out);
+    known_print_notes(&verdict->findings, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
     struct test_last_line end = test_last_line_of(verdict, SIZE_MAX);

@@ -27,9 +27,6 @@ size_t test_count_rows(struct output_capture *capture);
 
 /* --- screen_short.c ------------------------------------------------------- */
 
-/* Returns a cause's title: the Raft's mistake if known, else the failure. */
-const char *test_title_of(const struct test_finding *cause);
-
 /* The short verdict has two parts: _causes() prints a failed test's causes
  * before they are shrunk, and _rest() prints all else afterwards. With
  * `is_quiet`, they print only what prevents a pass, and the last line. */
@@ -40,7 +37,7 @@ void test_print_short_rest(const struct test_verdict *verdict,
 
 /* Prints a cause with the Raft's source lines, but without its saved files. */
 void test_print_preview(const struct test_verdict *verdict,
-                        const struct test_finding *cause, const char *program,
+                        const struct finding *cause, const char *program,
                         FILE *out);
 
 /* --- screen_properties.c -------------------------------------------------- */
@@ -81,36 +78,35 @@ void test_last_line_clear(struct test_last_line *end);
 
 /* Prints one cause with its files and commands. */
 void test_print_cause(const struct test_verdict *verdict,
-                      const struct test_finding *cause, const char *program,
+                      const struct finding *cause, const char *program,
                       FILE *out);
 
 /* Returns whether the finding is a cause that broke a safety rule without harm,
  * and does not fail the test because --rules is off. */
 bool test_is_warning(const struct test_verdict *verdict,
-                     const struct test_finding *finding);
+                     const struct finding *finding);
 
 /* Returns what CI shows for a finding of test_is_warning(), to be freed. */
-char *test_warning(const struct test_finding *finding);
+char *test_warning(const struct finding *finding);
 
 /* Returns the number that the cause is printed with, counted from 1. */
 size_t test_cause_number(const struct test_verdict *verdict,
-                         const struct test_finding *cause);
+                         const struct finding *cause);
 
 /* Returns "raftsim COMMAND FILE" for the smallest saved file, to be freed. */
 char *test_command_for(const struct test_verdict *verdict,
-                       const struct test_example *example, const char *program,
-                       const char *command);
+                       const struct finding_example *example,
+                       const char *program, const char *command);
 
 /* Returns test_command_for() with `explain`, or `replay` if unexplainable. */
 char *test_next_command(const struct test_verdict *verdict,
-                        const struct test_finding *cause, const char *program);
+                        const struct finding *cause, const char *program);
 
 /* Returns the command that repeats the example from its scenario and seed, to
  * be freed. If raftsim made the scenario to exploit a broken rule, the command
  * replays the saved file, and is NULL without one. */
 char *test_repeat_command(const struct test_verdict *verdict,
-                          const struct test_finding *finding,
-                          const char *program);
+                          const struct finding *finding, const char *program);
 
 /* --- screen_topics.c ------------------------------------------------------ */
 

@@ -10,10 +10,11 @@
 #define INDENT 4u /* Columns before a cause's details. */
 
 size_t test_cause_number(const struct test_verdict *verdict,
-                         const struct test_finding *cause)
+                         const struct finding *cause)
 {
     size_t number = 0;
-    for (const struct test_finding *at = verdict->findings; at <= cause; at++) {
+    for (const struct finding *at = verdict->findings.items; at <= cause;
+         at++) {
         number += test_is_cause(verdict, at) ? 1 : 0;
     }
     return number;
@@ -31,8 +32,8 @@ static const char *text_of_rule(const char *name)
 }
 
 char *test_command_for(const struct test_verdict *verdict,
-                       const struct test_example *example, const char *program,
-                       const char *command)
+                       const struct finding_example *example,
+                       const char *program, const char *command)
 {
     const struct run_request request = {.node = verdict->node};
     return run_request_command(
@@ -41,10 +42,9 @@ char *test_command_for(const struct test_verdict *verdict,
 }
 
 char *test_repeat_command(const struct test_verdict *verdict,
-                          const struct test_finding *finding,
-                          const char *program)
+                          const struct finding *finding, const char *program)
 {
-    const struct test_example *example = &finding->example;
+    const struct finding_example *example = &finding->example;
     struct run_request request = {.node = verdict->node};
     uint32_t topic = example->topic;
     if (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
@@ -57,6 +57,7 @@ char *test_repeat_command(const struct test_verdict *verdict,
     request = run_request_single(&request, example->run.seed,
                                  finding->id.type == FAILURE_NOT_REPEATABLE);
     request.set = verdict->set;
+    request.continue_after = example->run.continue_after;
     request.rules = finding->result == TEST_DEVIATES;
     request.portable = true;
     request.election_timeout_us = verdict->election_timeout_us;
@@ -75,7 +76,7 @@ static void print_labeled(const char *label, const char *value, FILE *out)
 }
 
 static void print_command(const struct test_verdict *verdict,
-                          const struct test_example *example,
+                          const struct finding_example *example,
                           const char *program, const char *command, FILE *out)
 {
     char *line = test_command_for(verdict, example, program, command);
@@ -84,7 +85,7 @@ static void print_command(const struct test_verdict *verdict,
 }
 
 /* Prints the failure's steps if shrinking was cut short or gained nothing. */
-static void print_size(const struct test_example *example, FILE *out)
+static void print_size(const struct finding_example *example, FILE *out)
 {
     const struct test_shrinking *shrinking = &example->shrinking;
     if (shrinking->steps_before > 0 &&
@@ -99,24 +100,24 @@ static void print_size(const struct test_example *example, FILE *out)
 }
 
 /* Returns whether `explain` can say nothing about it. */
-static bool is_unexplainable(const struct test_finding *finding)
+static bool is_unexplainable(const struct finding *finding)
 {
     return finding->id.type == FAILURE_NOT_REPEATABLE ||
            finding->result == TEST_UNDECIDED || failure_is_hang(&finding->id);
 }
 
 char *test_next_command(const struct test_verdict *verdict,
-                        const struct test_finding *cause, const char *program)
+                        const struct finding *cause, const char *program)
 {
     return test_command_for(verdict, &cause->example, program,
                             is_unexplainable(cause) ? "replay" : "explain");
 }
 
 static void print_files(const struct test_verdict *verdict,
-                        const struct test_finding *cause, const char *program,
+                        const struct finding *cause, const char *program,
                         FILE *out)
 {
-    const struct test_example *example = &cause->example;
+    const struct finding_example *example = &cause->example;
     print_labeled("faults", example->faults, out);
     if (example->run.saved_path == NULL) {
         return;
@@ -143,7 +144,7 @@ static void print_files(const struct test_verdict *verdict,
 }
 
 static void add_attack_outcome(struct sim_text *text,
-                               const struct test_finding *finding)
+                               const struct finding *finding)
 {
     const struct test_follow_up *follow_up = &finding->follow_up;
     if (finding->result != TEST_DEVIATES || finding->is_allowed) {
@@ -166,14 +167,14 @@ static void add_attack_outcome(struct sim_text *text,
 }
 
 bool test_is_warning(const struct test_verdict *verdict,
-                     const struct test_finding *finding)
+                     const struct finding *finding)
 {
     return finding->result == TEST_DEVIATES && !finding->is_allowed &&
            !test_finding_fails(verdict, finding) &&
            test_is_cause(verdict, finding);
 }
 
-char *test_warning(const struct test_finding *finding)
+char *test_warning(const struct finding *finding)
 {
     return sim_format(
         "The safety rule %s was broken, which fails with --rules. %s",
@@ -181,13 +182,13 @@ char *test_warning(const struct test_finding *finding)
 }
 
 void test_print_cause(const struct test_verdict *verdict,
-                      const struct test_finding *cause, const char *program,
+                      const struct finding *cause, const char *program,
                       FILE *out)
 {
     const char *rule = cause->example.rule;
     const struct diagnosis *diagnosis = &cause->example.diagnosis;
     struct sim_text text = {0};
-    enum test_result result = test_shown_result(cause);
+    enum test_result result = finding_shown_result(cause);
     uint64_t runs = 0;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         runs += test_cause_runs(verdict, cause, topic);
@@ -216,8 +217,8 @@ void test_print_cause(const struct test_verdict *verdict,
     }
     diagnosis_print_threads(diagnosis, false, out);
     diagnosis_print_printed(diagnosis, SIZE_MAX, out);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *other = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *other = &verdict->findings.items[i];
         if (other != cause && test_cause_of(verdict, other) == cause) {
             sim_text_add(&text, "%s%s",
                          text.size == 0 ? "With the same cause: " : ", ",
@@ -225,8 +226,8 @@ void test_print_cause(const struct test_verdict *verdict,
         }
     }
     test_print_paragraph(&text, INDENT, out);
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *other = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *other = &verdict->findings.items[i];
         if (other == cause || (other->follow_up.harm != NULL &&
                                test_cause_of(verdict, other) == cause)) {
             add_attack_outcome(&text, other);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/causes/known.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
 
@@ -37,10 +38,10 @@ static void add_deviations(struct test_last_line *end,
 {
     size_t count = 0;
     const char *rule = NULL;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        if (test_is_warning(verdict, &verdict->findings[i])) {
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        if (test_is_warning(verdict, &verdict->findings.items[i])) {
             count++;
-            rule = verdict->findings[i].id.rule;
+            rule = verdict->findings.items[i].id.rule;
         }
     }
     if (test_n_failing_causes(verdict) > 0) {
@@ -58,17 +59,16 @@ static void add_waived_checks(struct test_last_line *end,
     struct strvec checks = {0};
     uint64_t cut_runs = 0; /* Runs that a waived check ended. */
     struct sim_text suffix = {0};
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         const char *check = failure_check_name(&finding->id);
-        if (test_shown_result(finding) != TEST_ALLOWED) {
+        if (finding_shown_result(finding) != TEST_ALLOWED) {
             continue;
         }
         if (!strvec_has(&checks, check)) {
             strvec_add(&checks, "%s", check);
         }
-        cut_runs +=
-            finding->result != TEST_DEVIATES ? test_sum(finding->runs) : 0;
+        cut_runs += finding_ends_runs(finding) ? test_sum(finding->runs) : 0;
     }
     sim_text_put(&suffix, "waived by --allow");
     if (cut_runs > 0) {
@@ -84,20 +84,9 @@ static void add_waived_checks(struct test_last_line *end,
 static void add_known_causes(struct test_last_line *end,
                              const struct test_verdict *verdict)
 {
-    size_t count = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
-        count += test_is_known(finding) && test_is_cause(verdict, finding);
-    }
-
-    uint64_t runs = test_known_runs(verdict);
-    uint64_t all = test_verdict_runs(verdict);
-    uint64_t percent = all > 0 ? 100 * runs / all : 0;
-    struct sim_phrase share = runs > 0 && percent == 0
-                                  ? sim_phrase("under 1")
-                                  : sim_phrase("%" PRIu64, percent);
-    note_count(end, count, "known cause",
-               sim_phrase("ended %s%% of the runs", share.text).text);
+    note_count(
+        end, known_count(&verdict->findings), "known cause",
+        known_share(test_known_runs(verdict), test_verdict_runs(verdict)).text);
 }
 
 static void add_untested_notes(struct test_last_line *end,

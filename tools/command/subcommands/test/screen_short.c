@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/causes/known.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/subcommands/test/known.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define INDENT 4u /* Columns before a cause's details. */
@@ -28,29 +28,16 @@ struct screen {
 
 /* --- causes --------------------------------------------------------------- */
 
-const char *test_title_of(const struct test_finding *cause)
+static void print_title(const struct finding *cause, FILE *out)
 {
-    const struct test_example *example = &cause->example;
-    if (test_shown_result(cause) == TEST_ALLOWED) {
-        return failure_check_name(&cause->id);
-    }
-    if (example->diagnosis.led_there && example->diagnosis.headline != NULL) {
-        return example->diagnosis.headline;
-    }
-    return example->run.headline[0] != '\0' ? example->run.headline
-                                            : failure_check_name(&cause->id);
-}
-
-static void print_title(const struct test_finding *cause, FILE *out)
-{
-    const struct test_label *label = &test_labels[test_shown_result(cause)];
+    const struct test_label *label = &test_labels[finding_shown_result(cause)];
     terminal_print(out, label->style, label->word);
     fputs(": ", out);
-    terminal_hang(out, TERMINAL_TITLE, test_title_of(cause),
+    terminal_hang(out, TERMINAL_TITLE, finding_title(cause),
                   (unsigned)strlen(label->word) + 2, terminal_width(out));
 }
 
-static void print_faults(const struct test_finding *cause, unsigned indent,
+static void print_faults(const struct finding *cause, unsigned indent,
                          FILE *out)
 {
     if (cause->example.faults != NULL) {
@@ -59,7 +46,7 @@ static void print_faults(const struct test_finding *cause, unsigned indent,
 }
 
 static void print_repeat(const struct screen *screen,
-                         const struct test_finding *cause, unsigned indent,
+                         const struct finding *cause, unsigned indent,
                          FILE *out)
 {
     char *command =
@@ -72,10 +59,10 @@ static void print_repeat(const struct screen *screen,
 
 /* Prints a cause without source; `shows_text` adds its description. */
 static void print_briefly(const struct screen *screen,
-                          const struct test_finding *cause, bool shows_text,
+                          const struct finding *cause, bool shows_text,
                           FILE *out)
 {
-    const struct test_example *example = &cause->example;
+    const struct finding_example *example = &cause->example;
     const struct diagnosis_location *location =
         diagnosis_first_location(&example->diagnosis);
     print_title(cause, out);
@@ -111,10 +98,9 @@ static void print_briefly(const struct screen *screen,
 /* --- a test that failed --------------------------------------------------- */
 
 /* Returns the first cause for which the test fails. There has to be one. */
-static const struct test_finding *
-worst_cause(const struct test_verdict *verdict)
+static const struct finding *worst_cause(const struct test_verdict *verdict)
 {
-    const struct test_finding *finding = verdict->findings;
+    const struct finding *finding = verdict->findings.items;
     while (!test_is_cause(verdict, finding) ||
            !test_finding_fails(verdict, finding)) {
         finding++;
@@ -124,12 +110,12 @@ worst_cause(const struct test_verdict *verdict)
 
 /* Prints one line on how many causes besides the worst were shrunk. */
 static void print_others_shrunk(const struct test_verdict *verdict,
-                                const struct test_finding *worst, FILE *out)
+                                const struct finding *worst, FILE *out)
 {
     size_t n_shrunk = 0;
     size_t n_cut_short = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *other = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *other = &verdict->findings.items[i];
         if (other != worst) {
             n_shrunk += other->example.shrunk != NULL;
             n_cut_short += other->example.shrinking.is_out_of_time;
@@ -147,9 +133,9 @@ static void print_others_shrunk(const struct test_verdict *verdict,
 
 /* Prints the cause's web page, the commands to run next, and the last line. */
 static void print_next_steps(const struct screen *screen,
-                             const struct test_finding *cause, FILE *out)
+                             const struct finding *cause, FILE *out)
 {
-    const struct test_example *example = &cause->example;
+    const struct finding_example *example = &cause->example;
     if (example->page != NULL) {
         fprintf(out, "Drawn in %s\n", example->page);
     }
@@ -171,7 +157,7 @@ static void print_next_steps(const struct screen *screen,
 
 /* Prints a cause with `source_rows` rows of its source; 0 leaves that out. */
 static void print_fully(const struct screen *screen,
-                        const struct test_finding *cause, size_t source_rows,
+                        const struct finding *cause, size_t source_rows,
                         FILE *out)
 {
     print_title(cause, out);
@@ -190,9 +176,9 @@ static void print_fully(const struct screen *screen,
 /* Returns the rows that the screen leaves for the source. They must not depend
  * on the result of shrinking, which comes later. */
 static size_t source_rows_for(const struct screen *screen,
-                              const struct test_finding *cause)
+                              const struct finding *cause)
 {
-    struct test_finding plain = *cause;
+    struct finding plain = *cause;
     struct output_capture capture;
     plain.example.page = NULL;
     plain.example.shrinking.is_out_of_time =
@@ -212,11 +198,11 @@ static size_t source_rows_for(const struct screen *screen,
 }
 
 void test_print_preview(const struct test_verdict *verdict,
-                        const struct test_finding *cause, const char *program,
+                        const struct finding *cause, const char *program,
                         FILE *out)
 {
     const struct screen screen = {.verdict = verdict, .program = program};
-    struct test_finding unsaved = *cause;
+    struct finding unsaved = *cause;
     unsaved.example.run.saved_path = NULL;
     print_fully(&screen, &unsaved, PREVIEW_SOURCE_ROWS, out);
 }
@@ -243,21 +229,21 @@ static void print_raft_name(const struct screen *screen, FILE *out)
 static void print_failed_test(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
-    const struct test_finding *worst = worst_cause(verdict);
+    const struct finding *worst = worst_cause(verdict);
     struct sim_text text = {0};
     print_raft_name(screen, out);
     implementation_print_guesses(&verdict->guesses, out);
     test_add_shards(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    for (size_t i = verdict->n_findings; i-- > 0;) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = verdict->findings.count; i-- > 0;) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (finding != worst && test_is_cause(verdict, finding) &&
             (!screen->is_quiet || test_finding_fails(verdict, finding))) {
             print_briefly(screen, finding, true, out);
             fputc('\n', out);
         }
     }
-    test_print_baseline_notes(verdict, out);
+    known_print_notes(&verdict->findings, out);
     print_fully(screen, worst, source_rows_for(screen, worst), out);
 }
 
@@ -297,8 +283,8 @@ static void print_harmless_causes(const struct screen *screen, size_t max_shown,
 {
     const struct test_verdict *verdict = screen->verdict;
     size_t count = 0;
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *finding = &verdict->findings.items[i];
         if (test_is_cause(verdict, finding) && ++count <= max_shown) {
             print_briefly(screen, finding, shows_texts, out);
         }
@@ -321,7 +307,7 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
     print_raft_name(screen, out);
     if (!screen->is_quiet) {
         print_harmless_causes(
-            screen, verdict->n_findings - (brevity > 2 ? brevity - 2 : 0),
+            screen, verdict->findings.count - (brevity > 2 ? brevity - 2 : 0),
             brevity < 2, out);
         if (!test_verdict_is_undecided(verdict)) {
             print_what_held(verdict, brevity == 0, out);
@@ -334,7 +320,7 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
         test_add_shards(&text, verdict);
         test_print_paragraph(&text, 0, out);
     }
-    test_print_baseline_notes(verdict, out);
+    known_print_notes(&verdict->findings, out);
     test_add_why_undecided(&text, verdict);
     test_print_paragraph(&text, 0, out);
     test_print_last_line(&screen->end, out);
@@ -343,7 +329,7 @@ static void print_not_failed(const struct screen *screen, size_t brevity,
 static size_t fitting_brevity(const struct screen *screen)
 {
     size_t brevity = 0;
-    for (; brevity < screen->verdict->n_findings + 2; brevity++) {
+    for (; brevity < screen->verdict->findings.count + 2; brevity++) {
         struct output_capture capture;
         output_capture_begin(&capture);
         print_not_failed(screen, brevity, capture.file);

@@ -29,8 +29,8 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
                          needs_early_write ? " or an early write" : "");
         }
     }
-    for (size_t i = 0; i < verdict->n_findings; i++) {
-        const struct test_finding *cause = &verdict->findings[i];
+    for (size_t i = 0; i < verdict->findings.count; i++) {
+        const struct finding *cause = &verdict->findings.items[i];
         uint64_t runs = test_cause_runs(verdict, cause, topic);
         if (runs > 0) {
             bool is_everywhere =

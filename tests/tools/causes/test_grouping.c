@@ -1,11 +1,12 @@
-/* Tests how `raftsim test` groups its findings (distinct failures) by their
- * cause. Each reason to group two has a case, and the nearest
+/* Tests how findings (distinct failures) are grouped by their cause.
+ * Each reason to group two has a case, and the nearest
  * counterexample. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 
+#include "sim/base/memory.h"
 #include "sim/check/checks.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/causes/findings.h"
 
 #define MAX_FINDINGS 3u
 
@@ -21,10 +22,10 @@
 struct finding_spec {
     enum sim_check check;
     char *rule;
-    uint64_t line, caller; /* lines of the blamed statement; 0: none */
+    const char *function; /* The guilty one, or NULL. */
     enum sim_stall_kind stall;
     uint64_t runs;
-    bool is_allowed;
+    bool is_allowed, is_known;
 };
 
 struct row {
@@ -33,69 +34,69 @@ struct row {
     const char *causes; /* for each finding, the first one with its cause */
 };
 
-static void expect_row(const struct row *row)
+static struct finding finding_of(const struct finding_spec *spec)
 {
-    struct test_finding findings[MAX_FINDINGS] = {{.cause = 0}};
-    struct diagnosis_frame frames[MAX_FINDINGS][2];
-    struct test_verdict verdict = {.findings = findings};
-    char causes[MAX_FINDINGS + 1] = "";
-    for (size_t i = 0; row->causes[i] != '\0'; i++) {
-        const struct finding_spec *finding_spec = &row->findings[i];
-        struct test_finding *finding = &findings[verdict.n_findings++];
-        finding->id.type = FAILURE_VIOLATION;
-        snprintf(finding->id.what, sizeof finding->id.what, "%s",
-                 sim_property_name(sim_check_property(finding_spec->check)));
-        snprintf(finding->id.check, sizeof finding->id.check, "%s",
-                 sim_check_name(finding_spec->check));
-        finding->is_allowed = finding_spec->is_allowed;
-        finding->runs[0] = finding_spec->runs;
-        finding->example.rule = finding_spec->rule;
-        finding->example.run.stall = finding_spec->stall;
-        frames[i][0] =
-            (struct diagnosis_frame){"a", "", .line = finding_spec->line};
-        frames[i][1] =
-            (struct diagnosis_frame){"a", "", .line = finding_spec->caller};
-        finding->example.diagnosis.led_there = finding_spec->line > 0;
-        finding->example.diagnosis.statement.location =
-            (struct diagnosis_location){"", frames[i],
-                                        finding_spec->caller > 0 ? 2 : 1};
-    }
-    test_find_causes(&verdict);
-    for (size_t i = 0; i < verdict.n_findings; i++) {
-        causes[i] = (char)('0' + findings[i].cause);
-    }
-    cr_expect_str_eq(causes, row->causes, "%s: %s", row->name, causes);
+    struct diagnosis_frame frame = {"a.c", spec->function, .line = 1};
+    const struct diagnosis diagnosis = {
+        .node = 1,
+        .rule = spec->rule,
+        .led_there = spec->rule != NULL || spec->function != NULL,
+        .statement.location = {"x", &frame, spec->function != NULL ? 1 : 0}};
+    struct failed_run run = failed_run_new();
+    failure_read(&run.id, sim_property_name(sim_check_property(spec->check)),
+                 sim_check_name(spec->check), "", "");
+    run.stall = spec->stall;
+    failed_run_set_diagnosis(&run, &diagnosis);
+
+    struct finding finding = finding_of_run(&run, "x", 0, 1);
+    finding.runs[0] = spec->runs;
+    finding.is_allowed = spec->is_allowed || spec->is_known;
+    finding.standing = spec->is_known ? STANDING_KNOWN : STANDING_NONE;
+    failed_run_free(&run);
+    return finding;
 }
 
-Test(causes, findings_are_grouped_by_statement_rule_and_harm)
+static void expect_row(const struct row *row)
+{
+    struct findings findings = {0};
+    char causes[MAX_FINDINGS + 1] = "";
+    for (size_t i = 0; row->causes[i] != '\0'; i++) {
+        SIM_PUSH(findings.items, findings.count, findings.capacity,
+                 finding_of(&row->findings[i]));
+    }
+    findings_group(&findings);
+    for (size_t i = 0; i < findings.count; i++) {
+        causes[i] = (char)('0' + findings.items[i].cause);
+    }
+    cr_expect_str_eq(causes, row->causes, "%s: %s", row->name, causes);
+    findings_clear(&findings);
+}
+
+Test(causes, findings_are_grouped_by_rule_function_and_harm)
 {
     static const struct row rows[] = {
-        {"one statement",
-         {{UNSAFE, .line = 1}, {ALSO_UNSAFE, .line = 1}},
+        {"one rule and function fail two checks",
+         {{UNSAFE, "a", .function = "f"}, {ALSO_UNSAFE, "a", .function = "f"}},
          "00"},
-        {"two statements, although rule and harm are the same",
-         {{UNSAFE, "a", .line = 1}, {UNSAFE, "a", .line = 2}},
+        {"two functions, although rule and harm are the same",
+         {{UNSAFE, "a", .function = "f"}, {UNSAFE, "a", .function = "g"}},
          "01"},
-        {"one statement breaks two rules",
-         {{UNSAFE, "a", .line = 1, .caller = 5},
-          {UNSAFE, "b", .line = 1, .caller = 5}},
-         "00"},
         {"a setter serves two defects",
-         {{UNSAFE, "a", .line = 1, .caller = 5},
-          {UNSAFE, "b", .line = 1, .caller = 6}},
+         {{UNSAFE, "a", .function = "f"}, {UNSAFE, "b", .function = "f"}},
          "01"},
-        {"it breaks one rule for two callers",
-         {{UNSAFE, "a", .line = 1, .caller = 5},
-          {UNSAFE, "a", .line = 1, .caller = 6}},
-         "00"},
         {"one rule", {{UNSAFE, .rule = "a"}, {ALSO_UNSAFE, .rule = "a"}}, "00"},
         {"two rules", {{UNSAFE, .rule = "a"}, {UNSAFE, .rule = "b"}}, "01"},
-        {"a rule lends its statement",
-         {{UNSAFE, .rule = "a"}, {STALLS, .line = 1}, {STALLS, "a", .line = 1}},
-         "000"},
+        {"a rule without a function does not join two functions",
+         {{UNSAFE, .rule = "a"},
+          {STALLS, "a", .function = "f"},
+          {STALLS, "a", .function = "g"}},
+         "002"},
         {"an unexplained harm is like an explained one",
          {{UNSAFE, .rule = NULL}, {UNSAFE, .rule = "a"}},
          "11"},
+        {"but not like a known one",
+         {{UNSAFE, .rule = NULL}, {UNSAFE, "a", .is_known = true}},
+         "01"},
         {"another harm",
          {{ALSO_UNSAFE, .rule = NULL}, {UNSAFE, .rule = "a"}},
          "01"},

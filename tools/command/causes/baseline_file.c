@@ -5,12 +5,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/json_pretty.h"
 #include "sim/base/memory.h"
+#include "tools/command/causes/baseline.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
-#include "tools/command/verdict/baseline.h"
 
 #define FORMAT "raftsim baseline"
 #define FORMAT_VERSION 1u
@@ -20,24 +21,28 @@ const struct option_row baseline_rows[] = {
      .value = "FILE",
      OPTION_FIELD(struct baseline, path),
      .hint = HINT_FILE,
-     .help = "Accept the known causes in FILE. Any other cause fails the test, "
+     .help = "Accept the known causes in FILE. Any other cause fails, "
              "and so does a known one whose rate has risen beyond chance."},
     {.name = "update-baseline",
      OPTION_FIELD(struct baseline, updates),
-     .help = "Add the causes that the test found to the file of --baseline, or "
-             "create it. Entries and notes stay, and all rates are replaced."},
+     .help = "Add the causes that were found to the file of --baseline, or "
+             "create it. Entries and notes stay, and the rates of what was run "
+             "are replaced."},
     {0},
 };
 
 struct baseline_entry *baseline_find(const struct baseline *baseline,
                                      const struct identity *identity)
 {
-    for (size_t i = 0; i < baseline->n_entries; i++) {
-        if (identity_compare(&baseline->entries[i].identity, identity) == 0) {
-            return &baseline->entries[i];
+    struct baseline_entry *found = NULL;
+    for (size_t i = baseline->n_entries; i-- > 0;) {
+        struct baseline_entry *entry = &baseline->entries[i];
+        if (identity_compare(identity, &entry->identity) == 0) {
+            return entry;
         }
+        found = identity_fits(identity, &entry->identity) ? entry : found;
     }
-    return NULL;
+    return found;
 }
 
 struct baseline_entry *baseline_add(struct baseline *baseline,
@@ -68,14 +73,45 @@ struct baseline_check *baseline_add_check(struct baseline_entry *entry,
     return &entry->checks[entry->n_checks - 1];
 }
 
+uint64_t baseline_runs_of(const struct baseline_runs *runs, const char *topic)
+{
+    for (size_t i = 0; i < runs->count; i++) {
+        if (strcmp(runs->items[i].name.text, topic) == 0) {
+            return runs->items[i].runs;
+        }
+    }
+    return 0;
+}
+
+void baseline_set_runs(struct baseline_runs *runs, const char *topic,
+                       uint64_t count)
+{
+    const struct topic_runs item = {sim_phrase("%s", topic), .runs = count};
+    size_t at = 0;
+    while (at < runs->count &&
+           strcmp(runs->items[at].name.text, item.name.text) < 0) {
+        at++;
+    }
+    if (at < runs->count &&
+        strcmp(runs->items[at].name.text, item.name.text) == 0) {
+        runs->items[at] = item;
+    } else if (count > 0) {
+        SIM_INSERT(runs->items, runs->count, runs->capacity, at, item);
+    }
+}
+
 void baseline_clear(struct baseline *baseline)
 {
     for (size_t i = 0; i < baseline->n_entries; i++) {
         free(baseline->entries[i].headline);
         free(baseline->entries[i].repeat);
         free(baseline->entries[i].note);
+        for (size_t k = 0; k < baseline->entries[i].n_checks; k++) {
+            free(baseline->entries[i].checks[k].runs.items);
+        }
         free(baseline->entries[i].checks);
     }
+    free(baseline->runs.items);
     free(baseline->entries);
     free(baseline->schema);
     strvec_free(&baseline->broken_rules);
@@ -147,24 +183,21 @@ static bool check_members(const struct baseline *baseline, const char *pointer,
 
 /* Reads counts by topic, none of which may exceed the baseline's own. */
 static bool read_runs(const struct baseline *baseline, const char *pointer,
-                      const cJSON *object, uint64_t runs[TEST_MAX_TOPICS])
+                      const cJSON *object, struct baseline_runs *runs)
 {
     JSON_FOR_EACH (item, object) {
-        uint32_t topic = 0;
-        while (topic < test_n_topics &&
-               json_member(object, test_topics[topic].name) != item) {
-            topic++;
+        const char *topic = item->string;
+        uint64_t count = 0;
+        if (json_member(object, topic) != item) {
+            return refuse(baseline, pointer, topic, "repeated topic");
         }
-        if (topic == test_n_topics) {
-            return refuse(baseline, pointer, item->string,
-                          "unknown or repeated topic");
-        }
-        if (!json_number(item, &runs[topic])) {
-            return refuse(baseline, pointer, item->string,
+        if (!json_number(item, &count)) {
+            return refuse(baseline, pointer, topic,
                           "expected a number of runs");
         }
-        if (runs[topic] > baseline->runs[topic]) {
-            return refuse(baseline, pointer, item->string,
+        baseline_set_runs(runs, topic, count);
+        if (count > baseline_runs_of(&baseline->runs, topic)) {
+            return refuse(baseline, pointer, topic,
                           "more runs than the topic has in /runs");
         }
     }
@@ -184,7 +217,9 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
                       "not an identity that raftsim wrote; restore it, or "
                       "remove the cause");
     }
-    if (baseline_find(baseline, &identity) != NULL) {
+    const struct baseline_entry *earlier = baseline_find(baseline, &identity);
+    if (earlier != NULL &&
+        identity_compare(&earlier->identity, &identity) == 0) {
         return refuse(baseline, pointer.text, "identity",
                       "an earlier cause has it too; remove one of them");
     }
@@ -201,7 +236,7 @@ static bool read_entry(struct baseline *baseline, const cJSON *object)
         }
         if (!read_runs(baseline,
                        sim_phrase("%s/%s", checks.text, item->string).text,
-                       item, baseline_add_check(entry, item->string)->runs)) {
+                       item, &baseline_add_check(entry, item->string)->runs)) {
             return false;
         }
     }
@@ -225,7 +260,7 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
     }
     if (!check_members(baseline, "", object, file_members) ||
         !read_runs(baseline, "/runs", json_member(object, "runs"),
-                   baseline->runs)) {
+                   &baseline->runs)) {
         return false;
     }
 
@@ -246,7 +281,8 @@ static bool read_file(struct baseline *baseline, const cJSON *object)
     return true;
 }
 
-bool baseline_load(struct baseline *baseline, const char *command)
+bool baseline_load(struct baseline *baseline, const char *command,
+                   uint32_t n_shards)
 {
     const char *path = baseline->path;
     if (path == NULL || output_is_stdout(path)) {
@@ -254,14 +290,19 @@ bool baseline_load(struct baseline *baseline, const char *command)
                options_usage_error(
                    command, "name the baseline's file with --baseline FILE");
     }
+    if (baseline->updates && n_shards > 1) {
+        return options_usage_error(command,
+                                   "a shard cannot update the baseline; give "
+                                   "--update-baseline to 'raftsim merge'");
+    }
     if (baseline->updates && !atomic_file_probe(path)) {
         return false;
     }
     if (access(path, F_OK) != 0 && errno == ENOENT) {
         return baseline->updates ||
-               complain("%s: no such baseline; 'raftsim test' creates it with "
-                        "--update-baseline",
-                        path);
+               complain(
+                   "%s: no such baseline; create it with --update-baseline",
+                   path);
     }
 
     size_t size = 0;
@@ -290,11 +331,12 @@ static int compare_checks(const void *first, const void *second)
 }
 
 static void put_runs(struct sim_json_writer *json, const char *key,
-                     const uint64_t runs[TEST_MAX_TOPICS])
+                     const struct baseline_runs *runs)
 {
     sim_json_open_object(json, key);
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        json_put_if_nonzero(json, test_topics[topic].name, runs[topic]);
+    for (size_t i = 0; i < runs->count; i++) {
+        json_put_if_nonzero(json, runs->items[i].name.text,
+                            runs->items[i].runs);
     }
     sim_json_close_object(json);
 }
@@ -314,7 +356,7 @@ static void put_entry(struct sim_json_writer *json,
              compare_checks);
     sim_json_open_object(json, "checks");
     for (size_t i = 0; i < entry->n_checks; i++) {
-        put_runs(json, entry->checks[i].name, entry->checks[i].runs);
+        put_runs(json, entry->checks[i].name, &entry->checks[i].runs);
     }
     sim_json_close_object(json);
     sim_json_close_object(json);
@@ -337,7 +379,7 @@ bool baseline_write(struct baseline *baseline)
     }
     sim_json_close_list(json);
     json_put_strings(json, "broken_rules", &baseline->broken_rules);
-    put_runs(json, "runs", baseline->runs);
+    put_runs(json, "runs", &baseline->runs);
     sim_json_close_object(json);
 
     bool good =

@@ -1,0 +1,1 @@
+tools_units += files('test_grouping.c')

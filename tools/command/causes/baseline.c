@@ -1,0 +1,306 @@
+/* Decides which findings a baseline accepts. */
+#include "tools/command/causes/baseline.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/numbers.h"
+#include "sim/check/survivable.h"
+#include "tools/command/program/program.h"
+#include "tools/command/statistics/rates.h"
+
+/* A rate has risen if it is less likely than this. A baseline with 20 rates
+ * then fails fewer than one test in 500 by chance. */
+#define MIN_CHANCE 1e-4
+
+/* The budget changes the mix of scenarios in a topic, and so its rates. Without
+ * this margin on the odds, a long test would take that for a rise. */
+#define TOLERATED_ODDS_RATIO 1.25
+
+/* The check of a program's crash has a line number, which must not count. */
+static const char *check_of(const struct finding *finding)
+{
+    return finding->id.is_crash ? PROGRAM_CRASHED
+                                : failure_check_name(&finding->id);
+}
+
+static const struct baseline_check *
+find_check(const struct baseline_entry *entry, const char *name)
+{
+    for (size_t i = 0; i < entry->n_checks; i++) {
+        if (strcmp(entry->checks[i].name, name) == 0) {
+            return &entry->checks[i];
+        }
+    }
+    return NULL;
+}
+
+/* Returns whether the check is only the breach of the entry's rule. */
+static bool is_harmless(const struct baseline_entry *entry,
+                        const struct baseline_check *check)
+{
+    return strcmp(check->name, entry->identity.parts[IDENTITY_RULE]) == 0;
+}
+
+/* --- a single finding ----------------------------------------------------- */
+
+static enum finding_standing standing_of(const struct baseline *baseline,
+                                         const struct finding *finding)
+{
+    if (baseline_find(baseline, &finding->identity) == NULL) {
+        return STANDING_NEW;
+    }
+    for (size_t i = 0; i < finding->broken_rules.count; i++) {
+        if (!strvec_has(&baseline->broken_rules,
+                        finding->broken_rules.items[i])) {
+            return STANDING_NEW_RULE;
+        }
+    }
+    if (finding->result == TEST_DEVIATES) {
+        return STANDING_KNOWN;
+    }
+
+    enum finding_standing standing = STANDING_NEW_HARM;
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        const struct baseline_entry *entry = &baseline->entries[i];
+        if (!identity_fits(&finding->identity, &entry->identity)) {
+            continue;
+        }
+        if (find_check(entry, check_of(finding)) != NULL) {
+            return STANDING_KNOWN;
+        }
+        if (entry->n_checks != 1 || !is_harmless(entry, entry->checks)) {
+            standing = STANDING_OTHER_CHECK;
+        }
+    }
+    return standing;
+}
+
+static void set_standing(struct finding *finding,
+                         enum finding_standing standing)
+{
+    finding->standing = standing;
+    finding->is_allowed = finding_is_known(finding);
+}
+
+void baseline_consult(const struct baseline *baseline, struct finding *finding)
+{
+    const struct failed_run *run = &finding->example.run;
+    if (baseline->path == NULL || finding->is_allowed) {
+        return;
+    }
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        strvec_add(&finding->broken_rules, "%s", run->rule_violations[i].rule);
+    }
+    strvec_sort(&finding->broken_rules);
+    set_standing(finding, baseline->updates ? STANDING_KNOWN
+                                            : standing_of(baseline, finding));
+}
+
+/* --- rates ---------------------------------------------------------------- */
+
+/* Only a few runs of a finding are traced to their functions. So a rate is that
+ * of all identities that differ in nothing else. */
+static struct rates_stratum count_alike(const struct baseline *baseline,
+                                        const struct findings *findings,
+                                        const struct finding *finding,
+                                        const struct topic_list *topics,
+                                        uint32_t topic)
+{
+    const char *name = topics->items[topic].name.text;
+    struct rates_stratum rates = {.old_runs =
+                                      baseline_runs_of(&baseline->runs, name),
+                                  .new_runs = topics->items[topic].runs};
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        const struct baseline_entry *entry = &baseline->entries[i];
+        const struct baseline_check *check =
+            find_check(entry, check_of(finding));
+        if (check != NULL &&
+            identity_is_alike(&entry->identity, &finding->identity)) {
+            rates.old_hits += baseline_runs_of(&check->runs, name);
+        }
+    }
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *other = &findings->items[i];
+        if (identity_is_alike(&other->identity, &finding->identity) &&
+            strcmp(check_of(other), check_of(finding)) == 0) {
+            rates.new_hits += other->runs[topic];
+        }
+    }
+
+    rates.old_hits = sim_min(rates.old_hits, rates.old_runs);
+    rates.new_hits = sim_min(rates.new_hits, rates.new_runs);
+    return rates;
+}
+
+static bool occurs(const struct findings *findings,
+                   const struct baseline_entry *entry)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        if (identity_fits(&findings->items[i].identity, &entry->identity)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Counts the baseline's runs of a topic that ended at a cause which no longer
+ * occurs. After that fix, each of them goes on. */
+static uint64_t count_freed(const struct baseline *baseline,
+                            const struct findings *findings, const char *topic)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        const struct baseline_entry *entry = &baseline->entries[i];
+        for (size_t k = 0; k < entry->n_checks && !occurs(findings, entry);
+             k++) {
+            const struct baseline_check *check = &entry->checks[k];
+            if (!is_harmless(entry, check) &&
+                sim_survivable_mask(sim_check_named(check->name)) == 0) {
+                runs += baseline_runs_of(&check->runs, topic);
+            }
+        }
+    }
+    return runs;
+}
+
+/* Freed runs may all go on to a cause that is known by its place in the source.
+ * An ambiguous one may stand for a new defect, so it only gets its share. */
+static struct rates_stratum after_fixes(struct rates_stratum rates,
+                                        uint64_t freed, bool is_ambiguous)
+{
+    freed = sim_min(freed, rates.old_runs - rates.old_hits);
+    if (is_ambiguous) {
+        rates.old_runs -= freed;
+    } else {
+        rates.old_hits += freed;
+    }
+    return rates;
+}
+
+bool baseline_has_risen(const struct rates_stratum *strata, size_t count)
+{
+    return rates_chance_of_rise(strata, count, TOLERATED_ODDS_RATIO) <
+           MIN_CHANCE;
+}
+
+static void judge_rate(const struct baseline *baseline,
+                       const struct findings *findings,
+                       const struct topic_list *topics, struct finding *finding)
+{
+    bool is_ambiguous = identity_is_ambiguous(
+        &baseline_find(baseline, &finding->identity)->identity);
+    struct rates_stratum *strata = sim_calloc(topics->count, sizeof *strata);
+    struct rates_stratum total = {0};
+    bool lacks_rate = false;
+    for (uint32_t topic = 0; topic < topics->count; topic++) {
+        if (topics->items[topic].has_rate) {
+            strata[topic] =
+                count_alike(baseline, findings, finding, topics, topic);
+            lacks_rate |=
+                strata[topic].old_runs == 0 && finding->runs[topic] > 0;
+        }
+        total.old_hits += strata[topic].old_hits;
+        total.old_runs += strata[topic].old_runs;
+        total.new_hits += strata[topic].new_hits;
+        total.new_runs += strata[topic].new_runs;
+    }
+    finding->rates = total;
+
+    /* A cause that ends every run hides the others, and shows no fix. */
+    for (uint32_t topic = 0;
+         topic < topics->count && total.new_hits < total.new_runs; topic++) {
+        strata[topic] = after_fixes(
+            strata[topic],
+            count_freed(baseline, findings, topics->items[topic].name.text),
+            is_ambiguous);
+    }
+    if (baseline_has_risen(strata, topics->count)) {
+        set_standing(finding, STANDING_RISEN);
+    } else if (lacks_rate && is_ambiguous) {
+        set_standing(finding, STANDING_NO_RATE);
+    }
+    free(strata);
+}
+
+/* --- all findings --------------------------------------------------------- */
+
+void baseline_judge(const struct baseline *baseline, struct findings *findings,
+                    const struct topic_list *topics, bool is_whole)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        struct finding *finding = &findings->items[i];
+        if (finding->standing != STANDING_NONE) {
+            set_standing(finding, standing_of(baseline, finding));
+        }
+        if (finding_is_known(finding)) {
+            judge_rate(baseline, findings, topics, finding);
+        }
+    }
+
+    for (size_t i = 0; i < baseline->n_entries && is_whole; i++) {
+        const struct baseline_entry *entry = &baseline->entries[i];
+        if (!occurs(findings, entry)) {
+            char *headline = sim_strdup(entry->headline);
+            terminal_make_plain(headline, TERMINAL_ONE_LINE);
+            strvec_take(&findings->absent_causes, headline);
+        }
+    }
+    findings_sort(findings);
+}
+
+static void add_rule(struct baseline *baseline, const char *rule)
+{
+    if (rule[0] != '\0' && !strvec_has(&baseline->broken_rules, rule)) {
+        strvec_add(&baseline->broken_rules, "%s", rule);
+    }
+}
+
+static void begin_count(struct baseline *baseline,
+                        const struct topic_runs *topic)
+{
+    baseline_set_runs(&baseline->runs, topic->name.text, topic->runs);
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        struct baseline_entry *entry = &baseline->entries[i];
+        for (size_t k = 0; k < entry->n_checks; k++) {
+            baseline_set_runs(&entry->checks[k].runs, topic->name.text, 0);
+        }
+    }
+}
+
+void baseline_recount(struct baseline *baseline,
+                      const struct findings *findings,
+                      const struct topic_list *topics)
+{
+    for (uint32_t topic = 0; topic < topics->count; topic++) {
+        if (topics->items[topic].runs > 0) {
+            begin_count(baseline, &topics->items[topic]);
+        }
+    }
+
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        add_rule(baseline, finding->id.rule);
+        for (size_t k = 0; k < finding->broken_rules.count; k++) {
+            add_rule(baseline, finding->broken_rules.items[k]);
+        }
+        if (finding->standing == STANDING_NONE) {
+            continue;
+        }
+
+        struct baseline_entry *entry =
+            baseline_find(baseline, &finding->identity);
+        assert(entry != NULL);
+        struct baseline_runs *runs =
+            &baseline_add_check(entry, check_of(finding))->runs;
+        for (uint32_t topic = 0; topic < topics->count; topic++) {
+            const char *name = topics->items[topic].name.text;
+            uint64_t hits = baseline_runs_of(runs, name) + finding->runs[topic];
+            baseline_set_runs(
+                runs, name,
+                sim_min(hits, baseline_runs_of(&baseline->runs, name)));
+        }
+    }
+}

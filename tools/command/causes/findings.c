@@ -1,0 +1,350 @@
+#include "tools/command/causes/findings.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+/* A finding keeps its first few runs as samples. After those, it keeps only the
+ * 8th, the 16th and so on, so that tracing them costs little in a long test. */
+#define FIRST_SAMPLES 4u
+
+const struct test_label test_labels[TEST_RESULTS] = {
+    [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
+    [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
+    [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
+    [TEST_KNOWN] = {"known", "known", TERMINAL_CAUTION},
+    [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
+    [TEST_UNDECIDED] = {"undecided", "undecided", TERMINAL_CAUTION},
+    [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
+    [TEST_DISOBEYS] = {"disobeys", "DISOBEYS", TERMINAL_BAD},
+    [TEST_STALLS] = {"stalls", "STALLS", TERMINAL_BAD},
+    [TEST_UNSAFE] = {"unsafe", "UNSAFE", TERMINAL_BAD},
+};
+
+/* --- one finding ---------------------------------------------------------- */
+
+enum test_result test_result_of(const struct failure *failure)
+{
+    if (failure->type == FAILURE_STEP_LIMIT) {
+        return TEST_UNDECIDED;
+    }
+    if (failure->type != FAILURE_VIOLATION) {
+        return failure->rule[0] != '\0' ? TEST_DEVIATES : TEST_BROKEN;
+    }
+    if (strcmp(failure->what, sim_property_name(SIM_PROGRESS)) == 0) {
+        return TEST_STALLS;
+    }
+    return strcmp(failure->what, "settings_obeyed") == 0 ? TEST_DISOBEYS
+                                                         : TEST_UNSAFE;
+}
+
+bool finding_is_known(const struct finding *finding)
+{
+    return finding->standing == STANDING_KNOWN ||
+           finding->standing == STANDING_OTHER_CHECK;
+}
+
+enum test_result finding_shown_result(const struct finding *finding)
+{
+    if (finding_is_known(finding)) {
+        return TEST_KNOWN;
+    }
+    return finding->is_allowed ? TEST_ALLOWED : finding->result;
+}
+
+static char *sentence_of(const struct failed_run *failure)
+{
+    enum failure_type type = failure->id.type;
+    if (type == FAILURE_VIOLATION) {
+        return sim_strdup(failure->detail);
+    }
+    if (type == FAILURE_EXPECTATION) {
+        return sim_format("No property was violated, but %s.", failure->unmet);
+    }
+    if (failure_is_hang(&failure->id) && !failure_is_slow_run(&failure->id)) {
+        return sim_format(
+            "The node hangs, or needs a higher RAFTSIM_STEP_SECONDS: %s.",
+            failure->problem);
+    }
+    if (failure_is_hang(&failure->id) && failure->headline[0] != '\0') {
+        return sim_format(
+            "The nodes may flood each other with messages, which --trace "
+            "shows, or need a longer --max-wall-time: %s.",
+            failure->problem);
+    }
+    if (failure_is_hang(&failure->id)) {
+        return sim_format(
+            "The node hangs, or needs a longer --max-wall-time: %s.",
+            failure->problem);
+    }
+    if (type == FAILURE_DIED) {
+        return sim_format("The node died: %s.", failure->problem);
+    }
+    if (type == FAILURE_CONTRACT && failure->headline[0] != '\0') {
+        return sim_format("On %s.", failure->problem);
+    }
+    return sim_format("The %s %s.",
+                      type == FAILURE_CONTRACT ? "node" : "run is",
+                      failure->problem);
+}
+
+struct finding finding_of_run(const struct failed_run *run,
+                              const char *scenario, uint32_t topic,
+                              uint32_t n_topics)
+{
+    assert(topic < n_topics);
+    const struct failure *id = &run->id;
+    struct finding finding = {
+        .id = *id,
+        .result = test_result_of(id),
+        .runs = sim_calloc(n_topics, sizeof *finding.runs),
+        .n_topics = n_topics,
+        .example = {.run = failed_run_copy(run),
+                    .diagnosis = failed_run_diagnosis(run),
+                    .topic = topic,
+                    .scenario = sim_strdup(scenario),
+                    .text = sentence_of(run),
+                    .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL},
+        .follow_up.is_over = true,
+        .identity = identity_of(run)};
+    finding.runs[topic] = 1;
+
+    if (id->type == FAILURE_NOT_REPEATABLE) { /* Its violation may be chance. */
+        failed_run_set(&finding.example.run.headline,
+                       sim_strdup("Two runs with the same seed differ"));
+    }
+    if (finding.result == TEST_UNDECIDED) {
+        failed_run_set(&finding.example.run.headline,
+                       sim_strdup("A flood of messages stopped a run"));
+    }
+    if (finding.result == TEST_UNSAFE && run->n_rule_violations > 0) {
+        memcpy(finding.first_rule, run->rule_violations[0].rule,
+               sizeof finding.first_rule);
+    }
+    return finding;
+}
+
+bool finding_ends_runs(const struct finding *finding)
+{
+    return finding->result != TEST_DEVIATES &&
+           !finding->example.run.is_survived;
+}
+
+uint64_t finding_runs(const struct finding *finding)
+{
+    uint64_t runs = 0;
+    for (uint32_t topic = 0; topic < finding->n_topics; topic++) {
+        runs += finding->runs[topic];
+    }
+    return runs;
+}
+
+const char *finding_title(const struct finding *cause)
+{
+    const struct finding_example *example = &cause->example;
+    if (finding_shown_result(cause) == TEST_ALLOWED) {
+        return failure_check_name(&cause->id);
+    }
+    if (example->diagnosis.led_there && example->diagnosis.headline != NULL) {
+        return example->diagnosis.headline;
+    }
+    return example->run.headline[0] != '\0' ? example->run.headline
+                                            : failure_check_name(&cause->id);
+}
+
+bool finding_is_same_harm(const struct finding *a, const struct finding *b)
+{
+    return failure_equal(&a->id, &b->id) &&
+           a->example.run.stall == b->example.run.stall;
+}
+
+void finding_example_free(struct finding_example *example)
+{
+    free(example->scenario);
+    failed_run_free(&example->run);
+    free(example->text);
+    free(example->faults);
+    free(example->rule);
+    diagnosis_clear(&example->diagnosis);
+    free(example->shrunk);
+    free(example->page);
+}
+
+static void free_finding(struct finding *finding)
+{
+    for (size_t i = 0; i < finding->n_samples; i++) {
+        finding_example_free(&finding->samples[i]);
+    }
+    free(finding->samples);
+    free(finding->runs);
+    free(finding->follow_up.harm);
+    strvec_free(&finding->broken_rules);
+    finding_example_free(&finding->example);
+}
+
+/* --- a list --------------------------------------------------------------- */
+
+static int compare_numbers(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+static int compare_examples(const struct finding_example *a,
+                            const struct finding_example *b)
+{
+    if (a->topic != b->topic) {
+        return compare_numbers(a->topic, b->topic);
+    }
+    if (a->position != b->position) {
+        return compare_numbers(a->position, b->position);
+    }
+    if (a->run.steps != b->run.steps) {
+        return compare_numbers(a->run.steps, b->run.steps);
+    }
+    if (a->run.seed != b->run.seed) {
+        return compare_numbers(a->run.seed, b->run.seed);
+    }
+    return compare_numbers(a->run.continue_after, b->run.continue_after);
+}
+
+/* Compares the first broken rules too, because two defects can fail alike. */
+static bool is_same_finding(const struct finding *a, const struct finding *b)
+{
+    return finding_is_same_harm(a, b) &&
+           strcmp(a->first_rule, b->first_rule) == 0 &&
+           (identity_fits(&a->identity, &b->identity) ||
+            identity_fits(&b->identity, &a->identity)) &&
+           strvec_equal(&a->broken_rules, &b->broken_rules);
+}
+
+/* Adds up two shards' attacks on one broken rule. */
+static void join_follow_ups(struct test_follow_up *follow_up,
+                            struct test_follow_up *other)
+{
+    field_rows_merge(test_follow_up_fields, follow_up, other);
+    if (other->harm != NULL &&
+        (follow_up->harm == NULL || strcmp(other->harm, follow_up->harm) < 0)) {
+        failed_run_set(&follow_up->harm, sim_strdup(other->harm));
+    }
+}
+
+static bool handles_same_message(const struct finding_example *a,
+                                 const struct finding_example *b)
+{
+    const char *first = a->diagnosis.message;
+    const char *second = b->diagnosis.message;
+    return first == NULL || second == NULL ? first == second
+                                           : strcmp(first, second) == 0;
+}
+
+/* Returns whether to keep the finding's latest run, `run`, as a sample. Another
+ * kind of message is likely to have been handled by another function. */
+static bool wants_sample(const struct finding *finding,
+                         const struct finding_example *run)
+{
+    if (finding->standing == STANDING_NONE || finding->is_traced) {
+        return false;
+    }
+    bool is_new = !handles_same_message(run, &finding->example);
+    for (size_t i = 0; i < finding->n_samples && is_new; i++) {
+        is_new = !handles_same_message(run, &finding->samples[i]);
+    }
+    uint64_t runs = finding_runs(finding);
+    return is_new || runs <= FIRST_SAMPLES || (runs & (runs - 1)) == 0;
+}
+
+static void join(struct finding *there, struct finding *finding)
+{
+    assert(there->n_topics == finding->n_topics);
+    for (uint32_t topic = 0; topic < there->n_topics; topic++) {
+        there->runs[topic] += finding->runs[topic];
+    }
+    join_follow_ups(&there->follow_up, &finding->follow_up);
+    if (identity_fits(&there->identity, &finding->identity)) {
+        there->identity = finding->identity;
+    }
+
+    struct finding_example other = finding->example;
+    if (compare_examples(&other, &there->example) < 0) {
+        other = there->example;
+        there->example = finding->example;
+    }
+    finding->example = other;
+    if (wants_sample(there, &other)) {
+        SIM_PUSH(there->samples, there->n_samples, there->samples_capacity,
+                 other);
+        finding->example = (struct finding_example){.scenario = NULL};
+    }
+    free_finding(finding);
+}
+
+void findings_add(struct findings *findings, struct finding finding)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        if (is_same_finding(&findings->items[i], &finding)) {
+            join(&findings->items[i], &finding);
+            return;
+        }
+    }
+    SIM_PUSH(findings->items, findings->count, findings->capacity, finding);
+}
+
+void findings_merge(struct findings *findings, struct findings *other)
+{
+    for (size_t i = 0; i < other->count; i++) {
+        findings_add(findings, other->items[i]);
+    }
+    other->count = 0;
+    findings_sort(findings);
+}
+
+/* Orders findings. No two of them have the same example. */
+static int compare_findings(const void *first, const void *second)
+{
+    const struct finding *a = first;
+    const struct finding *b = second;
+    if (a->is_allowed != b->is_allowed) {
+        return compare_numbers(a->is_allowed, b->is_allowed);
+    }
+    if (a->result != b->result) {
+        return compare_numbers(b->result, a->result);
+    }
+    return compare_examples(&a->example, &b->example);
+}
+
+void findings_sort(struct findings *findings)
+{
+    sim_sort(findings->items, findings->count, sizeof *findings->items,
+             compare_findings);
+    findings_group(findings);
+}
+
+bool findings_is_cause(const struct findings *findings,
+                       const struct finding *finding)
+{
+    return &findings->items[finding->cause] == finding;
+}
+
+uint64_t findings_known_runs(const struct findings *findings, uint32_t topic)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        if (finding_is_known(finding) && finding_ends_runs(finding)) {
+            runs += finding->runs[topic];
+        }
+    }
+    return runs;
+}
+
+void findings_clear(struct findings *findings)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        free_finding(&findings->items[i]);
+    }
+    free(findings->items);
+    strvec_free(&findings->absent_causes);
+    *findings = (struct findings){.items = NULL};
+}

@@ -1,0 +1,198 @@
+/* The failed runs of a test or a sweep. Runs that failed in the same way are
+ * one finding, and findings with the same identity have the same cause. Runs
+ * are counted by topic, which is a group of a test's scenarios, or one scenario
+ * of a sweep. The findings do not depend on the order in which runs are added.
+ */
+#ifndef TOOLS_CAUSES_FINDINGS_H
+#define TOOLS_CAUSES_FINDINGS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/identity.h"
+#include "tools/command/report/field_rows.h"
+#include "tools/command/statistics/rates.h"
+
+/* The results are ordered from harmless to worst. */
+enum test_result {
+    TEST_NOT_TESTED,
+    TEST_PASSED,
+    TEST_ALLOWED,  /* --allow waives all findings of the topic. */
+    TEST_KNOWN,    /* The baseline accepts those that are not waived. */
+    TEST_DEVIATES, /* A rule was broken, and no harm followed. */
+    /* A flood of messages ended a run, and is not proved to be a stall. */
+    TEST_UNDECIDED,
+    /* The node died, hung or misused its interface, or a run did not repeat. */
+    TEST_BROKEN,
+    TEST_DISOBEYS, /* The node ignored a setting, such as pre-vote. */
+    TEST_STALLS,   /* The cluster made no progress. */
+    TEST_UNSAFE,   /* A safety property was violated. */
+    TEST_RESULTS,  /* The number of results. */
+};
+
+/* Each result has a `name` in JSON, and a `word` in `style` on the screen. */
+extern const struct test_label {
+    const char *name, *word;
+    enum terminal_style style;
+} test_labels[TEST_RESULTS];
+
+/* How far a failure was made smaller, in steps (inputs to nodes) of its run. */
+struct test_shrinking {
+    uint64_t steps_before, steps; /* Before and after; 0 without a result. */
+    bool is_out_of_time; /* Whether a limit or an interrupt cut it short. */
+};
+
+/* An example is the run that stands for a finding: the shortest one of the
+ * easiest scenario. It owns its texts, which are NULL if they are unknown. */
+struct finding_example {
+    struct failed_run run; /* Its seed, its failure and its saved file. */
+    uint32_t topic;        /* Index of the topic of its run. */
+    uint64_t position; /* Its scenario's index in the plan; lower is easier. */
+    char *scenario;    /* Name of its scenario. */
+    char *text;        /* Sentence that says what failed. */
+    char *faults;      /* Line that names the faults of a composed run. */
+    char *rule;        /* Broken rule that led to the failure. */
+    char *shrunk, *page; /* Paths of the shrunk scenario and its web page. */
+    struct diagnosis diagnosis; /* The Raft's mistake, and its source lines. */
+    struct test_shrinking shrinking;
+    const char *file;       /* Borrowed path, if a changed scenario was run. */
+    bool is_on_new_cluster; /* Whether it is an attack that starts afresh. */
+};
+
+/* A follow-up is the series of attacks on one deviation. */
+struct test_follow_up {
+    uint64_t runs; /* Attacks made so far. */
+    bool is_over;  /* Whether all attacks were made, or one did harm. */
+    char *harm;    /* Owned name of the check that an attack failed, or NULL. */
+};
+
+/* What a baseline says of a finding. */
+enum finding_standing {
+    STANDING_NONE,        /* There is no baseline, or it is not asked. */
+    STANDING_KNOWN,       /* It is accepted. */
+    STANDING_OTHER_CHECK, /* It is accepted, but its entry lacks this check. */
+    STANDING_NEW,         /* Its cause has no entry. */
+    STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
+    STANDING_NEW_HARM,    /* Its cause was a harmless breach before. */
+    STANDING_RISEN,       /* Its rate has risen beyond chance. */
+    STANDING_NO_RATE,     /* It is ambiguous, and has no rate to compare. */
+};
+
+/* All runs that failed in the same way. */
+struct finding {
+    struct failure id; /* What failed; it identifies the finding. */
+    /* For TEST_UNSAFE, the first rule of Raft that its runs broke; or "". */
+    char first_rule[FAILURE_WHAT_SIZE];
+    enum test_result result;
+    bool is_allowed; /* Whether it is waived, or known. */
+    uint64_t *runs;  /* Its runs, by topic; owned. */
+    uint32_t n_topics;
+    struct finding_example example;
+    struct test_follow_up follow_up;
+    size_t cause; /* Index in the list of the first one with its defect. */
+    struct identity identity; /* With the function of its example, if known. */
+    bool is_traced;           /* Whether that function was looked for. */
+
+    /* The rest is zero unless a baseline is asked about it. */
+    struct strvec broken_rules; /* The rules that each run broke, sorted. */
+    /* A few more of its runs, which may have another guilty function. */
+    struct finding_example *samples;
+    size_t n_samples, samples_capacity;
+    enum finding_standing standing;
+    struct rates_stratum rates; /* Of its cause and check: then, and now. */
+};
+
+/* All zero is an empty list. */
+struct findings {
+    struct finding *items; /* The worst first, once sorted. */
+    size_t count, capacity;
+    struct strvec absent_causes; /* Headlines of known ones that no run had. */
+};
+
+/* The name of a topic, and the runs that were made of it. */
+struct topic_runs {
+    struct sim_phrase name;
+    uint64_t runs;
+    bool
+        has_rate; /* False for attacks, which repeat a few runs with changes. */
+};
+
+/* All topics of a test or a sweep, in the order of a finding's `runs`. */
+struct topic_list {
+    struct topic_runs *items; /* Owned. */
+    uint32_t count;
+};
+
+/* --- one finding ---------------------------------------------------------- */
+
+/* Classifies a failure, as TEST_UNSAFE or TEST_STALLS for example. */
+enum test_result test_result_of(const struct failure *failure);
+
+/* Returns the finding of one failed run of `topic`, one of `n_topics`. */
+struct finding finding_of_run(const struct failed_run *run,
+                              const char *scenario, uint32_t topic,
+                              uint32_t n_topics);
+
+/* Returns whether the baseline accepts the finding. */
+bool finding_is_known(const struct finding *finding);
+
+/* Returns the finding's result, or else TEST_ALLOWED or TEST_KNOWN. */
+enum test_result finding_shown_result(const struct finding *finding);
+
+/* Returns whether its runs ended there, and so tested nothing after it. */
+bool finding_ends_runs(const struct finding *finding);
+
+uint64_t finding_runs(const struct finding *finding);
+
+/* Returns a cause's title: the Raft's mistake if known, else the failure. */
+const char *finding_title(const struct finding *cause);
+
+/* Returns whether both failed the same check, with the same kind of stall. */
+bool finding_is_same_harm(const struct finding *a, const struct finding *b);
+
+void finding_example_free(struct finding_example *example);
+
+/* --- a list --------------------------------------------------------------- */
+
+/* Adds a finding, and takes ownership of it. Equal findings are joined. */
+void findings_add(struct findings *findings, struct finding finding);
+
+/* Moves all of `other` into `findings`, and sorts them. */
+void findings_merge(struct findings *findings, struct findings *other);
+
+/* Sorts the findings, worst first and accepted ones last, and groups them. */
+void findings_sort(struct findings *findings);
+
+/* Sets the `cause` of each finding. Call it again when their examples have been
+ * traced (grouping.c). */
+void findings_group(struct findings *findings);
+
+/* Returns whether the finding is the first with its cause (defect). */
+bool findings_is_cause(const struct findings *findings,
+                       const struct finding *finding);
+
+/* Returns how many runs of a topic ended at a known cause. */
+uint64_t findings_known_runs(const struct findings *findings, uint32_t topic);
+
+void findings_clear(struct findings *findings);
+
+/* --- in reports (json.c) -------------------------------------------------- */
+
+/* The output of `shrink --json` also has the keys of test_shrinking_fields. */
+extern const struct field test_shrinking_fields[], test_follow_up_fields[];
+
+/* Writes an item of a list. `fails` says whether it fails the command. */
+void finding_put(struct sim_json_writer *json, const struct finding *finding,
+                 const struct topic_list *topics, bool fails);
+
+/* Adds the findings of such a list, and sorts them. Returns false if one is
+ * damaged. A baseline has to judge them again. */
+bool findings_read(struct findings *findings, const cJSON *list,
+                   const struct topic_list *topics);
+
+#endif

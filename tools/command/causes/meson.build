@@ -1,0 +1,9 @@
+command_sources += files(
+  'baseline.c',
+  'baseline_file.c',
+  'findings.c',
+  'grouping.c',
+  'json.c',
+  'known.c',
+  'tracer.c',
+)
