@@ -94,7 +94,7 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
   Violated, but the run went on: durable_before_acknowledged.
   durable_before_acknowledged.vote_not_durable: failed, and the run went on
   $ refused raftsim run calm.json --continue-after $leaders
-  raftsim: --continue-after 'election_safety.second_leader_in_term': not a check that a run can go on after; 'raftsim help scenario continue_after' lists them
+  raftsim: --continue-after 'election_safety.second_leader_in_term': not a check that a run can go on after; 'raftsim help schema' lists them under "continue_after"
 
 ## A sweep takes a baseline too, also in shards (all)
 

@@ -12,7 +12,8 @@ static const struct finding *easiest_of(const struct findings *findings,
     const struct identity *identity = &finding->identity;
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *other = &findings->items[i];
-        if (identity_compare(&other->identity, identity) == 0 &&
+        if (other->standing != STANDING_NONE &&
+            identity_compare(&other->identity, identity) == 0 &&
             other->example.topic < finding->example.topic) {
             finding = other;
         }

@@ -146,8 +146,8 @@ static bool may_find_function(const struct tracer *tracer,
     return finding->standing != STANDING_NONE && has_source(tracer) &&
            needs_diagnosis(tracer, finding) &&
            identity->parts[IDENTITY_CRASH][0] == '\0' &&
-           (program_is_type(tracer->type) || finding->result == TEST_DEVIATES ||
-            finding->example.diagnosis.led_there);
+           (identity->parts[IDENTITY_RULE][0] != '\0' ||
+            (program_is_type(tracer->type) && finding->result == TEST_STALLS));
 }
 
 /* A deviation is itself the broken rule, so it needs no path to any harm. */

@@ -134,8 +134,10 @@ static void identify_violation(struct identity *identity,
 {
     const struct diagnosis_location *guilty =
         diagnosis_guilty_location(diagnosis);
-    /* Without lines, a library cannot be told from its adapter's helpers. */
-    if (guilty != NULL && guilty->frames->line > 0) {
+    /* A statement that broke no rule is only where the harm has shown, and that
+     * varies. Without lines, a library cannot be told from its adapter. */
+    bool is_harm = diagnosis->led_there && diagnosis->rule == NULL;
+    if (guilty != NULL && guilty->frames->line > 0 && !is_harm) {
         set_part(identity, IDENTITY_FUNCTION, guilty->frames->function);
     }
     if (diagnosis->led_there && diagnosis->rule != NULL) {

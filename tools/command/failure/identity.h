@@ -7,6 +7,8 @@
  *   stall, exchange, function    The cluster was stuck in this way.
  *   check, exchange, function    Only the symptom is known.
  *
+ * In the last two forms, the function is that of a stuck thread.
+ *
  * A part that is not known is "". Finding the guilty function takes several
  * more runs, so most identities lack it, except those of crashes. Users commit
  * identities in their baselines, so a change to what a part holds needs a new

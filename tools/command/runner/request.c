@@ -161,7 +161,7 @@ static bool read_continue_after(const struct option_row *row, const char *text,
     return check != 0 ||
            options_refuse(row->name, text,
                           "not a check that a run can go on after; 'raftsim "
-                          "help scenario continue_after' lists them");
+                          "help schema' lists them under \"continue_after\"");
 }
 
 static void write_continue_after(const void *field, struct strvec *values)

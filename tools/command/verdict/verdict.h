@@ -131,7 +131,7 @@ const struct finding *test_cause_of(const struct test_verdict *verdict,
 static inline bool test_is_cause(const struct test_verdict *verdict,
                                  const struct finding *finding)
 {
-    return test_cause_of(verdict, finding) == finding;
+    return findings_is_cause(&verdict->findings, finding);
 }
 
 /* Returns how many of the finding's runs count against a topic. A check in a

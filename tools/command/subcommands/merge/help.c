@@ -19,6 +19,9 @@ static const struct help_line description[] = {
     {NULL,
      "The reports of the shards of 'raftsim test' are joined to one verdict, "
      "with the exit codes of that command. Give each shard once."},
+    {NULL,
+     "If the shards of a test or a sweep had --baseline, give it here too. "
+     "It is then compared with the rates of all runs, and can be updated."},
     {NULL, NULL},
 };
 

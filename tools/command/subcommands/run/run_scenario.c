@@ -328,7 +328,8 @@ static enum exit_code run_once(struct run *run, const char *path,
     struct sim_samples samples = {.commits = 0};
     simulation->seed = seed;
     run->runner.remarks = &remarks;
-    run->runner.is_brief = run_is_brief(run) && !run->request.guided;
+    run->runner.is_brief =
+        run_is_brief(run) && !run->request.guided && !run->request.diagnose;
     run->runner.trace = run->trace;
     run->runner.finds_blame = finds_blame_at_once(run);
     if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {

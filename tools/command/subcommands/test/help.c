@@ -49,13 +49,14 @@ static const struct help_line description[] = {
      "keeps the runs out. With --json, \"lines_ran\" and \"lines_with_code\" "
      "have the counts, and \"lines\" has the lines of each file as in 'raftsim "
      "help protocol'."},
-    {NULL, "A failure does not end the test. Failures are grouped by cause: "
-           "the statement of the Raft's source that led there, or else the "
-           "broken rule, or else the check that failed. In a long search, the "
-           "first failure is printed at once, on standard error. After the "
-           "search, each cause is saved and printed, and then shrunk. The "
-           "worst one comes last: its sentence, that statement if it is known "
-           "('raftsim help explain'), and the command to type next."},
+    {NULL,
+     "A failure does not end the test. Failures are grouped by cause: "
+     "the crash, or the broken rule with the guilty function, or the "
+     "kind of stall, or else the check that failed. In a long search, the "
+     "first failure is printed at once, on standard error. After the "
+     "search, each cause is saved and printed, and then shrunk. The "
+     "worst one comes last: its sentence, its guilty statement if it is known "
+     "('raftsim help explain'), and the command to type next."},
     {NULL, "Every failure is explained, even after the time is up. Shrinking "
            "takes up to 30 seconds for each cause, or up to ten minutes with "
            "--runs. On a terminal, a bar shows its progress."},
@@ -64,7 +65,8 @@ static const struct help_line description[] = {
      "can confirm a fix: up to 150 other seeds of its scenario run, until 5 "
      "have failed. That takes up to 15 seconds for each, or with --time half "
      "of what is left. With --runs, only the failure shown for each cause gets "
-     "one. With that or --no-shrink, it takes no more runs than the test made. "
+     "one, from no more runs than the test made. With --no-shrink, all rates "
+     "together take at most a twentieth of those runs. "
      "A node with an undeclared timeout of its own gets none."},
     {NULL, NULL},
 };
