@@ -122,6 +122,13 @@ Without a baseline, the run ends at the breach, unless it is told to go on.
   0 of 100 runs
   [1]
 
+One missed expectation does not cover for another.
+
+  $ expects() { echo "{\"nodes\": 3, \"duration\": \"1s\", \"expect\": {$1}}" >s.json; raftsim sweep s.json --seeds 1..2 -q --baseline e.json $2 >out 2>&1; }
+  $ expects '"commits_at_least": 99999' --update-baseline; expects '"commits_at_least": 99999'
+  $ expects '"commits_at_least": 99999, "snapshots_at_least": 99999'
+  [1]
+
 A test's update keeps the sweep's rates.
 
   $ toy "$(abort_in 3)"; check --update-baseline >out; edit b.json "print(b['runs']['churn.json'], b['runs']['churn'])"

@@ -81,7 +81,7 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
 
 ## The test measures the rate, with --runs in no more runs than it made (all)
 
-  $ FAILS=1 raftsim test --node ./picky --runs 8 --no-shrink -j 2 -f all >/dev/null 2>&1
+  $ FAILS=1 raftsim test --node ./picky --runs 8 -j 2 -f all >/dev/null 2>&1
   [3]
   $ cat all/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+' | uniq
   "runs": 5, "failed": 5
@@ -89,6 +89,14 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   [3]
   $ cat few/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+'
   "runs": 4, "failed": 4
+
+With --no-shrink, a test that short has no runs to spare for it.
+
+  $ FAILS=1 raftsim test --node ./picky --runs 8 --no-shrink -f quick >/dev/null 2>&1
+  [3]
+  $ cat quick/*.json | grep -c '"failed": '
+  0
+  [1]
 
 ## A hang is the same finding whether or not the program prints its stack (all)
 

@@ -251,10 +251,11 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ causes() {
   >   python3 -c 'import json, sys
   > report = json.load(open("v.json"))
-  > at = lambda line: {"led_there": True, "statement": {"file": "a.py", "line": line, "text": "x"}}
+  > at = lambda line: {"led_there": True, "rule": "majority_commits",
+  >     "statement": {"file": "a.py", "line": line, "function": f"f{line}", "text": "x"}}
   > stall = lambda check, runs, headline="x": dict(what="progress", first_rule="",
   >     check="progress." + check, kind="progress." + check, topics={"churn": runs}, headline=headline)
-  > first = report["findings"][0]; del first["rule"], first["diagnosis"]
+  > first = report["findings"][0]; del first["rule"], first["diagnosis"], first["identity"]
   > report["findings"] = [first | changes for changes in eval(sys.argv[1])]
   > print(json.dumps(report, indent=2))' "$1" >more.json
   >   grep -o '^FAILED: [0-9]* cause' <(raftsim merge more.json)
@@ -305,8 +306,8 @@ Clients that wait because there is no leader show nothing new either. Those that
 
 Stalls in which the same kind of request keeps failing have one cause.
 
-  $ exchanges() { causes "[stall('no_takeover', 1) | {'stall': kind, 'diagnosis': {'clue': 'x', 'exchange': exchange}}
-  >   for kind, exchange in (('no_leader', '$1'), ('no_commit', '$2'))]"; }
+  $ exchanges() { causes "[stall(check, 1) | {'stall': 'no_commit', 'diagnosis': {'clue': 'x', 'exchange': exchange}}
+  >   for check, exchange in (('no_takeover', '$1'), ('slow_after_faults', '$2'))]"; }
   $ exchanges 'append_request rejected' 'append_request rejected'
   FAILED: 1 cause
   $ exchanges 'append_request rejected' 'vote_request rejected'

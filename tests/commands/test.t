@@ -273,6 +273,7 @@ The report's stall is repeated without its explanation, once as it is and once w
   [1]
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]
   > del stall["rule"], stall["diagnosis"]
+  > del stall["identity"]
   > report["findings"] = [stall, stall, dict(stall, headline="No leader was elected in time")]
   > print(json.dumps(report, separators=",:"))' >both.json
   $ raftsim merge -v both.json | pick -o '^\[.\] STALLS.*'

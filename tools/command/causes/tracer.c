@@ -49,7 +49,10 @@ static void add_rerun(struct reruns *reruns, struct finding_example *example,
 {
     struct plan_item item = item_of(reruns->tracer, example, folder);
     size_t count = reruns->plan.n_items;
-    item.request.diagnose = diagnoses;
+    /* A run that checks the rules has been recorded already. */
+    item.request.diagnose =
+        diagnoses &&
+        (item.request.rules || example->run.steps <= RUNNER_MAX_RECORDED_STEPS);
     SIM_PUSH(reruns->examples, count, reruns->examples_capacity, example);
     SIM_PUSH(reruns->items, reruns->plan.n_items, reruns->items_capacity, item);
 }

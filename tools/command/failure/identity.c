@@ -148,6 +148,8 @@ static void identify_violation(struct identity *identity,
     set_part(identity, IDENTITY_EXCHANGE, diagnosis->exchange);
     if (run->id.rule[0] != '\0') {
         set_part(identity, IDENTITY_RULE, run->id.rule);
+    } else if (run->id.type == FAILURE_EXPECTATION) {
+        set_part(identity, IDENTITY_CHECK, run->id.kind);
     } else if (run->stall != SIM_STALL_UNNAMED) {
         set_part(identity, IDENTITY_STALL, sim_stall_kind_name(run->stall));
     } else {
@@ -171,6 +173,10 @@ struct identity identity_of(const struct failed_run *run)
         identify_crash(&identity, id, diagnosis_first_location(&diagnosis));
     } else {
         identify_violation(&identity, run, &diagnosis);
+    }
+    /* A broken rule does not stand for other expectations that were missed. */
+    if (id->n_unmet > 1) {
+        set_part(&identity, IDENTITY_CHECK, id->kind);
     }
     diagnosis_clear(&diagnosis);
     return identity;

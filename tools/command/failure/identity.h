@@ -26,7 +26,7 @@ enum identity_part {
     IDENTITY_CRASH,     /* The error and its place, without line numbers. */
     IDENTITY_RULE,      /* Such as "one_vote". */
     IDENTITY_STALL,     /* Such as "no_leader". */
-    IDENTITY_CHECK,     /* The name that --allow takes. */
+    IDENTITY_CHECK,     /* Its name, or the expectations that were missed. */
     IDENTITY_EXCHANGE,  /* The request that keeps failing. */
     IDENTITY_FUNCTION,  /* The guilty function. */
     IDENTITY_STATEMENT, /* The source that crashed, with single spaces. */

@@ -115,19 +115,22 @@ static struct finding finding_of(const struct test *test,
 }
 
 /* Adds the failures that the run went on after. Returns false at one that is
- * not accepted, because what follows may only be its consequence. */
+ * not accepted, because what follows may only be its consequence. A shard keeps
+ * that too, for an update by `merge`. */
 static bool take_survived(struct test *test, const struct test_source *source,
                           const struct outcome *outcome, const char *faults)
 {
     bool is_accepted = true;
-    for (size_t i = 0; i < outcome->n_survived && is_accepted; i++) {
+    bool is_shard = test->budget.shards > 1;
+    for (size_t i = 0; i < outcome->n_survived && (is_accepted || is_shard);
+         i++) {
         struct finding finding =
             finding_of(test, source, &outcome->survived[i], faults);
-        is_accepted = finding.is_allowed;
+        is_accepted = is_accepted && finding.is_allowed;
         findings_add(&test->verdict.findings, finding);
     }
     test->progress.n_failed += is_accepted ? 0 : 1;
-    return is_accepted;
+    return is_accepted || is_shard;
 }
 
 /* Adds the failure that has ended a run, and returns whether it says nothing

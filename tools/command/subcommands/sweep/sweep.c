@@ -112,19 +112,27 @@ static bool add_finding(struct sweep *sweep, size_t item,
     return finding.is_allowed;
 }
 
-/* Returns the run's first failure that is not known, or NULL. */
+/* Returns the run's first failure that is not known, or NULL. The later ones
+ * may only follow from it, so just a shard counts them, for an update by
+ * `merge`. */
 static const struct failed_run *new_failure_of(struct sweep *sweep, size_t item,
                                                const struct outcome *outcome)
 {
-    for (size_t i = 0; i < outcome->n_survived; i++) {
-        if (!add_finding(sweep, item, &outcome->survived[i])) {
-            return &outcome->survived[i];
+    if (!sweep->report.has_baseline) {
+        return outcome->failure;
+    }
+    const struct failed_run *first = NULL;
+    bool is_shard = sweep->report.shards.count > 1;
+    for (size_t i = 0; i <= outcome->n_survived && (first == NULL || is_shard);
+         i++) {
+        const struct failed_run *failure =
+            i < outcome->n_survived ? &outcome->survived[i] : outcome->failure;
+        if (failure != NULL && !add_finding(sweep, item, failure) &&
+            first == NULL) {
+            first = failure;
         }
     }
-    return outcome->failure != NULL && sweep->report.has_baseline &&
-                   add_finding(sweep, item, outcome->failure)
-               ? NULL
-               : outcome->failure;
+    return first;
 }
 
 static void take_failure(struct sweeper *sweeper, size_t item,
