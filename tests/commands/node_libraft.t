@@ -50,3 +50,13 @@ With 0.22, node 3 has a snapshot due when one message brings it a change of memb
   > END
   $ raftsim run due.json --seed 2 --node libraft | pick -o '^AS EXPECTED'
   AS EXPECTED
+
+## The shipped baseline keeps the test of 0.15 green, although its runs go on after known breaches (all)
+
+  $ pkg-config --modversion raft | grep -q '^0\.15' || exit 80
+  $ slow
+  $ check() { raftsim test --node libraft --runs required --no-shrink -q --json r.json "$@" >out; }
+  $ check --baseline ../tools/ci/baselines/libraft-0.15.json; pick -o '^PASSED' <out
+  PASSED
+  $ python3 -c "import json; r = json.load(open('r.json')); print(0 < r['known_runs'] < r['runs'], any('continue_after' in f for f in r['findings']))"
+  True True
