@@ -28,6 +28,7 @@ static const struct exemption {
 } exemptions[] = {
     {"shrunk_with", "It tells where a file is from."},
     {"compose", "The command replaces such a file by a scenario."},
+    {"continue_after", "It is for a Raft with a known defect."},
     {"machine_version", "It is for the files of older versions."},
     {"workload.full_size", "It is for the few runs of `test` about size."},
     {"workload.stop_after", "It is for the few runs of `test` about size."},

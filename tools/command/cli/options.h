@@ -11,7 +11,7 @@
 
 #include "tools/command/cli/strvec.h"
 
-#define OPTIONS_MAX_ABBREVIATIONS 2u /* Limit on one row's `abbreviations`. */
+#define OPTIONS_MAX_ABBREVIATIONS 4u /* Limit on one row's `abbreviations`. */
 #define OPTIONS_MAX 48u              /* The most options of one command. */
 
 struct option_row;

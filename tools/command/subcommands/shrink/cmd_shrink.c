@@ -50,6 +50,7 @@ struct shrinker {
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct shrinker, request)},
     {.name = "control",
+     .abbreviations = {"c", "co", "con", "cont"},
      .value = "NODE|COMMAND",
      OPTION_FIELD(struct shrinker, control),
      .hint = HINT_NODE,

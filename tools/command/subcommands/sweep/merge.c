@@ -47,8 +47,8 @@ static uint64_t count_shared(const struct sweep_scenario *scenario,
 }
 
 /* Returns why the sweeps had different settings, or NULL. */
-static const char *misfit(const struct sweep_report *report,
-                          const struct sweep_report *other)
+static const char *mismatch(const struct sweep_report *report,
+                            const struct sweep_report *other)
 {
     const char *problem =
         field_rows_mismatch(sweep_limit_fields, report, other);
@@ -218,7 +218,7 @@ static void join_shards(struct sweep_report *report,
 enum exit_code sweep_report_merge(struct sweep_report *report,
                                   struct sweep_report *other, const char *path)
 {
-    const char *problem = misfit(report, other);
+    const char *problem = mismatch(report, other);
     if (!same_scenarios(report, other, path)) {
         return EXIT_BAD_INPUT;
     }
