@@ -59,7 +59,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
 my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
 
   $ for page in $(raftsim help --complete -- help '' | cut -f1); do raftsim help $page; done >all
-  $ cat ../tools/ci/* >>all
+  $ cat ../tools/ci/*.* >>all
   $ pick -o 'help [a-z-]+ > my_[a-z]+\.py' <all | sort -u
   help example > my_raft.py
   help example-node > my_node.py
