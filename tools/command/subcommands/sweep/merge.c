@@ -157,7 +157,10 @@ static bool contradict(const struct sweep_report *report,
 static void join_failures(struct sweep_scenario *scenario,
                           const struct sweep_scenario *other)
 {
-    size_t room = scenario->n_failures + other->n_failures, n = 0, i = 0, k = 0;
+    size_t room = scenario->n_failures + other->n_failures;
+    size_t n = 0;
+    size_t i = 0;
+    size_t k = 0;
     struct failed_run *all = sim_calloc(room + 1, sizeof *all);
     while (i < scenario->n_failures || k < other->n_failures) {
         struct failed_run *a =
@@ -186,7 +189,10 @@ static void join_failures(struct sweep_scenario *scenario,
 static void join_digests(struct sweep_scenario *scenario,
                          const struct sweep_scenario *other)
 {
-    size_t room = scenario->n_digests + other->n_digests, n = 0, i = 0, k = 0;
+    size_t room = scenario->n_digests + other->n_digests;
+    size_t n = 0;
+    size_t i = 0;
+    size_t k = 0;
     struct sweep_digest *all = sim_calloc(room + 1, sizeof *all);
     while (i < scenario->n_digests || k < other->n_digests) {
         const struct sweep_digest *a =
