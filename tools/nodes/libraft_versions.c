@@ -32,6 +32,10 @@ static void run_callback(struct raft_apply *req)
     case RAFT_COMMAND:
         req->cb(req, req->status, req->result);
         return;
+    case RAFT_BARRIER:
+        ((struct raft_barrier *)req)
+            ->cb((struct raft_barrier *)req, req->status);
+        return;
     case RAFT_CHANGE:
         ((struct raft_change *)req)->cb((struct raft_change *)req, req->status);
         return;
