@@ -43,6 +43,12 @@ is held against it. What it does wrong is.
   > unwrap | pick -o '1 of 2 voters; these are the members' | uniq
   1 of 2 voters; these are the members
 
+## What Go reserves does not count against the limit on memory (all)
+
+  $ needs_etcd
+  $ run first-election --max-memory 256MiB | grep -c 'AS EXPECTED'
+  1
+
 ## It does what was found in it (all)
 
 See scenarios/etcd/README.md.

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 /* --- the half in Go ------------------------------------------------------- */
@@ -61,6 +62,21 @@ static void *find(void *handle, const char *path, const char *name)
     return found;
 }
 
+/* Go's runtime and its threads reserve up to so much, and use little of it. */
+#define RESERVED_BYTES (UINT64_C(2) << 30)
+
+/* Leaves the address space that --max-memory allows to the nodes. */
+static void make_room_for_runtime(void)
+{
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY) {
+        limit.rlim_cur = limit.rlim_max - limit.rlim_cur > RESERVED_BYTES
+                             ? limit.rlim_cur + RESERVED_BYTES
+                             : limit.rlim_max;
+        setrlimit(RLIMIT_AS, &limit);
+    }
+}
+
 static void load(void)
 {
     Dl_info self;
@@ -73,6 +89,7 @@ static void load(void)
     if (library.process != 0) {
         copy(path, sizeof path);
     }
+    make_room_for_runtime();
     void *handle = dlopen(path, RTLD_NOW | RTLD_LOCAL);
     *(void **)&library.create = find(handle, path, "EtcdCreate");
     *(void **)&library.step = find(handle, path, "EtcdStep");
