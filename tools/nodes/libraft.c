@@ -21,6 +21,8 @@
 
 static void begin_step(struct libraft *self, uint64_t now_us)
 {
+    self->is_in_step = true;
+    libraft_version_clear_queue(self);
     raft_heap_set(&self->heap.functions);
     self->now_us = now_us;
     self->message_term = UINT64_MAX;
@@ -32,6 +34,18 @@ static void end_step(struct libraft *self, struct sim_outputs *outputs)
     libraft_io_settle(self);
     libraft_state_settle(self);
     sim_answers_end(&self->answers, outputs);
+    self->is_in_step = false;
+}
+
+/* To find the statement that makes a message, raftsim abandons a step in a fork
+ * and begins another. The library cannot go on then, but its queue tells. */
+static enum sim_node_status send_queue(struct libraft *self,
+                                       struct sim_outputs *outputs)
+{
+    sim_answers_begin(&self->answers);
+    libraft_version_send_queue(self);
+    sim_answers_end(&self->answers, outputs);
+    return SIM_NODE_OK;
 }
 
 /* --- its life ------------------------------------------------------------- */
@@ -193,6 +207,9 @@ static enum sim_node_status step(struct sim_node *node,
     struct libraft *self = (struct libraft *)node;
     uint64_t tick_before_us = self->next_tick_us;
     bool good = true;
+    if (self->is_in_step) {
+        return send_queue(self, outputs);
+    }
     begin_step(self, input->now_us);
     switch (input->kind) {
     case SIM_INPUT_START:

@@ -133,6 +133,7 @@ struct libraft {
     struct raft_tracer tracer; /* of 0.15 */
     struct sim_node_options options;
     bool started;
+    bool is_in_step;
     bool imitates_version_6; /* of the machine, for a failure saved with it */
     uint64_t now_us;
     uint64_t random;
@@ -221,6 +222,14 @@ void libraft_version_run_callbacks(struct libraft *self);
 
 /* The last entry of its log, as far as it is written, or being written. */
 uint64_t libraft_version_last(const struct libraft *self);
+
+/* The term of that entry, whose index is `last`. */
+uint64_t libraft_version_last_term(const struct libraft *self, uint64_t last);
+
+/* These empty the queue in which the library makes its messages, if it has one,
+ * and send what it has held since. */
+void libraft_version_clear_queue(struct libraft *self);
+void libraft_version_send_queue(struct libraft *self);
 
 /* Its commit index, as far as that is about the log that is written. */
 uint64_t libraft_version_commit_index(const struct libraft *self);

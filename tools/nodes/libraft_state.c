@@ -117,7 +117,8 @@ void libraft_inspect(const struct sim_node *node, struct sim_view *view)
     view->role = role_of(raft);
     view->hard_state.term = raft->current_term;
     view->hard_state.vote = (uint32_t)raft->voted_for;
-    view->last = (struct sim_position){libraft_log_term(self, last), last};
+    view->last =
+        (struct sim_position){libraft_version_last_term(self, last), last};
     view->commit_index = libraft_version_commit_index(self);
     view->last_applied = raft->last_applied;
     view->leader = SIM_NONE;

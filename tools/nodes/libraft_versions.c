@@ -61,11 +61,21 @@ void libraft_version_run_callbacks(struct libraft *self)
     }
 }
 
+/* The trail is a ring with one record for each term of the log. */
+static unsigned last_record(const struct raft_trail *trail)
+{
+    return (trail->back + trail->size - 1) % trail->size;
+}
+
 /* A leader's snapshot waits while the server takes one itself, but it is
- * already the end of the log in memory. */
+ * already the end of the log in memory. And within a step, the library cannot
+ * be asked while a new record lacks its index. */
 uint64_t libraft_version_last(const struct libraft *self)
 {
-    return self->raft.legacy.snapshot_pending != NULL
+    const struct raft_trail *trail = &self->raft.trail;
+    bool is_unsettled = self->is_in_step && trail->front != trail->back &&
+                        trail->records[last_record(trail)].index == 0;
+    return self->raft.legacy.snapshot_pending != NULL || is_unsettled
                ? self->answers.end
                : raft_last_index((struct raft *)&self->raft);
 }
@@ -81,6 +91,49 @@ uint64_t libraft_version_commit_index(const struct libraft *self)
         raft->commit_index > raft->last_applied &&
         raft->commit_index <= raft_last_index((struct raft *)raft);
     return is_of_snapshot ? raft->last_applied : raft->commit_index;
+}
+
+/* Within a step, the adapter may have no copy of the last entry yet. */
+uint64_t libraft_version_last_term(const struct libraft *self, uint64_t last)
+{
+    const struct raft_trail *trail = &self->raft.trail;
+    uint64_t term = libraft_log_term(self, last);
+    return term == 0 && self->is_in_step && trail->front != trail->back
+               ? trail->records[last_record(trail)].term
+               : term;
+}
+
+void libraft_version_clear_queue(struct libraft *self)
+{
+    for (unsigned i = 0; i < self->raft.n_messages_cap; i++) {
+        self->raft.messages[i].type = 0;
+    }
+}
+
+/* Entries and snapshots get into a message only when the library sends it. */
+static bool is_complete(const struct raft_message *message)
+{
+    switch (message->type) {
+    case RAFT_APPEND_ENTRIES:
+        return message->append_entries.n_entries == 0;
+    case RAFT_APPEND_ENTRIES_RESULT:
+    case RAFT_REQUEST_VOTE:
+    case RAFT_REQUEST_VOTE_RESULT:
+    case RAFT_TIMEOUT_NOW:
+        return true;
+    default:
+        return false;
+    }
+}
+
+void libraft_version_send_queue(struct libraft *self)
+{
+    for (unsigned i = 0; i < self->raft.n_messages_cap; i++) {
+        if (is_complete(&self->raft.messages[i])) {
+            struct raft_io_send *req = raft_calloc(1, sizeof *req);
+            self->io.send(&self->io, req, &self->raft.messages[i], NULL);
+        }
+    }
 }
 
 /* An answer to the leader of an older term has an uninitialized last_log_index,
@@ -129,6 +182,21 @@ uint64_t libraft_version_last(const struct libraft *self)
 uint64_t libraft_version_commit_index(const struct libraft *self)
 {
     return self->raft.commit_index;
+}
+
+uint64_t libraft_version_last_term(const struct libraft *self, uint64_t last)
+{
+    return libraft_log_term(self, last);
+}
+
+void libraft_version_clear_queue(struct libraft *self)
+{
+    (void)self;
+}
+
+void libraft_version_send_queue(struct libraft *self)
+{
+    (void)self;
 }
 
 void libraft_version_send(const struct libraft *self,

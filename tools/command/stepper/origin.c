@@ -277,6 +277,9 @@ static const struct statement *find_reaction(struct origin_search *search,
     }
     const struct statement *found =
         find_in_state(search, effect, RERUN_INSPECT);
+    if (found == NULL && effect->change.kind == SIM_STATE_CHANGE_SEND) {
+        found = find_in_state(search, effect, RERUN_COLLECT_BY_WRITTEN);
+    }
     return found != NULL
                ? found
                : find_callback(search,
