@@ -9,8 +9,8 @@
 #include "tools/symbols/symbols.h"
 
 enum owner {
-    /* The system, a language's runtime, or a generator of code. What such code
-     * does counts for its caller. */
+    /* The system, a language's runtime, or generated code and its runtime. What
+     * such code does counts for its caller. */
     OWNER_NONE,
     OWNER_RAFTSIM, /* A function of sim/library.h or sim/answers.h. */
     OWNER_ADAPTER,
