@@ -19,11 +19,16 @@ static struct sim_cause detail_of(const struct sim_diagnosis *main_cause,
     return (struct sim_cause){.kind = SIM_CAUSE_NONE};
 }
 
+static bool is_mostly_rejected(const struct sim_diagnosis *exchange)
+{
+    return detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).count >
+           exchange->causes[0].count / 2;
+}
+
 /* Returns what became of most requests of an exchange. */
 static const char *outcome_of(const struct sim_diagnosis *exchange)
 {
-    uint64_t half = exchange->causes[0].count / 2;
-    if (detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).count > half) {
+    if (is_mostly_rejected(exchange)) {
         return "rejected";
     }
     if (detail_of(exchange, SIM_CAUSE_EXCHANGE_UNANSWERED).count > 0) {
@@ -41,7 +46,7 @@ static bool add_rejections(struct sim_text *text,
     struct sim_cause entries = detail_of(exchange, SIM_CAUSE_EXCHANGE_ENTRIES);
     uint64_t rejected = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).count;
     const char *kind = sim_message_kind_name(all->message);
-    if (rejected <= all->count / 2 ||
+    if (!is_mostly_rejected(exchange) ||
         detail_of(exchange, SIM_CAUSE_EXCHANGE_ACCEPTED).count > 0) {
         return false;
     }
@@ -57,6 +62,17 @@ static bool add_rejections(struct sim_text *text,
                  " %s messages from node %u, and accepted none",
                  all->node, rejected, kind, all->other);
     return true;
+}
+
+static void note_refusal(const struct sim_recorder *rec,
+                         const struct sim_diagnosis *exchange,
+                         struct sim_stall_summary *summary)
+{
+    uint64_t number = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).index;
+    const struct rec_message *refusal = &rec->messages[number];
+    summary->refusing_node = refusal->from;
+    summary->refusal_step = sim_rec_get(rec, refusal->made)->step;
+    summary->refusal_position = number - sim_rec_sent_from(rec, refusal->made);
 }
 
 struct sim_stall_summary
@@ -75,6 +91,9 @@ why__summarize_stall(const struct sim_recorder *rec,
         snprintf(summary.exchange, sizeof summary.exchange, "%s %s",
                  sim_message_kind_name(main_cause.causes[0].message),
                  outcome_of(&main_cause));
+    }
+    if (is_exchange && is_mostly_rejected(&main_cause)) {
+        note_refusal(rec, &main_cause, &summary);
     }
     if (!is_exchange || !add_rejections(&text, &main_cause)) {
         why__add_causes(&text, rec, &main_cause, false);

@@ -40,6 +40,7 @@ struct series {
     uint64_t count, accepted, declined; /* requests; answers yes; answers no */
     uint64_t same;   /* the latest requests in a row with the same log index */
     uint64_t offset; /* the highest byte offset of a snapshot chunk */
+    const struct rec_message *refusal; /* the latest answer no */
 };
 
 /* The series of requests that one node received, by sender and purpose. */
@@ -105,6 +106,7 @@ static void count_response(struct receiver *receiver,
             series->accepted + series->declined < series->count) {
             series->accepted += sent->message.granted ? 1 : 0;
             series->declined += sent->message.granted ? 0 : 1;
+            series->refusal = sent->message.granted ? series->refusal : sent;
         }
     }
 }
@@ -235,11 +237,14 @@ static void add_series(struct stall *stall, const struct series *series,
                   .index = last->message.place.index + 1);
     }
     add_unless_zero(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);
-    add_unless_zero(stall,
-                    series->purpose == FOR_SNAPSHOT
-                        ? SIM_CAUSE_EXCHANGE_INCOMPLETE
-                        : SIM_CAUSE_EXCHANGE_DECLINED,
-                    series->declined);
+    if (series->declined > 0) {
+        STALL_ADD(stall,
+                  series->purpose == FOR_SNAPSHOT
+                      ? SIM_CAUSE_EXCHANGE_INCOMPLETE
+                      : SIM_CAUSE_EXCHANGE_DECLINED,
+                  .count = series->declined,
+                  .index = (uint64_t)(series->refusal - stall->rec->messages));
+    }
     add_unless_zero(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
                     series->purpose != FOR_HANDOVER &&
                         series->accepted + series->declined == 0);

@@ -197,6 +197,18 @@ A follower that does not save its entries has its line.
   in raft_receive
   [1]
 
+## A stall shows where its request is rejected, and that is no part of its identity (all)
+
+  $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c
+  $ guilty test/leader-down
+  rejects the last of these. The defect may be
+  tick_raft.c, in answer
+  line: raft->calls.send(
+  called from tick_raft.c, in take_ask
+  called from tick_raft.c, in tick_receive
+  $ verdict --json a.json >out; pick -o '"identity": *\{[^}]*\}' <a.json | sort -u
+  "identity":{"stall":"no_leader","exchange":"vote_request rejected"}
+
 ## A library in C++ that queues its messages, in a shared object of its own (all)
 
   $ command -v c++ >/dev/null || exit 80

@@ -1,9 +1,13 @@
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/internal.h"
+
+/* A reply may wait for the disk during so many steps of the run. */
+#define REFUSAL_DELAY_STEPS 16u
 
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count, size_t size)
 {
@@ -51,9 +55,9 @@ struct diagnosis diagnosis__find(const struct sim_blame *blame,
     return diagnosis;
 }
 
-struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
-                                const struct runner_options *options,
-                                const struct runner_outcome *outcome)
+static struct diagnosis trace_blame(const struct sim_scenario *scenario,
+                                    const struct runner_options *options,
+                                    const struct runner_outcome *outcome)
 {
     struct source_trace trace = tracing_replay(scenario, options, outcome);
     struct diagnosis diagnosis = diagnosis__find(&outcome->blame, &trace);
@@ -61,6 +65,69 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     diagnosis__add_notes(&diagnosis, options->simulation.node_type,
                          &outcome->result);
     diagnosis__find_in_adapter(&diagnosis, scenario, options, outcome);
+    return diagnosis;
+}
+
+/* Returns a stall's blame with the last rejection as its suspect. */
+static struct sim_blame blame_refusal(struct sim_blame blame)
+{
+    const struct sim_stall_summary *summary = &blame.summary;
+    struct sim_blame refusal = {
+        .node = summary->refusing_node,
+        .step = summary->refusal_step,
+        .changes = {{SIM_STATE_CHANGE_SEND, summary->refusal_position}},
+        .n_changes = 1,
+        .change_step = summary->refusal_step,
+        .from_step = summary->refusal_step > REFUSAL_DELAY_STEPS
+                         ? summary->refusal_step - REFUSAL_DELAY_STEPS
+                         : 1,
+        .until_step = summary->refusal_step,
+        .stuck_since_us = blame.stuck_since_us,
+        .summary = *summary};
+    memcpy(refusal.trace_from, blame.trace_from, sizeof blame.trace_from);
+    return refusal;
+}
+
+/* A rejection may be right, and the request wrong. So it counts as an answer,
+ * which only shows where to begin, and gives way to a stuck thread. */
+static void describe_refusal(struct diagnosis *diagnosis)
+{
+    struct diagnosis_statement *statement = &diagnosis->statement;
+    diagnosis->led_there =
+        statement->location.n_frames > 0 &&
+        (diagnosis->n_threads == 0 || !diagnosis->threads->is_suspect);
+    if (!diagnosis->led_there) {
+        *statement = (struct diagnosis_statement){.step = 0};
+        diagnosis->hint = NULL;
+        return;
+    }
+
+    char *text = sim_format("In step %" PRIu64 ", node %" PRIu32
+                            " rejects the last of these. The defect may be "
+                            "elsewhere, but it answers here",
+                            diagnosis->step, diagnosis->node);
+    statement->location.text = diagnosis__copy(&diagnosis->memory, text);
+    statement->kind = SIM_STATE_CHANGE_RESPONSE;
+    diagnosis->n_threads = 0; /* They only wait for work. */
+    free(text);
+}
+
+struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
+                                const struct runner_options *options,
+                                const struct runner_outcome *outcome)
+{
+    const struct sim_blame *blame = &outcome->blame;
+    if (blame->led_there || blame->summary.refusing_node == SIM_NONE) {
+        return trace_blame(scenario, options, outcome);
+    }
+
+    struct runner_outcome refused = *outcome;
+    refused.blame = blame_refusal(*blame);
+    struct diagnosis diagnosis = trace_blame(scenario, options, &refused);
+    describe_refusal(&diagnosis);
+    if (!diagnosis.led_there) { /* It still tells of an unrelated breach. */
+        diagnosis__find_statement(&diagnosis, blame, &(struct source_trace){0});
+    }
     return diagnosis;
 }
 
