@@ -21,7 +21,7 @@ A baseline accepts the known causes of a test, and no others.
   $ finding() {
   >   echo "dict(identity=dict($1), standing='new', what='${2%.*}', kind='$2', topics=dict(churn=$3), scenario='churn', place=0, seed='1', steps=9, text='x', $4),"
   > }
-  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*|such runs)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
+  $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A failure.*one run|A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*|such runs)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
   $ vote="rule='one_vote', function='f'" leaders=election_safety.second_leader_in_term
   $ stall="stall='no_leader'" slow=progress.not_recovered_in_time
 
@@ -249,6 +249,70 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   A known cause (rule one_vote, function f) did no harm before, but now fails election_safety.second_leader_in_term.
   FAILED: 1 cause in 100 runs; 14 topics not reached
   [1]
+
+## One run that resembles a known cause is accepted with a remark, and two are not
+
+  $ rejected="$stall, exchange='vote_request rejected'" unanswered="$stall, exchange='vote_request unanswered'"
+  $ crash() { echo "crash='$1', function='f', statement='$2'"; }
+  $ old="$(finding "$rejected" $slow 2) $(finding "$vote" $leaders 2 "broken_rules=['higher_term_wins']") $(finding "$(crash a 'panic(err)')" died 2)"
+  $ judge "$old" --update-baseline >out
+  Wrote b.json with 3 causes, 3 of them new.
+  $ beside() { judge "$old $(finding "$@")" | cut -d';' -f1; }
+  $ beside "$unanswered" $slow 1
+  A failure (stall no_leader, exchange vote_request unanswered) is not in the baseline. It is accepted because it resembles a known cause, and occurs in only one run
+  PASSED: 100 runs
+  $ raftsim merge r.json --baseline b.json | pick '^ *Repeat'
+  Repeat: raftsim run test/churn --seed 1 --node x --portable
+  $ beside "$unanswered" $slow 2
+  FAILED: 1 cause in 100 runs
+  [1]
+  $ beside "check='$leaders'" $leaders 1
+  A failure (check election_safety.second_leader_in_term) is not in the baseline. It is accepted because it resembles a known cause, and occurs in only one run
+  PASSED: 100 runs
+  $ beside "rule='higher_term_wins'" $leaders 1
+  A failure (rule higher_term_wins) is not in the baseline. It is accepted because it resembles a known cause, and occurs in only one run
+  PASSED: 100 runs
+  $ beside "$(crash b 'panic(err)')" died 1
+  A failure (crash b, function f, statement panic(err)) is not in the baseline. It is accepted because it resembles a known cause, and occurs in only one run
+  PASSED: 100 runs
+
+Another kind of stall, check, rule, function or statement fails at once.
+
+  $ beside "stall='no_commit'" $slow 1
+  FAILED: 1 cause in 100 runs
+  [1]
+  $ beside "check='log_matching.different_entry'" log_matching.different_entry 1
+  FAILED: 1 cause in 100 runs
+  [1]
+  $ beside "rule='majority_elects'" $leaders 1
+  FAILED: 1 cause in 100 runs
+  [1]
+  $ beside "rule='higher_term_wins', function='g'" $leaders 1
+  FAILED: 1 cause in 100 runs
+  [1]
+  $ beside "$(crash a 'panic(other)')" died 1
+  FAILED: 1 cause in 100 runs
+  [3]
+
+## A check that a cause never failed before needs two runs after a long baseline
+
+  $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out
+  Wrote b.json with 1 cause, 1 of them new.
+  $ edit b.json "b['runs']['churn'] = 9000; b['causes'][0]['checks']['$leaders']['churn'] = 900"
+  $ judge "$(finding "$vote" leader_append_only.log_overwritten 1)" | last
+  PASSED: 100 runs; 1 known cause ended 1% of the runs; 14 topics not reached
+  $ judge "$(finding "$vote" leader_append_only.log_overwritten 2)" | last
+  FAILED: 1 cause in 100 runs; 14 topics not reached
+  [1]
+
+## Only a rule that the baseline has not seen broken gets a warning
+
+  $ breach="dict(what='expectation', kind='/expect/keeps_rules', rule='one_vote', identity=dict(rule='one_vote'), topics=dict(churn=1),
+  >   scenario='churn', place=0, seed='1', steps=9, text='x', follow_up=dict(finished=True))"
+  $ echo "$empty" >b.json; judge "$breach"
+  PASSED: 100 runs; one_vote was broken, which fails with --rules
+  $ edit b.json "b['broken_rules'] = ['one_vote']"; judge "$breach"
+  PASSED: 100 runs; 14 topics not reached
 
 ## With --rules, a harmless breach can be known too (all)
 

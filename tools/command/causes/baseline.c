@@ -15,6 +15,10 @@
  * then fails fewer than one test in 500 by chance. */
 #define MIN_CHANCE 1e-4
 
+/* A check that a cause has never failed needs less evidence, but one run is
+ * never enough: any search leaves out some rare failures. */
+#define MIN_CHANCE_IF_UNSEEN 0.05
+
 /* The budget changes the mix of scenarios in a topic, and so its rates. Without
  * this margin on the odds, a long test would take that for a rise. */
 #define TOLERATED_ODDS_RATIO 1.25
@@ -46,17 +50,74 @@ static bool is_harmless(const struct baseline_entry *entry,
 
 /* --- a single finding ----------------------------------------------------- */
 
+static bool has_same_part(const struct identity *a, const struct identity *b,
+                          enum identity_part part)
+{
+    return a->parts[part][0] != '\0' &&
+           strcmp(a->parts[part], b->parts[part]) == 0;
+}
+
+/* Returns whether the entry's defect may well be behind a finding that has
+ * another identity. Stalls vary in their details, the same statement can crash
+ * with several messages, and a diagnosis can miss a breach or blame an
+ * unrelated one. */
+static bool resembles(const struct baseline *baseline,
+                      const struct baseline_entry *entry,
+                      const struct finding *finding)
+{
+    const struct identity *own = &finding->identity;
+    const struct identity *known = &entry->identity;
+    if (own->parts[IDENTITY_CRASH][0] != '\0') {
+        return has_same_part(own, known, IDENTITY_FUNCTION) &&
+               has_same_part(own, known, IDENTITY_STATEMENT);
+    }
+    if (finding->result == TEST_DEVIATES ||
+        own->parts[IDENTITY_FUNCTION][0] != '\0') {
+        return false;
+    }
+    const char *rule = own->parts[IDENTITY_RULE];
+    if (rule[0] != '\0' && !strvec_has(&baseline->broken_rules, rule)) {
+        return false;
+    }
+    return has_same_part(own, known, IDENTITY_STALL) ||
+           has_same_part(own, known, IDENTITY_EXCHANGE) ||
+           (own->parts[IDENTITY_STALL][0] == '\0' &&
+            find_check(entry, check_of(finding)) != NULL);
+}
+
+static bool breaks_new_rule(const struct baseline *baseline,
+                            const struct finding *finding)
+{
+    for (size_t i = 0; i < finding->broken_rules.count; i++) {
+        if (!strvec_has(&baseline->broken_rules,
+                        finding->broken_rules.items[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum finding_standing
+standing_without_entry(const struct baseline *baseline,
+                       const struct finding *finding)
+{
+    for (size_t i = 0; i < baseline->n_entries; i++) {
+        if (resembles(baseline, &baseline->entries[i], finding) &&
+            !breaks_new_rule(baseline, finding)) {
+            return STANDING_ALIKE;
+        }
+    }
+    return STANDING_NEW;
+}
+
 static enum finding_standing standing_of(const struct baseline *baseline,
                                          const struct finding *finding)
 {
     if (baseline_find(baseline, &finding->identity) == NULL) {
-        return STANDING_NEW;
+        return standing_without_entry(baseline, finding);
     }
-    for (size_t i = 0; i < finding->broken_rules.count; i++) {
-        if (!strvec_has(&baseline->broken_rules,
-                        finding->broken_rules.items[i])) {
-            return STANDING_NEW_RULE;
-        }
+    if (breaks_new_rule(baseline, finding)) {
+        return STANDING_NEW_RULE;
     }
     if (finding->result == TEST_DEVIATES) {
         return STANDING_KNOWN;
@@ -182,8 +243,14 @@ static struct rates_stratum after_fixes(struct rates_stratum rates,
 
 bool baseline_has_risen(const struct rates_stratum *strata, size_t count)
 {
+    uint64_t old_hits = 0;
+    uint64_t new_hits = 0;
+    for (size_t i = 0; i < count; i++) {
+        old_hits += strata[i].old_hits;
+        new_hits += strata[i].new_hits;
+    }
     return rates_chance_of_rise(strata, count, TOLERATED_ODDS_RATIO) <
-           MIN_CHANCE;
+           (old_hits == 0 && new_hits > 1 ? MIN_CHANCE_IF_UNSEEN : MIN_CHANCE);
 }
 
 static void judge_rate(const struct baseline *baseline,
@@ -225,6 +292,22 @@ static void judge_rate(const struct baseline *baseline,
     free(strata);
 }
 
+/* Chance may have kept one such run from the baseline, but hardly two. */
+static void judge_alike(const struct findings *findings,
+                        struct finding *finding)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *other = &findings->items[i];
+        if (identity_is_alike(&other->identity, &finding->identity)) {
+            runs += finding_runs(other);
+        }
+    }
+    if (runs > 1) {
+        set_standing(finding, STANDING_NEW);
+    }
+}
+
 /* --- all findings --------------------------------------------------------- */
 
 void baseline_judge(const struct baseline *baseline, struct findings *findings,
@@ -234,8 +317,13 @@ void baseline_judge(const struct baseline *baseline, struct findings *findings,
         struct finding *finding = &findings->items[i];
         if (finding->standing != STANDING_NONE) {
             set_standing(finding, standing_of(baseline, finding));
+        } else if (finding->result == TEST_DEVIATES) {
+            finding->is_old_deviation =
+                strvec_has(&baseline->broken_rules, finding->id.rule);
         }
-        if (finding_is_known(finding)) {
+        if (finding->standing == STANDING_ALIKE) {
+            judge_alike(findings, finding);
+        } else if (finding_is_known(finding)) {
             judge_rate(baseline, findings, topics, finding);
         }
     }

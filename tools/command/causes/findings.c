@@ -43,7 +43,8 @@ enum test_result test_result_of(const struct failure *failure)
 bool finding_is_known(const struct finding *finding)
 {
     return finding->standing == STANDING_KNOWN ||
-           finding->standing == STANDING_OTHER_CHECK;
+           finding->standing == STANDING_OTHER_CHECK ||
+           finding->standing == STANDING_ALIKE;
 }
 
 enum test_result finding_shown_result(const struct finding *finding)

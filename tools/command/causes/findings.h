@@ -76,6 +76,7 @@ enum finding_standing {
     STANDING_NONE,        /* There is no baseline, or it is not asked. */
     STANDING_KNOWN,       /* It is accepted. */
     STANDING_OTHER_CHECK, /* It is accepted, but its entry lacks this check. */
+    STANDING_ALIKE,       /* It lacks an entry, but one run may be chance. */
     STANDING_NEW,         /* Its cause has no entry. */
     STANDING_NEW_RULE,    /* Its runs break a rule that was kept before. */
     STANDING_NEW_HARM,    /* Its cause was a harmless breach before. */
@@ -105,6 +106,8 @@ struct finding {
     size_t n_samples, samples_capacity;
     enum finding_standing standing;
     struct rates_stratum rates; /* Of its cause and check: then, and now. */
+    /* It is a harmless breach of a rule that the baseline has seen broken. */
+    bool is_old_deviation;
 };
 
 /* All zero is an empty list. */

@@ -44,9 +44,9 @@ const struct field test_follow_up_fields[] = {
 
 static const char *const standing_names[] = {
     [STANDING_KNOWN] = "known",       [STANDING_OTHER_CHECK] = "other_check",
-    [STANDING_NEW] = "new",           [STANDING_NEW_RULE] = "new_rule",
-    [STANDING_NEW_HARM] = "new_harm", [STANDING_RISEN] = "risen",
-    [STANDING_NO_RATE] = "no_rate",
+    [STANDING_ALIKE] = "alike",       [STANDING_NEW] = "new",
+    [STANDING_NEW_RULE] = "new_rule", [STANDING_NEW_HARM] = "new_harm",
+    [STANDING_RISEN] = "risen",       [STANDING_NO_RATE] = "no_rate",
 };
 
 static void put_continue_after(struct sim_json_writer *json, uint32_t checks)

@@ -101,6 +101,11 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
                      "is now also blamed for %s, as rarely as chance allows",
                      check);
         break;
+    case STANDING_ALIKE:
+        sim_text_put(&clause, "is not in the baseline. It is accepted because "
+                              "it resembles a known cause, and occurs in only "
+                              "one run");
+        break;
     case STANDING_NEW_RULE:
         sim_text_put(&clause, "occurs in runs that break a rule which the "
                               "baseline lacks. They break ");
@@ -127,7 +132,9 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
     }
 
     char *cause = identity_describe(&finding->identity);
-    sim_text_add(text, "%sA known cause (%s) %s.", text->size > 0 ? " " : "",
+    sim_text_add(text, "%sA %s (%s) %s.", text->size > 0 ? " " : "",
+                 finding->standing == STANDING_ALIKE ? "failure"
+                                                     : "known cause",
                  cause, clause.bytes);
     free(cause);
     free(clause.bytes);
@@ -149,36 +156,60 @@ static void add_allowed_rise(struct sim_text *text,
     free(cause);
 }
 
-struct strvec known_notes(const struct findings *findings)
+/* Returns the sentence on a finding's standing, to be freed; or NULL. */
+static char *note_on(const struct findings *findings,
+                     const struct finding *finding)
+{
+    struct sim_text text = {0};
+    if (finding_is_known(finding) && findings->absent_causes.count > 0 &&
+        baseline_has_risen(&finding->rates, 1)) {
+        add_allowed_rise(&text, finding);
+    } else {
+        known_add_standing(&text, finding);
+    }
+    return text.bytes;
+}
+
+/* Returns the notes. With `out`, it also prints them, each with the command
+ * that repeats its failure if that is accepted, and so is not shown elsewhere.
+ */
+static struct strvec make_notes(const struct findings *findings, FILE *out)
 {
     struct strvec notes = {0};
     for (size_t i = 0; i < findings->absent_causes.count; i++) {
         strvec_add(&notes, "In the baseline, but not seen: %s",
                    findings->absent_causes.items[i]);
+        if (out != NULL) {
+            terminal_wrap(out, notes.items[i], 0, terminal_width(out));
+        }
     }
     for (size_t i = findings->count; i-- > 0;) {
-        struct sim_text text = {0};
         const struct finding *finding = &findings->items[i];
-        if (finding_is_known(finding) && findings->absent_causes.count > 0 &&
-            baseline_has_risen(&finding->rates, 1)) {
-            add_allowed_rise(&text, finding);
-        } else {
-            known_add_standing(&text, finding);
+        const char *command = finding->example.run.repro_command;
+        char *note = note_on(findings, finding);
+        if (note == NULL || strvec_has(&notes, note)) {
+            free(note);
+            continue;
         }
-        if (text.size > 0 && !strvec_has(&notes, text.bytes)) {
-            strvec_add(&notes, "%s", text.bytes);
+        if (out != NULL) {
+            terminal_wrap(out, note, 0, terminal_width(out));
         }
-        free(text.bytes);
+        if (out != NULL && finding_is_known(finding) && command != NULL) {
+            fprintf(out, "    Repeat: %s\n", command);
+        }
+        strvec_take(&notes, note);
     }
     return notes;
 }
 
+struct strvec known_notes(const struct findings *findings)
+{
+    return make_notes(findings, NULL);
+}
+
 void known_print_notes(const struct findings *findings, FILE *out)
 {
-    struct strvec notes = known_notes(findings);
-    for (size_t i = 0; i < notes.count; i++) {
-        terminal_wrap(out, notes.items[i], 0, terminal_width(out));
-    }
+    struct strvec notes = make_notes(findings, out);
     strvec_free(&notes);
 }
 
@@ -223,8 +254,8 @@ void known_add_case(struct junit_suite *suite, const struct finding *cause)
     } else {
         one.failure = test_labels[cause->result].name;
         sim_text_put(&one.message, cause->example.text);
-        known_add_standing(&one.message, cause);
     }
+    known_add_standing(&one.message, cause);
     junit_add(suite, one);
     free(name);
     free(identity);

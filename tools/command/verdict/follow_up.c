@@ -131,13 +131,22 @@ bool test_has_attacks(const struct test *test)
     return false;
 }
 
+/* A rule that the baseline has was attacked when that was made. To attack it
+ * again after the floor would take much of the search's time. */
+static bool needs_attacks(const struct test *test, const char *rule)
+{
+    return !strvec_has(&test->request.allow, rule) &&
+           !(test->is_past_floor && !test->baseline.updates &&
+             strvec_has(&test->baseline.broken_rules, rule));
+}
+
 void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome)
 {
     const struct failed_run *failure = outcome->failure;
     for (uint32_t i = 0; i < failure->n_rule_violations; i++) {
         const struct rule_violation *violation = &failure->rule_violations[i];
-        if (!strvec_has(&test->request.allow, violation->rule)) {
+        if (needs_attacks(test, violation->rule)) {
             struct test_broken_rule *broken =
                 broken_rule_of(test, violation->rule, failure->id.rule);
             add_origin(broken->origins, &broken->n_origins,

@@ -158,6 +158,7 @@ bool test_search(struct test *test)
     test->progress.n_runs =
         test_shard_runs(budget->runs, budget->shard, budget->shards);
     run_required(test);
+    test->is_past_floor = true;
     run_further_seeds(test);
     test_follow_up(test);
     test->progress.n_done = test_verdict_runs(verdict);

@@ -48,6 +48,7 @@ struct test {
     void (*preview)(struct test *test, bool may_explain);
     bool has_previewed;          /* Whether the first failure has been shown. */
     bool has_budget;             /* Whether --time or --runs was given. */
+    bool is_past_floor;          /* Whether the required runs are over. */
     struct test_plan plan;       /* The scenarios and seeds to run. */
     char *scratch;               /* Temporary folder, or NULL. */
     struct strvec scratch_files; /* Paths of all files in it. */

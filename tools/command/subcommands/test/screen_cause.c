@@ -170,6 +170,7 @@ bool test_is_warning(const struct test_verdict *verdict,
                      const struct finding *finding)
 {
     return finding->result == TEST_DEVIATES && !finding->is_allowed &&
+           !finding->is_old_deviation &&
            !test_finding_fails(verdict, finding) &&
            test_is_cause(verdict, finding);
 }

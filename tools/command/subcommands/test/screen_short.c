@@ -66,7 +66,7 @@ static void print_briefly(const struct screen *screen,
     const struct diagnosis_location *location =
         diagnosis_first_location(&example->diagnosis);
     print_title(cause, out);
-    if (cause->is_allowed) {
+    if (cause->is_allowed || cause->is_old_deviation) {
         return;
     }
     if (shows_text) {
