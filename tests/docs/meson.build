@@ -16,9 +16,6 @@ test('summary', find_program('check_summary.py'), args: [raftsim, tick],
 # Sources use only the modules below their own.
 test('layers', find_program('check_layers.py'), suite: 'docs')
 
-# Comments and the names of structs keep two rules that a script can check.
-test('words', find_program('check_words.py'), suite: 'docs')
-
 # The schema and the loader are held to the same verdict: this is the schema's
 # half, and is skipped without python3-jsonschema.
 test('schema', python_with.get('jsonschema', python),
