@@ -89,13 +89,14 @@ def check_scenarios(at: Installed) -> None:
 
 
 def check_links(at: Installed) -> None:
-    """Checks that the guides have no dead link, and that no released page is missing."""
+    """Checks that the guides have no dead link, and that no released scenario is
+    missing."""
     folder = at.find("share/doc/raftsim/guide").resolve()
     at.run(sys.executable, str(HERE.parent / "docs/check_links.py"), str(folder))
     for record in HERE.parent.glob("released/*/pages.txt"):
         for place, *names in map(str.split, record.read_text("utf-8").splitlines()):
-            for page in (folder / place / name for name in names):
-                at.expect(f"{page}, which a release installed", True, page.is_file())
+            for file in (folder / place / n for n in names if n.endswith(".json")):
+                at.expect(f"{file}, which a release installed", True, file.is_file())
 
 
 def check_tutorial(at: Installed) -> None:

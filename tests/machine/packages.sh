@@ -45,10 +45,10 @@ raftsim --version | grep -q "$version" || fail "raftsim --version: $(raftsim --v
 "$source/tests/machine/use.sh"
 [ -s "$scratch/root/usr/share/raftsim/playground.html" ] || fail "no playground"
 "$source/tests/docs/check_links.py" "$scratch/root/usr/share/raftsim"
-pages=$(awk '{ for (i = 2; i <= NF; i++) print $1 "/" $i }' \
+released=$(awk '{ for (i = 2; i <= NF; i++) if ($i ~ /[.]json$/) print $1 "/" $i }' \
     "$source"/tests/released/*/pages.txt)
-for page in $pages; do
-    [ -f "$scratch/root/usr/share/doc/raftsim/guide/$page" ] || fail "$page is gone"
+for file in $released; do
+    [ -f "$scratch/root/usr/share/doc/raftsim/guide/$file" ] || fail "$file is gone"
 done
 cc -shared -fPIC "-I$scratch/root/usr/include/raftsim" "$source"/tests/nodes/tick_*.c \
     -o "$scratch/mine.so"

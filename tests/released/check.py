@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Today's build has every option, key, field, check and page of each release.
+"""Today's build has every option, key, field, check and scenario of each release.
 
     check.py BUILD
 

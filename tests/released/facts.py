@@ -1,4 +1,4 @@
-"""What a build offers to scripts: options, keys, fields of JSON, checks, and pages.
+"""What a build offers to scripts: options, keys, fields of JSON, checks, and scenarios.
 
 Each function in KINDS returns a set of facts, which are pairs of a group and an item.
 record.py stores those of a release in RELEASE/KIND.txt, and check.py looks for them in
@@ -54,7 +54,9 @@ def recorded(kind, folders):
         for line in file.read_text().splitlines() if file.exists() else []:
             group, *items = line.split()
             facts |= {(group, item) for item in items}
-    return facts
+
+    # Older records also list the pages of the manual, whose paths are not a promise.
+    return {(group, item) for group, item in facts if not item.endswith(".md")}
 
 
 def raftsim(build, *arguments):
@@ -169,11 +171,11 @@ def installed(build, place):
 
 
 def pages(build):
-    """The items are the pages and scenarios in share/raftsim, and a group is a folder."""
+    """The items are the installed scenarios, and a group is a folder."""
     paths = map(Path, installed(build, "/share/raftsim/"))
     return {
         (str(path.parent), path.name) for path in paths
-        if path.suffix == ".md" or (path.suffix, path.parts[0]) == (".json", "scenarios")
+        if (path.suffix, path.parts[0]) == (".json", "scenarios")
     }
 
 

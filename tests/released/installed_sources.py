@@ -21,8 +21,8 @@ def installed_sources(build: Path) -> dict[str, Path]:
     sources = {}
     for name, target in targets.items():
         source = (build / name).resolve()
-        if source.is_relative_to(build):
-            continue  # What is built may be optional, so it is never removed.
+        if source.is_relative_to(build) and not target.endswith(".md"):
+            continue  # What is built may be optional, so of that only pages are removed.
         for file in source.rglob("*") if source.is_dir() else [source]:
             place = PLACE.search(str(target / file.relative_to(source)))
             if place and file.is_file() and file.suffix != ".pyc":

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Records a release: its options, keys, fields of JSON, checks, pages and headers.
+"""Records a release: its options, keys, fields of JSON, checks, scenarios and headers.
 
     record.py BUILD
 

@@ -58,62 +58,6 @@ foreach file : guides.stdout().strip().split('\n')
   endif
 endforeach
 
-# Pages that earlier releases installed, by the page of the manual that replaces
-# them. Each is installed as a link to that, because its path is released (see
-# tests/released), and because an upgrade would otherwise leave the old text there.
-moved = {
-  'adapters': ['tools/nodes/ADAPTERS'],
-  'checks': ['sim/PROPERTIES'],
-  'ci': ['tools/SWEEPS'],
-  'format': ['scenarios/FORMAT'],
-  'install': ['tools/INSTALL'],
-  'library': ['raft/COMPARISON'],
-  'measure': ['tools/MEASURE'],
-  'mit-lab': ['tools/nodes/go/LAB'],
-  'protocol': ['tools/nodes/PROTOCOL'],
-  'README': ['tools/OPTIONS'],
-  'results': ['tests/mutants/DRAWN', 'tests/mutants/FOUND',
-    'tests/mutants/FOUND-BY-RULES', 'tests/mutants/FOUND-BY-TEST',
-    'tests/mutants/SHRUNK', 'tests/mutants/SURVIVORS', 'tools/benchmark/RESULTS',
-    'tools/nodes/COMPARED', 'tools/nodes/etcd/COMPARED'],
-  'traces': ['tests/TRACE'],
-}
-links = {}
-foreach page, paths : moved
-  foreach path : paths
-    links += {path: 'tools/manual' / page}
-  endforeach
-endforeach
-
-# The same holds for the pages of the command's modules.
-modules = {'run': 'runner', 'commands': 'subcommands'}
-foreach module : ['cli', 'failure', 'jobs', 'load', 'process', 'report', 'view',
-    'view/playground']
-  modules += {module: module}
-endforeach
-foreach name : ['build_go', 'check', 'compare', 'explain', 'help', 'history', 'hunt',
-    'measure', 'merge', 'replay', 'run', 'shrink', 'sweep', 'test']
-  modules += {'commands' / name: 'subcommands' / name}
-endforeach
-foreach old, module : modules
-  links += {'tools' / old / 'README': 'tools/command' / module / 'README'}
-endforeach
-
-foreach path, page : links
-  link = page + '.md'
-  foreach folder : fs.parent(path).split('/')
-    link = '..' / link
-  endforeach
-  install_data(
-    configure_file(input: 'moved.md.in', output: path.underscorify(),
-      configuration: {'LINK': link}),
-    rename: path + '.md',
-    install_dir: guide_directory,
-    install_mode: 'rw-r--r--',
-    install_tag: 'runtime',
-  )
-endforeach
-
 install_symlink('guide',
   pointing_to: '../../raftsim',
   install_dir: get_option('datadir') / 'doc' / 'raftsim',
