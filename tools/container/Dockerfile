@@ -1,5 +1,5 @@
 # This image has raftsim with its kits for Python, Go and native servers, and gdb, git and make.
-# tools/manual/systems.md says how to build and use it.
+# tools/manual/install.md says how to build and use it.
 FROM debian:12
 COPY . /src/raftsim
 RUN /src/raftsim/tools/dependencies install go hashicorp python native debugger git make && \
