@@ -10,7 +10,7 @@
 #define NAMED_HOSTS UINT32_C(0x0a630000)
 
 /* From here on, a port's last two digits are its node: see `bind` in
- * protocol.md. */
+ * tools/nodes/README.md. */
 #define FIRST_FREE_PORT 32800u
 
 struct route {
