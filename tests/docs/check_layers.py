@@ -271,11 +271,6 @@ def main() -> int:
         for path in (top / folder).rglob("*.[ch]")
     )
     faults = [fault for path in sources for fault in check_file(top, path, layers)]
-    faults += [
-        f"{module}/README.md is missing; write one like those of other modules"
-        for module in layers
-        if not (top / module / "README.md").is_file()
-    ]
     faults += calls_of_observers(top) + unlisted_tests(top)
     faults += questions_for_programs(top) + writes_to_cluster(top)
     faults += mentions_of_black_boxes(top) + uses_of_own_path(top)

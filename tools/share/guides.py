@@ -4,7 +4,8 @@
 guides.py TOP
 
 They are all pages of the tree, and whatever their links lead to.
-A folder stands for its README.md, or without one for the files in it.
+A folder stands for its README.md. Without one, it stands for the files in it, unless it
+is a module of raftsim's own sources.
 """
 
 import re
@@ -15,13 +16,18 @@ from urllib.parse import unquote
 # Matches the path of a local Markdown link, inline or in a reference definition.
 LINK_PATH = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", re.M)
 
+# Below these, a folder gets only the files that pages link to.
+MODULES = "sim", "tools/command", "tools/nodes/native", "tools/symbols"
 
-def linked_files(path: Path) -> list[Path]:
+
+def linked_files(top: Path, path: Path) -> list[Path]:
     """Returns the files that a link needs; none if it is dead, which a test reports."""
     if not path.is_dir():
         return [path] if path.is_file() else []
     if (path / "README.md").is_file():
         return [path / "README.md"]
+    if any(path.is_relative_to(top / folder) for folder in MODULES):
+        return []
     return [file for file in path.iterdir() if file.is_file()]
 
 
@@ -38,7 +44,7 @@ def guide_files(top: Path) -> set[Path]:  # `top` is the root of the source tree
         if file.suffix == ".md":
             for inline, reference in LINK_PATH.findall(file.read_text("utf-8")):
                 link = unquote(inline or reference)
-                waiting += linked_files((file.parent / link).resolve())
+                waiting += linked_files(top, (file.parent / link).resolve())
     return found
 
 
