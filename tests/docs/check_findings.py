@@ -8,7 +8,7 @@ that its scenario uses.
 A setting, a rule for messages or a fault that is not known here is an error, so that
 a new scenario cannot rest on something that its description does not say.
 
-With a FOLDER, it prints the list of findings for the README.md there instead.
+With a FOLDER, it prints the table of findings for the README.md there instead.
 """
 
 import json
@@ -53,19 +53,20 @@ def used_keys(scenario):
         yield from item
 
 
-def print_list(folder):
-    """Prints a Markdown list of the folder's scenarios with their descriptions."""
+def print_table(folder):
+    """Prints a Markdown table of the folder's scenarios with their descriptions."""
+    print("| scenario | defect |\n|---|---|")
     for file in sorted(folder.rglob("*.json")):
         name = file.relative_to(folder)
         description = json.loads(file.read_text("utf-8"))["description"]
         text = re.sub(r"\b((github|groups)\.\S+)", r"<https://\1>", description)
         text = re.sub(r"\b([\w.]+\(\))", r"`\1`", text)
-        print(f"- [{name.with_suffix('')}]({name}): {text}")
+        print(f"| [{folder.name}/{name.with_suffix('')}]({name}) | {text} |")
 
 
 def main():
     if len(sys.argv) > 1:
-        print_list(Path(sys.argv[1]))
+        print_table(Path(sys.argv[1]))
         return 0
     files = sorted(FOLDER.rglob("*.json"))
     problems = set()
