@@ -23,6 +23,17 @@ if its server is neither there nor on the PATH.
   FAILED: progress was violated
   [1]
 
+## A failure that ad35bfd0 saved replays with the etcd-server.json of that release
+
+The case is left out for another build of etcd than the one that failed.
+
+  $ needs etcd
+  $ raftsim replay ../tests/released/etcd-server-failure.json --node etcd-server --search 0 --json >told 2>/dev/null
+  [1]
+  $ ! grep -q '"binary_changed":true' told || exit 80
+  $ members same_hash <told
+  "same_hash":true
+
 ## etcd repeats its run many times (long)
 
   $ needs etcd; hashes etcd-server 30

@@ -102,3 +102,14 @@ The simulated machine has changed since, so a run that passes proves nothing.
   STILL FAILING
   STILL FAILING
   [1]
+
+## Each file of a server that a release has shipped is still there, for its saved failures
+
+Before such a file is changed, copy it into a folder of servers/earlier. That is machine-6
+for a text of 5ee597cd, whose failures do not hold it, and else the release's version.
+
+  $ servers=../tools/nodes/servers
+  $ sha256sum $servers/*.json $servers/earlier/*/*.json | sed -E 's#^(.{12}).*/#\1 #' >kept
+  $ pick '^lib/servers/[^/]*[.]json' <../tools/share/released_files.txt |
+  >   awk '{ sub(".*/", "", $1); for (i = 2; i <= NF; i++) print $i, $1 }' | grep -vxFf kept
+  [1]

@@ -9,6 +9,12 @@
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/self.h"
 
+static void add_shipped_folders(struct strvec *folders)
+{
+    strvec_take(folders, self_sibling_path("nodes"));
+    strvec_take(folders, self_installed(RAFTSIM_NODE_DIRECTORY));
+}
+
 /* Returns the folders of adapters in the order of the search, to be freed. */
 static struct strvec list_folders(void)
 {
@@ -20,8 +26,7 @@ static struct strvec list_folders(void)
         }
         list = list[size] == ':' ? list + size + 1 : NULL;
     }
-    strvec_take(&folders, self_sibling_path("nodes"));
-    strvec_take(&folders, self_installed(RAFTSIM_NODE_DIRECTORY));
+    add_shipped_folders(&folders);
     return folders;
 }
 
@@ -40,9 +45,10 @@ static void add_names(struct strvec *all, const char *folder,
     strvec_free(&names);
 }
 
-char *adapters_file(const char *name, const char *suffix)
+/* Frees `folders`. */
+static char *find_in(struct strvec folders, const char *name,
+                     const char *suffix)
 {
-    struct strvec folders = list_folders();
     char *path = NULL;
     for (size_t i = 0; i < folders.count && path == NULL; i++) {
         path = sim_format("%s/%s%s", folders.items[i], name, suffix);
@@ -53,6 +59,33 @@ char *adapters_file(const char *name, const char *suffix)
     }
     strvec_free(&folders);
     return path;
+}
+
+char *adapters_file(const char *name, const char *suffix)
+{
+    return find_in(list_folders(), name, suffix);
+}
+
+/* Frees `path`, which may be NULL. */
+static char *resolve(char *path)
+{
+    char *real = path != NULL ? realpath(path, NULL) : NULL;
+    free(path);
+    return real;
+}
+
+char *adapters_shipped_file(const char *name, const char *suffix)
+{
+    struct strvec folders = {0};
+    add_shipped_folders(&folders);
+    char *shipped = resolve(find_in(folders, name, suffix));
+    char *found = resolve(adapters_file(name, suffix));
+    if (shipped == NULL || found == NULL || strcmp(shipped, found) != 0) {
+        free(found);
+        found = NULL;
+    }
+    free(shipped);
+    return found;
 }
 
 char *adapters_find(const char *word)

@@ -10,6 +10,10 @@
  * that has it, to be freed, or NULL. */
 char *adapters_file(const char *name, const char *suffix);
 
+/* Does the same if that file came with raftsim, and returns its real path.
+ * Returns NULL for a file of the user's. */
+char *adapters_shipped_file(const char *name, const char *suffix);
+
 /* Returns the path of the adapter `word`.so, or `word` itself if it has a '/',
  * to be freed. Returns NULL if there is no such file. */
 char *adapters_find(const char *word);

@@ -7,7 +7,10 @@
 #include "sim/run/recording_json.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/options.h"
+#include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/load/consent.h"
+#include "tools/command/load/server_copy.h"
 #include "tools/command/program/program.h"
 
 static bool open_failure(struct sim_json *json, const struct input_text *text)
@@ -205,9 +208,13 @@ static void read_node(struct sim_json *json, struct artifact *artifact)
                            ? NODE_BUILTIN
                            : text_of(json, top, "node");
     const char *binary = newer_text_of(json, top, "binary");
+    const char *server_file = newer_text_of(json, top, "server_file");
     artifact->node = node == NULL ? NULL : sim_strdup(node);
     if (binary != NULL && binary[0] != '\0') {
         artifact->binary = plain_copy(binary, TERMINAL_ONE_LINE);
+    }
+    if (server_file != NULL && server_file[0] != '\0') {
+        artifact->server_file = sim_strdup(server_file);
     }
 }
 
@@ -349,9 +356,61 @@ void artifact_prepare_replay(const struct artifact *artifact,
     }
 }
 
-bool artifact_fails_at_start(const struct artifact *artifact)
+/* Writes the copy at `copy_path` and says so, if the user has typed the
+ * server's name or consents to it. Returns false after printing an error. */
+static bool prepare_copy(const struct server_copy *copy, const char *copy_path,
+                         const char *path, const struct command_line *line,
+                         bool is_typed)
 {
-    return artifact->failure.type == FAILURE_CONTRACT && artifact->steps <= 1;
+    if (is_typed) {
+        consent_remember(copy->name);
+    }
+    char *command = quoting_command(line->program, line->command, path);
+    bool is_allowed = is_typed || consent_ask(copy->name, path, command);
+    free(command);
+    if (!is_allowed) {
+        return false;
+    }
+
+    complain("%s was saved with another version of the shipped %s.json, so a "
+             "copy of that version is used. For the current one, give --node "
+             "%s/%s.json",
+             input_name(path), copy->name, copy->folder, copy->name);
+    return (copy_path != NULL && server_copy_write(copy, copy_path)) ||
+           complain("cannot write that copy; set XDG_STATE_HOME to an empty "
+                    "folder");
+}
+
+enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
+                                  struct run_request *request,
+                                  const struct command_line *line,
+                                  const struct sim_node_type **type)
+{
+    struct server_copy copy = server_copy_needed(
+        artifact->node, artifact->server_file, artifact->machine_version);
+    char *copy_path = copy.text != NULL ? server_copy_path(&copy) : NULL;
+    const char *typed = request->node;
+    bool uses_copy = false;
+    bool good = true;
+    if (copy.text != NULL && (typed == NULL || strcmp(typed, copy.name) == 0)) {
+        good = prepare_copy(&copy, copy_path, path, line, typed != NULL);
+        /* Consent to the name does not cover a text that the failure brings. */
+        request->node = NULL;
+        uses_copy = good;
+    } else if (copy_path != NULL) {
+        uses_copy = strcmp(typed, copy_path) == 0;
+    }
+    if (uses_copy) {
+        free(artifact->node);
+        artifact->node = sim_strdup(copy_path);
+    }
+    free(copy_path);
+    server_copy_clear(&copy);
+
+    request->skip_start_check =
+        artifact->failure.type == FAILURE_CONTRACT && artifact->steps <= 1;
+    return good ? run_request_load(request, artifact->node, path, line, type)
+                : EXIT_BAD_INPUT;
 }
 
 bool artifact_has_other_binary(const struct artifact *artifact,
@@ -369,6 +428,7 @@ void artifact_clear(struct artifact *artifact)
     free(artifact->file);
     free(artifact->node);
     free(artifact->binary);
+    free(artifact->server_file);
     free((char *)artifact->expanded.bytes);
     sim_scenario_free(artifact->scenario);
     sim_recording_free(artifact->recording);

@@ -16,6 +16,7 @@
  *   rate               how often other seeds failed, if `test` measured it
  *   faults             the lines of the trace at which faults struck
  *   last_steps         the last lines of the trace
+ *   server_file        the text of a shipped server's file (server_copy.h)
  *   scenario           the scenario, with its random choices made
  *   decisions          the random decisions (sim/run/recording_json.h)
  *
@@ -28,6 +29,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/failure/rate.h"
 #include "tools/command/failure/root_cause.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/runner/runner.h"
 
 struct diagnosis;
@@ -47,6 +49,7 @@ struct artifact {
     uint64_t machine_version; /* Version of the simulated machine, or 0. */
     /* Name of the build that failed, or NULL if that is unknown. */
     char *binary;
+    char *server_file; /* Text of a shipped server's file, or NULL. */
     uint64_t seed;
     uint64_t max_steps;         /* SIM_UNLIMITED means no limit. */
     uint64_t max_time_us;       /* Limit on virtual time, or 0 for none. */
@@ -117,8 +120,13 @@ const char *artifact_description(const struct artifact *artifact, char *buffer);
 void artifact_prepare_replay(const struct artifact *artifact,
                              struct sim_options *options);
 
-/* Returns whether the node failed at its very first input. */
-bool artifact_fails_at_start(const struct artifact *artifact);
+/* Loads the Raft for the failure at `path`, as run_request_load() does. If that
+ * is its shipped server, whose file has changed since, a copy of the earlier
+ * file becomes the node of both `artifact` and `request`. */
+enum exit_code artifact_load_node(struct artifact *artifact, const char *path,
+                                  struct run_request *request,
+                                  const struct command_line *line,
+                                  const struct sim_node_type **type);
 
 /* Returns whether the file and `type` name different builds of the node. */
 bool artifact_has_other_binary(const struct artifact *artifact,

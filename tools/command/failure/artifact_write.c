@@ -19,6 +19,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
+#include "tools/command/load/server_copy.h"
 #include "tools/command/program/notes.h"
 
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
@@ -211,6 +212,7 @@ static char *write_file(const char *directory, struct sim_json_writer *writer,
 /* Writes the version, the run's seed, node and limits, and the failure. */
 static void put_header(struct sim_json_writer *writer, const char *file,
                        uint64_t seed, const struct runner_options *options,
+                       const struct server_copy *server,
                        const struct failure *failure, const char *text)
 {
     const struct sim_options *limits = &options->simulation;
@@ -221,7 +223,8 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     sim_json_put_text(writer, "file", file);
     sim_json_put_seed(writer, "seed", seed);
     if (!node_is_builtin(options->node)) {
-        sim_json_put_text(writer, "node", options->node);
+        sim_json_put_text(writer, "node",
+                          server->name != NULL ? server->name : options->node);
         sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
     }
     if (program_declared(limits->node_type).binary != NULL) {
@@ -240,6 +243,16 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     json_put_if_any(writer, "site", failure->site);
     sim_json_put_text(writer, "text", text);
     sim_json_close_object(writer);
+}
+
+/* Frees `server`. */
+static void put_server_file(struct sim_json_writer *writer,
+                            struct server_copy *server)
+{
+    if (server->text != NULL) {
+        sim_json_put_text(writer, "server_file", server->text);
+    }
+    server_copy_clear(server);
 }
 
 static void put_scenario(struct sim_json_writer *writer,
@@ -346,7 +359,8 @@ char *artifact_save(const char *directory, const char *file,
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
-    put_header(&writer, file, seed, options, &failure,
+    struct server_copy server = server_copy_to_save(options->node);
+    put_header(&writer, file, seed, options, &server, &failure,
                !repeats ? "the run does not repeat"
                         : failure_message(&outcome->result));
     sim_json_put_number(&writer, "steps", result.steps);
@@ -362,6 +376,7 @@ char *artifact_save(const char *directory, const char *file,
     }
     sim_json_close_list(&writer);
     put_last_steps(&tail, &writer);
+    put_server_file(&writer, &server);
     put_scenario(&writer, text, seed);
     put_decisions(&writer, recording);
     clear_tail(&tail);
@@ -381,9 +396,11 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
     struct trace_tail tail = {.base.line = add_lines};
     struct sim_json_writer writer = {.text = NULL};
     add_lines(&tail.base, last_steps, strlen(last_steps));
-    put_header(&writer, file, seed, limits, failure, message);
+    struct server_copy server = server_copy_to_save(limits->node);
+    put_header(&writer, file, seed, limits, &server, failure, message);
     diagnosis_put(&writer, diagnosis);
     put_last_steps(&tail, &writer);
+    put_server_file(&writer, &server);
     put_scenario(&writer, text, seed);
     clear_tail(&tail);
     return write_file(

@@ -68,10 +68,9 @@ enum exit_code subject_read(struct subject *subject,
         return EXIT_BAD_INPUT;
     }
     if (is_failure) {
-        subject->request.skip_start_check =
-            artifact_fails_at_start(&subject->artifact);
-        code = run_request_load(&subject->request, subject->artifact.node,
-                                subject->path, line, &simulation->node_type);
+        code =
+            artifact_load_node(&subject->artifact, subject->path,
+                               &subject->request, line, &simulation->node_type);
     }
     subject->runner.node = subject->request.node;
     return code;

@@ -121,6 +121,24 @@ static int open_store(enum store store, bool make)
     return folder;
 }
 
+char *consent_store(void)
+{
+    for (int i = 0; i < STORES; i++) {
+        struct sim_text path = {0};
+        int store = open_store((enum store)i, true);
+        if (store < 0) {
+            continue;
+        }
+        close(store);
+        add_store(&path, (enum store)i);
+        if (access(path.bytes, W_OK) == 0) {
+            return path.bytes;
+        }
+        free(path.bytes);
+    }
+    return NULL;
+}
+
 /* The name only finds a file of the store; its whole text has to agree. */
 struct record {
     struct sim_text text;

@@ -24,4 +24,8 @@ bool consent_is_given(const char *node);
  * line to type: `command`, such as "raftsim replay f.json", plus --node. */
 bool consent_ask(const char *node, const char *path, const char *command);
 
+/* Returns the path of the folder that holds these files, to be freed, and makes
+ * it if needed. Only this user can write to it. Returns NULL without one. */
+char *consent_store(void);
+
 #endif

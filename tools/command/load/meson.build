@@ -3,4 +3,5 @@ command_sources += files(
   'gcov.c',
   'line_counters.c',
   'node.c',
+  'server_copy.c',
 )

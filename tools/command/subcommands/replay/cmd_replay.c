@@ -283,9 +283,8 @@ static enum exit_code replay_file(const struct command_line *line,
     struct artifact artifact;
     enum exit_code code = EXIT_BAD_INPUT;
     if (artifact_read(path, &artifact)) {
-        request.skip_start_check = artifact_fails_at_start(&artifact);
-        code = run_request_load(&request, artifact.node, path, line,
-                                &replaying->runner.simulation.node_type);
+        code = artifact_load_node(&artifact, path, &request, line,
+                                  &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;
     }
     if (code == EXIT_AS_EXPECTED && replaying->uses_debugger) {

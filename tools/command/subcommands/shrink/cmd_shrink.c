@@ -147,15 +147,18 @@ static void show_progress(struct shrink *shrink)
     }
 }
 
-/* Loads the node that was typed, or else `node`, which the file at `path`
- * names. The built-in library is the default control for any other node, and
- * has none itself. */
-static enum exit_code choose_node(struct shrinker *command, const char *node,
-                                  const char *path)
+/* Loads the node that was typed, or else that of `artifact`, the saved failure
+ * at `path`, which may be NULL. The built-in library is the default control for
+ * any other node, and has none itself. */
+static enum exit_code choose_node(struct shrinker *command,
+                                  struct artifact *artifact, const char *path)
 {
+    struct run_request *request = &command->request;
+    const struct sim_node_type **type = &command->shrink.oracle.node_type;
     enum exit_code code =
-        run_request_load(&command->request, node, path, command->line,
-                         &command->shrink.oracle.node_type);
+        artifact != NULL
+            ? artifact_load_node(artifact, path, request, command->line, type)
+            : run_request_load(request, NULL, path, command->line, type);
     if (command->control == NULL && !node_is_builtin(command->request.node)) {
         command->control = NODE_BUILTIN;
     }
@@ -264,8 +267,7 @@ static enum exit_code load_saved_failure(struct shrinker *command,
     }
     command->seed = artifact->seed;
     command->file = artifact->file;
-    command->request.skip_start_check = artifact_fails_at_start(artifact);
-    enum exit_code code = choose_node(command, artifact->node, path);
+    enum exit_code code = choose_node(command, artifact, path);
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
