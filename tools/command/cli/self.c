@@ -1,11 +1,14 @@
 #include "tools/command/cli/self.h"
 
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/text_file.h"
 
 char *self_path(const char *program)
 {
@@ -58,4 +61,31 @@ char *self_installed(const char *path)
     }
     free(moved);
     return sim_strdup(path);
+}
+
+static bool is_installed(void)
+{
+    struct stat own;
+    struct stat installed;
+    char *path = self_installed(RAFTSIM_BIN_DIRECTORY "/raftsim");
+    bool is = stat("/proc/self/exe", &own) == 0 &&
+              stat(path, &installed) == 0 && own.st_dev == installed.st_dev &&
+              own.st_ino == installed.st_ino;
+    free(path);
+    return is;
+}
+
+char *self_revision(void)
+{
+    size_t size;
+    char *path = is_installed()
+                     ? self_installed(RAFTSIM_GUIDES "/raftsim-revision")
+                     : self_sibling_path("raftsim-revision");
+    char *text = text_file_read(path, &size);
+    free(path);
+    if (text == NULL) {
+        return sim_strdup("");
+    }
+    text[strcspn(text, "\n")] = '\0';
+    return text;
 }

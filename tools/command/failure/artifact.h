@@ -3,6 +3,7 @@
  *
  *   format             "raftsim failure 1"
  *   version, compiler  the raftsim that made the run
+ *   revision           the commit that it was built from, if that is known
  *   file, seed         the scenario's path, and the seed
  *   node               the Raft, unless that is the built-in one
  *   machine_version    with "node": the version of the simulated machine

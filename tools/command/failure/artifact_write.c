@@ -15,6 +15,7 @@
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/artifact.h"
@@ -219,6 +220,9 @@ static void put_header(struct sim_json_writer *writer, const char *file,
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "format", ARTIFACT_FORMAT);
     sim_json_put_text(writer, "version", RAFTSIM_VERSION);
+    char *revision = self_revision();
+    json_put_if_any(writer, "revision", revision);
+    free(revision);
     sim_json_put_text(writer, "compiler", COMPILER);
     sim_json_put_text(writer, "file", file);
     sim_json_put_seed(writer, "seed", seed);

@@ -10,7 +10,7 @@
 static inline bool release_is_readable(const char *version)
 {
     return strcmp(version, RAFTSIM_VERSION) == 0 ||
-           strcmp(version, "0.1.0") == 0;
+           strcmp(version, "1.0.0") == 0 || strcmp(version, "0.1.0") == 0;
 }
 
 #endif

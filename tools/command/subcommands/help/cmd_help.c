@@ -22,7 +22,7 @@ static const struct option_row overview_options[] = {
     {.name = "version",
      .letter = 'V',
      OPTION_FIELD(struct overview_values, version),
-     .help = "Print the version."},
+     .help = "Print the version, and the revision if it is known."},
     {.name = "includedir",
      OPTION_FIELD(struct overview_values, includedir),
      .help =
@@ -61,7 +61,13 @@ static enum exit_code run_overview_option(const struct command_line *line)
     if (values->includedir) {
         return print_include_folder();
     }
-    puts("raftsim " RAFTSIM_VERSION);
+    char *revision = self_revision();
+    fputs("raftsim " RAFTSIM_VERSION, stdout);
+    if (revision[0] != '\0') {
+        printf(" (revision %s)", revision);
+    }
+    putchar('\n');
+    free(revision);
     return EXIT_AS_EXPECTED;
 }
 
