@@ -49,6 +49,7 @@ static struct {
     bool reports_in_json;
     bool is_loading;
     uint64_t loaded_bytes; /* The address space when the adapter was loaded. */
+    uint64_t limit_bytes;  /* Its limit before; an adapter may raise that. */
 
     /* See guard_confine_to_thread(). Its process is not 0 meanwhile. */
     pid_t confined_in;
@@ -97,7 +98,10 @@ static enum memory_use measure_memory(struct crash_record *record)
         limits.rlim_cur == RLIM_INFINITY) {
         return MEMORY_UNLIMITED;
     }
-    uint64_t limit = record->limit = limits.rlim_cur;
+    uint64_t limit = limits.rlim_cur;
+    record->limit = guard.limit_bytes > 0 && guard.limit_bytes < limit
+                        ? guard.limit_bytes
+                        : limit;
     uint64_t peak = peak_address_space_bytes();
     if (peak < guard.loaded_bytes + limit / 4) {
         return MEMORY_LITTLE;
@@ -402,6 +406,10 @@ void *guard_load(const char *path)
         output_reserve_for_reports();
     }
 
+    struct rlimit limits;
+    if (getrlimit(RLIMIT_AS, &limits) == 0) {
+        guard.limit_bytes = limits.rlim_cur;
+    }
     begin_run();
     guard.is_loading = true;
     void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
