@@ -201,7 +201,7 @@ A follower that does not save its entries has its line.
 
   $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c
   $ guilty test/leader-down
-  rejects the last of these. The defect may be
+  last rejects such a request. The defect may be
   tick_raft.c, in answer
   line: raft->calls.send(
   called from tick_raft.c, in take_ask

@@ -89,27 +89,26 @@ static struct sim_blame blame_refusal(struct sim_blame blame)
 }
 
 /* A rejection may be right, and the request wrong. So it counts as an answer,
- * which only shows where to begin, and gives way to a stuck thread. */
-static void describe_refusal(struct diagnosis *diagnosis)
+ * which only shows where to begin, and gives way to a stuck thread. Returns
+ * whether the diagnosis is kept. */
+static bool describe_refusal(struct diagnosis *diagnosis)
 {
     struct diagnosis_statement *statement = &diagnosis->statement;
-    diagnosis->led_there =
-        statement->location.n_frames > 0 &&
-        (diagnosis->n_threads == 0 || !diagnosis->threads->is_suspect);
-    if (!diagnosis->led_there) {
-        *statement = (struct diagnosis_statement){.step = 0};
-        diagnosis->hint = NULL;
-        return;
+    if (statement->location.n_frames == 0 ||
+        (diagnosis->n_threads > 0 && diagnosis->threads->is_suspect)) {
+        return false;
     }
 
     char *text = sim_format("In step %" PRIu64 ", node %" PRIu32
-                            " rejects the last of these. The defect may be "
+                            " last rejects such a request. The defect may be "
                             "elsewhere, but it answers here",
                             diagnosis->step, diagnosis->node);
     statement->location.text = diagnosis__copy(&diagnosis->memory, text);
     statement->kind = SIM_STATE_CHANGE_RESPONSE;
+    diagnosis->led_there = true;
     diagnosis->n_threads = 0; /* They only wait for work. */
     free(text);
+    return true;
 }
 
 struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
@@ -124,9 +123,9 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     struct runner_outcome refused = *outcome;
     refused.blame = blame_refusal(*blame);
     struct diagnosis diagnosis = trace_blame(scenario, options, &refused);
-    describe_refusal(&diagnosis);
-    if (!diagnosis.led_there) { /* It still tells of an unrelated breach. */
-        diagnosis__find_statement(&diagnosis, blame, &(struct source_trace){0});
+    if (!describe_refusal(&diagnosis)) {
+        diagnosis_clear(&diagnosis);
+        return trace_blame(scenario, options, outcome);
     }
     return diagnosis;
 }
