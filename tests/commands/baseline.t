@@ -21,6 +21,10 @@ A baseline accepts the known causes of a test, and no others.
   $ finding() {
   >   echo "dict(identity=dict($1), standing='new', what='${2%.*}', kind='$2', topics=dict(churn=$3), scenario='churn', place=0, seed='1', steps=9, text='x', $4),"
   > }
+  $ breach() {
+  >   echo "dict(what='expectation', kind='/expect/keeps_rules', rule='$1', identity=dict(rule='$1'), topics=dict(churn=1),
+  >     scenario='churn', place=0, seed='1', steps=9, text='x', follow_up=dict(finished=True), $2),"
+  > }
   $ judge() { report "$1"; shift; raftsim merge r.json --baseline b.json "$@" | unwrap | pick -o 'A failure.*one run|A known cause.*(allows|defect|budget|break [a-z_]*\.|now fails [a-z_.]*|such runs)|not seen: [a-z_.]*|(PASSED|FAILED|UNDECIDED)[^(]*[a-z]'; }
   $ vote="rule='one_vote', function='f'" leaders=election_safety.second_leader_in_term
   $ stall="stall='no_leader'" slow=progress.not_recovered_in_time
@@ -272,6 +276,8 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   $ beside "rule='higher_term_wins'" $leaders 1
   A failure (rule higher_term_wins) is not in the baseline. It is accepted because it resembles a known cause, and occurs in only one run
   PASSED: 100 runs
+  $ judge "$old $(finding "rule='higher_term_wins'" $leaders 1) $(breach higher_term_wins)" | cut -d';' -f1 | last
+  PASSED: 100 runs
   $ beside "$(crash b 'panic(err)')" died 1
   A failure (crash b, function f, statement panic(err)) is not in the baseline. It is accepted because it resembles a known cause, and occurs in only one run
   PASSED: 100 runs
@@ -294,6 +300,12 @@ Another kind of stall, check, rule, function or statement fails at once.
   FAILED: 1 cause in 100 runs
   [3]
 
+So does the harm of an attack.
+
+  $ judge "$old $(finding "check='$leaders'" $leaders 1 | sed "s/dict(churn=1)/{'follow-up': 1}/")" | cut -d';' -f1
+  FAILED: 1 cause in 100 runs
+  [1]
+
 ## A check that a cause never failed before needs two runs after a long baseline
 
   $ judge "$(finding "$vote" $leaders 9)" --update-baseline >out
@@ -307,12 +319,17 @@ Another kind of stall, check, rule, function or statement fails at once.
 
 ## Only a rule that the baseline has not seen broken gets a warning
 
-  $ breach="dict(what='expectation', kind='/expect/keeps_rules', rule='one_vote', identity=dict(rule='one_vote'), topics=dict(churn=1),
-  >   scenario='churn', place=0, seed='1', steps=9, text='x', follow_up=dict(finished=True))"
-  $ echo "$empty" >b.json; judge "$breach"
+  $ echo "$empty" >b.json; judge "$(breach one_vote)"
   PASSED: 100 runs; one_vote was broken, which fails with --rules
-  $ edit b.json "b['broken_rules'] = ['one_vote']"; judge "$breach"
+  $ edit b.json "b['broken_rules'] = ['one_vote']"; judge "$(breach one_vote)"
   PASSED: 100 runs; 14 topics not reached
+  $ GITHUB_ACTIONS=true raftsim merge r.json --baseline b.json | grep -c '^::'
+  0
+  [1]
+  $ judge "$(breach one_vote "broken_rules=['one_vote', 'durable_first']")"
+  PASSED: 100 runs; one_vote was broken, which fails with --rules
+  $ raftsim merge r.json --baseline b.json | unwrap | pick -o 'The baseline lacks[^.]*'
+  The baseline lacks at least one of these rules, which runs have broken without harm: one_vote and durable_first
 
 ## With --rules, a harmless breach can be known too (all)
 

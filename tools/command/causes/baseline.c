@@ -146,7 +146,23 @@ static void set_standing(struct finding *finding,
     finding->is_allowed = finding_is_known(finding);
 }
 
-void baseline_consult(const struct baseline *baseline, struct finding *finding)
+/* Counts the failed runs with the finding's identity, but no harmless ones. */
+static uint64_t count_alike_failures(const struct findings *findings,
+                                     const struct finding *finding)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *other = &findings->items[i];
+        if (other->result != TEST_DEVIATES &&
+            identity_is_alike(&other->identity, &finding->identity)) {
+            runs += finding_runs(other);
+        }
+    }
+    return runs;
+}
+
+void baseline_note_rules(const struct baseline *baseline,
+                         struct finding *finding)
 {
     const struct failed_run *run = &finding->example.run;
     if (baseline->path == NULL || finding->is_allowed) {
@@ -156,8 +172,20 @@ void baseline_consult(const struct baseline *baseline, struct finding *finding)
         strvec_add(&finding->broken_rules, "%s", run->rule_violations[i].rule);
     }
     strvec_sort(&finding->broken_rules);
-    set_standing(finding, baseline->updates ? STANDING_KNOWN
-                                            : standing_of(baseline, finding));
+}
+
+void baseline_consult(const struct baseline *baseline,
+                      const struct findings *earlier, struct finding *finding)
+{
+    if (baseline->path == NULL || finding->is_allowed) {
+        return;
+    }
+    baseline_note_rules(baseline, finding);
+    enum finding_standing standing =
+        baseline->updates ? STANDING_KNOWN : standing_of(baseline, finding);
+    bool is_second = standing == STANDING_ALIKE &&
+                     count_alike_failures(earlier, finding) > 0;
+    set_standing(finding, is_second ? STANDING_NEW : standing);
 }
 
 /* --- rates ---------------------------------------------------------------- */
@@ -243,14 +271,20 @@ static struct rates_stratum after_fixes(struct rates_stratum rates,
 
 bool baseline_has_risen(const struct rates_stratum *strata, size_t count)
 {
-    uint64_t old_hits = 0;
-    uint64_t new_hits = 0;
-    for (size_t i = 0; i < count; i++) {
-        old_hits += strata[i].old_hits;
-        new_hits += strata[i].new_hits;
-    }
     return rates_chance_of_rise(strata, count, TOLERATED_ODDS_RATIO) <
-           (old_hits == 0 && new_hits > 1 ? MIN_CHANCE_IF_UNSEEN : MIN_CHANCE);
+           MIN_CHANCE;
+}
+
+static bool is_too_frequent_for_new_check(const struct rates_stratum *strata,
+                                          size_t count)
+{
+    uint64_t hits = 0;
+    for (size_t i = 0; i < count; i++) {
+        hits += strata[i].old_runs > 0 ? strata[i].new_hits : 0;
+    }
+    return hits > 1 &&
+           rates_chance_of_rise(strata, count, TOLERATED_ODDS_RATIO) <
+               MIN_CHANCE_IF_UNSEEN;
 }
 
 static void judge_rate(const struct baseline *baseline,
@@ -284,7 +318,9 @@ static void judge_rate(const struct baseline *baseline,
             count_freed(baseline, findings, topics->items[topic].name.text),
             is_ambiguous);
     }
-    if (baseline_has_risen(strata, topics->count)) {
+    if (baseline_has_risen(strata, topics->count) ||
+        (finding->standing == STANDING_OTHER_CHECK &&
+         is_too_frequent_for_new_check(strata, topics->count))) {
         set_standing(finding, STANDING_RISEN);
     } else if (lacks_rate && is_ambiguous) {
         set_standing(finding, STANDING_NO_RATE);
@@ -292,18 +328,14 @@ static void judge_rate(const struct baseline *baseline,
     free(strata);
 }
 
-/* Chance may have kept one such run from the baseline, but hardly two. */
+/* Chance may have kept one such run from the baseline, but hardly two. Attacks
+ * end at their first harm, so a single one of those does not show chance. */
 static void judge_alike(const struct findings *findings,
+                        const struct topic_list *topics,
                         struct finding *finding)
 {
-    uint64_t runs = 0;
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct finding *other = &findings->items[i];
-        if (identity_is_alike(&other->identity, &finding->identity)) {
-            runs += finding_runs(other);
-        }
-    }
-    if (runs > 1) {
+    bool is_attack = !topics->items[finding->example.topic].has_rate;
+    if (is_attack || count_alike_failures(findings, finding) > 1) {
         set_standing(finding, STANDING_NEW);
     }
 }
@@ -319,10 +351,11 @@ void baseline_judge(const struct baseline *baseline, struct findings *findings,
             set_standing(finding, standing_of(baseline, finding));
         } else if (finding->result == TEST_DEVIATES) {
             finding->is_old_deviation =
-                strvec_has(&baseline->broken_rules, finding->id.rule);
+                strvec_has(&baseline->broken_rules, finding->id.rule) &&
+                !breaks_new_rule(baseline, finding);
         }
         if (finding->standing == STANDING_ALIKE) {
-            judge_alike(findings, finding);
+            judge_alike(findings, topics, finding);
         } else if (finding_is_known(finding)) {
             judge_rate(baseline, findings, topics, finding);
         }

@@ -80,9 +80,15 @@ void baseline_clear(struct baseline *baseline);
 /* --- what it accepts (baseline.c) ----------------------------------------- */
 
 /* Sets the standing of the finding of a single run, as far as that shows
- * without its function and rates. During an update, each is known. It does
- * nothing without a baseline, or if --allow waives the finding. */
-void baseline_consult(const struct baseline *baseline, struct finding *finding);
+ * without its function and rates. `earlier` has those of the runs so far.
+ * During an update, each is known. It does nothing without a baseline, or if
+ * --allow waives the finding. */
+void baseline_consult(const struct baseline *baseline,
+                      const struct findings *earlier, struct finding *finding);
+
+/* Only sets its `broken_rules`, for a breach that does not fail the test. */
+void baseline_note_rules(const struct baseline *baseline,
+                         struct finding *finding);
 
 /* Returns whether the rate in these strata has risen beyond chance. */
 bool baseline_has_risen(const struct rates_stratum *strata, size_t count);

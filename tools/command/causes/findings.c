@@ -217,7 +217,18 @@ static bool is_same_finding(const struct finding *a, const struct finding *b)
            strcmp(a->first_rule, b->first_rule) == 0 &&
            (identity_fits(&a->identity, &b->identity) ||
             identity_fits(&b->identity, &a->identity)) &&
-           strvec_equal(&a->broken_rules, &b->broken_rules);
+           (a->standing == STANDING_NONE ||
+            strvec_equal(&a->broken_rules, &b->broken_rules));
+}
+
+static void join_broken_rules(struct strvec *rules, const struct strvec *more)
+{
+    for (size_t i = 0; i < more->count; i++) {
+        if (!strvec_has(rules, more->items[i])) {
+            strvec_add(rules, "%s", more->items[i]);
+            strvec_sort(rules);
+        }
+    }
 }
 
 /* Adds up two shards' attacks on one broken rule. */
@@ -263,6 +274,12 @@ static void join(struct finding *there, struct finding *finding)
         there->runs[topic] += finding->runs[topic];
     }
     join_follow_ups(&there->follow_up, &finding->follow_up);
+    join_broken_rules(&there->broken_rules, &finding->broken_rules);
+    if (there->standing == STANDING_ALIKE &&
+        finding->standing == STANDING_NEW) {
+        there->standing = STANDING_NEW;
+        there->is_allowed = false;
+    }
     if (identity_fits(&there->identity, &finding->identity)) {
         there->identity = finding->identity;
     }

@@ -100,13 +100,15 @@ struct finding {
     bool is_traced;           /* Whether that function was looked for. */
 
     /* The rest is zero unless a baseline is asked about it. */
-    struct strvec broken_rules; /* The rules that each run broke, sorted. */
+    /* The rules that each run broke, sorted. Without a standing, it has those
+     * that any of them broke. */
+    struct strvec broken_rules;
     /* A few more of its runs, which may have another guilty function. */
     struct finding_example *samples;
     size_t n_samples, samples_capacity;
     enum finding_standing standing;
     struct rates_stratum rates; /* Of its cause and check: then, and now. */
-    /* It is a harmless breach of a rule that the baseline has seen broken. */
+    /* Its runs did no harm, and broke only rules that the baseline has. */
     bool is_old_deviation;
 };
 

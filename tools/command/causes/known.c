@@ -161,8 +161,14 @@ static char *note_on(const struct findings *findings,
                      const struct finding *finding)
 {
     struct sim_text text = {0};
-    if (finding_is_known(finding) && findings->absent_causes.count > 0 &&
-        baseline_has_risen(&finding->rates, 1)) {
+    if (finding->standing == STANDING_NONE && !finding->is_old_deviation &&
+        finding->broken_rules.count > 1) {
+        sim_text_put(&text, "The baseline lacks at least one of these rules, "
+                            "which runs have broken without harm: ");
+        strvec_enumerate(&text, &finding->broken_rules);
+        sim_text_put(&text, ".");
+    } else if (finding_is_known(finding) && findings->absent_causes.count > 0 &&
+               baseline_has_risen(&finding->rates, 1)) {
         add_allowed_rise(&text, finding);
     } else {
         known_add_standing(&text, finding);

@@ -131,13 +131,25 @@ bool test_has_attacks(const struct test *test)
     return false;
 }
 
-/* A rule that the baseline has was attacked when that was made. To attack it
- * again after the floor would take much of the search's time. */
+static bool has_origin(const struct test *test, const char *rule)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (strcmp(test->broken_rules[i].origins[0].violation.rule, rule) ==
+            0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* After the floor, a rule that the baseline has gets attacks only if it has had
+ * none. They would take much of the search's time. */
 static bool needs_attacks(const struct test *test, const char *rule)
 {
+    bool is_old = test->is_past_floor && !test->baseline.updates &&
+                  strvec_has(&test->baseline.broken_rules, rule);
     return !strvec_has(&test->request.allow, rule) &&
-           !(test->is_past_floor && !test->baseline.updates &&
-             strvec_has(&test->baseline.broken_rules, rule));
+           !(is_old && has_origin(test, rule));
 }
 
 void test_note_broken_rules(struct test *test, const struct test_source *source,

@@ -85,7 +85,9 @@ static char *take_composed(struct test *test, const struct outcome *outcome)
 void test_consult_baseline(const struct test *test, struct finding *finding)
 {
     if (finding->result != TEST_DEVIATES || test->verdict.rules) {
-        baseline_consult(&test->baseline, finding);
+        baseline_consult(&test->baseline, &test->verdict.findings, finding);
+    } else {
+        baseline_note_rules(&test->baseline, finding);
     }
 }
 
@@ -277,10 +279,13 @@ uint64_t test_left_us(const struct test *test)
 uint64_t test_reserve_us(const struct test *test, bool for_follow_ups)
 {
     uint64_t parts = test->verdict.has_baseline ? 3 : 1;
+    /* An update is given much more time than a test, for the same attacks. */
+    uint64_t attack_parts = test->baseline.updates ? 1 : 3;
     for (size_t i = 0; i < test->verdict.findings.count; i++) {
         const struct finding *finding = &test->verdict.findings.items[i];
         parts += finding->is_allowed || test->no_shrink ? 0 : 2;
-        parts += for_follow_ups && test_awaits_follow_up(finding) ? 3 : 0;
+        parts +=
+            for_follow_ups && test_awaits_follow_up(finding) ? attack_parts : 0;
     }
     return test->time_us / PARTS * sim_min(parts, MAX_RESERVED_PARTS);
 }

@@ -107,7 +107,8 @@ static bool add_finding(struct sweep *sweep, size_t item,
                                             sweep->report.n_scenarios);
     failed_run_set(&finding.example.run.repro_command,
                    repeat_of(&sweep->options, path, failure));
-    baseline_consult(sweep->options.baseline, &finding);
+    baseline_consult(sweep->options.baseline, &sweep->report.findings,
+                     &finding);
     findings_add(&sweep->report.findings, finding);
     return finding.is_allowed;
 }
