@@ -41,10 +41,11 @@ struct sim_stall_summary {
     /* The request that keeps failing, such as "append_request rejected", or
      * empty. Stalls with the same `exchange` are grouped. */
     char exchange[48];
-    /* If most of those requests are rejected: the last rejection, as the step
-     * that made it and its position among that step's messages. */
-    uint32_t refusing_node; /* SIM_NONE without one. */
-    uint64_t refusal_step, refusal_position;
+    /* The last rejection of such a request, or else the last other answer: who
+     * made it in which step, and its position among that step's messages. */
+    uint32_t answering_node; /* SIM_NONE without an answer. */
+    uint64_t answer_step, answer_position;
+    bool is_rejection;
 };
 
 /* The step to blame, and which steps to trace. A zeroed one blames nothing. */

@@ -64,15 +64,22 @@ static bool add_rejections(struct sim_text *text,
     return true;
 }
 
-static void note_refusal(const struct sim_recorder *rec,
-                         const struct sim_diagnosis *exchange,
-                         struct sim_stall_summary *summary)
+static void note_answer(const struct sim_recorder *rec,
+                        const struct sim_diagnosis *exchange,
+                        struct sim_stall_summary *summary)
 {
-    uint64_t number = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).index;
-    const struct rec_message *refusal = &rec->messages[number];
-    summary->refusing_node = refusal->from;
-    summary->refusal_step = sim_rec_get(rec, refusal->made)->step;
-    summary->refusal_position = number - sim_rec_sent_from(rec, refusal->made);
+    struct sim_cause answers = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED);
+    summary->is_rejection = answers.count > 0;
+    if (!summary->is_rejection) {
+        answers = detail_of(exchange, SIM_CAUSE_EXCHANGE_ACCEPTED);
+    }
+    if (answers.count > 0) {
+        const struct rec_message *last = &rec->messages[answers.index];
+        summary->answering_node = last->from;
+        summary->answer_step = sim_rec_get(rec, last->made)->step;
+        summary->answer_position =
+            answers.index - sim_rec_sent_from(rec, last->made);
+    }
 }
 
 struct sim_stall_summary
@@ -91,9 +98,7 @@ why__summarize_stall(const struct sim_recorder *rec,
         snprintf(summary.exchange, sizeof summary.exchange, "%s %s",
                  sim_message_kind_name(main_cause.causes[0].message),
                  outcome_of(&main_cause));
-    }
-    if (is_exchange && is_mostly_rejected(&main_cause)) {
-        note_refusal(rec, &main_cause, &summary);
+        note_answer(rec, &main_cause, &summary);
     }
     if (!is_exchange || !add_rejections(&text, &main_cause)) {
         why__add_causes(&text, rec, &main_cause, false);

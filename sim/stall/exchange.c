@@ -40,7 +40,7 @@ struct series {
     uint64_t count, accepted, declined; /* requests; answers yes; answers no */
     uint64_t same;   /* the latest requests in a row with the same log index */
     uint64_t offset; /* the highest byte offset of a snapshot chunk */
-    const struct rec_message *refusal; /* the latest answer no */
+    const struct rec_message *latest[2]; /* the latest answer no, and yes */
 };
 
 /* The series of requests that one node received, by sender and purpose. */
@@ -94,19 +94,30 @@ static void count_request(struct receiver *receiver,
     }
 }
 
+/* Some Rafts answer a snapshot as they answer entries. */
+static bool is_response(const struct receiver *receiver,
+                        const struct series *series,
+                        const struct rec_message *sent)
+{
+    enum purpose purpose = series->purpose;
+    if (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE) {
+        return purpose != FOR_HANDOVER &&
+               response_kinds[purpose] == sent->message.kind;
+    }
+    return purpose == FOR_SNAPSHOT ? sent->made == series->last->arrived
+                                   : receiver->asked[sent->to] == purpose;
+}
+
 static void count_response(struct receiver *receiver,
                            const struct rec_message *sent)
 {
     for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
         struct series *series = &receiver->from[sent->to][purpose];
-        if (purpose != FOR_HANDOVER &&
-            response_kinds[purpose] == sent->message.kind &&
-            (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE ||
-             receiver->asked[sent->to] == purpose) &&
-            series->accepted + series->declined < series->count) {
+        if (series->accepted + series->declined < series->count &&
+            is_response(receiver, series, sent)) {
             series->accepted += sent->message.granted ? 1 : 0;
             series->declined += sent->message.granted ? 0 : 1;
-            series->refusal = sent->message.granted ? series->refusal : sent;
+            series->latest[sent->message.granted] = sent;
         }
     }
 }
@@ -213,6 +224,15 @@ static void add_unless_zero(struct stall *stall, enum sim_cause_kind kind,
     }
 }
 
+static void add_answers(struct stall *stall, enum sim_cause_kind kind,
+                        uint64_t count, const struct rec_message *latest)
+{
+    if (count > 0) {
+        STALL_ADD(stall, kind, .count = count,
+                  .index = (uint64_t)(latest - stall->rec->messages));
+    }
+}
+
 static void add_node_state(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
@@ -236,15 +256,12 @@ static void add_series(struct stall *stall, const struct series *series,
         STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES, .count = series->same,
                   .index = last->message.place.index + 1);
     }
-    add_unless_zero(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);
-    if (series->declined > 0) {
-        STALL_ADD(stall,
-                  series->purpose == FOR_SNAPSHOT
-                      ? SIM_CAUSE_EXCHANGE_INCOMPLETE
-                      : SIM_CAUSE_EXCHANGE_DECLINED,
-                  .count = series->declined,
-                  .index = (uint64_t)(series->refusal - stall->rec->messages));
-    }
+    add_answers(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted,
+                series->latest[true]);
+    add_answers(stall,
+                series->purpose == FOR_SNAPSHOT ? SIM_CAUSE_EXCHANGE_INCOMPLETE
+                                                : SIM_CAUSE_EXCHANGE_DECLINED,
+                series->declined, series->latest[false]);
     add_unless_zero(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
                     series->purpose != FOR_HANDOVER &&
                         series->accepted + series->declined == 0);

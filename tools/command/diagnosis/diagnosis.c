@@ -7,7 +7,7 @@
 #include "tools/command/diagnosis/internal.h"
 
 /* A reply may wait for the disk during so many steps of the run. */
-#define REFUSAL_DELAY_STEPS 16u
+#define ANSWER_DELAY_STEPS 16u
 
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count, size_t size)
 {
@@ -68,30 +68,30 @@ static struct diagnosis trace_blame(const struct sim_scenario *scenario,
     return diagnosis;
 }
 
-/* Returns a stall's blame with the last rejection as its suspect. */
-static struct sim_blame blame_refusal(struct sim_blame blame)
+/* Returns a stall's blame with the last answer as its suspect. */
+static struct sim_blame blame_answer(struct sim_blame blame)
 {
     const struct sim_stall_summary *summary = &blame.summary;
-    struct sim_blame refusal = {
-        .node = summary->refusing_node,
-        .step = summary->refusal_step,
-        .changes = {{SIM_STATE_CHANGE_SEND, summary->refusal_position}},
+    struct sim_blame answer = {
+        .node = summary->answering_node,
+        .step = summary->answer_step,
+        .changes = {{SIM_STATE_CHANGE_SEND, summary->answer_position}},
         .n_changes = 1,
-        .change_step = summary->refusal_step,
-        .from_step = summary->refusal_step > REFUSAL_DELAY_STEPS
-                         ? summary->refusal_step - REFUSAL_DELAY_STEPS
+        .change_step = summary->answer_step,
+        .from_step = summary->answer_step > ANSWER_DELAY_STEPS
+                         ? summary->answer_step - ANSWER_DELAY_STEPS
                          : 1,
-        .until_step = summary->refusal_step,
+        .until_step = summary->answer_step,
         .stuck_since_us = blame.stuck_since_us,
         .summary = *summary};
-    memcpy(refusal.trace_from, blame.trace_from, sizeof blame.trace_from);
-    return refusal;
+    memcpy(answer.trace_from, blame.trace_from, sizeof blame.trace_from);
+    return answer;
 }
 
-/* A rejection may be right, and the request wrong. So it counts as an answer,
- * which only shows where to begin, and gives way to a stuck thread. Returns
+/* The answer may be right, and the request wrong. So it
+ * only shows where to begin, and gives way to a stuck thread. Returns
  * whether the diagnosis is kept. */
-static bool describe_refusal(struct diagnosis *diagnosis)
+static bool describe_answer(struct diagnosis *diagnosis, bool is_rejection)
 {
     struct diagnosis_statement *statement = &diagnosis->statement;
     if (statement->location.n_frames == 0 ||
@@ -100,9 +100,10 @@ static bool describe_refusal(struct diagnosis *diagnosis)
     }
 
     char *text = sim_format("In step %" PRIu64 ", node %" PRIu32
-                            " last rejects such a request. The defect may be "
+                            " last %s such a request. The defect may be "
                             "elsewhere, but it answers here",
-                            diagnosis->step, diagnosis->node);
+                            diagnosis->step, diagnosis->node,
+                            is_rejection ? "rejects" : "accepts");
     statement->location.text = diagnosis__copy(&diagnosis->memory, text);
     statement->kind = SIM_STATE_CHANGE_RESPONSE;
     diagnosis->led_there = true;
@@ -116,17 +117,24 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_outcome *outcome)
 {
     const struct sim_blame *blame = &outcome->blame;
-    if (blame->led_there || blame->summary.refusing_node == SIM_NONE) {
+    if (blame->led_there || blame->summary.answering_node == SIM_NONE) {
         return trace_blame(scenario, options, outcome);
     }
 
-    struct runner_outcome refused = *outcome;
-    refused.blame = blame_refusal(*blame);
-    struct diagnosis diagnosis = trace_blame(scenario, options, &refused);
-    if (!describe_refusal(&diagnosis)) {
+    struct runner_outcome answered = *outcome;
+    answered.blame = blame_answer(*blame);
+    struct diagnosis diagnosis = trace_blame(scenario, options, &answered);
+    if (describe_answer(&diagnosis, blame->summary.is_rejection)) {
+        return diagnosis;
+    }
+    if (blame->rule != NULL) { /* An unrelated breach has a line of its own. */
         diagnosis_clear(&diagnosis);
         return trace_blame(scenario, options, outcome);
     }
+    diagnosis.node = SIM_NONE;
+    diagnosis.step = 0;
+    diagnosis.statement = (struct diagnosis_statement){.step = 0};
+    diagnosis.hint = NULL;
     return diagnosis;
 }
 
