@@ -197,6 +197,18 @@ A follower that does not save its entries has its line.
   in raft_receive
   [1]
 
+## A predicate on which the statement relied is shown with its return (all)
+
+  $ example 's/return 2 . count > raft->config.n_servers;/return count > 0;/' && build -g my_*.c
+  $ guilty
+  becomes leader:
+  my_raft.c, in count_vote
+  line: raft->role = LEADER;
+  called from my_raft.c, in campaign
+  called from my_raft.c, in raft_timeout
+  my_raft.c, in is_majority
+  line: return count > 0;
+
 ## A stall shows where its request is rejected, and that is no part of its identity (all)
 
   $ tick 's/bool yes = m->term == raft->term/bool yes = m->term < raft->term/' && build -g tick_*.c

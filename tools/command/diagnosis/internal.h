@@ -85,4 +85,9 @@ void diagnosis__find_in_adapter(struct diagnosis *diagnosis,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome);
 
+/* Returns the location of a predicate's return, with the lines above it. */
+struct diagnosis_location
+diagnosis__locate_decision(struct diagnosis *diagnosis,
+                           const struct traced_event *item, const char *text);
+
 #endif

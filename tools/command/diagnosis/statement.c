@@ -209,6 +209,14 @@ static bool is_call_of(const struct diagnosis_location *inner,
            strcmp(caller.frames->function, outer->frames->function) == 0;
 }
 
+struct diagnosis_location
+diagnosis__locate_decision(struct diagnosis *diagnosis,
+                           const struct traced_event *item, const char *text)
+{
+    return diagnosis__locate(&diagnosis->memory, item, text, LINES_OF_DECISION,
+                             0);
+}
+
 /* Returns where the last predicate that `user`'s function called has returned.
  * A wrong condition is often there. */
 static struct diagnosis_location find_decision(struct diagnosis *diagnosis,
@@ -218,9 +226,8 @@ static struct diagnosis_location find_decision(struct diagnosis *diagnosis,
          at--) {
         if (at->what == TRACED_DECIDE &&
             is_call_of(&at->location, &user->location)) {
-            return diagnosis__locate(&diagnosis->memory, at,
-                                     "Its function last relied on this answer",
-                                     LINES_OF_DECISION, 0);
+            return diagnosis__locate_decision(
+                diagnosis, at, "Its function last relied on this answer");
         }
     }
     return (struct diagnosis_location){.text = NULL};

@@ -3,6 +3,7 @@
 #include "tools/command/stepper/origin.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "tools/command/stepper/owners.h"
 
@@ -308,6 +309,89 @@ static bool is_pending(const struct origin_search *search,
            RERUN_PRESENT;
 }
 
+/* --- what a statement relied on ------------------------------------------- */
+
+static bool is_in(const struct statement *statement, size_t depth,
+                  const struct source_frame *frame)
+{
+    return depth < statement->stack.count &&
+           strcmp(statement->stack.frames[depth]->function, frame->function) ==
+               0;
+}
+
+/* A stack that is full may have lost the frame. */
+static bool may_be_within(const struct statement *statement,
+                          const struct source_frame *frame)
+{
+    size_t depth = 0;
+    while (depth < statement->stack.count && !is_in(statement, depth, frame)) {
+        depth++;
+    }
+    return depth < statement->stack.count || depth == MAX_LIBRARY_FRAMES;
+}
+
+/* Returns whether the line is a condition that compares nothing, so that a
+ * function which it calls is a predicate. */
+static bool asks_predicate(const struct source_frame *frame)
+{
+    char *line = owner_line_of(frame);
+    const char *start = line + strspn(line, "} ");
+    bool is_condition =
+        strncmp(start, "if ", 3) == 0 || strncmp(start, "if(", 3) == 0 ||
+        strncmp(start, "else if", 7) == 0 || strncmp(start, "&&", 2) == 0 ||
+        strncmp(start, "||", 2) == 0;
+    bool compares = strstr(line, "==") != NULL || strstr(line, "!=") != NULL ||
+                    strstr(line, " <") != NULL || strstr(line, " >") != NULL;
+    free(line);
+    return is_condition && !compares;
+}
+
+/* In C, a function's last statement is its closing brace. */
+static const struct statement *return_before(const struct statement *last)
+{
+    char *line = owner_line_of(last->stack.frames[0]);
+    bool is_brace = line[0] == '}';
+    free(line);
+    return is_brace && is_in(last - 1, 0, last->stack.frames[0]) ? last - 1
+                                                                 : last;
+}
+
+/* Returns the last statement before `at` that returns to a condition in the
+ * frame's function, or NULL. */
+static const struct statement *find_decision(const struct origin_search *search,
+                                             const struct statement *at,
+                                             const struct source_frame *frame)
+{
+    for (; at > search->statements.items + 1 && may_be_within(at - 1, frame);
+         at--) {
+        const struct statement *before = at - 1;
+        if (is_in(at, 0, frame) && !is_in(before, 0, frame) &&
+            is_in(before, 1, frame) &&
+            asks_predicate(before->stack.frames[1])) {
+            return return_before(before);
+        }
+    }
+    return NULL;
+}
+
+/* A statement is often in a small function that sends or sets something, and
+ * leaves the decision to its caller. */
+static struct library_stack decision_of(const struct origin_search *search,
+                                        const struct statement *statement)
+{
+    const struct library_stack *stack = &statement->stack;
+    for (size_t depth = 0; depth < stack->count && depth < 2; depth++) {
+        const struct statement *found =
+            find_decision(search, statement, stack->frames[depth]);
+        if (found != NULL) {
+            return found->stack;
+        }
+    }
+    return (struct library_stack){.count = 0};
+}
+
+/* --- the result ----------------------------------------------------------- */
+
 static struct origin origin_at(const struct origin_search *search,
                                const struct statement *statement)
 {
@@ -324,7 +408,8 @@ static struct origin origin_at(const struct origin_search *search,
         known = statement;
     }
     return (struct origin){known->stack, search->recorded->step,
-                           statement->calls_back, known != statement};
+                           statement->calls_back, known != statement,
+                           decision_of(search, known)};
 }
 
 struct origin origin_of(struct origin_search *search,

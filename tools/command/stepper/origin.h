@@ -17,6 +17,9 @@ struct origin {
     /* The compiler has merged the statement with others. `stack` is that of one
      * that ran shortly before. */
     bool is_earlier;
+    /* Where the function has returned that the statement's function, or else
+     * its caller, last called in a condition. It may be empty. */
+    struct library_stack decision;
 };
 
 /* Begin with the first three fields, and zero in the others. */

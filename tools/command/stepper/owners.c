@@ -54,16 +54,21 @@ static bool is_in_goroot(const char *path)
     return is_found;
 }
 
+static FILE *open_source(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode)
+               ? fopen(path, "r")
+               : NULL;
+}
+
 static enum owner read_owner(const char *path, bool is_first)
 {
     if (is_in_goroot(path)) {
         return OWNER_NONE;
     }
 
-    struct stat status;
-    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode)
-                     ? fopen(path, "r")
-                     : NULL;
+    FILE *file = open_source(path);
     if (file == NULL) {
         return is_first ? OWNER_ADAPTER : OWNER_LIBRARY;
     }
@@ -90,6 +95,26 @@ static enum owner owner_of_file(struct sim_table *files, const char *path)
         known = sim_table_put(files, key, key_size, &owner, 1);
     }
     return (enum owner)known[0];
+}
+
+char *owner_line_of(const struct source_frame *frame)
+{
+    FILE *file = frame->has_source ? open_source(frame->file) : NULL;
+    char *line = NULL;
+    size_t capacity = 0;
+    uint64_t number = 0;
+    while (file != NULL && number < frame->line &&
+           getline(&line, &capacity, file) >= 0) {
+        number++;
+    }
+
+    bool is_found = number > 0 && number == frame->line;
+    char *text = sim_format("%s", is_found ? line + strspn(line, " \t") : "");
+    free(line);
+    if (file != NULL) {
+        fclose(file);
+    }
+    return text;
 }
 
 bool owner_is_go(const struct source_frame *frame)

@@ -23,6 +23,10 @@ enum owner {
  * first one is taken for the adapter. */
 enum owner owner_of(struct sim_table *files, const struct source_frame *frame);
 
+/* Returns the frame's line of source without its indentation, to be freed. It
+ * is empty if it cannot be read. */
+char *owner_line_of(const struct source_frame *frame);
+
 /* Returns whether the frame's source is written in Go. */
 bool owner_is_go(const struct source_frame *frame);
 

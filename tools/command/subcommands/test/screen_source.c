@@ -32,7 +32,7 @@ static const struct cut cuts_with_callers[] = {
     {ALL, ALL, ALL, ALL, ALL}, {ALL, 5, 2, ALL, 3},
     {ALL, 2, 0, ALL, 3},       {ALL, 2, NO_SOURCE, ALL, 2},
     {4, 1, NO_SOURCE, ALL, 1}, {3, 1, NO_SOURCE, ALL, 0},
-    {3, 0, NO_SOURCE, ALL, 0},
+    {3, 0, NO_SOURCE, ALL, 0}, {3, 0, NO_SOURCE, 1, 0},
 };
 
 static bool needs_callers(const struct diagnosis *diagnosis)
