@@ -246,6 +246,9 @@ A breach without harm has ended no run. A cause that ends every run may be the r
   A known cause (rule one_vote, function f) occurs in runs that break a rule which the baseline lacks. They break durable_first.
   FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
   [1]
+  $ judge "$(finding "$vote" $leaders 9 "broken_rules=['durable_first']") $(finding "rule='durable_first'" $slow 1)"
+  FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
+  [1]
   $ judge "$(finding "$vote" $leaders 9) $(finding "rule='one_vote', function='g'" $leaders 1)"
   FAILED: 1 cause in 100 runs; 1 known cause ended 9% of the runs
   [1]
@@ -328,8 +331,8 @@ So does the harm of an attack.
   [1]
   $ judge "$(breach one_vote "broken_rules=['one_vote', 'durable_first']")"
   PASSED: 100 runs; one_vote was broken, which fails with --rules
-  $ raftsim merge r.json --baseline b.json | unwrap | pick -o 'The baseline lacks[^.]*'
-  The baseline lacks at least one of these rules, which runs have broken without harm: one_vote and durable_first
+  $ raftsim merge r.json --baseline b.json | unwrap | pick -o 'The baseline has no run[^.]*'
+  The baseline has no run that breaks durable_first
 
 ## With --rules, a harmless breach can be known too (all)
 

@@ -342,6 +342,43 @@ static void judge_alike(const struct findings *findings,
 
 /* --- all findings --------------------------------------------------------- */
 
+static bool is_new_cause(const struct findings *findings, const char *rule)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct finding *finding = &findings->items[i];
+        if (finding->standing == STANDING_NEW &&
+            strcmp(finding->identity.parts[IDENTITY_RULE], rule) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* If a new rule fails the test as a cause of its own, the known causes of the
+ * runs that break it would only distract from that. */
+static void note_new_rules(const struct baseline *baseline,
+                           const struct findings *findings,
+                           struct finding *finding)
+{
+    strvec_free(&finding->new_rules);
+    for (size_t i = 0; i < finding->broken_rules.count; i++) {
+        const char *rule = finding->broken_rules.items[i];
+        if (!strvec_has(&baseline->broken_rules, rule) &&
+            !is_new_cause(findings, rule)) {
+            strvec_add(&finding->new_rules, "%s", rule);
+        }
+    }
+    if (finding->standing == STANDING_NEW_RULE &&
+        finding->new_rules.count == 0) {
+        set_standing(finding, STANDING_KNOWN);
+    } else if (finding->standing == STANDING_NONE &&
+               finding->result == TEST_DEVIATES) {
+        finding->is_old_deviation =
+            finding->new_rules.count == 0 &&
+            strvec_has(&baseline->broken_rules, finding->id.rule);
+    }
+}
+
 void baseline_judge(const struct baseline *baseline, struct findings *findings,
                     const struct topic_list *topics, bool is_whole)
 {
@@ -349,16 +386,15 @@ void baseline_judge(const struct baseline *baseline, struct findings *findings,
         struct finding *finding = &findings->items[i];
         if (finding->standing != STANDING_NONE) {
             set_standing(finding, standing_of(baseline, finding));
-        } else if (finding->result == TEST_DEVIATES) {
-            finding->is_old_deviation =
-                strvec_has(&baseline->broken_rules, finding->id.rule) &&
-                !breaks_new_rule(baseline, finding);
         }
         if (finding->standing == STANDING_ALIKE) {
             judge_alike(findings, topics, finding);
         } else if (finding_is_known(finding)) {
             judge_rate(baseline, findings, topics, finding);
         }
+    }
+    for (size_t i = 0; i < findings->count; i++) {
+        note_new_rules(baseline, findings, &findings->items[i]);
     }
 
     for (size_t i = 0; i < baseline->n_entries && is_whole; i++) {

@@ -182,6 +182,7 @@ static void free_finding(struct finding *finding)
     free(finding->runs);
     free(finding->follow_up.harm);
     strvec_free(&finding->broken_rules);
+    strvec_free(&finding->new_rules);
     finding_example_free(&finding->example);
 }
 
@@ -242,8 +243,8 @@ static void join_follow_ups(struct test_follow_up *follow_up,
     }
 }
 
-static bool handles_same_message(const struct finding_example *a,
-                                 const struct finding_example *b)
+bool finding_handles_same_message(const struct finding_example *a,
+                                  const struct finding_example *b)
 {
     const char *first = a->diagnosis.message;
     const char *second = b->diagnosis.message;
@@ -259,9 +260,9 @@ static bool wants_sample(const struct finding *finding,
     if (finding->standing == STANDING_NONE || finding->is_traced) {
         return false;
     }
-    bool is_new = !handles_same_message(run, &finding->example);
+    bool is_new = !finding_handles_same_message(run, &finding->example);
     for (size_t i = 0; i < finding->n_samples && is_new; i++) {
-        is_new = !handles_same_message(run, &finding->samples[i]);
+        is_new = !finding_handles_same_message(run, &finding->samples[i]);
     }
     uint64_t runs = finding_runs(finding);
     return is_new || runs <= FIRST_SAMPLES || (runs & (runs - 1)) == 0;
@@ -325,6 +326,10 @@ static int compare_findings(const void *first, const void *second)
     const struct finding *b = second;
     if (a->is_allowed != b->is_allowed) {
         return compare_numbers(a->is_allowed, b->is_allowed);
+    }
+    /* A cause that is plainly new tells more than a doubt about an old one. */
+    if ((a->standing > STANDING_NEW) != (b->standing > STANDING_NEW)) {
+        return a->standing > STANDING_NEW ? 1 : -1;
     }
     if (a->result != b->result) {
         return compare_numbers(b->result, a->result);

@@ -103,6 +103,8 @@ struct finding {
     /* The rules that each run broke, sorted. Without a standing, it has those
      * that any of them broke. */
     struct strvec broken_rules;
+    /* Those of them that the baseline lacks, and that no new cause has. */
+    struct strvec new_rules;
     /* A few more of its runs, which may have another guilty function. */
     struct finding_example *samples;
     size_t n_samples, samples_capacity;
@@ -159,6 +161,10 @@ const char *finding_title(const struct finding *cause);
 
 /* Returns whether both failed the same check, with the same kind of stall. */
 bool finding_is_same_harm(const struct finding *a, const struct finding *b);
+
+/* Returns whether their guilty steps have handled the same kind of message. */
+bool finding_handles_same_message(const struct finding_example *a,
+                                  const struct finding_example *b);
 
 void finding_example_free(struct finding_example *example);
 

@@ -109,7 +109,7 @@ void known_add_standing(struct sim_text *text, const struct finding *finding)
     case STANDING_NEW_RULE:
         sim_text_put(&clause, "occurs in runs that break a rule which the "
                               "baseline lacks. They break ");
-        strvec_enumerate(&clause, &finding->broken_rules);
+        strvec_enumerate(&clause, &finding->new_rules);
         break;
     case STANDING_NEW_HARM:
         sim_text_add(&clause, "did no harm before, but now fails %s", check);
@@ -161,11 +161,9 @@ static char *note_on(const struct findings *findings,
                      const struct finding *finding)
 {
     struct sim_text text = {0};
-    if (finding->standing == STANDING_NONE && !finding->is_old_deviation &&
-        finding->broken_rules.count > 1) {
-        sim_text_put(&text, "The baseline lacks at least one of these rules, "
-                            "which runs have broken without harm: ");
-        strvec_enumerate(&text, &finding->broken_rules);
+    if (finding->standing == STANDING_NONE && finding->new_rules.count > 0) {
+        sim_text_put(&text, "The baseline has no run that breaks ");
+        strvec_enumerate(&text, &finding->new_rules);
         sim_text_put(&text, ".");
     } else if (finding_is_known(finding) && findings->absent_causes.count > 0 &&
                baseline_has_risen(&finding->rates, 1)) {

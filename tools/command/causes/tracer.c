@@ -15,6 +15,9 @@
 /* A diagnosis takes several runs, and has hung if it takes this much longer. */
 #define DIAGNOSIS_LIMIT_US UINT64_C(600000000)
 
+/* So many samples are still traced when the time is up. */
+#define MAX_LATE_SAMPLES 4u
+
 /* Examples whose runs are repeated together, one for each item of the plan. */
 struct reruns {
     struct plan plan;
@@ -198,8 +201,14 @@ static void take_sample(struct finding *finding, struct finding_example *sample,
                         struct findings *others)
 {
     struct identity identity = identity_of(&sample->run);
-    if (identity_fits(&finding->identity, &identity)) {
-        finding->identity = identity;
+    if (identity_fits(&finding->identity, &identity) &&
+        identity_compare(&finding->identity, &identity) != 0) {
+        /* Only the sample has led to a function, so it is the better example.
+         */
+        struct finding_example other = finding->example;
+        finding->example = *sample;
+        *sample = other;
+        take_diagnosis(finding);
     }
     if (identity_fits(&identity, &finding->identity) ||
         !identity_is_alike(&identity, &finding->identity)) {
@@ -219,11 +228,25 @@ static void take_sample(struct finding *finding, struct finding_example *sample,
     findings_add(others, other);
 }
 
-/* The findings take turns, so that each has its share if the time runs out. */
+/* Returns whether the finding fails, and its example has led to no line, while
+ * the sample may: its guilty step has handled something else. */
+static bool may_supply_line(const struct finding *finding,
+                            const struct finding_example *sample)
+{
+    struct diagnosis diagnosis = failed_run_diagnosis(&finding->example.run);
+    bool lacks_line = diagnosis_first_location(&diagnosis) == NULL;
+    diagnosis_clear(&diagnosis);
+    return lacks_line && !finding->is_allowed &&
+           !finding_handles_same_message(&finding->example, sample);
+}
+
+/* The findings take turns, so that each has its share if the time runs out.
+ * After that, only those that lack a line get a few. */
 static void trace_samples(const struct tracer *tracer,
                           struct findings *findings, uint64_t end_us)
 {
-    struct reruns reruns = reruns_new(tracer, end_us);
+    bool is_late = wall_clock_us() >= end_us;
+    struct reruns reruns = reruns_new(tracer, is_late ? UINT64_MAX : end_us);
     size_t n_rounds = 0;
     for (size_t i = 0; i < findings->count; i++) {
         n_rounds = sim_max(n_rounds, findings->items[i].n_samples);
@@ -232,7 +255,10 @@ static void trace_samples(const struct tracer *tracer,
         for (size_t i = 0; i < findings->count; i++) {
             struct finding *finding = &findings->items[i];
             if (round < finding->n_samples &&
-                may_find_function(tracer, finding)) {
+                may_find_function(tracer, finding) &&
+                (!is_late ||
+                 (reruns.plan.n_items < MAX_LATE_SAMPLES &&
+                  may_supply_line(finding, &finding->samples[round])))) {
                 add_rerun(&reruns, &finding->samples[round], NULL, true);
             }
         }
@@ -250,9 +276,7 @@ void tracer_identify(const struct tracer *tracer, struct findings *findings,
         }
     }
     run_all(&reruns);
-    if (wall_clock_us() < end_us) {
-        trace_samples(tracer, findings, end_us);
-    }
+    trace_samples(tracer, findings, end_us);
 
     struct findings others = {0};
     for (size_t i = 0; i < findings->count; i++) {
