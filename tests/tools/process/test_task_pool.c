@@ -23,7 +23,7 @@ static void run_echo(struct worker_task *self, const char *text, FILE *reply)
     ((struct echo *)self)->pid = getpid();
     fputs(text, reply);
     fflush(reply);
-    if (strcmp(text, "die") == 0) {
+    if (strcmp(text, "die\n") == 0) {
         raise(SIGKILL);
     }
     while (strcmp(text, "spin") == 0 && !self->is_dropped) {
@@ -78,7 +78,7 @@ Test(task_pool, keeps_a_worker_only_if_asked)
 Test(task_pool, replaces_a_worker_that_has_died)
 {
     struct task_pool *pool = task_pool_of(1, true);
-    struct echo dead = run_echo_task(pool, "die");
+    struct echo dead = run_echo_task(pool, "die\n");
     cr_expect_not(dead.base.end.returned);
     cr_expect_eq(dead.base.end.kind, CHILD_KILLED);
     cr_expect_gt(dead.pid, 0, "what it had done is lost");
@@ -93,7 +93,7 @@ Test(task_pool, gives_nothing_of_a_dropped_task_to_the_next)
     struct task_pool *pool = task_pool_of(1, true);
     pid_t first = run_echo_task(pool, "first").pid;
     struct echo running = echo_of("spin");
-    struct echo waiting = echo_of("die");
+    struct echo waiting = echo_of("die\n");
     task_pool_add(pool, &running.base);
     task_pool_add(pool, &waiting.base);
     cr_expect_not(task_pool_wait(pool, &running.base));

@@ -14,7 +14,6 @@
 #include "tools/command/load/node.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/pool.h"
-#include "tools/command/process/stopwatch.h"
 #include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
@@ -72,47 +71,66 @@ static int work_isolated(struct child_work *self)
 }
 
 /* Without --max-memory, a leak must still not take the machine. */
-static bool is_memory_full(struct watchdog *watchdog)
+static struct pool_limits limits_of(const struct isolated_work *work)
 {
-    uint64_t limit = child_own_memory_limit();
-    if (limit == 0) {
-        limit = (uint64_t)sysconf(_SC_PHYS_PAGES) / 2 *
-                (uint64_t)sysconf(_SC_PAGESIZE);
+    struct pool_limits limits = {.memory_bytes = child_own_memory_limit(),
+                                 .step_us = watchdog_step_limit_us(0)};
+    if (limits.memory_bytes == 0) {
+        limits.memory_bytes = (uint64_t)sysconf(_SC_PHYS_PAGES) / 2 *
+                              (uint64_t)sysconf(_SC_PAGESIZE);
     }
-    return watchdog_finds_memory_full(watchdog, limit);
+    if (work->is_slow_run && guard_record() != NULL) {
+        limits.silence_us = watchdog_step_limit_us(WORKERS_SILENCE_US);
+    }
+    return limits;
 }
 
-static bool is_overdue(const struct isolated_work *work,
-                       struct stopwatch *stopwatch, pid_t process)
+static bool has_died(const struct child_end *end)
 {
-    return work->is_slow_run && guard_record() != NULL &&
-           stopwatch_has_reached(stopwatch, process,
-                                 watchdog_step_limit_us(WORKERS_SILENCE_US));
+    return !end->returned && end->kind != CHILD_NOT_STARTED;
 }
 
-/* Waits for the child, and passes on a signal that only this process got. */
+/* The client of a pool with one job. */
+struct waiter {
+    struct pool_client base;
+    struct pool *pool;
+    bool has_passed_on; /* An interrupt that only this process may have got. */
+    struct child_end end;
+    struct death *death;
+};
+
+static void pass_on_interrupt(struct pool_client *self)
+{
+    struct waiter *waiter = (struct waiter *)self;
+    if (runner_is_interrupted() && !waiter->has_passed_on) {
+        pool_terminate(waiter->pool, 0);
+        waiter->has_passed_on = true;
+    }
+}
+
+static void take_end(struct pool_client *self, uint32_t job,
+                     const struct child_end *end)
+{
+    struct waiter *waiter = (struct waiter *)self;
+    (void)job;
+    waiter->end = (struct child_end){end->kind, end->code, end->returned,
+                                     .complaint = ""};
+    if (has_died(end)) {
+        *waiter->death = death_read(end);
+    }
+}
+
 static struct child_end run_in_child(struct child_task *task,
-                                     const struct crash_file *file)
+                                     struct death *death)
 {
-    struct child child;
-    child_start(&child, &(struct child_options){.work = &task->base,
-                                                .crash_file = file});
-    struct watchdog watchdog = {.record = file->record, .process = child.pid};
-    struct stopwatch whole = stopwatch_at(child.started_us);
-    bool passed_on = false;
-    while (!child_wait(&child, CHILD_TURN_US)) {
-        if (runner_is_interrupted() && !passed_on) {
-            passed_on = kill(child.pid, SIGTERM) == 0;
-        }
-        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0)) ||
-            is_overdue(task->work, &whole, child.pid)) {
-            child_finish(&child, CHILD_SILENT);
-        } else if (is_memory_full(&watchdog)) {
-            kill(child.pid, SIGKILL);
-        }
-    }
-    child_finish(&child, CHILD_STOPPED);
-    return child.end;
+    const struct pool_limits limits = limits_of(task->work);
+    struct waiter waiter = {{.end = take_end, .turn = pass_on_interrupt},
+                            .death = death};
+    waiter.pool = pool_new(&(struct pool_options){.workers = 1}, &waiter.base);
+    pool_submit_deputy(waiter.pool, &task->base, &limits);
+    pool_run(waiter.pool);
+    pool_free(waiter.pool);
+    return waiter.end;
 }
 
 /* --- a thread in place of a process --------------------------------------- */
@@ -139,8 +157,10 @@ static void *work_in_thread(void *data)
 /* The threads that an adapter has started, as Go's runtime does, would not
  * survive a fork. So the work gets a thread, which stops for ever if it dies.
  */
-static struct child_end run_in_thread(struct child_task *task)
+static struct child_end run_in_thread(struct child_task *task,
+                                      struct death *death)
 {
+    const struct pool_limits limits = limits_of(task->work);
     struct crash_record *record = crash_record_own();
     struct watchdog watchdog = {.record = record, .process = getpid()};
     struct thread_task thread = {
@@ -153,14 +173,20 @@ static struct child_end run_in_thread(struct child_task *task)
 
     while (!thread.has_ended) {
         nanosleep(&(struct timespec){.tv_nsec = THREAD_TURN_NS}, NULL);
-        if (watchdog_finds_hang(&watchdog, watchdog_step_limit_us(0))) {
+        if (watchdog_finds_hang(&watchdog, limits.step_us)) {
             thread.end.kind = CHILD_SILENT;
             break;
         }
-        if (is_memory_full(&watchdog)) {
+        if (watchdog_finds_memory_full(&watchdog, limits.memory_bytes)) {
             pthread_kill(id, SIGABRT);
         }
     }
+
+    if (has_died(&thread.end)) {
+        *death = death_read(&thread.end);
+    }
+    guard_recover();
+    death_unwatch();
     return thread.end;
 }
 
@@ -182,18 +208,10 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
 {
     struct child_task task = {{work_isolated}, work};
     bool has_threads = guard_record() != NULL && status_of("Threads:") > 1;
-    struct crash_file file = crash_file_new();
     runner_catch_interrupt();
+    *death = (struct death){.is_of_adapter = false};
     struct child_end end =
-        has_threads ? run_in_thread(&task) : run_in_child(&task, &file);
-    bool has_died = !end.returned && end.kind != CHILD_NOT_STARTED;
-    *death =
-        has_died ? death_read(&end) : (struct death){.is_of_adapter = false};
-    crash_file_free(&file);
-    if (has_threads) {
-        guard_recover();
-        death_unwatch();
-    }
+        has_threads ? run_in_thread(&task, death) : run_in_child(&task, death);
 
     /* Within a node's call, that signal is from a pipe of the node's. */
     if (end.code != SIGPIPE || death->at.node == SIM_NONE) {
@@ -209,7 +227,7 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
         death_clear(death);
         *code = EXIT_BAD_INPUT;
     }
-    return !has_died || death->is_memory_limit;
+    return !has_died(&end) || death->is_memory_limit;
 }
 
 /* --- printing ------------------------------------------------------------- */

@@ -7,6 +7,7 @@
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/guard/sanitizer.h"
+#include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 
 /* These runs take a Raft in Python a minute or two. */
@@ -210,24 +211,31 @@ struct attempt {
     struct runner_options options;
     struct runner_outcome outcome;
     struct replay replay;
+    enum replay_end *shared_end; /* Where a child process leaves its result. */
 };
 
-/* Returns an enum replay_end, which a child process hands back as its code. A
- * run that breaks the rule counts as the same, so that the parent makes it. One
+/* A run that breaks the rule counts as the same, so that the parent makes it. One
  * that passes without a fault that the failure needs shows nothing. */
-static enum exit_code make_attempt(struct isolated_work *self)
+static enum replay_end make_attempt(struct attempt *attempt)
 {
-    struct attempt *attempt = (struct attempt *)self;
     replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
                &attempt->replay);
     const struct replay *replay = &attempt->replay;
     struct sim_struck struck = attempt->outcome.result.struck;
     uint64_t missed = (replay->rate.steps & ~struck.steps) |
                       (replay->rate.nemeses & ~struck.nemeses);
-    bool misses_step = replay->end == REPLAY_PASSED && missed != 0;
-    return (enum exit_code)(replay->violation_step > 0 ? REPLAY_SAME
-                            : misses_step              ? REPLAY_INTERRUPTED
-                                                       : replay->end);
+    if (replay->violation_step > 0) {
+        return REPLAY_SAME;
+    }
+    return replay->end == REPLAY_PASSED && missed != 0 ? REPLAY_INTERRUPTED
+                                                       : replay->end;
+}
+
+static enum exit_code attempt_in_child(struct isolated_work *self)
+{
+    struct attempt *attempt = (struct attempt *)self;
+    *attempt->shared_end = make_attempt(attempt);
+    return EXIT_AS_EXPECTED;
 }
 
 /* Makes the attempt in a child process. Returns false if that has settled it,
@@ -238,13 +246,17 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     const struct artifact *artifact = &attempt->artifact;
     char description[DEATH_TEXT_SIZE];
     struct death death;
-    enum exit_code end;
-    if (isolation_run(&attempt->base, &end, &death) && !death.is_memory_limit) {
-        search->n_other_failures +=
-            (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
-        search->n_passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
-        return (enum replay_end)end == REPLAY_SAME;
+    enum exit_code code;
+    attempt->shared_end = child_share(sizeof *attempt->shared_end);
+    bool has_returned = isolation_run(&attempt->base, &code, &death);
+    enum replay_end end = *attempt->shared_end;
+    child_unshare(attempt->shared_end, sizeof end);
+    if (has_returned && !death.is_memory_limit) {
+        search->n_other_failures += end == REPLAY_OTHER ? 1 : 0;
+        search->n_passed += end == REPLAY_PASSED ? 1 : 0;
+        return end == REPLAY_SAME;
     }
+
     if (death.is_memory_limit ||
         !failure_equal_after_edit(&death.failure, &artifact->failure)) {
         death_clear(&death);
@@ -266,7 +278,7 @@ static void try_seed(const struct artifact *artifact,
                      const struct runner_options *options,
                      const char *directory, struct replay_search *search)
 {
-    struct attempt attempt = {.base.run = make_attempt,
+    struct attempt attempt = {.base.run = attempt_in_child,
                               .artifact = *artifact,
                               .options = {.simulation = options->simulation,
                                           .node = options->node,
@@ -280,7 +292,7 @@ static void try_seed(const struct artifact *artifact,
     if (other->scenario != NULL &&
         (!isolation_is_needed_for(artifact, options) ||
          survives_and_fails(&attempt, directory, search))) {
-        enum replay_end end = (enum replay_end)make_attempt(&attempt.base);
+        enum replay_end end = make_attempt(&attempt);
         search->n_passed += end == REPLAY_PASSED ? 1 : 0;
         search->n_other_failures += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
         search->n_rule_broken += attempt.replay.violation_step > 0 ? 1 : 0;

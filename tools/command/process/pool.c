@@ -14,8 +14,7 @@
 #include "tools/command/process/stopwatch.h"
 #include "tools/command/process/watchdog.h"
 
-/* The pool polls for this long, or briefly if a worker has closed its pipe. */
-#define TURN_MS 50
+/* The pool polls only so long if a worker has closed its pipe. */
 #define ENDING_TURN_MS 2
 
 /* How long to wait for the end of a worker whose pipe has just closed. */
@@ -59,7 +58,9 @@ enum job_state {
 
 struct job {
     enum job_state state;
-    struct strvec words;
+    struct strvec words;     /* The command line of a program. */
+    struct child_work *work; /* What a copy calls, or NULL. */
+    bool is_deputy;
     struct pool_limits limits;
     struct pool_worker worker;
     bool reads;        /* its standard input */
@@ -123,16 +124,22 @@ struct pool *pool_new(const struct pool_options *options,
     return pool;
 }
 
+static uint32_t add_job(struct pool *pool, struct job like)
+{
+    struct job *job = sim_calloc(1, sizeof *job);
+    *job = like;
+    job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
+    SIM_PUSH(pool->jobs, pool->n_jobs, pool->capacity, job);
+    return pool->n_jobs - 1;
+}
+
 uint32_t pool_submit(struct pool *pool, const char *const *argv,
                      const struct pool_limits *limits)
 {
     assert(argv[0] != NULL);
-    struct job *job = sim_calloc(1, sizeof *job);
-    strvec_add_words(&job->words, argv);
-    job->limits = *limits;
-    job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
-    SIM_PUSH(pool->jobs, pool->n_jobs, pool->capacity, job);
-    return pool->n_jobs - 1;
+    struct job job = {.limits = *limits};
+    strvec_add_words(&job.words, argv);
+    return add_job(pool, job);
 }
 
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
@@ -141,6 +148,20 @@ uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
     uint32_t job = pool_submit(pool, argv, limits);
     pool->jobs[job]->reads = true;
     return job;
+}
+
+uint32_t pool_submit_copy(struct pool *pool, struct child_work *work,
+                          const struct pool_limits *limits)
+{
+    return add_job(
+        pool, (struct job){.work = work, .limits = *limits, .reads = true});
+}
+
+uint32_t pool_submit_deputy(struct pool *pool, struct child_work *work,
+                            const struct pool_limits *limits)
+{
+    return add_job(
+        pool, (struct job){.work = work, .limits = *limits, .is_deputy = true});
 }
 
 void pool_say(struct pool *pool, uint32_t job, const char *text, size_t size)
@@ -172,6 +193,14 @@ void pool_stop(struct pool *pool, uint32_t job)
     if (pool->jobs[job] != NULL) {
         pool->jobs[job]->stopped = true;
         child_kill(&pool->jobs[job]->worker.child, CHILD_STOPPED);
+    }
+}
+
+void pool_terminate(struct pool *pool, uint32_t job)
+{
+    assert(job < pool->n_jobs);
+    if (pool->jobs[job] != NULL && pool->jobs[job]->state == JOB_RUNS) {
+        kill(pool->jobs[job]->worker.child.pid, SIGTERM);
     }
 }
 
@@ -316,21 +345,30 @@ static void read_rest(struct pool_worker *worker)
 
 /* The pool measures processor time itself; the system's limit is for a program
  * whose pool is stopped. */
+static struct child_options options_of(const struct job *job)
+{
+    const struct crash_file *crash_file = &job->worker.crash_file;
+    if (job->is_deputy) {
+        return (struct child_options){.work = job->work,
+                                      .crash_file = crash_file};
+    }
+    return (struct child_options){.argv = (char *const *)job->words.items,
+                                  .work = job->work,
+                                  .variable = POOL_WORKER_VARIABLE,
+                                  .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,
+                                  .out = CHILD_PIPE,
+                                  .err = CHILD_PIPE,
+                                  .own_group = true,
+                                  .no_core_dump = true,
+                                  .cpu_us = job->limits.cpu_us,
+                                  .memory_bytes = job->limits.memory_bytes,
+                                  .crash_file = crash_file};
+}
+
 static void start_job(struct pool *pool, struct job *job)
 {
     struct pool_worker *worker = &job->worker;
-    const struct child_options options = {
-        .argv = (char *const *)job->words.items,
-
-        .variable = POOL_WORKER_VARIABLE,
-        .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,
-        .out = CHILD_PIPE,
-        .err = CHILD_PIPE,
-        .own_group = true,
-        .no_core_dump = true,
-        .cpu_us = job->limits.cpu_us,
-        .memory_bytes = job->limits.memory_bytes,
-        .crash_file = &worker->crash_file};
+    const struct child_options options = options_of(job);
     worker->crash_file = crash_file_new();
     bool has_started = !job->stopped && child_start(&worker->child, &options);
     child_close(&worker->crash_file.descriptor);
@@ -354,21 +392,27 @@ static void start_jobs(struct pool *pool)
     }
 }
 
+/* Returns the pipe that is closed when the worker ends, or -1 once it is. */
+static int lifeline_of(const struct job *job)
+{
+    return job->is_deputy ? job->worker.child.status : job->worker.child.out;
+}
+
 /* Sleeps until one of them has something to say. */
 static void wait_for_output(struct pool *pool)
 {
     nfds_t count = 0;
-    int timeout_ms = TURN_MS;
+    int timeout_ms = (int)(CHILD_TURN_US / 1000u);
     for (uint32_t i = 0; i < pool->n_running; i++) {
-        const struct child *worker = &pool->running[i]->worker.child;
-        const int both[2] = {worker->out, worker->err};
+        const struct job *job = pool->running[i];
+        const int both[2] = {lifeline_of(job), job->worker.child.err};
         for (int j = 0; j < 2; j++) {
             if (both[j] >= 0) {
                 pool->polled[count++] =
                     (struct pollfd){.fd = both[j], .events = POLLIN};
             }
         }
-        if (worker->out < 0) {
+        if (lifeline_of(job) < 0) {
             timeout_ms = ENDING_TURN_MS;
         }
     }
@@ -399,7 +443,7 @@ static void enforce(struct job *job)
     if (worker->child.was_killed) {
         return;
     }
-    if (worker->text.tail > POOL_MAX_LINE) {
+    if (job->work == NULL && worker->text.tail > POOL_MAX_LINE) {
         child_kill(&worker->child, CHILD_LONG_LINE);
     } else if (step_us > 0 && watchdog_finds_hang(&worker->watchdog, step_us)) {
         child_kill(&worker->child, CHILD_SILENT);
@@ -435,7 +479,9 @@ static void look_at_workers(struct pool *pool)
         bool was_open = child->out >= 0;
         read_output(&job->worker);
         enforce(job);
-        if (child_wait(child, was_open && child->out < 0 ? ENDING_US : 0)) {
+        /* Only a wait reads the pipe of a deputy. */
+        bool may_be_ending = job->is_deputy || (was_open && child->out < 0);
+        if (child_wait(child, may_be_ending ? ENDING_US : 0)) {
             end_job(job);
         } else {
             pool->running[still++] = job;
@@ -452,25 +498,35 @@ static bool is_interrupted(const struct pool *pool)
            pool->options.is_interrupted();
 }
 
+static void end_all(struct pool *pool)
+{
+    while (pool->n_running > 0) {
+        end_job(pool->running[--pool->n_running]);
+    }
+}
+
+void pool_turn(struct pool *pool)
+{
+    start_jobs(pool);
+    if (pool->n_running > 0) {
+        wait_for_output(pool);
+    }
+    look_at_workers(pool);
+    report_all(pool);
+    if (pool->client->turn != NULL) {
+        pool->client->turn(pool->client);
+    }
+}
+
 bool pool_run(struct pool *pool)
 {
     while (pool->oldest < pool->n_jobs) {
         if (is_interrupted(pool)) {
-            while (pool->n_running > 0) {
-                end_job(pool->running[--pool->n_running]);
-            }
+            end_all(pool);
             report_all(pool);
             return false;
         }
-        start_jobs(pool);
-        if (pool->n_running > 0) {
-            wait_for_output(pool);
-        }
-        look_at_workers(pool);
-        report_all(pool);
-        if (pool->client->turn != NULL) {
-            pool->client->turn(pool->client);
-        }
+        pool_turn(pool);
     }
     return true;
 }
@@ -480,7 +536,7 @@ void pool_free(struct pool *pool)
     if (pool == NULL) {
         return;
     }
-    assert(pool->n_running == 0);
+    end_all(pool);
     for (uint32_t i = 0; i < pool->n_jobs; i++) {
         if (pool->jobs[i] != NULL) {
             free_job(pool->jobs[i]);

@@ -1,7 +1,8 @@
-/* A pool of workers: programs that run side by side, each with work of its own
- * on its command line, and report in lines on their standard output.
+/* A pool of workers, which run side by side and report in lines on their
+ * standard output. All work that a node may crash or hang is done by a pool.
  *
- * A job is one program's run from its start to its end. The pool keeps up to
+ * A job is one worker from its start to its end. That is a program with its
+ * work on its command line, or a copy of this process. The pool keeps up to
  * `workers` of them running, in the order in which they were submitted, and
  * hands each whole line to the client as it comes. What a worker does takes
  * only that worker: it may crash, hang, go on for ever, eat memory or print
@@ -65,7 +66,7 @@ struct pool_limits {
 };
 
 /* Who gives the work and is told of it: derive from it to add context. The
- * functions may call all that stands below but pool_run() and pool_free(). */
+ * functions may call all that stands below but the last three. */
 struct pool_client {
     /* `size` bytes, without the newline; there may be any byte among them. One
      * more byte, a zero, follows. Valid until it returns. NULL: not wanted. */
@@ -111,6 +112,18 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
                             const struct pool_limits *limits);
 
+/* The same for a reader that is a copy of this process, as it is when the job
+ * starts. It calls `work`, which has to last until then. Its lines may have any
+ * length. */
+uint32_t pool_submit_copy(struct pool *pool, struct child_work *work,
+                          const struct pool_limits *limits);
+
+/* The same for a copy that acts for this process: it has the same standard
+ * streams, environment, process group and limits. So it reports no lines, and
+ * `memory_bytes` only limits the resident memory of an adapter. */
+uint32_t pool_submit_deputy(struct pool *pool, struct child_work *work,
+                            const struct pool_limits *limits);
+
 /* Sends text to a reader, or keeps it until that is started. Keep it to a few
  * kilobytes before the next line that the worker prints. What does not arrive,
  * because the worker has died, is no error: its end is reported. */
@@ -124,6 +137,9 @@ void pool_hush(struct pool *pool, uint32_t job);
  * happens to one that has ended. */
 void pool_stop(struct pool *pool, uint32_t job);
 
+/* Sends SIGTERM to a job that is running. */
+void pool_terminate(struct pool *pool, uint32_t job);
+
 /* The processor time of a job until now; 0 once its end was reported. */
 uint64_t pool_cpu_us(const struct pool *pool, uint32_t job);
 
@@ -136,7 +152,10 @@ const char *pool_complaint(const struct pool *pool, uint32_t job);
  * as CHILD_INTERRUPTED, and jobs that had not begun got no end. */
 bool pool_run(struct pool *pool);
 
-/* The pool must not be running. */
+/* Does a part of that, and waits for the workers for at most CHILD_TURN_US. */
+void pool_turn(struct pool *pool);
+
+/* Ends the jobs that still run, and reports nothing of them. */
 void pool_free(struct pool *pool);
 
 #endif

@@ -2,7 +2,6 @@
 
 #include <assert.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,26 +9,26 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "tools/command/process/crash_record.h"
 #include "tools/command/process/pool.h"
 
-/* A worker's standard input is a socket. It carries each text and each reply,
- * with a NUL at the end. */
+/* A worker reads each text with a NUL at its end. Its reply ends with a NUL and
+ * a newline. */
 struct worker {
     struct child_work base;
-    struct child child;
+    bool has_job;
+    uint32_t job; /* Its number in the pool. */
     bool is_busy;
     struct worker_task *task; /* It is NULL if that was dropped. */
     struct worker_task *copy; /* It is shared with the process. */
     struct sim_text reply;
-    struct crash_file crash_file;
 };
 
 struct task_pool {
+    struct pool_client base;
+    struct pool *pool;
     struct task_pool_options options;
     struct worker_task *waiting;
     struct worker *workers;
-    struct pollfd *polled;
 };
 
 /* --- in a worker ---------------------------------------------------------- */
@@ -38,15 +37,20 @@ static int serve(struct child_work *self)
 {
     struct worker_task *task = ((struct worker *)self)->copy;
     FILE *in = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "r");
-    FILE *out = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "w");
+    FILE *out = fdopen(fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3), "w");
+    int nowhere = open("/dev/null", O_RDWR | O_CLOEXEC);
+    for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++) {
+        dup2(nowhere, stream);
+    }
+    signal(SIGTERM, SIG_DFL);
+
     char *text = NULL;
     size_t capacity = 0;
-    dup2(STDOUT_FILENO, STDIN_FILENO); /* A task reads /dev/null. */
-    signal(SIGTERM, SIG_DFL);
     while (in != NULL && out != NULL &&
            getdelim(&text, &capacity, '\0', in) > 0) {
         task->run(task, text, out);
         fputc('\0', out);
+        fputc('\n', out);
         fflush(out);
     }
     _exit(EXIT_FAILURE); /* No task has returned. */
@@ -54,15 +58,80 @@ static int serve(struct child_work *self)
 
 /* --- in the process that waits -------------------------------------------- */
 
+static struct worker *worker_of(struct task_pool *self, uint32_t job)
+{
+    struct worker *worker = self->workers;
+    while (!worker->has_job || worker->job != job) {
+        worker++;
+        assert(worker < self->workers + self->options.workers);
+    }
+    return worker;
+}
+
+static void end_task(struct worker *worker, const struct child_end *end)
+{
+    struct worker_task *task = worker->task;
+    if (task != NULL) {
+        memcpy(task, worker->copy, task->size);
+        task->has_ended = true;
+        task->end = *end;
+        task->end.complaint = "";
+        task->reply = worker->reply.bytes;
+        if (!end->returned && task->take_death != NULL) {
+            task->take_death(task);
+        }
+        task->end.record = NULL;
+    } else {
+        free(worker->reply.bytes);
+    }
+    worker->reply = (struct sim_text){0};
+    worker->task = NULL;
+}
+
+static void take_line(struct pool_client *client, uint32_t job,
+                      const char *line, size_t size)
+{
+    struct task_pool *self = (struct task_pool *)client;
+    struct worker *worker = worker_of(self, job);
+    if (size == 0 || line[size - 1] != '\0') {
+        sim_text_add(&worker->reply, "%s\n", line);
+        return;
+    }
+
+    if (size > 1) {
+        sim_text_put(&worker->reply, line);
+    }
+    end_task(worker, &(struct child_end){.returned = true});
+    if (self->options.keeps_workers) {
+        worker->is_busy = false;
+    } else {
+        pool_stop(self->pool, job);
+    }
+}
+
+static void take_end(struct pool_client *client, uint32_t job,
+                     const struct child_end *end)
+{
+    struct worker *worker = worker_of((struct task_pool *)client, job);
+    end_task(worker, end);
+    worker->has_job = false;
+    worker->is_busy = false;
+}
+
 struct task_pool *task_pool_new(const struct task_pool_options *options)
 {
-    struct task_pool *pool = sim_calloc(1, sizeof *pool);
+    struct task_pool *self = sim_calloc(1, sizeof *self);
     uint32_t n = (uint32_t)sim_max(1, pool_afford(options->workers));
-    pool->options = *options;
-    pool->options.workers = n;
-    pool->workers = sim_calloc(n, sizeof *pool->workers);
-    pool->polled = sim_calloc(n, sizeof *pool->polled);
-    return pool;
+    self->base = (struct pool_client){.line = take_line, .end = take_end};
+    self->pool = pool_new(&(struct pool_options){.workers = n}, &self->base);
+    self->options = *options;
+    self->options.workers = n;
+    self->workers = sim_calloc(n, sizeof *self->workers);
+    for (uint32_t i = 0; i < n; i++) {
+        self->workers[i].base.run = serve;
+        self->workers[i].copy = child_share(options->task_size);
+    }
+    return self;
 }
 
 void task_pool_add(struct task_pool *pool, struct worker_task *task)
@@ -75,114 +144,34 @@ void task_pool_add(struct task_pool *pool, struct worker_task *task)
     *last = task;
 }
 
-static void end_task(const struct task_pool *pool, struct worker *worker,
-                     bool returned)
+static void begin_task(struct task_pool *self, struct worker *worker)
 {
-    struct worker_task *task = worker->task;
-    if (worker->is_busy && !(returned && pool->options.keeps_workers)) {
-        child_finish(&worker->child, CHILD_STOPPED);
-    }
-    if (task != NULL) {
-        memcpy(task, worker->copy, task->size);
-        task->has_ended = true;
-        task->end = returned
-                        ? (struct child_end){.returned = true, .complaint = ""}
-                        : worker->child.end;
-        task->reply = worker->reply.bytes;
-        if (!returned && task->take_death != NULL) {
-            task->take_death(task);
-        }
-        task->end.record = NULL;
-    } else {
-        free(worker->reply.bytes);
-    }
-    worker->reply = (struct sim_text){0};
-    worker->task = NULL;
-    worker->is_busy = false;
-}
-
-static void begin_task(struct task_pool *pool, struct worker *worker)
-{
-    const struct child_options options = {.work = &worker->base,
-                                          .variable = POOL_WORKER_VARIABLE,
-                                          .in = CHILD_PIPE,
-                                          .out = CHILD_NOWHERE,
-                                          .err = CHILD_NOWHERE,
-                                          .own_group = true,
-                                          .no_core_dump = true,
-                                          .memory_bytes = WORKERS_MEMORY_BYTES,
-                                          .crash_file = &worker->crash_file};
-    struct worker_task *task = worker->task = pool->waiting;
-    pool->waiting = task->next;
-    if (worker->copy == NULL) {
-        worker->base.run = serve;
-        worker->crash_file = crash_file_new();
-        worker->copy = child_share(pool->options.task_size);
-    }
+    static const struct pool_limits limits = {.memory_bytes =
+                                                  WORKERS_MEMORY_BYTES};
+    struct worker_task *task = self->waiting;
+    self->waiting = task->next;
+    worker->task = task;
+    worker->is_busy = true;
     memcpy(worker->copy, task, task->size);
-    worker->is_busy =
-        worker->child.pid > 0 || child_start(&worker->child, &options);
-    if (worker->is_busy) {
-        child_write(&worker->child, task->text, strlen(task->text) + 1, true);
-    } else {
-        end_task(pool, worker, false);
-    }
-}
 
-/* Reads what has arrived. Returns whether the reply is complete. */
-static bool read_reply(struct worker *worker)
-{
-    char bytes[4096];
-    struct pollfd readable = {.fd = worker->child.in, .events = POLLIN};
-    size_t got;
-    while (poll(&readable, 1, 0) > 0 &&
-           (got = child_read(&worker->child.in, bytes, sizeof bytes)) > 0) {
-        if (bytes[0] != '\0') {
-            sim_text_add(&worker->reply, "%.*s", (int)got, bytes);
-        }
-        if (bytes[got - 1] == '\0') {
-            return true;
-        }
+    if (!worker->has_job) {
+        worker->job = pool_submit_copy(self->pool, &worker->base, &limits);
+        worker->has_job = true;
     }
-    return false;
-}
-
-static void poll_worker(const struct task_pool *pool, struct worker *worker)
-{
-    bool has_died =
-        child_wait(&worker->child, worker->child.in < 0 ? CHILD_TURN_US : 0);
-    bool returned = read_reply(worker);
-    if (has_died) {
-        child_close_all(&worker->child);
-    }
-    if (returned || has_died) {
-        end_task(pool, worker, returned);
-    }
+    pool_say(self->pool, worker->job, task->text, strlen(task->text) + 1);
 }
 
 bool task_pool_wait(struct task_pool *pool, const struct worker_task *task)
 {
-    uint32_t n = pool->options.workers;
-    int timeout_ms = (int)(CHILD_TURN_US / 1000u);
-    for (uint32_t i = 0; i < n && !task->has_ended; i++) {
-        struct worker *worker = &pool->workers[i];
-        if (!worker->is_busy && pool->waiting != NULL) {
-            begin_task(pool, worker);
-        }
-        pool->polled[i] = (struct pollfd){
-            .fd = worker->is_busy ? worker->child.in : -1, .events = POLLIN};
-        if (worker->is_busy && worker->child.in < 0) {
-            timeout_ms = 0; /* poll_worker() waits for its end. */
+    if (task->has_ended) {
+        return true;
+    }
+    for (uint32_t i = 0; i < pool->options.workers; i++) {
+        if (!pool->workers[i].is_busy && pool->waiting != NULL) {
+            begin_task(pool, &pool->workers[i]);
         }
     }
-    if (!task->has_ended) {
-        poll(pool->polled, n, timeout_ms);
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        if (pool->workers[i].is_busy) {
-            poll_worker(pool, &pool->workers[i]);
-        }
-    }
+    pool_turn(pool->pool);
     return task->has_ended;
 }
 
@@ -195,7 +184,7 @@ void task_pool_drop(struct task_pool *pool)
         if (worker->is_busy && pool->options.keeps_workers) {
             worker->copy->is_dropped = true;
         } else if (worker->is_busy) {
-            end_task(pool, worker, false);
+            pool_stop(pool->pool, worker->job);
         }
     }
 }
@@ -205,18 +194,11 @@ void task_pool_free(struct task_pool *pool)
     if (pool == NULL) {
         return;
     }
+    pool_free(pool->pool);
     for (uint32_t i = 0; i < pool->options.workers; i++) {
-        struct worker *worker = &pool->workers[i];
-        if (worker->child.pid > 0) {
-            child_finish(&worker->child, CHILD_STOPPED);
-        }
-        if (worker->copy != NULL) {
-            child_unshare(worker->copy, pool->options.task_size);
-        }
-        crash_file_free(&worker->crash_file);
-        free(worker->reply.bytes);
+        child_unshare(pool->workers[i].copy, pool->options.task_size);
+        free(pool->workers[i].reply.bytes);
     }
     free(pool->workers);
-    free(pool->polled);
     free(pool);
 }

@@ -1,4 +1,4 @@
-/* A task pool does tasks in copies of this process, some at the same time.
+/* Gives tasks to the workers of a pool (pool.h) that are copies of this process.
  *
  * A worker may be kept from task to task, with whatever it has started. It is
  * then older than its task, so a task has its input by value or in its text.
@@ -13,7 +13,8 @@
 /* Derive from it to add input and results. The worker gets a copy, which
  * replaces the task when that has ended, also if the worker has died. */
 struct worker_task {
-    /* The worker calls this with its own copy of the text. */
+    /* The worker calls this with its own copy of the text. If it dies, only
+     * the whole lines of its reply arrive. */
     void (*run)(struct worker_task *self, const char *text, FILE *reply);
     /* Unless it is NULL, the process that waits calls this when the worker has
      * died. `end.record` is valid only during that call. */

@@ -386,7 +386,7 @@ static void run_recorded(struct worker_task *self, const char *text,
     recorded->end_us = sim_simulation_whereabouts(simulation).time_us;
     cJSON *log = script_log(options.recording);
     char *printed = json_print(log);
-    fputs(printed, reply);
+    fprintf(reply, "%s\n", printed);
     fflush(reply);
     if (recorded->dies) {
         options.recording->acts = (struct sim_json_writer){
