@@ -5,5 +5,6 @@ command_sources += files(
   'grouping.c',
   'json.c',
   'known.c',
+  'report.c',
   'tracer.c',
 )

@@ -3,11 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/report/release.h"
+#include "tools/command/causes/report.h"
 #include "tools/command/verdict/reasons.h"
-
-#define FORMAT "raftsim test" /* the report's "format" member */
-#define FORMAT_VERSION 1u
 
 /* --- tables that map JSON keys to struct fields --------------------------- */
 
@@ -82,10 +79,7 @@ static void put_topic(struct sim_json_writer *json,
 char *test_verdict_json(const struct test_verdict *verdict)
 {
     struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
-    sim_json_open_object(json, NULL);
-    sim_json_put_text(json, "format", FORMAT);
-    sim_json_put_number(json, "version", FORMAT_VERSION);
-    sim_json_put_text(json, "raftsim", RAFTSIM_VERSION);
+    causes_begin_report(json, FILE_VERDICT);
     const char *word = test_n_failing_causes(verdict) > 0 ? "failed" : "passed";
     sim_json_put_text(json, "verdict",
                       test_verdict_is_undecided(verdict) ? "undecided" : word);
@@ -212,25 +206,10 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 bool test_verdict_parse(struct test_verdict *verdict, const char *path,
                         const char *text, size_t size)
 {
-    const char *problem = NULL;
-    cJSON *object = input_tree(path, text, size);
     *verdict = (struct test_verdict){.node = NULL};
-    if (object == NULL) {
-        return false;
-    }
-    json_make_plain(object);
-    if (file_kind_of(text, size) != FILE_VERDICT) {
-        problem = "not a report of 'raftsim test', as the first one is";
-    } else if (object != NULL &&
-               !release_is_readable(json_text_or_empty(object, "raftsim"))) {
-        problem =
-            "a report of another version of raftsim than " RAFTSIM_VERSION;
-    } else if (!read_verdict(verdict, object)) {
-        problem = "a damaged report";
-    }
-    if (problem != NULL) {
-        complain("%s: %s", input_name(path), problem);
-    }
-    cJSON_Delete(object);
-    return problem == NULL;
+    cJSON *object = causes_open_report(
+        FILE_VERDICT, path, text, size,
+        "not a report of 'raftsim test', as the first one is");
+    return object != NULL &&
+           causes_close_report(object, path, read_verdict(verdict, object));
 }

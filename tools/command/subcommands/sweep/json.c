@@ -6,14 +6,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/report.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/report/release.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/sweep/report.h"
-
-#define SWEEP_FORMAT "raftsim sweep"
-#define SWEEP_FORMAT_VERSION 1u
 
 /* --- the plain fields ----------------------------------------------------- */
 
@@ -217,10 +214,7 @@ static void put_findings(struct sim_json_writer *writer,
 char *sweep_report_json(const struct sweep_report *report)
 {
     struct sim_json_writer writer = {0};
-    sim_json_open_object(&writer, NULL);
-    sim_json_put_text(&writer, "format", SWEEP_FORMAT);
-    sim_json_put_number(&writer, "version", SWEEP_FORMAT_VERSION);
-    sim_json_put_text(&writer, "raftsim", RAFTSIM_VERSION);
+    causes_begin_report(&writer, FILE_SWEEP_REPORT);
     put_ranges(&writer, "seeds", &report->seeds);
     const struct field *rest =
         field_rows_put(&writer, sweep_report_fields, report, "node");
@@ -473,24 +467,6 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
             read_findings(report, json_member(object, "findings")));
 }
 
-/* Reads the report. Returns NULL, or why this command cannot read it. */
-static const char *check_and_read(struct sweep_report *report,
-                                  const cJSON *object)
-{
-    const char *format = json_text(object, "format");
-    const char *command = json_text(object, "raftsim");
-    uint64_t version = 0;
-    if (format == NULL || strcmp(format, SWEEP_FORMAT) != 0) {
-        return "not a report of raftsim sweep (--json)";
-    }
-    if (!json_number(json_member(object, "version"), &version) ||
-        version != SWEEP_FORMAT_VERSION || command == NULL ||
-        !release_is_readable(command)) {
-        return "a report of another version of raftsim than " RAFTSIM_VERSION;
-    }
-    return read_report(report, object) ? NULL : "a damaged report";
-}
-
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size)
 {
@@ -501,15 +477,8 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
                         input_name(path), file_kind_name(kind),
                         file_kind_advice(kind));
     }
-    cJSON *object = input_tree(path, text, size);
-    if (object == NULL) {
-        return false;
-    }
-    json_make_plain(object);
-    const char *problem = check_and_read(report, object);
-    if (problem != NULL) {
-        complain("%s: %s", input_name(path), problem);
-    }
-    cJSON_Delete(object);
-    return problem == NULL;
+    cJSON *object = causes_open_report(FILE_SWEEP_REPORT, path, text, size,
+                                       "not a report of raftsim sweep (--json)");
+    return object != NULL &&
+           causes_close_report(object, path, read_report(report, object));
 }
