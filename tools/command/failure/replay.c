@@ -214,8 +214,8 @@ struct attempt {
     enum replay_end *shared_end; /* Where a child process leaves its result. */
 };
 
-/* A run that breaks the rule counts as the same, so that the parent makes it. One
- * that passes without a fault that the failure needs shows nothing. */
+/* A run that breaks the rule counts as the same, so that the parent makes it.
+ * One that passes without a fault that the failure needs shows nothing. */
 static enum replay_end make_attempt(struct attempt *attempt)
 {
     replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,

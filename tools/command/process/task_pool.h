@@ -1,4 +1,5 @@
-/* Gives tasks to the workers of a pool (pool.h) that are copies of this process.
+/* Gives tasks to the workers of a pool (pool.h) that are copies of this
+ * process.
  *
  * A worker may be kept from task to task, with whatever it has started. It is
  * then older than its task, so a task has its input by value or in its text.

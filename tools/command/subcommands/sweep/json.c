@@ -477,8 +477,9 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
                         input_name(path), file_kind_name(kind),
                         file_kind_advice(kind));
     }
-    cJSON *object = causes_open_report(FILE_SWEEP_REPORT, path, text, size,
-                                       "not a report of raftsim sweep (--json)");
+    cJSON *object =
+        causes_open_report(FILE_SWEEP_REPORT, path, text, size,
+                           "not a report of raftsim sweep (--json)");
     return object != NULL &&
            causes_close_report(object, path, read_report(report, object));
 }
