@@ -15,7 +15,7 @@ FOR_KITS = {
     "inputs": "ready",
     "start": "generation preempts_until_us machine_version day_us",
     "answer": "longest_wait_us threads leads unfinished sent_to results claim orders "
-    "held exited invalid doubt guesses",
+    "held polls_at exited invalid doubt guesses",
     "declaration": "reads_since offers claims shows_variables calls foresees "
     "detects_damage scratch_files takes_initial usual_commands usual_value_bytes "
     "watches watches_ends watches_changes prints_stack marks_prints debugs binary "

@@ -52,6 +52,8 @@ void outcome_clear(struct outcome *outcome)
     free(outcome->samples);
     outcome->samples = NULL;
     lines_clear(&outcome->lines);
+    free(outcome->cost);
+    outcome->cost = NULL;
     strvec_free(&outcome->guesses);
 }
 
@@ -221,6 +223,10 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     outcome->properties = property_counts_read(line);
     if (!lines_read(&outcome->lines, line)) {
         return OUTCOME_GARBAGE;
+    }
+    if (json_member(line, "cost") != NULL) {
+        outcome->cost = sim_calloc(1, sizeof *outcome->cost);
+        *outcome->cost = program_cost_read(line);
     }
     const cJSON *samples = json_member(line, "samples");
     if (samples != NULL) {

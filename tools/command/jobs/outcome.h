@@ -7,6 +7,7 @@
 #include "sim/run/samples.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/program/cost.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/property_counts.h"
@@ -57,6 +58,7 @@ struct outcome {
     struct replay_facts replay;
     struct sim_samples *samples; /* Measured waits. Owned; may be NULL. */
     struct lines lines;          /* Line coverage of the node's source. */
+    struct program_cost *cost;   /* Where its time went. Owned; may be NULL. */
     struct strvec guesses;       /* What raftsim assumed about the node. */
 };
 

@@ -197,6 +197,13 @@ static bool was_foreseen(struct program_node *node,
                : reply->result >= 0 || reply->n_values > 0;
 }
 
+static bool is_writing(const struct sim_call_type *type)
+{
+    const char *name = type->name;
+    return strcmp(name, "write") == 0 || strcmp(name, "send") == 0 ||
+           strcmp(name, "pwrite") == 0 || strcmp(name, "store") == 0;
+}
+
 /* Makes the call at `*line`, and advances `*line`. At the line's end, it writes
  * the reply to `node->line`. Returns false if the call breaks the protocol. */
 static bool serve_call(struct program_node *node, char **line)
@@ -221,6 +228,7 @@ static bool serve_call(struct program_node *node, char **line)
     const struct sim_call_result reply =
         sim_kernel_call(node->kernel, type, arguments, node->now_us);
     node->n_tickets += reply.result < 0 && reply.n_values > 0;
+    node->has_written = node->has_written || is_writing(type);
     node->has_listened =
         node->has_listened || strcmp(type->name, "listen") == 0;
     *line += rest - call;

@@ -197,6 +197,9 @@ const struct help_line program_output_keys[] = {
      "with OSError\". Traces and the explanation of a stall show it."},
     {"held", "String: the file and line, such as \"raft.go:188\", at which it "
              "has begun to hold up a thread. Traces show it."},
+    {"polls_at",
+     "String: the file and line of a thread that keeps waking for nothing. "
+     "'raftsim test' names it if that makes the runs slow."},
     {"exited",
      "Number, with `calls`: the code with which the server has exited on "
      "purpose. raftsim restarts it after an election timeout."},

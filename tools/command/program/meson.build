@@ -6,6 +6,7 @@ command_sources += files(
   'claims.c',
   'client_program.c',
   'commands.c',
+  'cost.c',
   'debug.c',
   'declare.c',
   'entries.c',

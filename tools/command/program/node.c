@@ -5,6 +5,8 @@
 
 #include "sim/base/numbers.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/program/cost.h"
 #include "tools/command/program/internal.h"
 
 #define MAX_SPEED (UINT64_C(1) << 30) /* Limit of clock_speed(). */
@@ -22,10 +24,24 @@ static bool start_child(struct program_node *node)
                                (char *const *)program->argv.items);
 }
 
+/* Returns whether the step has sent and stored nothing. */
+static bool is_idle(const struct program_node *node)
+{
+    for (size_t i = 0; i < node->answers.n_items; i++) {
+        if (node->answers.items[i].kind == SIM_OUTPUT_SEND) {
+            return false;
+        }
+    }
+    return !node->has_written && !node->answers.has_write &&
+           node->n_changes == 0;
+}
+
 /* Sends `node->line`, and takes the output. */
 static void send_input(struct program_node *node, const struct sim_input *input)
 {
     char *output;
+    uint64_t began_us = wall_clock_us();
+    node->has_written = false;
     node->child.quiet = !program_settings.shows_errors;
     program__note_smoke_pass(node);
     bool answers = !node->program->refusal.is_refused &&
@@ -37,6 +53,8 @@ static void send_input(struct program_node *node, const struct sim_input *input)
     }
     node->has_failed = !answers || !program__take_output(node, input, output) ||
                        node->program->refusal.is_refused;
+    program_cost_count(&node->program->cost, input->kind, is_idle(node),
+                       wall_clock_us() - began_us);
 }
 
 static struct sim_node *create_node(const struct sim_node_options *options,

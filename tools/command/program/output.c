@@ -5,6 +5,7 @@
 
 #include "sim/base/numbers.h"
 
+#include "sim/base/utf8.h"
 #include "tools/command/program/internal.h"
 
 /* An error quotes this many bytes of a line. */
@@ -274,6 +275,12 @@ static void take_notes(const struct program_output *output)
     if ((value = member(output, "held")) != NULL) {
         const char *text = program__one_line(output, value);
         sim_answers_add(&node->answers, SIM_OUTPUT_HELD)->held_at = text;
+    }
+    if ((value = member(output, "polls_at")) != NULL) {
+        struct program_cost *cost = &node->program->cost;
+        snprintf(cost->polls_at, sizeof cost->polls_at, "%s",
+                 program__one_line(output, value));
+        sim_utf8_clean(cost->polls_at);
     }
     if (member(output, "exited") != NULL) {
         node->child.end.has_exited = true;

@@ -13,6 +13,7 @@
 #include "sim/kernel/kernel.h"
 #include "sim/scenario/actions.h"
 #include "tools/command/program/child.h"
+#include "tools/command/program/cost.h"
 #include "tools/command/program/program.h"
 #include "tools/command/program/suspicion.h"
 
@@ -68,6 +69,7 @@ struct program {
     bool has_declaration;
     struct program_declared declared;
     bool shows_variables;      /* Outputs copy the Raft's raw variables. */
+    struct program_cost cost;  /* Of its steps since that was last taken. */
     bool marks_prints;         /* It sends what its Raft prints if asked. */
     bool foresees;             /* Inputs may predict syscall results. */
     struct strvec substituted; /* Libraries that its build replaced. */
@@ -206,10 +208,11 @@ struct program_node {
     struct program_child child;
     struct sim_json_writer line; /* The next line that the process gets. */
     struct sim_answers answers;  /* The step's outputs for the simulator. */
-    bool is_traced;         /* Whether this step's statements are traced. */
-    bool is_debugged;       /* Whether it was sent a debugger breakpoint. */
-    bool has_failed;        /* Whether it crashed, hung or broke protocol. */
-    bool process_survives;  /* Whether its process is reusable after a crash. */
+    bool has_written;      /* Whether a call of this step has sent or stored. */
+    bool is_traced;        /* Whether this step's statements are traced. */
+    bool is_debugged;      /* Whether it was sent a debugger breakpoint. */
+    bool has_failed;       /* Whether it crashed, hung or broke protocol. */
+    bool process_survives; /* Whether its process is reusable after a crash. */
     bool has_pending_start; /* Whether its start's output is undelivered. */
 
     /* The Raft's state, without half-made changes. */

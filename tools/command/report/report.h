@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/program/cost.h"
 #include "tools/command/runner/runner.h"
 
 struct failure;
@@ -44,6 +45,7 @@ struct report {
     const struct sim_remarks *remarks;
     const struct sim_samples *samples; /* Measured latencies, or NULL. */
     const struct lines *line_coverage; /* Source lines that ran, or NULL. */
+    const struct program_cost *cost;   /* Where its time went, or NULL. */
     const struct diagnosis *diagnosis; /* That of --identify or --diagnose. */
     bool continues;  /* The run is made again, past the check that it failed. */
     bool strict;     /* --strict: remarks make the run fail. */

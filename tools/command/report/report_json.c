@@ -442,6 +442,9 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->line_coverage != NULL) {
         lines_put(json, report->line_coverage);
     }
+    if (report->cost != NULL) {
+        program_cost_put(json, report->cost);
+    }
     put_ending(json, report);
     sim_json_put_text(json, "repeat", report->repro_command);
     json_print_line(json, out);

@@ -310,8 +310,10 @@ static const struct option_row run_request_rows[] = {
      OPTION_FIELD(struct run_request, identify),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
-     .help = "With --json: add the guilty step and its rule to each violation, "
-             "by which 'raftsim test' tells causes apart."},
+     .help =
+         "With --json: add the guilty step and its rule to each violation, "
+         "by which 'raftsim test' tells causes apart, and where a program's "
+         "time went."},
     {.name = "diagnose",
      OPTION_FIELD(struct run_request, diagnose),
      .forwarding = FORWARD_TO_WORKERS,

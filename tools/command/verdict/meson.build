@@ -4,6 +4,7 @@ command_sources += files(
   'follow_up.c',
   'json.c',
   'merge.c',
+  'pace.c',
   'pairs.c',
   'plan.c',
   'posix.c',

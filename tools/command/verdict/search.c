@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/faults/asks.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/smoke.h"
@@ -31,6 +32,27 @@ static void add_slices(struct test_stage *stage,
     }
 }
 
+static void note_pace(struct test *test, const struct outcome *outcome)
+{
+    struct test_pace *pace = &test->pace;
+    pace->runs = test->verdict.required_made;
+    pace->us = wall_clock_us() - test->floor_began_us;
+    if (outcome->cost != NULL) {
+        program_cost_add(&pace->cost, outcome->cost);
+    }
+
+    /* A test that has failed ends with its time, and leaves the floor. */
+    bool is_due = !test->has_told_pace && !test->request.quiet &&
+                  test->progress.n_failed == 0;
+    char *text = is_due ? test_pace_describe(pace) : NULL;
+    if (text != NULL) {
+        progress_bar_clear(&test->bar);
+        terminal_wrap(stderr, text, 0, terminal_width(stderr));
+        test->has_told_pace = true;
+    }
+    free(text);
+}
+
 /* Counts a required run. Returns false (ends the batch) if attacks are due. */
 static bool take_required(struct test_stage *self,
                           const struct test_source *source,
@@ -38,6 +60,7 @@ static bool take_required(struct test_stage *self,
 {
     self->test->verdict.required_made++;
     test_take_run(self->test, source, outcome);
+    note_pace(self->test, outcome);
     return !test_has_attacks(self->test);
 }
 
@@ -46,6 +69,8 @@ static void run_required(struct test *test)
     struct test_schedule schedule =
         test_schedule_required(&test->plan, test->budget);
     bool goes_on = true;
+    test->pace.all_runs = schedule.count;
+    test->floor_began_us = wall_clock_us();
     while (goes_on && test->verdict.required_made < schedule.count) {
         struct test_stage stage = test_stage_new(test, true);
         stage.take = take_required;

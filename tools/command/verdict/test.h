@@ -6,6 +6,7 @@
 
 #include "tools/command/causes/baseline.h"
 #include "tools/command/jobs/progress.h"
+#include "tools/command/verdict/pace.h"
 #include "tools/command/verdict/schedule.h"
 
 #define TEST_MAX_UNSYNCED_RUNS 12u /* Most `unsynced_runs` that are kept. */
@@ -46,12 +47,15 @@ struct test {
     /* Callback that shows the first failure while a long search goes on. With
      * `may_explain`, no run is under way, so it may start workers. */
     void (*preview)(struct test *test, bool may_explain);
-    bool has_previewed;          /* Whether the first failure has been shown. */
-    bool has_budget;             /* Whether --time or --runs was given. */
-    bool is_past_floor;          /* Whether the required runs are over. */
-    struct test_plan plan;       /* The scenarios and seeds to run. */
-    char *scratch;               /* Temporary folder, or NULL. */
-    struct strvec scratch_files; /* Paths of all files in it. */
+    bool has_previewed;      /* Whether the first failure has been shown. */
+    bool has_budget;         /* Whether --time or --runs was given. */
+    struct test_pace pace;   /* How fast the required runs are. */
+    uint64_t floor_began_us; /* Wall clock when the first of them began. */
+    bool has_told_pace;      /* Whether the user knows that they are slow. */
+    bool is_past_floor;      /* Whether the required runs are over. */
+    struct test_plan plan;   /* The scenarios and seeds to run. */
+    char *scratch;           /* Temporary folder, or NULL. */
+    struct strvec scratch_files;           /* Paths of all files in it. */
     struct test_broken_rule *broken_rules; /* Rules to attack. */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];

@@ -391,6 +391,10 @@ static enum exit_code run_once(struct run *run, const char *path,
         line_counters_take(&lines);
     }
     report.line_coverage = run->request.lines ? &lines : NULL;
+    const struct program_cost cost =
+        report.continues ? (struct program_cost){0}
+                         : program_take_cost(simulation->node_type);
+    report.cost = run->request.identify ? &cost : NULL;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);
     diagnosis_clear(&diagnosis);

@@ -55,6 +55,17 @@ def raft_stack(frame: FrameType | None) -> list[Location]:  # Raft frames, inner
     return [(f.f_code, f.f_lineno) for f in walk_up(frame) if is_raft_frame(f)]
 
 
+def report_poll(output: Json) -> None:
+    """Names the line at which the calling thread waits, unless it runs an event loop."""
+    for frame in walk_up(sys._getframe()):
+        if frame.f_globals.get("__package__") == "asyncio":
+            return
+        if is_raft_frame(frame):
+            name = os.path.basename(frame.f_code.co_filename)
+            output["polls_at"] = f"{name}:{frame.f_lineno}"
+            return
+
+
 def json_of(stack: Iterable[Location]) -> list[Json]:
     return [{"file": os.path.join(FOLDER, code.co_filename), "line": line or 0,
              "function": code.co_qualname.replace(".<locals>", "")}

@@ -50,6 +50,9 @@ STEPS_UNTIL_QUIET = 2
 # difference between the longest and the shortest one, if that is less.
 QUIET_TICKS = 10
 
+# After this many such steps in a row, raftsim is told where the thread waits.
+STEPS_UNTIL_POLLING = 20
+
 NEVER_US = 10**13  # a duration longer than any run
 
 
@@ -196,6 +199,8 @@ class Incarnation:  # runs the user's Node, and answers each input with one outp
             output["sent_to"] = sorted(traffic.sent_to)
             traffic.sent_to.clear()
             self.n_quiet_steps = 0
+        if self.n_quiet_steps == STEPS_UNTIL_POLLING and scheduler.has_run:
+            frames.report_poll(output)
         self.observer.report(output)
         self.service.report(output)
         if self.preemptor is not None:
