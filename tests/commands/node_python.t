@@ -491,3 +491,17 @@ Its text does not tell causes apart.
   $ RAFTSIM_STEP_SECONDS=3 node=./mine.py refused run short.json | pick -o 'has a thread .* without blocking|mine.py:.*, in .*'
   mine.py:11, in Threaded.start.<locals>.spin
   has a thread that has run for 3 s (RAFTSIM_STEP_SECONDS) without blocking
+
+## The cost of a run counts its starts, and names a thread that polls
+
+  $ raftsim help example-node >my_node.py
+  $ raftsim help example | sed 's/time.sleep(left_s.*/time.sleep(HEARTBEAT_S if self.role == "leader" else 0.01)/' >my_raft.py
+  $ raftsim run first-election --portable --node my_node.py --json --identify >out
+  $ pick -o "\"polls_at\":\"my_raft.py:$(grep -n 'else 0.01' my_raft.py | cut -d: -f1)\"" <out | tr -d 0-9
+  "polls_at":"my_raft.py:"
+  $ pick -o '"(starts|polls)":\{"steps":[1-9]' <out | tr -d 0-9
+  "starts":{"steps":
+  "polls":{"steps":
+  $ raftsim run first-election --portable --node my_node.py --json | grep -c '"cost"'
+  0
+  [1]

@@ -51,7 +51,7 @@ STEPS_UNTIL_QUIET = 2
 QUIET_TICKS = 10
 
 # After this many such steps in a row, raftsim is told where the thread waits.
-STEPS_UNTIL_POLLING = 20
+STEPS_UNTIL_POLLING = 3
 
 NEVER_US = 10**13  # a duration longer than any run
 
