@@ -337,9 +337,11 @@ bool tracer_save(const struct tracer *tracer, struct finding *const *findings,
     struct reruns reruns = reruns_new(tracer, UINT64_MAX);
     for (size_t i = 0; i < count; i++) {
         struct finding *finding = findings[i];
+        bool is_too_long = i > 0 && tracer->max_steps > 0 &&
+                           finding->example.run.steps > tracer->max_steps;
         if (failure_is_hung_program(&finding->id)) {
             repeat_hang(tracer, finding, folder);
-        } else if (!failure_is_hang(&finding->id)) {
+        } else if (!failure_is_hang(&finding->id) && !is_too_long) {
             add_rerun(&reruns, &finding->example, folder,
                       needs_diagnosis(tracer, finding));
         }

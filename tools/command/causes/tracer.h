@@ -22,6 +22,10 @@ struct tracer {
                                 const struct finding_example *example);
     /* Called several times a second. It may be NULL. */
     void (*on_tick)(const struct tracer *self);
+    /* Unless this is 0, a longer run is saved without being repeated, and so
+     * without a recording and a line. The first of a list is always repeated.
+     */
+    uint64_t max_steps;
 };
 
 /* Completes the identities of the findings that have a standing. It traces each

@@ -170,6 +170,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     struct test_verdict *verdict = &test->verdict;
     uint32_t topic = source->topic;
     enum test_topic_kind kind = test_topics[topic].kind;
+    test->n_steps += outcome->steps;
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
     implementation_join_guesses(&verdict->guesses, &outcome->guesses);

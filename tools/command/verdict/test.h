@@ -51,6 +51,7 @@ struct test {
     bool has_budget;         /* Whether --time or --runs was given. */
     struct test_pace pace;   /* How fast the required runs are. */
     uint64_t floor_began_us; /* Wall clock when the first of them began. */
+    uint64_t n_steps;        /* Steps of all runs so far. */
     bool has_told_pace;      /* Whether the user knows that they are slow. */
     bool is_past_floor;      /* Whether the required runs are over. */
     struct test_plan plan;   /* The scenarios and seeds to run. */

@@ -47,6 +47,11 @@
  */
 #define QUICK_RATE_DIVISOR 20u
 
+/* With --no-shrink, a run is not repeated if it has more than the search's
+ * steps divided by this, and more than the minimum. */
+#define QUICK_STEPS_DIVISOR 50u
+#define MIN_QUICK_STEPS 4000u
+
 /* For the rate of a step that hangs, a run is given this long. One that is only
  * slow has another site, so it lowers the rate. */
 #define RATE_OF_HANG_US UINT64_C(500000)
@@ -117,9 +122,12 @@ static void show_tracing(const struct tracer *self)
 
 static struct test_tracer tracer_of(struct test *test)
 {
-    return (struct test_tracer){
-        {&test->workers, test->request.node, test->type, item_of, show_tracing},
-        test};
+    uint64_t max_steps =
+        sim_max(test->n_steps / QUICK_STEPS_DIVISOR, MIN_QUICK_STEPS);
+    return (struct test_tracer){{&test->workers, test->request.node, test->type,
+                                 item_of, show_tracing,
+                                 test->no_shrink ? max_steps : 0},
+                                test};
 }
 
 /* --- rates ---------------------------------------------------------------- */
