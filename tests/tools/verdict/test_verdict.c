@@ -162,7 +162,8 @@ Test(verdict, a_report_keeps_what_the_plan_left_out)
 Test(verdict, an_earlier_report_gives_only_the_reasons_that_it_has)
 {
     static const char json[] =
-        "{\"format\":\"raftsim test\",\"raftsim\":\"1.0.0\",\"node\":\"x\","
+        "{\"format\":\"raftsim test\",\"version\":1,\"raftsim\":\"1.0.0\","
+        "\"node\":\"x\","
         "\"digest\":\"0000000000000000\",\"settings\":\"0000000000000000\","
         "\"shards\":{\"of\":1,\"present\":[1]},\"findings\":[],\"topics\":["
         "{\"name\":\"elections\",\"runs\":6,\"floor\":6},"
