@@ -5,8 +5,8 @@
  * tested.
  *
  * Each remark has a location in the scenario, as a JSON pointer, and a kind
- * whose name never changes. A scripted fault is an item of "faults"; a nemesis
- * injects faults at random; a message rule says what befalls some messages.
+ * whose name never changes. A scripted fault is an item of "faults", and a
+ * message rule says what befalls some messages.
  */
 #ifndef SIM_REMARKS_H
 #define SIM_REMARKS_H

@@ -1,6 +1,6 @@
 /* The table of the properties that raftsim checks: their names and texts, why
  * one cannot be checked for a type of node (a Raft implementation), and the
- * checks to run after a step, which is a node's handling of one input. */
+ * checks to run after a step. */
 #include <assert.h>
 
 #include "sim/check/internal.h"

@@ -1,8 +1,8 @@
-/* Checks what a program (a node that runs as a child process) recovers from its
- * own storage. The checker cannot see what is durable, so it takes the shown
- * state as the disk. After a crash a node may show less, but not less than it
- * promised by a readable message, by leading, or by a vote that a leader
- * needed. As with any disk, a majority has to keep each committed entry. */
+/* Checks what a program recovers from its own storage. The checker cannot see
+ * what is durable, so it takes the shown state as the disk. After a crash a
+ * node may show less, but not less than it promised by a readable message, by
+ * leading, or by a vote that a leader needed. As with any disk, a majority has
+ * to keep each committed entry. */
 #include <inttypes.h>
 
 #include "sim/check/internal.h"

@@ -27,7 +27,7 @@ void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_view *view,
                        const struct sim_configuration *members);
 
-/* Checks a step (a node's handling of one input) after the checker has. */
+/* Checks a step after the checker has. */
 void sim_settings_step(struct sim_settings *settings,
                        const struct sim_observation *seen);
 /* Checks a message that the last step made. */

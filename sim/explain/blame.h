@@ -1,8 +1,6 @@
-/* Finds the step (a node's handling of one input, numbered through the run)
- * that is to blame for a failure, and the suspect state changes in it. A replay
- * with tracing then finds the source statement that made them. A kit is the
- * adapter that runs one language's Rafts as nodes. A stall is a lack of
- * progress. A rule is one of Raft's requirements on a single step. */
+/* Finds the step that is to blame for a failure, and the suspect state changes
+ * in it. A replay with tracing then finds the source statement that made
+ * them. */
 #ifndef SIM_WHY_BLAME_H
 #define SIM_WHY_BLAME_H
 

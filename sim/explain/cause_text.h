@@ -1,7 +1,6 @@
 /* Writes as text why a cluster stalled. sim/stall/ finds the causes: a
  * diagnosis lists them, the main one first, each followed by its details. A
- * round is one campaign for votes or pre-votes, and an epoch is a time in which
- * the faults do not change. `rec` is the recorded run. */
+ * round is one campaign for votes or pre-votes. `rec` is the recorded run. */
 #ifndef SIM_WHY_CAUSE_TEXT_H
 #define SIM_WHY_CAUSE_TEXT_H
 

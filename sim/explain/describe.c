@@ -1,5 +1,5 @@
 /* Appends to `text` a fact of a recorded run, such as a vote or a commit. A
- * `record` is the index of a start, crash or step (handling of one input). */
+ * `record` is the index of a start, crash or step. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

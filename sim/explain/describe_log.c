@@ -1,5 +1,5 @@
-/* Appends to `text` what a step (a node's handling of one input) did to a log.
- * A `record` is a step's index in the recorded run; a tip is a log entry. */
+/* Appends to `text` what a step did to a log. A `record` is a step's index in
+ * the recorded run. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

@@ -1,5 +1,5 @@
 /* Appends to `text` how a node receives or answers a client's read. A `record`
- * is the index of a recorded step: a node's handling of one input. */
+ * is the index of a recorded step. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

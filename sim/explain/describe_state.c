@@ -1,5 +1,5 @@
-/* Describes a message, a node's final state, and the input of a step (a node's
- * handling of one input). A `record` is a step's index in the recorded run. */
+/* Describes a message, a node's final state, and the input of a step. A
+ * `record` is a step's index in the recorded run. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

@@ -1,7 +1,7 @@
 /* Builds the explanation (`story`) of a recorded run: lines about the few steps
- * (a node's handling of one input) that led to its violation of a property. A
- * rule violation is one step or message that breaks a rule of Raft, and may be
- * the cause. A safety rule protects the log, the state or the reads. */
+ * that led to its violation of a property. A rule violation is one step or
+ * message that breaks a rule of Raft, and may be the cause. A safety rule
+ * protects the log, the state or the reads. */
 #ifndef SIM_WHY_EXPLANATION_H
 #define SIM_WHY_EXPLANATION_H
 

@@ -1,7 +1,7 @@
 /* Marks the facts about the nodes, the entry and the faults that a violation
  * names, so that they get lines however far they are from it. Missing facts are
  * added, without their causes. A record is one item of the recorded run, known
- * by its index; a tip is a log entry. */
+ * by its index. */
 #include "sim/explain/internal.h"
 
 /* Of the nodes that a violation only lists or counts as crashed, so many get a

@@ -1,7 +1,6 @@
 /* Explains wrong answers of a node's own key-value service, and names the rule
  * of Raft that they break. It runs only after the linearizability check has
- * failed. A step is a node's handling of one input, given by its record's
- * index. */
+ * failed. A step is given by its record's index. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* Finds out whether an applied fault was idle: made no difference to any node,
- * like a cut of a node that stays down. Each scripted step and nemesis (random,
- * recurring fault) has a note that keeps the answer for all its faults. */
+ * like a cut of a node that stays down. Each scripted step and nemesis has a
+ * note that keeps the answer for all its faults. */
 #include "sim/faults/injector_internal.h"
 
 static bool is_up(const struct sim_cluster *cluster, uint32_t node)

@@ -1,6 +1,6 @@
 /* Adds remarks (notes for the user) on faults that were idle: had no effect. A
- * step is a scripted fault, a nemesis a random, recurring one, and `i` its
- * index. `run_ended`: the run reached its planned end. */
+ * step is a scripted fault, and `i` is the index of a step or a nemesis.
+ * `run_ended`: the run reached its planned end. */
 #include "sim/faults/faults_internal.h"
 
 bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)

@@ -10,9 +10,8 @@
  *   transfer.c     their data and events
  *   packets.c      what happens between the two ends of a stream; datagrams
  *
- * A step is a process's reaction to one input. An incarnation lasts from one
- * start of the process to its end. Calls in quotes are those of calls.def. A
- * call gives (outputs) values besides its result. `world` is the simulation. */
+ * Calls in quotes are those of calls.def. A call gives (outputs) values besides
+ * its result. `world` is the simulation. */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 

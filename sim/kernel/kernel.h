@@ -1,6 +1,6 @@
 /* A simulated Linux kernel for each machine. It keeps the descriptors, files,
- * sockets and pipes of a program (a node that runs as a child process), and
- * uses the x86-64 numbers for errors, flags and events.
+ * sockets and pipes of a program, and uses the x86-64 numbers for errors, flags
+ * and events.
  *
  * No call blocks. A socket that is not ready gives EAGAIN, and a call that
  * waits for the disk gives a ticket, a number by which its result is delivered
@@ -10,10 +10,9 @@
  * and so stands for all earlier ones too. A lost packet is sent again after a
  * while. There are no packets that only acknowledge.
  *
- * A step is a program's reaction to one input. A crash at the very time of a
- * step may fall between two of its calls, unless others have seen an effect of
- * it. Later changes of files are then undone, and its packets never arrive. An
- * incarnation lasts from one start of the program to its end.
+ * A crash at the very time of a step may fall between two of its calls, unless
+ * others have seen an effect of it. Later changes of files are then undone, and
+ * its packets never arrive.
  *
  * The kernels know nothing of the cluster but struct sim_kernel_world. */
 #ifndef SIM_KERNEL_H

@@ -1,7 +1,7 @@
 /* Simulates TCP and UDP: packets, retransmissions and keep-alives, and
  * describes packets for traces. An end is one side of a connection, and a
- * segment a TCP packet. A step is one turn of a node's process; a kill may undo
- * it. An alarm is a timer of the simulator. take_...() handle arrivals. */
+ * segment a TCP packet. A kill may undo a step. An alarm is a timer of the
+ * simulator. take_...() handle arrivals. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -9,10 +9,10 @@
  * may be stale, because no other read then shows a lost write, and if the
  * clients write keys that they do not overwrite.
  *
- * The last requests are part of the audit: the checks that end a run. The
- * probe, raftsim's own client, asks for a session, a write and a read in it,
- * and the other reads that the nodes offer. While older entries are still being
- * committed, a request waits behind them, and its time begins anew. */
+ * The last requests are part of the audit. The probe asks for a session, a
+ * write and a read in it, and the other reads that the nodes offer. While older
+ * entries are still being committed, a request waits behind them, and its time
+ * begins anew. */
 #include <assert.h>
 
 #include "sim/clients/service.h"

@@ -1,10 +1,10 @@
 /* Recognises a livelock before a wait for progress has run out: the nodes
  * exchange messages round after round, and none commits or applies anything.
  *
- * Each input to a program (a node that runs as a child process) is expensive,
- * and the scenario's time limit progress_within has to be long enough for the
- * slowest correct Raft. But such a Raft has only three reasons to stand still
- * while nothing is broken and no message is lost:
+ * Each input to a program is expensive, and the scenario's time limit
+ * progress_within has to be long enough for the slowest correct Raft. But such
+ * a Raft has only three reasons to stand still while nothing is broken and no
+ * message is lost:
  *   - it goes back through a log and forward again, an entry in each round;
  *   - it sleeps, or awaits the timeout of a call;
  *   - it backs off, for no longer than the faults have lasted.

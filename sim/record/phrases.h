@@ -1,5 +1,5 @@
 /* Phrases about a recorded run, for explanations of failures. `record` is the
- * number of a recorded start, crash or step (one input of a node). */
+ * number of a recorded start, crash or step. */
 #ifndef SIM_RECORD_PHRASES_H
 #define SIM_RECORD_PHRASES_H
 

@@ -1,7 +1,6 @@
 /* Answers questions about a recorded run, such as which nodes voted or stored
- * an entry. A record is a node's start, crash, step (its handling of one input)
- * or durable write, or an event. Records and messages are named by their
- * numbers. A "tip" is the last entry of a log, and stands for that log. */
+ * an entry. A record is a node's start, crash, step or durable write, or an
+ * event. Records and messages are named by their numbers. */
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 

@@ -2,12 +2,11 @@
  *
  * It gets the same calls as the checker, and also follows each message: when it
  * was made, left, was lost or arrived. Diagnoses, explanations and the viewer
- * read the records afterwards. A "tip" is a log's last entry, and stands for
- * that log (sim/model/log_tree.h).
+ * read the records afterwards.
  *
- * A step is a node's handling of one input. The recorder only observes, so the
- * run's hash is the same with it. It takes some 500 bytes a step, so a run has
- * a recorder only if something will read it.
+ * The recorder only observes, so the run's hash is the same with it. It takes
+ * some 500 bytes a step, so a run has a recorder only if something will read
+ * it.
  *
  * Calls come in the order of sim/check/checker.h: boot, step, durable, crash.
  * After a step, `send` is called for each of its messages in order, and later

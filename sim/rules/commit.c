@@ -1,7 +1,7 @@
-/* Checks Raft's rules on commits, applies and snapshots in a recorded run. A
- * step `s` is a node's handling of one input, and `record` a step's index. Each
- * function in `rules` returns true if the step violates its rule, and then adds
- * the reason to `s->how` and the facts to `s->evidence`. */
+/* Checks Raft's rules on commits, applies and snapshots in a recorded run. `s`
+ * is a step, and `record` is a step's index. Each function in `rules` returns
+ * true if the step violates its rule, and then adds the reason to `s->how` and
+ * the facts to `s->evidence`. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"

@@ -1,7 +1,7 @@
 /* Checks a recorded run for the rules on followers: leader stickiness,
- * pre-votes, timers, transfers and snapshots. A step is a node's handling of
- * one input; a record, a step or other event, such as a crash. A check in
- * `rules` returns true, and reports why, if its rule is broken. */
+ * pre-votes, timers, transfers and snapshots. A record is a step or another
+ * event, such as a crash. A check in `rules` returns true, and reports why, if
+ * its rule is broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"

@@ -1,6 +1,6 @@
 /* Internal interface of the checks of Raft's rules against a recorded run. A
  * record holds one step (a node's input and its effects) or one start. A check
- * returns true on a violation. A tip identifies a log by its last entry. */
+ * returns true on a violation. */
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 

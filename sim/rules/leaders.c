@@ -1,7 +1,7 @@
 /* Checks that recorded leaders take commands, transfer and step down in time.
  * The grace period is the longest election timeout, plus a heartbeat for
- * noticing it. A step is a node's handling of one input. A check in `rules`
- * returns true, and reports why, if its rule is broken. */
+ * noticing it. A check in `rules` returns true, and reports why, if its rule is
+ * broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"

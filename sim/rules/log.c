@@ -1,6 +1,5 @@
 /* Checks Raft's rules on changes of logs and of members in a recorded run. A
- * step is a node's handling of one input; a tip names a log by its last entry.
- * A check in `rules` returns true, and reports why, if its rule is broken. */
+ * check in `rules` returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,7 +1,6 @@
 /* Checks recorded messages: the term, vote or entries that they promise to have
- * on disk, and what a leader sends. A step is a node's handling of one input; a
- * record, a step or other event, such as a crash. A tip names a log by its last
- * entry. A check in `rules` returns true, and reports why, if its rule is
+ * on disk, and what a leader sends. A record is a step or another event, such
+ * as a crash. A check in `rules` returns true, and reports why, if its rule is
  * broken. */
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
-/* Checks Raft's rules on reads (ReadIndex and leases) in a recorded run. A step
- * is a node's handling of one input; a record, a step or other event, such as a
- * crash. `asked` is the record in which the read arrived. A check in `rules`
- * returns true, and reports why, if its rule is broken. */
+/* Checks Raft's rules on reads (ReadIndex and leases) in a recorded run. A
+ * record is a step or another event, such as a crash. `asked` is the record in
+ * which the read arrived. A check in `rules` returns true, and reports why, if
+ * its rule is broken. */
 #include <inttypes.h>
 
 #include "sim/base/numbers.h"

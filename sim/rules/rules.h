@@ -1,6 +1,6 @@
-/* The rules say what a correct Raft node does in each step (one input and its
- * effects), as seen from outside. They are checked against a run's records, one
- * for each step or start; where these are ambiguous, no rule is broken.
+/* The rules say what a correct Raft node does in each step, as seen from
+ * outside. They are checked against a run's records, one for each step or
+ * start; where these are ambiguous, no rule is broken.
  *
  * Each rule is one row, in the file of its group. Only the first rule that a
  * step breaks is reported, so a new row goes after the rules whose violation

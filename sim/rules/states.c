@@ -1,7 +1,6 @@
 /* Checks Raft's rules on votes, logs, commits and snapshots by the recorded
  * states of the nodes. A check returns true, and reports why, if its rule is
- * broken. A step is a node's handling of one input; a record, a step or other
- * event, such as a crash. A tip names a log by its last entry.
+ * broken. A record is a step or another event, such as a crash.
  *
  * These checks are for a node whose step does not show what it reacts to,
  * because its messages cannot be read, or because its threads handle one long

@@ -1,7 +1,6 @@
-/* Checks in a recorded run that a node's log and state match its disk. A step
- * is a node's handling of one input. A check in `rules` returns true, and
- * reports why, if its rule is broken. The show_ functions add evidence to a
- * failure's report. */
+/* Checks in a recorded run that a node's log and state match its disk. A check
+ * in `rules` returns true, and reports why, if its rule is broken. The show_
+ * functions add evidence to a failure's report. */
 #include "sim/rules/internal.h"
 
 /* Returns whether the node shows a log that it did not write. A leader may

@@ -1,6 +1,5 @@
-/* Checks Raft's rules on terms, votes and elections in a recorded run. A step
- * is a node's handling of one input. A check in `rules` returns true, and
- * reports why, if its rule is broken. */
+/* Checks Raft's rules on terms, votes and elections in a recorded run. A check
+ * in `rules` returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"

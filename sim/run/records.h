@@ -1,6 +1,6 @@
 /* Exports a recorded run (option `explain`) as JSON, for viewers. A record
- * holds one step: a node's input and its effects. A `story` is the explanation
- * of a failure. Each put function writes one value under the key `name`. */
+ * holds one step. A `story` is the explanation of a failure. Each put function
+ * writes one value under the key `name`. */
 #ifndef SIM_RUN_RECORDS_H
 #define SIM_RUN_RECORDS_H
 

@@ -13,8 +13,8 @@ void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              uint32_t number, struct sim_symptom *symptom,
                              struct sim_diagnosis *diagnosis);
 
-/* Returns the number of the step (a node's handling of one input) that failed
- * the expectation "keeps_rules", such as by a second vote in a term, or 0. */
+/* Returns the number of the step that failed the expectation "keeps_rules",
+ * such as by a second vote in a term, or 0. */
 uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation);
 
 #endif

@@ -1,5 +1,4 @@
-/* Warns of the parts of a scenario that test nothing, without running it. A
- * remark is such a warning; a nemesis is a random, recurring fault. */
+/* Warns of the parts of a scenario that test nothing, without running it. */
 
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"

@@ -1,6 +1,6 @@
 /* Parses a server's file: the JSON that says how to start a native Raft server
- * under raftsim and talk to it. "Glue" is code added to the server for raftsim.
- * An absent key leaves its field zero or NULL, unless it has a default. */
+ * under raftsim and talk to it. An absent key leaves its field zero or NULL,
+ * unless it has a default. */
 #ifndef SIM_SCENARIO_SERVER_FILE_H
 #define SIM_SCENARIO_SERVER_FILE_H
 

@@ -1,5 +1,5 @@
 /* Measures the messages, writes, commits and client waits in an interval of a
- * recorded run, to diagnose a stall. A step is a node handling one input. */
+ * recorded run, to diagnose a stall. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

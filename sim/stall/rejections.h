@@ -8,9 +8,9 @@
 
 #define SIM_RULE_OF_REJECTIONS "sends_what_is_missing" /* that check's name */
 
-/* Returns the number of the first step (one input of a node) in which a leader
- * got a rejection of its latest request and did not go further back. Returns 0
- * unless leaders have repeated several rejected requests in the run. */
+/* Returns the number of the first step in which a leader got a rejection of its
+ * latest request and did not go further back. Returns 0 unless leaders have
+ * repeated several rejected requests in the run. */
 uint64_t sim_stall_first_ignored_rejection(const struct sim_recorder *rec);
 
 #endif

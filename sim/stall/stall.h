@@ -1,8 +1,8 @@
 /* The diagnosis of stalls: why something did not happen that was expected, or
  * happened too often.
- * A symptom is such a miss, and a stall is a lack of progress. Causes come from
- * the timeline (faults, leaders and members over time) and from the recorded
- * steps of the nodes: failed elections, missing answers, slow disks. */
+ * A symptom is such a miss. Causes come from the timeline (faults, leaders and
+ * members over time) and from the recorded steps of the nodes: failed
+ * elections, missing answers, slow disks. */
 #ifndef SIM_STALL_H
 #define SIM_STALL_H
 

@@ -1,6 +1,6 @@
 /* Events of the simulated world around the nodes, such as faults and their
- * consequences. The trace is a run's log; a step is an item of the scenario's
- * script of faults. The operator requests other members or leaders. */
+ * consequences. Here, a step is an item of the scenario's script of faults. The
+ * operator requests other members or leaders. */
 #ifndef SIM_TRACE_EVENT_H
 #define SIM_TRACE_EVENT_H
 

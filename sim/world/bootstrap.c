@@ -1,5 +1,5 @@
 /* Finds a new cluster's members, and fills the disks before the first start.
- * /initial is that key of the scenario file; a tip is a log's last entry. */
+ * /initial is that key of the scenario file. */
 #include <stdlib.h>
 
 #include "sim/world/cluster_internal.h"

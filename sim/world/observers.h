@@ -1,8 +1,7 @@
 /* Forwards what happens in the simulated cluster to its observers: the trace,
  * the checker of properties, coverage, and the recorder for explanations. None
- * of them can change the run. A step is a node's handling of one input. A
- * sim_observation has its node, input and outputs. A sim_tip names a log by its
- * last entry. `node` is always a node's id. */
+ * of them can change the run. A sim_observation has its node, input and
+ * outputs. `node` is always a node's id. */
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 

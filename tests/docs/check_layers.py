@@ -7,9 +7,7 @@ headers of its own module and of modules below it. The order is that of the tabl
 Each file of tests has to be in its meson.build. Further checks keep certain knowledge
 within a few files.
 
-The native kit is the adapter that runs native servers under raftsim. A "program" is a
-node that runs as a child process, and a "black box" is one that shows nothing of its
-state. A "fault" here is a message about a broken rule.
+A "fault" here is a message about a broken rule.
 """
 
 import os

@@ -4,11 +4,11 @@
     explain_mutants.py RAFTSIM BUILD [--only NAME,...] [--failures N] [--jobs N]
                        [--keep DIR] [--output FILE]
 
-A mutant is the Raft library with one planted defect. BUILD has a command raftsim-NAME
-for each, and explained.json says which steps each of them does wrong. For each mutant,
-N failures (default: 10) of different seeds are explained. An explanation agrees if the
-first step that it blames is such a step. A step is blamed falsely if it is not, or if
-RAFTSIM, the library without the defect, takes it as well.
+BUILD has a command raftsim-NAME for each mutant, and explained.json says which steps
+each of them does wrong. For each mutant, N failures (default: 10) of different seeds
+are explained. An explanation agrees if the first step that it blames is such a step. A
+step is blamed falsely if it is not, or if RAFTSIM, the library without the defect,
+takes it as well.
 
 With --keep, the failures stay in DIR, and the next run explains the same.
 

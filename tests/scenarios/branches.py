@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Measures with gcov which branches of the library raft/ the swarms take, and lists
-the others. A swarm is a scenario whose settings and faults are drawn from the seed.
+the others.
 
     branches.py RAFTSIM_GCOV [SEEDS]   (at the top of the tree)
 

@@ -1,5 +1,4 @@
-"""Benchmarks kits, the adapters that run users' Rafts, in runs and steps per second.
-A step is a node's handling of one input."""
+"""Benchmarks kits in runs and steps per second."""
 
 import json
 import os

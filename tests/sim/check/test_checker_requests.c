@@ -1,7 +1,6 @@
 /* Tests the checks that compare logs with the requests of clients, and leaders
  * with their votes. A `struct paper` is a hand-written history of a cluster,
- * which paper_finish() expects to violate a property, or none (HOLDS). A tip
- * identifies a log by its last entry. */
+ * which paper_finish() expects to violate a property, or none (HOLDS). */
 #include <criterion/criterion.h>
 #include <string.h>
 

@@ -3,9 +3,8 @@
  * and must fail the relaxed check once the exemption is taken away. The row's
  * nearest defect must fail in spite of the exemption.
  *
- * A `struct paper` is a hand-written history of a cluster. A program is a node
- * that runs as a child process. Cases that need a real one are in transcripts,
- * the command-line tests in tests/commands/. */
+ * A `struct paper` is a hand-written history of a cluster. Cases that need a
+ * real one are in transcripts, the command-line tests in tests/commands/. */
 #include <criterion/criterion.h>
 #include <string.h>
 

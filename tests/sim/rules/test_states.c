@@ -1,7 +1,6 @@
-/* Tests the rules, which say what a Raft node may do in a step, on a
- * multi-threaded node. Its steps do not show which message they react to. Each
- * test writes down a history that breaks a rule, and the nearest correct
- * history. A tip identifies a log by its last entry. */
+/* Tests the rules on a multi-threaded node. Its steps do not show which message
+ * they react to. Each test writes down a history that breaks a rule, and the
+ * nearest correct history. */
 #include <criterion/criterion.h>
 
 #include "sim/model/memberships.h"

@@ -1,7 +1,6 @@
-/* Tests that the swarms cover the scenario format. A swarm is a scenario whose
- * settings and faults are drawn from the seed. Together, scenarios/swarm*.json
- * must draw each key over a wide range and use each keyword, unless
- * `exemptions` gives a reason. */
+/* Tests that the swarms cover the scenario format. Together,
+ * scenarios/swarm*.json must draw each key over a wide range and use each
+ * keyword, unless `exemptions` gives a reason. */
 #include <criterion/criterion.h>
 #include <glob.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
-/* Test harness for the adapter of programs, which are nodes that run as child
- * processes and exchange lines of JSON with raftsim. No process runs: the test
- * writes the node's lines itself, with ' for " and without the outer braces. */
+/* Test harness for the adapter of programs, which exchange lines of JSON with
+ * raftsim. No process runs: the test writes the node's lines itself, with ' for
+ * " and without the outer braces. */
 #ifndef TESTS_NODE_HARNESS_H
 #define TESTS_NODE_HARNESS_H
 

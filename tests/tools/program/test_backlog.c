@@ -1,5 +1,5 @@
-/* Tests how the adapter for programs (nodes that run as child processes) holds
- * back the retries of clients from a leader that does not keep up. */
+/* Tests how the adapter for programs holds back the retries of clients from a
+ * leader that does not keep up. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 

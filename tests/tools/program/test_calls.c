@@ -1,5 +1,5 @@
-/* Tests how raftsim checks the simulated system calls that a program (a node in
- * a child process) requests. Here it is a shell that makes one call. */
+/* Tests how raftsim checks the simulated system calls that a program requests.
+ * Here it is a shell that makes one call. */
 #include <criterion/criterion.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
-/* A program, a node that runs as a child process, declares its abilities in its
- * first output. Tests which declarations are refused, and with what message. */
+/* A program declares its abilities in its first output. Tests which
+ * declarations are refused, and with what message. */
 #include <criterion/criterion.h>
 #include <criterion/redirect.h>
 #include <stdlib.h>

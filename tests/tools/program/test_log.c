@@ -1,6 +1,6 @@
-/* Tests how the adapter for programs (nodes that run as child processes) turns
- * the log entries, snapshots and applies that they print into the simulator's
- * outputs. No process runs: the printed lines are in tables. */
+/* Tests how the adapter for programs turns the log entries, snapshots and
+ * applies that they print into the simulator's outputs. No process runs: the
+ * printed lines are in tables. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>

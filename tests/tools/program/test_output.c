@@ -1,5 +1,5 @@
 /* Tests the error messages for lines that break the JSON protocol between
- * raftsim and a program, a node that runs as a child process. */
+ * raftsim and a program. */
 #include <criterion/criterion.h>
 #include <string.h>
 

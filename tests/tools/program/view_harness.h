@@ -1,7 +1,7 @@
 /* Test harness for the view: the state that raftsim accepts as a node's own. It
- * derives that from the variables that the Raft shows after each step (the
- * handling of one input), which a thread may have updated only in part. The
- * test reports the variables of node 2 of 3 itself, and no process runs. */
+ * derives that from the variables that the Raft shows after each step, which a
+ * thread may have updated only in part. The test reports the variables of node
+ * 2 of 3 itself, and no process runs. */
 #ifndef TESTS_VIEW_HARNESS_H
 #define TESTS_VIEW_HARNESS_H
 

@@ -1,6 +1,5 @@
 /* Tests the shrinker, which reduces a failing scenario to a small one, with
- * real runs in this process. A control is a correct Raft that must pass the
- * result, and a script is a scenario with fixed steps. */
+ * real runs in this process. A script is a scenario with fixed steps. */
 #include <criterion/criterion.h>
 
 #include "sim/builtin/raft_node.h"

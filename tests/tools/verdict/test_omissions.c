@@ -1,5 +1,5 @@
 /* Tests which scenarios `raftsim test` plans for a Raft, and the reasons that
- * it gives for omitting the others. A topic is a group of scenarios. */
+ * it gives for omitting the others. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <unistd.h>

@@ -1,7 +1,5 @@
 /* Tests the verdict of `raftsim test`: when it passes, what it advises
- * otherwise, and what its JSON report keeps. A shard is one part of a divided
- * test. A deviation is a broken rule of Raft without harm, and its follow-up is
- * the further runs that try to cause harm. */
+ * otherwise, and what its JSON report keeps. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdlib.h>

@@ -8,8 +8,8 @@
  * choices are drawn from the rows of tables.h.
  *
  * A scenario has only faults that a correct Raft survives. A step is a scripted
- * fault that happens once, and a nemesis is a fault that recurs at an event. If
- * a fault stays for good, the simulator decides whether progress is still due.
+ * fault that happens once. If a fault stays for good, the simulator decides
+ * whether progress is still due.
  */
 #ifndef TOOLS_COMPOSE_H
 #define TOOLS_COMPOSE_H

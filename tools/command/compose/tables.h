@@ -2,9 +2,8 @@
  *
  * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
  * the default election timeout of 150 to 300 ms. In an action, $N stands for
- * target nodes, $L for the two ends of links, and $T for a delay. A nemesis is
- * a recurring fault, the sequence is the scenario's three main faults, and the
- * ending is what follows them. */
+ * target nodes, $L for the two ends of links, and $T for a delay. The sequence
+ * is the scenario's three main faults, and the ending is what follows them. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 

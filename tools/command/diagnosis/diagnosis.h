@@ -1,7 +1,6 @@
-/* A run is a series of numbered steps, in which a node handles one input, such
- * as a message. The diagnosis of a failure names the guilty step, in which a
- * node broke a rule of Raft; the guilty statement, which made the wrong change
- * in the user's source; and where threads are stuck. */
+/* The diagnosis of a failure names the guilty step, in which a node broke a
+ * rule of Raft; the guilty statement, which made the wrong change in the user's
+ * source; and where threads are stuck. */
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 

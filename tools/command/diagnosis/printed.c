@@ -1,5 +1,5 @@
 /* Finds the last lines that the nodes of a failed run have printed; after a
- * crash, only the crashed node's. A step is a node's handling of one input. */
+ * crash, only the crashed node's. */
 #include "tools/command/diagnosis/internal.h"
 
 /* Returns the first line in the node's last step that has any, or NULL. */

@@ -1,6 +1,6 @@
 /* Finds the guilty statement of a failed run: the line of the user's Raft that
  * made the change of state that the checker blames, and related lines. An item
- * is an event in the run's trace; a step is a node's handling of one input. */
+ * is an event in the run's trace. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

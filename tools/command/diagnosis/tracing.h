@@ -1,5 +1,5 @@
-/* Repeats a failed run while nodes that are child processes (programs) report
- * what their statements do in chosen steps. A step handles one input. */
+/* Repeats a failed run while programs report what their statements do in chosen
+ * steps. */
 #ifndef TOOLS_TRACING_H
 #define TOOLS_TRACING_H
 

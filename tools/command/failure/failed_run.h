@@ -1,5 +1,5 @@
 /* The summary of a failed run, which workers send and reports hold. A death is
- * a run whose process ended early. A step is a node's handling of one input. */
+ * a run whose process ended early. */
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 

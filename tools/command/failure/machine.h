@@ -1,6 +1,6 @@
-/* The version of the streams, files and clocks that raftsim simulates for kits,
- * the adapters that run Rafts of one language as nodes. Their runs repeat only
- * on the same version, so saved failures and shrunk scenarios record it. */
+/* The version of the streams, files and clocks that raftsim simulates for kits.
+ * Their runs repeat only on the same version, so saved failures and shrunk
+ * scenarios record it. */
 #ifndef TOOLS_MACHINE_H
 #define TOOLS_MACHINE_H
 

@@ -1,7 +1,6 @@
 /* Decides whether a saved failure is fixed. `replay` and `sweep --corpus` both
  * give the facts of a replay to replay_decide(), and differ only in labels. The
- * search runs other seeds; the rate is how often those failed before. A step is
- * a node's handling of one input. */
+ * search runs other seeds; the rate is how often those failed before. */
 #ifndef TOOLS_REPLAY_STATE_H
 #define TOOLS_REPLAY_STATE_H
 

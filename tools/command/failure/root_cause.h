@@ -1,6 +1,6 @@
-/* The root cause of a failure is the first step (a node's handling of one
- * input) that broke the rule of Raft behind it. It is saved with the failure,
- * so that a replay after a fix can check that this step now keeps the rule. */
+/* The root cause of a failure is the first step that broke the rule of Raft
+ * behind it. It is saved with the failure, so that a replay after a fix can
+ * check that this step now keeps the rule. */
 #ifndef TOOLS_ROOT_CAUSE_H
 #define TOOLS_ROOT_CAUSE_H
 

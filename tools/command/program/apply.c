@@ -1,6 +1,6 @@
-/* Tracks how far a program (a node in a child process) has committed and
- * applied its log, and when the simulator sees that. To "take" a key is to read
- * it from the program's JSON output for one input (a step) and act on it. */
+/* Tracks how far a program has committed and applied its log, and when the
+ * simulator sees that. To "take" a key is to read it from the program's JSON
+ * output for one step and act on it. */
 #include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
 

@@ -1,7 +1,7 @@
-/* Encodes and decodes commands for a program (a node in a child process). Above
- * its "max_command_bytes", a command is replaced by a stand-in of that size: a
- * mark, the command's number in the run, and as much of its end as fits.
- * raftsim maps an undamaged stand-in back wherever the program shows it. */
+/* Encodes and decodes commands for a program. Above its "max_command_bytes", a
+ * command is replaced by a stand-in of that size: a mark, the command's number
+ * in the run, and as much of its end as fits. raftsim maps an undamaged
+ * stand-in back wherever the program shows it. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-/* Reads the declaration of a program (a node in a child process): the features,
- * limits and storage that its first JSON output lists. take_X() checks keys and
- * stores them in struct program. A black box shows no Raft state. */
+/* Reads the declaration of a program: the features, limits and storage that its
+ * first JSON output lists. take_X() checks keys and stores them in struct
+ * program. */
 #include <string.h>
 
 #include "sim/base/problems.h"

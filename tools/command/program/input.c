@@ -1,5 +1,5 @@
-/* Writes the simulator's inputs as lines of JSON for a program: a node in a
- * child process, which may list its abilities in a first "declaration". */
+/* Writes the simulator's inputs as lines of JSON for a program, which may list
+ * its abilities in a first "declaration". */
 #include "sim/explain/blame.h"
 #include "sim/node/set_json.h"
 #include "tools/command/program/internal.h"

@@ -1,9 +1,8 @@
-/* Internal interface of the adapter for programs: Raft nodes that run as child
- * processes, and print a JSON line (an output) for each input line. To "take" a
- * key is to read it from the output and pass it on to the simulator. One input
- * with its output is a step. The first output, the declaration, says what the
- * program supports. Admin requests ask for a snapshot, a transfer of leadership
- * or a change of members.
+/* Internal interface of the adapter for programs, which print a JSON line (an
+ * output) for each input line. To "take" a key is to read it from the output
+ * and pass it on to the simulator. The first output, the declaration, says what
+ * the program supports. Admin requests ask for a snapshot, a transfer of
+ * leadership or a change of members.
  *
  * A kit makes a program of an ordinary Raft, with the help of the user's file,
  * which says how to drive that Raft. A smoke run is a run without faults, which

@@ -1,5 +1,5 @@
 /* Turns `word`, the value of --node, into the command line of a node that runs
- * as a child process. A kit is the adapter for Rafts of one language. */
+ * as a child process. */
 #ifndef TOOLS_LAUNCH_H
 #define TOOLS_LAUNCH_H
 

@@ -1,6 +1,6 @@
-/* Keeps a copy of the log and snapshot of a program (a node in a child
- * process). Its JSON outputs are read into a pending "change", which is then
- * "taken": applied to the copy and passed to the simulator.
+/* Keeps a copy of the log and snapshot of a program. Its JSON outputs are read
+ * into a pending "change", which is then "taken": applied to the copy and
+ * passed to the simulator.
  *
  * The copy also has the entries that a snapshot covers. So raftsim computes the
  * terms of applied entries, and each snapshot's image and members, from it. */

@@ -1,6 +1,6 @@
-/* Runs one incarnation (from start to crash) of a program, which is a node in a
- * child process, through the callbacks of sim_node_type and sim_program. A step
- * sends one input as a line of JSON, and reads the output. */
+/* Runs one incarnation of a program, through the callbacks of sim_node_type and
+ * sim_program. A step sends one input as a line of JSON, and reads the
+ * output. */
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"

@@ -1,5 +1,5 @@
-/* Starts a program (a node in a child process) outside any run, to learn what
- * it declares and whether it starts at all. */
+/* Starts a program outside any run, to learn what it declares and whether it
+ * starts at all. */
 #include <stdlib.h>
 #include <string.h>
 

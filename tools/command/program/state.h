@@ -1,10 +1,9 @@
-/* State of a program (a Raft that runs as a child process), and of each of its
- * nodes. In each step, a node gets a JSON line (input) and prints one (output);
- * quoted names are their keys. The first output declares what it supports.
- * A kit is an adapter that drives a Raft as the user's file says. If a part of
- * that file is suspected to be wrong, a smoke run, without faults, tests it. A
- * change is half made while a thread is in the middle of it. A pattern is a
- * form that the user's file expects of a server's reply. */
+/* State of a program, and of each of its nodes. In each step, a node gets a
+ * JSON line (input) and prints one (output); quoted names are their keys. The
+ * first output declares what it supports. If a part of the user's file is
+ * suspected to be wrong, a smoke run, without faults, tests it. A change is
+ * half made while a thread is in the middle of it. A pattern is a form that the
+ * user's file expects of a server's reply. */
 #ifndef TOOLS_PROGRAM_STATE_H
 #define TOOLS_PROGRAM_STATE_H
 

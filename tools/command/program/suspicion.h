@@ -1,5 +1,4 @@
-/* Suspected mistakes in the user's file, which tells a kit (the adapter for one
- * language) how to drive a Raft.
+/* Suspected mistakes in the user's file, which tells a kit how to drive a Raft.
  *
  * A leader that logs no command may have got them in the wrong form, or may be
  * right to refuse. So a node only records a suspicion, and its run goes on. The

@@ -1,10 +1,9 @@
 /* Decides which of the Raft state that a node reports counts for the checks.
  *
  * A Raft changes its term, vote, role, log and snapshot one after the other,
- * and a step (one input and its output) can end between any two of them,
- * because the thread waits for the disk or is held up. The state in between may
- * be one that no Raft could rest in, such as that of a leader in a term that it
- * has not won.
+ * and a step can end between any two of them, because the thread waits for the
+ * disk or is held up. The state in between may be one that no Raft could rest
+ * in, such as that of a leader in a term that it has not won.
  *
  * The principle is that a half-made change counts when the node has let the
  * world depend on it, or when a restart recovers it. So the state at a start,

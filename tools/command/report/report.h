@@ -1,6 +1,5 @@
-/* Prints the report of one simulated run, as text or as JSON. A step is one
- * input to a node; a remark says that a part of the scenario tested nothing.
- * The verdict says whether the run ended as the scenario expects. */
+/* Prints the report of one simulated run, as text or as JSON. The verdict says
+ * whether the run ended as the scenario expects. */
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 

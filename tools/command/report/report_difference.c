@@ -1,5 +1,5 @@
 /* Prints how two runs of the same seed differ, which --double-check finds. A
- * step is one input to a node. A "side" is one of the two runs. */
+ * "side" is one of the two runs. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Runs one simulation to its end for the command line: shows progress, handles
  * Ctrl-C, writes the trace, and starts smoke runs, which test a node's adapter
- * without faults. A step is one simulated event; a rule is one of the Raft
- * paper; an obstacle is a text on what blocked progress. */
+ * without faults. Here, a step is one simulated event. An obstacle is a text on
+ * what blocked progress. */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 

@@ -1,7 +1,6 @@
-/* Smoke runs are runs without faults that test the user's file for a kit, the
- * adapter that runs Rafts of one language. The native kit runs server binaries,
- * and its "glue" is code that the user adds to the server. A smoke run depends
- * only on that file and the cluster size, so a replay gets the same result. */
+/* Smoke runs are runs without faults that test the user's file for a kit. A
+ * smoke run depends only on that file and the cluster size, so a replay gets
+ * the same result. */
 #ifndef TOOLS_SMOKE_H
 #define TOOLS_SMOKE_H
 

@@ -1,5 +1,5 @@
 /* Implements --without, whose list, such as "/nemeses/3,/nemeses/7", disables
- * nemeses (random, recurring faults) of a scenario.
+ * nemeses of a scenario.
  *
  * Each nemesis has its own random stream, so all other choices stay the same,
  * and runs with and without a nemesis first differ where it acts. */

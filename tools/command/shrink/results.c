@@ -1,7 +1,7 @@
 /* Decides when the shrinker's best reproducer (a scenario with a failing run)
- * becomes its result. No result may be larger than the original. A stall (no
- * progress) is tried with a short wait, and is "verified" once it has lasted
- * for the whole wait. The "control" is a correct Raft, which has to pass. */
+ * becomes its result. No result may be larger than the original. A stall is
+ * tried with a short wait, and is "verified" once it has lasted for the whole
+ * wait. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -14,11 +14,11 @@
  *
  * That is one round (rounds.c). The first has few seeds for each change, so
  * that there is a result early; later ones have more, while the result is large
- * and still improves. Effort is counted in steps (inputs to nodes), so the
- * result does not depend on speed.
+ * and still improves. Effort is counted in steps, so the result does not depend
+ * on speed.
  *
- * A control is an implementation without the defect. With one, a change stays
- * only if the control passes it, so that the result is a regression test.
+ * With a control, a change stays only if the control passes it, so that the
+ * result is a regression test.
  *
  * The passes edit the scenario's JSON, so that every key can be shrunk, and
  * the result is a file that a person could have written. */

@@ -1,7 +1,6 @@
 /* A stage is a set of runs that `raftsim test` gives to its worker processes
  * together, and that the time limit may cut short. Outcomes come in the same
- * order for any number of workers. An attack is a run that tries to turn a
- * harmlessly broken rule of Raft into harm. */
+ * order for any number of workers. */
 #ifndef TOOLS_TEST_STAGE_H
 #define TOOLS_TEST_STAGE_H
 

@@ -1,7 +1,7 @@
 /**
- * Describes a simulated run in short texts. A record is a start, a crash, a step (a node handles
- * one input), a finished disk write or an event (such as a fault). The parameters `record` and
- * `message` are row numbers in the run's tables; `previous` is the same node's preceding record.
+ * Describes a simulated run in short texts. A record is a start, a crash, a step, a finished
+ * disk write or an event (such as a fault). The parameters `record` and `message` are row
+ * numbers in the run's tables; `previous` is the same node's preceding record.
  */
 
 /** The weights of a node's state changes. If room is scarce, heavier ones are shown first. */

@@ -1,7 +1,7 @@
 /**
  * Draws a lane, which is one node's horizontal strip in the timeline: a bar for its role and
- * term, its faults, its pending writes, and labels for its state changes. A step is the handling
- * of one input by a node; a record is a step, start, crash or finished write, by its number.
+ * term, its faults, its pending writes, and labels for its state changes. A record is a step,
+ * start, crash or finished write, by its number.
  */
 
 import { changesOf, MAJOR, USEFUL } from "view/descriptions";

@@ -1,8 +1,8 @@
 /**
  * The entry point of the page that 'raftsim view' writes. It decodes the embedded run, shows
  * its timeline or the cause of its failure, and carries out the user's commands. A record is a
- * numbered row of the run: a step (a node handles one input), start, crash, write or fault. The
- * narrative is the list of steps that led to the failure, and a mark is one of them.
+ * numbered row of the run: a step, start, crash, write or fault. The narrative is the list of
+ * steps that led to the failure, and a mark is one of them.
  */
 
 import { Axis, Window } from "view/axis";

@@ -1,7 +1,7 @@
 /**
  * Fills the panels beside the timeline: the selected step, the nodes' logs at that step, and
- * the narrative, which is the explanation of the failure with its numbered steps. A step is a
- * node's handling of one input, a record is a row of the run, and a fact is a labelled value.
+ * the narrative, which is the explanation of the failure with its numbered steps. A record is
+ * a row of the run, and a fact is a labelled value.
  */
 
 import { secondsOf } from "view/axis";

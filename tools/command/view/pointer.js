@@ -1,7 +1,7 @@
 /**
  * Handles the mouse on the timeline: tooltips, clicks, dragging and zooming. A record is a row
- * number in the run's table of steps (a node handles one input) and other events. A lane is one
- * node's strip, with a bar for its role. Each x and y is in pixels, x from the lanes' left edge.
+ * number in the run's table of steps and other events. A lane is one node's strip, with a bar
+ * for its role. Each x and y is in pixels, x from the lanes' left edge.
  */
 
 import { changesOf, describeDelivery, describeInput } from "view/descriptions";

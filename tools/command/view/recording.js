@@ -1,8 +1,8 @@
 /**
  * Indexes the records of a run to look up a node's state, its log and the faults at any time. A
- * record is a node's start, crash, step (it handles one input) or finished disk write, or an
- * event such as a fault. Records, messages and log entries are named by their row numbers in
- * the run's tables, and a log by the row of its last entry; 0 is the empty log.
+ * record is a node's start, crash, step or finished disk write, or an event such as a fault.
+ * Records, messages and log entries are named by their row numbers in the run's tables, and a
+ * log by the row of its last entry; 0 is the empty log.
  */
 
 /**

@@ -1,7 +1,7 @@
 /**
  * The types of the recorded run that the page draws, and their decoding. A table has an array
- * for each column, and `count` rows. A step is a node's handling of one input; steps are numbered
- * across all nodes. Nodes count from 1. Each `_us` is a virtual time since the run began.
+ * for each column, and `count` rows. Steps are numbered across all nodes. Nodes count from 1.
+ * Each `_us` is a virtual time since the run began.
  */
 
 /**

@@ -1,6 +1,6 @@
 /**
  * The state that all parts of the page share: the run, the visible part, and the lanes. A record
- * is a row number in the run's table of steps (a node handles one input), crashes and faults.
+ * is a row number in the run's table of steps, crashes and faults.
  */
 
 import { Labels } from "view/labels";

@@ -1,5 +1,5 @@
-/* Builds the first reply of the native kit (the adapter for Linux servers) to
- * raftsim: the server's exposed state, its features, and its files' hash. */
+/* Builds the first reply of the native kit to raftsim: the server's exposed
+ * state, its features, and its files' hash. */
 #include <ctype.h>
 #include <fcntl.h>
 #include <inttypes.h>

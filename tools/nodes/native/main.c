@@ -1,5 +1,5 @@
-/* main() of the native kit, the adapter that runs a Linux server (the program)
- * as a node of raftsim. It reads FILE.json, and forks for each node start. */
+/* main() of the native kit, which runs a Linux server (the program) as a node
+ * of raftsim. It reads FILE.json, and forks for each node start. */
 #include <libgen.h>
 #include <signal.h>
 #include <stdio.h>

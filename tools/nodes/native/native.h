@@ -1,5 +1,5 @@
-/* Exposes the state of a Raft in C or C++ to raftsim's native kit, the adapter
- * that runs Linux servers in the simulator (native.md in the manual).
+/* Exposes the state of a Raft in C or C++ to raftsim's native kit (native.md in
+ * the manual).
  *
  * Define the callbacks of struct raftsim_glue, and call raftsim_serve() once.
  * Link with -pthread. Outside raftsim, raftsim_serve() does nothing, so the

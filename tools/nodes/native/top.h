@@ -1,9 +1,8 @@
-/* Internal interface of the native kit, the adapter that lets raftsim test a
- * Raft server that is an ordinary Linux executable, called "the program".
+/* Internal interface of the native kit, which lets raftsim test a Raft server
+ * that is an ordinary Linux executable, called "the program".
  *
- * A node is one member of the simulated cluster, and an incarnation lasts from
- * one start of a node to its stop. For each incarnation, the kit forks. The
- * child process loads the program into itself, and simulates Linux for it. */
+ * For each incarnation, the kit forks. The child process loads the program into
+ * itself, and simulates Linux for it. */
 #ifndef NATIVE_TOP_H
 #define NATIVE_TOP_H
 

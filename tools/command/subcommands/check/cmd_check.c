@@ -1,5 +1,5 @@
 /* The command `check` validates scenarios and files that configure a server,
- * without running them. A "remark" warns that a valid part tests nothing. */
+ * without running them. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,5 @@
 /* The help page, and the manual's tables, about the JSON file that runs a
- * native server (a compiled binary) under raftsim. "Glue" is code that the user
- * adds to the server, to show its Raft state and take requests. */
+ * native server (a compiled binary) under raftsim. */
 #include <assert.h>
 
 #include "sim/scenario/server_file.h"

@@ -1,5 +1,5 @@
 /* The help page, and the manual's tables, about the JSON Lines protocol between
- * raftsim and a node that runs as a child process (a "program"). */
+ * raftsim and a program. */
 #include "tools/command/program/program.h"
 #include "tools/command/schema/key_tables.h"
 

@@ -1,7 +1,6 @@
-/* Repeats the run that detected a mutant (a Raft with a planted defect): on the
- * control, the unmutated build, and without each nemesis (random fault) in
- * turn, an "ablation", to learn which are required. A "start" is one search for
- * one mutant, and a "task" is one worker's job. */
+/* Repeats the run that detected a mutant: on the control, and without each
+ * nemesis in turn, an "ablation", to learn which are required. A "start" is one
+ * search for one mutant, and a "task" is one worker's job. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
-/* The command `hunt` measures how well scenarios find mutants (Rafts with a
- * planted defect): a corpus of patches, or generated ("mechanical") changes. */
+/* The command `hunt` measures how well scenarios find mutants: a corpus of
+ * patches, or generated ("mechanical") changes. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,8 +1,7 @@
-/* Internal interface of a hunt, a mutation test. A mutant is a Raft with a
- * planted defect. A "start" is one of its numbered searches, each with its own
- * seeds, which ends in a "find" (a run fails) or an "escape". A "ground" is the
- * scenarios that it runs, the "control" is the unmutated build, and an
- * "ablation" repeats a find without one nemesis (a random fault). */
+/* Internal interface of a hunt, a mutation test. A "start" is one of a mutant's
+ * numbered searches, each with its own seeds, which ends in a "find" (a run
+ * fails) or an "escape". A "ground" is the scenarios that a mutant runs, and an
+ * "ablation" repeats a find without one nemesis. */
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 

@@ -1,9 +1,9 @@
 /* Mutation testing with generated ("mechanical") mutants. Each is raft/, or a
  * Raft in Python or Go, with one operator, condition or statement changed.
  *
- * A run is one scenario with one seed. The unchanged Raft (the control) makes
- * all runs first. Each mutant then makes them until one fails. If none does,
- * the hashes of their traces say whether the change had any effect. */
+ * The unchanged Raft (the control) makes all runs first. Each mutant then makes
+ * them until one fails. If none does, the hashes of their traces say whether
+ * the change had any effect. */
 #ifndef TOOLS_MECHANICAL_H
 #define TOOLS_MECHANICAL_H
 

@@ -1,6 +1,6 @@
 /* Prints the tables of a hunt (a mutation test): a row for each mutant, and one
- * for each nemesis (random fault) with how often a find required it, that is,
- * vanished without it. A "start" is one search for one mutant. */
+ * for each nemesis with how often a find required it, that is, vanished without
+ * it. A "start" is one search for one mutant. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <string.h>

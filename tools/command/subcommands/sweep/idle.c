@@ -1,5 +1,5 @@
-/* Reports "idle" scenarios, which a sweep (a run of many seeds) left untested,
- * wholly or in part, and fails the sweep for them under --strict. */
+/* Reports "idle" scenarios, which a sweep left untested, wholly or in part, and
+ * fails the sweep for them under --strict. */
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 

@@ -1,5 +1,5 @@
-/* Sets up and frees a sweep (a run of many seeds). It reads the scenario files
- * at the start, and checks at the end that they have not changed. */
+/* Sets up and frees a sweep. It reads the scenario files at the start, and
+ * checks at the end that they have not changed. */
 #include <stdlib.h>
 #include <string.h>
 

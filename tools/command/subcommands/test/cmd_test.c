@@ -1,6 +1,5 @@
 /* The command `raftsim test` runs the shipped scenarios on a Raft, and gives
- * one verdict. The "floor" is the set of runs that a pass requires. A topic is
- * a group of scenarios, and a finding is all runs that failed one check. */
+ * one verdict. A finding is all runs that failed one check. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,8 @@
 /* Prints the verdict of `raftsim test` for people. The web page and the reports
  * for CI use the same parts. A finding is all runs that failed one check, and a
  * cause is the finding that stands for all with the same defect. Its example is
- * one of its runs. A `topic` is the index of a group of scenarios, such as
- * "churn". A property is a guarantee of Raft; a rule is a duty of one node,
- * whose breach may do no harm. `program` is raftsim's name, as typed. */
+ * one of its runs. A `topic` is the index of a topic, such as "churn".
+ * `program` is raftsim's name, as typed. */
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 

@@ -1,4 +1,4 @@
-/* Prints the result of each topic (group of scenarios) of `raftsim test`. */
+/* Prints the result of each topic of `raftsim test`. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -26,7 +26,7 @@ var edits = []edit{
 	{file: "runtime/cgroup_linux.go", old: "func defaultGOMAXPROCSInit() {", new: "@ return;", since: 25},
 	{file: "os/signal/signal.go", old: "func Notify(c chan<- os.Signal, sig ...os.Signal) {", new: "@ return;"},
 
-	// A step (the handling of one input) ends when nothing can run. The scavenger's timer would be a deadline.
+	// A step ends when nothing can run. The scavenger's timer would be a deadline.
 	{file: "runtime/proc.go", old: "beforeIdle(now, pollUntil)", new: "simIdle()"},
 	{file: "runtime/mgcscavenge.go", old: "func (s *scavengerState) wake() {", new: "@ return;"},
 	{file: "runtime/signal_unix.go", old: "func sighandler(sig uint32, info *siginfo, ctxt unsafe.Pointer, gp *g) {",

@@ -1,6 +1,6 @@
 /* Makes the server under test take a snapshot, transfer leadership or change
  * members, by the requests under "admin" in its JSON settings. This is for a
- * server without glue (code added to it for raftsim). */
+ * server without glue. */
 #ifndef NATIVE_ADMIN_H
 #define NATIVE_ADMIN_H
 

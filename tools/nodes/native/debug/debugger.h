@@ -5,7 +5,7 @@
 
 #include <cjson/cJSON.h>
 
-/* Notes whether raftsim's input asks for gdb. A step handles one input. */
+/* Notes whether raftsim's input asks for gdb. */
 void debugger_take_input(const cJSON *input);
 
 /* Stops in gdb before the server runs this step, if the input asks for that. */

@@ -1,5 +1,4 @@
-/* Parses a server's Raft state and log from the lines that its glue (code that
- * the user adds to the server for raftsim) sends. */
+/* Parses a server's Raft state and log from the lines that its glue sends. */
 #ifndef NATIVE_STATE_PARSER_H
 #define NATIVE_STATE_PARSER_H
 

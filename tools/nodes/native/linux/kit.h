@@ -1,6 +1,6 @@
-/* Shared state of the native kit, the adapter that loads a Linux server (the
- * program) into this process and simulates Linux for it, as one node of a
- * cluster. It also has the callbacks to the upper layers, and fatal errors. */
+/* Shared state of the native kit, which loads a Linux server (the program) into
+ * this process and simulates Linux for it, as one node of a cluster. It also
+ * has the callbacks to the upper layers, and fatal errors. */
 #ifndef NATIVE_KIT_H
 #define NATIVE_KIT_H
 

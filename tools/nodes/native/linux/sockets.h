@@ -1,5 +1,5 @@
 /* Sockets and pipes of the program under test, on raftsim's simulated network.
- * IPv6 reaches the same hosts as IPv4. A step handles one input of raftsim. */
+ * IPv6 reaches the same hosts as IPv4. */
 #ifndef NATIVE_SOCKETS_H
 #define NATIVE_SOCKETS_H
 

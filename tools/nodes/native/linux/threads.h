@@ -1,11 +1,11 @@
-/* Runs the threads of the program under test, and those of the kit (the adapter
- * that simulates Linux for it), as coroutines of one real thread.
+/* Runs the threads of the program under test, and those of the kit, as
+ * coroutines of one real thread.
  *
  * Each has a stack on which the kit carries out its system calls, so a call
  * that blocks simply switches to the scheduler. The seed decides which thread
- * runs next. Computing takes no time. A step handles one input of raftsim. Each
- * `until_ns` is a deadline on the simulated monotonic clock, or NEVER. A tick
- * is the shortest wait for which a thread asks raftsim for another step. */
+ * runs next. Computing takes no time. Each `until_ns` is a deadline on the
+ * simulated monotonic clock, or NEVER. A tick is the shortest wait for which a
+ * thread asks raftsim for another step. */
 #ifndef NATIVE_THREADS_H
 #define NATIVE_THREADS_H
 

@@ -1,8 +1,8 @@
 """Pauses threads that hold no lock, to find races, if the test sets host.preempts.
 
 As in PCT (Burckhardt et al.), there are few pauses, because most races need only one or
-two late threads. Each incarnation (a node from start to crash) draws some lines, and a
-line's chance falls with its visits, so that hot loops do not get all pauses.
+two late threads. Each incarnation draws some lines, and a line's chance falls with its
+visits, so that hot loops do not get all pauses.
 
 CPython switches threads only when a function begins, when a call into C returns, and when
 a loop turns. So a line only asks for a pause, which begins at the next such point: 'if

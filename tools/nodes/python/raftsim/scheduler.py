@@ -3,7 +3,7 @@
 Each task is a real thread that waits on a lock for its turn. A task that blocks picks
 the next one. If none can run, it calls `idle`, which answers raftsim and waits for the
 next input. While a task runs, time passes only where it reads the clock.
-A step is the work for one input of raftsim. A tick is 1/30 of the election timeout.
+A tick is 1/30 of the election timeout.
 """
 
 import contextvars

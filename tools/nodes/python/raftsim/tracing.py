@@ -1,8 +1,8 @@
 """Records which statement of the Raft changed its state or did I/O, in traced steps.
 
-A step is the work for one input of raftsim. A trace item is one such record, as JSON.
-Only one thread runs at a time. So whatever has changed in state() since the last line,
-call, return or switch of threads was done by the statement that ran then.
+A trace item is one such record, as JSON. Only one thread runs at a time. So whatever
+has changed in state() since the last line, call, return or switch of threads was done
+by the statement that ran then.
 
 Tracing must not change the run. So no frame or exception may be kept, not even by a
 cycle of references: its sockets would be closed later.

@@ -16,8 +16,8 @@ const (
 	defaultDayUs = 1.6e15
 )
 
-// clock is the node's simulated clock and timers, in nanoseconds. It stands still within a step, which is the
-// handling of one input from raftsim. Only time.Now moves, by a nanosecond for each reading.
+// clock is the node's simulated clock and timers, in nanoseconds. It stands still within a step.
+// Only time.Now moves, by a nanosecond for each reading.
 type clock struct {
 	now    int64    // the monotonic time
 	wall   int64    // the time of day minus now

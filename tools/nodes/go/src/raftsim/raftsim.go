@@ -2,8 +2,8 @@
 // node of the simulator raftsim. It exists only in programs that are built with
 // "raftsim build-go". The manual is tools/manual/go.md.
 //
-// A process is one node from a start to its crash (an incarnation). A step handles one input. Goroutines
-// switch only where they block or lock, or in the Raft's own files, so nothing in this package is locked.
+// A process is one node from a start to its crash (an incarnation). Goroutines switch only where
+// they block or lock, or in the Raft's own files, so nothing in this package is locked.
 package raftsim
 
 import (

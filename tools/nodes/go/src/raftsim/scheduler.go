@@ -17,7 +17,7 @@ const (
 	hotVisits           = 64      // the visits after which a delay at a call site gets no rarer
 )
 
-// scheduler decides where goroutines give way to others. A step is the handling of one input from raftsim.
+// scheduler decides where goroutines give way to others.
 //
 // A yield changes the order of goroutines within a step. A race between two
 // critical sections often needs another message in between, so a goroutine can

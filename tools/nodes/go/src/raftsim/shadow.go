@@ -8,7 +8,7 @@ import (
 	"raftsim/tracing"
 )
 
-// A shadow is a fork of the node's process that repeats one step (the handling of one input), and traces it.
+// A shadow is a fork of the node's process that repeats one step, and traces it.
 //
 // The process itself must not trace. The garbage of that would move its next collection, and
 // with it the order of goroutines, and a State may have effects or fail between two statements.

@@ -1,8 +1,8 @@
 //go:build faketime
 
 // Replaces the Go Playground's fake clock in the runtime. With build/edits.go, it gives the simulator's package
-// raftsim control of the clock, the scheduler and the poller. There is one thread, so nothing is locked.
-// A step is the handling of one input from raftsim.
+// raftsim control of the clock, the scheduler and the poller. There is one thread, so nothing is
+// locked.
 
 package runtime
 

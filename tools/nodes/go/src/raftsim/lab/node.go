@@ -66,7 +66,7 @@ func (l *layout) options() raftsim.Options {
 	return o
 }
 
-// node is one server from a start to its crash. A step is its handling of one input from raftsim.
+// node is one server from a start to its crash.
 type node struct {
 	layout
 	*server

@@ -3,7 +3,7 @@ package tracing
 import "unsafe"
 
 // The build inserts calls of these functions ("marks") into the Raft's source, so that a trace can name the
-// source line behind each change. Some return 0, to fit into a condition. A step handles one input of raftsim.
+// source line behind each change. Some return 0, to fit into a condition.
 
 // Before precedes a statement that may change the state.
 func Before() {

@@ -1,5 +1,5 @@
-// Package tracing records which statements of the Raft have changed its state or sent messages while it
-// handled one input (a step), and where its goroutines wait. A Raft's own files do not call it.
+// Package tracing records which statements of the Raft have changed its state or sent messages in a
+// step, and where its goroutines wait. A Raft's own files do not call it.
 //
 // It is active only in a fork of the process that repeats a step. Elsewhere, most functions return at once.
 package tracing
