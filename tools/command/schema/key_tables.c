@@ -351,8 +351,10 @@ void key_table_print(const char *path, enum key_listing listing,
     } else {
         print_lines(&table, introduction, format, out);
     }
-    for (size_t i = 0; i < table.count * N_COLUMNS; i++) {
-        free(table.entries[i / N_COLUMNS].cells[i % N_COLUMNS].bytes);
+    for (size_t i = 0; i < table.count; i++) {
+        for (size_t column = 0; column < N_COLUMNS; column++) {
+            free(table.entries[i].cells[column].bytes);
+        }
     }
     free(table.entries);
 }

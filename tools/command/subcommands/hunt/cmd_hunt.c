@@ -137,17 +137,16 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Returns whether the number in this field is not its option's default. */
-static bool is_overridden(const struct option_values *values,
-                          const uint64_t *field)
+/* Returns whether `value` is not the default of the option with this name. */
+static bool is_overridden(const char *name, uint64_t value)
 {
-    const struct option_row *row = options;
+    struct option_table table;
+    options_list(&table, options, "hunt");
+    const struct option_row *row = options_find(&table, name);
+
     uint64_t preset = 0;
-    while ((const char *)values + row->offset != (const char *)field) {
-        row++;
-    }
     row->type->read(row, row->preset, &preset);
-    return *field != preset;
+    return value != preset;
 }
 
 /* Returns an error if corpus and mechanical options are mixed, or NULL. */
@@ -156,7 +155,7 @@ static const char *problem_of_kind(const struct option_values *values)
     const struct hunt_options *hunt = &values->hunt;
     if (values->mutants != NULL &&
         (values->mechanical.count > 0 || values->json != NULL ||
-         is_overridden(values, &values->mechanical.runs))) {
+         is_overridden("runs", values->mechanical.runs))) {
         return "--draw, --runs and --json are for mechanical mutants; leave "
                "out --mutants";
     }
@@ -171,9 +170,9 @@ static const char *problem_of_kind(const struct option_values *values)
     }
     if (values->mutants == NULL &&
         (hunt->once || hunt->control != NULL || hunt->request.guided ||
-         is_overridden(values, &hunt->budget_us) ||
-         is_overridden(values, &values->starts) ||
-         is_overridden(values, &values->share_ppm))) {
+         is_overridden("budget", hunt->budget_us) ||
+         is_overridden("starts", values->starts) ||
+         is_overridden("share", values->share_ppm))) {
         return "--budget, --starts, --share, --once, --guided and --control "
                "need --mutants DIR; a mechanical mutant has one trial of "
                "--runs N";
@@ -212,9 +211,7 @@ static const char *problem_of(const struct command_line *line)
 /* Returns the paths of --scenario, or else of the defaults, to be freed. */
 static struct strvec find_scenarios(const struct option_values *values)
 {
-    const struct strvec *given = &values->scenarios;
     struct strvec swarms = {0};
-    struct strvec paths = {0};
     if (values->mutants == NULL && values->mechanical.node == NULL) {
         struct strvec names = shipped_swarms();
         for (size_t i = 0; i < names.count; i++) {
@@ -222,11 +219,17 @@ static struct strvec find_scenarios(const struct option_values *values)
         }
         strvec_free(&names);
     }
-    const char *const *name = given->count > 0   ? given->items
-                              : swarms.count > 0 ? swarms.items
-                              : values->mechanical.node != NULL
-                                  ? node_default_scenarios
-                                  : corpus_default_scenarios;
+
+    const char *const *name = corpus_default_scenarios;
+    if (values->scenarios.count > 0) {
+        name = values->scenarios.items;
+    } else if (swarms.count > 0) {
+        name = swarms.items;
+    } else if (values->mechanical.node != NULL) {
+        name = node_default_scenarios;
+    }
+
+    struct strvec paths = {0};
     for (; *name != NULL; name++) {
         strvec_take(&paths, shipped_find(*name));
     }

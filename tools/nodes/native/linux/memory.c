@@ -345,16 +345,21 @@ static long map_real(const struct map_request *request, int real)
         }
         return is_kits ? -EEXIST : map_there(request, real, wanted, 0);
     }
+
     long address = -EEXIST;
     if (wanted != 0 && wanted < FIRST_ADDRESS &&
         size < FIRST_ADDRESS - wanted) {
         address = map_there(request, real, wanted, MAP_FIXED_NOREPLACE);
     }
+    if (address >= 0) {
+        return address;
+    }
+
     /* A fixed map of the program may lie among the addresses to come. */
-    for (bool goes_on = address < 0; goes_on; goes_on = address == -EEXIST) {
+    do {
         address =
             map_there(request, real, memory_reserve(size), MAP_FIXED_NOREPLACE);
-    }
+    } while (address == -EEXIST);
     return address;
 }
 

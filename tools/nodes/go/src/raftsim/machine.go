@@ -38,7 +38,8 @@ func (v *lineReader) number() (value int) {
 	for ; len(digits) > 0 && digits[0] >= '0' && digits[0] <= '9'; digits = digits[1:] {
 		value = value*10 + int(digits[0]-'0')
 	}
-	if *v = digits; isNegative {
+	*v = digits
+	if isNegative {
 		return -value
 	}
 	return value
