@@ -1,6 +1,7 @@
 package lab
 
-// Tests how the adapter for MIT 6.5840 lab Rafts infers the meaning of each field of their RPC structs.
+// Tests how the adapter for MIT 6.5840 lab Rafts infers the meaning of each field of their RPC
+// structs.
 
 import (
 	"fmt"
@@ -59,7 +60,8 @@ func choose[T any](condition bool, yes, no T) T {
 	return no
 }
 
-// study gives the inference all sample calls of the RPC method `name`, whose kind is "vote" or "append".
+// study gives the inference all sample calls of the RPC method `name`, whose kind is "vote" or
+// "append".
 func (f *findings) study(name, kind string, request, reply func(call) interface{}) {
 	f.kinds[name] = kind
 	for _, c := range calls {

@@ -1,6 +1,7 @@
 package lab
 
-// Tests how the adapter for MIT 6.5840 lab Rafts infers which fields of a student's struct hold the Raft state.
+// Tests how the adapter for MIT 6.5840 lab Rafts infers which fields of a student's struct hold the
+// Raft state.
 
 import (
 	"fmt"
@@ -11,7 +12,8 @@ import (
 	"testing"
 )
 
-// A serverState is the true Raft state from which a test builds a struct. Servers count from 0; vote -1 is none.
+// A serverState is the true Raft state from which a test builds a struct. Servers count from 0;
+// vote -1 is none.
 type serverState struct {
 	term, vote, commit, applied, snapshot int
 	terms                                 []int // the terms of the entries from index 1 on
@@ -53,7 +55,8 @@ func convert[T any](entries []entry, to func(entry) T) (all []T) {
 	return all
 }
 
-// infer runs the inference on the struct that build makes of each state in history; fields are --field options.
+// infer runs the inference on the struct that build makes of each state in history; fields are
+// --field options.
 func infer(t *testing.T, build func(serverState) interface{}, fields ...string) *findings {
 	f := newFindings()
 	if err := f.parseFieldOptions(fields); err != nil {

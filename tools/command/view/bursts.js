@@ -6,7 +6,10 @@
 
 import { durationOf } from "view/axis";
 
-/** @typedef {{left: number, right: number, messages: number[]}} Burst Edges in pixels; message indexes. */
+/**
+ * @typedef {{left: number, right: number, messages: number[]}} Burst Edges in pixels; message
+ *   indexes.
+ */
 
 /** A stripe stands for the messages that are sent in a column of this width, in pixels. */
 const COLUMN_WIDTH = 8;

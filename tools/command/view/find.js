@@ -1,4 +1,6 @@
-/** The timeline's text search, over the descriptions of a run's records (steps, crashes, faults). */
+/**
+ * The timeline's text search, over the descriptions of a run's records (steps, crashes, faults).
+ */
 
 import { changesOf, describeInput } from "view/descriptions";
 

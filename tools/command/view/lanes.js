@@ -17,7 +17,9 @@ export const FONT = "11px system-ui, sans-serif"; /* of the timeline's labels */
  */
 const ROLE_THICKNESS = { follower: 0.42, "pre-candidate": 0.75, candidate: 1, leader: 1 };
 
-/** A state change of this `weight` (importance) gets a label if at most `steps` records are visible. */
+/**
+ * A state change of this `weight` (importance) gets a label if at most `steps` records are visible.
+ */
 const LABEL_LIMITS = [
   { weight: MAJOR, steps: 20000 },
   { weight: USEFUL, steps: 150 },

@@ -79,7 +79,10 @@ export class Recording {
     const commands = run.commands[Symbol.iterator]();
     /** By log: its latest configuration entry, or 0. */
     this.memberships = new Int32Array(run.entries.count);
-    /** @type {Map<number, Members>} The voters and learners that each configuration entry holds, by entry. */
+    /**
+     * @type {Map<number, Members>} The voters and learners that each configuration entry holds, by
+     *   entry.
+     */
     this.members = new Map(run.members.map((known) => [known.entry, known]));
     for (let i = 1; i < run.entries.count; i++) {
       this.memberships[i] =

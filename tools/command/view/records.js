@@ -103,8 +103,8 @@
  * @property {Records} records
  * @property {string[]} events The text of each event among the records, in order.
  * @property {Messages} messages
- * @property {{count: number, step: Float64Array, message: Int32Array}} repeats Duplicate deliveries:
- *   each `step` that received a `message` (a row of Messages) again.
+ * @property {{count: number, step: Float64Array, message: Int32Array}} repeats
+ *   Duplicate deliveries: each `step` that received a `message` (a row of Messages) again.
  * @property {{step: number, shares: Share[]}[]} elections Steps that made a leader, and its votes.
  * @property {Entries} entries
  * @property {string[]} commands The text of each client command among the entries, in order.
@@ -135,7 +135,8 @@
  * @property {string | null} [property] A sentence that states the violated property.
  * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet] The scenario's missed
  *   expectations: each one's JSON `pointer` in the scenario, what was missed, and what blocked it.
- * @property {string} [contract] A text on how a node broke the rules of its interface to the simulator.
+ * @property {string} [contract] A text on how a node broke the rules of its interface to the
+ *   simulator.
  * @property {string} [headline] A one-line summary of `contract`.
  * @property {string} [in_the_way] What kept the cluster from making progress.
  * @property {NarrativeLine[]} [steps] The explanation's lines in order of time: only those steps

@@ -19,7 +19,8 @@ import { readTheme } from "view/theme";
 /**
  * A line of the failure's explanation, as the timeline marks it: with its `number`, from 1, and
  * the `record` of its step. `node` is 0 for a fault or another event of the whole cluster.
- * @typedef {import("view/records").NarrativeLine & {number: number, record: number, node: number}} Mark
+ * @typedef {import("view/records").NarrativeLine & {number: number, record: number,
+ *   node: number}} Mark
  */
 
 /** Heights in pixels. */

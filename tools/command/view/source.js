@@ -18,7 +18,8 @@ import { make } from "view/dom";
  * @typedef {Frame & {text: string, callers?: Frame[]}} Location `text` says what happened there.
  * @typedef {Location & {decision?: Location}} Statement A statement of the tested Raft;
  *   `decision` is where the last boolean function that it called returned.
- * @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Location}} Thread
+ * @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean,
+ *   holder?: Location}} Thread
  *   The threads of these `nodes` that do `what` at one line: "wait", "catch" or "panic". `stuck`:
  *   they waited too long for a lock, whose owner is at `holder`. `suspect`: they are stuck, have
  *   panicked, or catch an error that is not the network's.
@@ -27,13 +28,15 @@ import { make } from "view/dom";
 /**
  * Where in the source a failure arose, as 'raftsim explain --json' prints it.
  * @typedef {Object} Diagnosis
- * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location, read?: Location}} [statement]
+ * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location,
+ *   read?: Location}} [statement]
  *   The guilty statement. `what` is the kind of state change that it made; `earlier` is a previous
  *   apply, or the return before a response; `reply` is where a reply that it miscounted was made;
  *   `write` and `read` are where a change that a restart lost went to disk, and was read back.
  * @property {string} [hint] How to get a line that is missing.
  * @property {Thread[]} [threads] What the nodes' threads were doing at the end.
- * @property {{node: number, lines: string[], steps?: number[]}[]} [printed] Each node's last lines of output.
+ * @property {{node: number, lines: string[], steps?: number[]}[]} [printed] Each node's last lines
+ *   of output.
  */
 
 /** @param {Frame} frame Is returned as "FILE:LINE, in FUNCTION". */

@@ -1,4 +1,5 @@
-// Package raftsim is a stub of raftsim's Go API: the log entry, message and gob helpers that the lab adapter's unit tests need.
+// Package raftsim is a stub of raftsim's Go API: the log entry, message and gob helpers that the
+// lab adapter's unit tests need.
 package raftsim
 
 import (

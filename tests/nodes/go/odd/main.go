@@ -173,7 +173,8 @@ var deeds = map[string]func(n *raftsim.Node){
 				continue spin
 			}
 		}()
-		for began, round := time.Now(), 0; round < 2000; round++ { // these loops end, and take no time
+		// these loops end, and take no time
+		for began, round := time.Now(), 0; round < 2000; round++ {
 			for left := 1000; left > 0; {
 				left--
 			}

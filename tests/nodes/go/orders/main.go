@@ -6,10 +6,13 @@
 // command-line arguments choose variants. These are defects, which raftsim is expected to find:
 //
 //	goes-on-leading     A leader takes a higher term, and stays the leader.
-//	keeps-conflicts     It keeps the entries after an installed snapshot that conflicts with its log.
+//	keeps-conflicts     It keeps the entries after an installed snapshot that conflicts with its
+//	                    log.
 //	votes-twice         It grants a vote although it has voted for another node in that term.
-//	keeps-term          It grants a vote for a higher term, and stores neither the term nor the vote.
-//	ok-by-index         It answers OK when any entry is applied at the index of the client's command.
+//	keeps-term          It grants a vote for a higher term, and stores neither the term nor the
+//	                    vote.
+//	ok-by-index         It answers OK when any entry is applied at the index of the client's
+//	                    command.
 //	refuses-if-deposed  It refuses a command that was committed, if its term has changed meanwhile.
 //
 // These are harmless, and must not be reported:

@@ -1,5 +1,6 @@
 // Package traced tests how raftsim traces a state change to its source line. It is not a Raft: each
-// client command names a method, which changes the state or blocks. The cases are listed at the end.
+// client command names a method, which changes the state or blocks. The cases are listed at the
+// end.
 package traced
 
 import (
@@ -13,12 +14,14 @@ type Raft struct {
 	mu     sync.RWMutex
 	signal chan bool // unbuffered, so that a case can block on it
 
-	term, commit, cut, missing uint64   // cut: the snapshot's last index; missing: entries counted but not in log
+	// cut: the snapshot's last index; missing: entries counted but not in log
+	term, commit, cut, missing uint64
 	vote                       int      // the node that it has voted for
 	leads                      bool     // whether it is the leader
 	log                        []uint64 // the terms of the entries after the snapshot
 
-	stateLocks, stateAsks, stateCounts bool // whether State takes mu, waits for signal, or raises commit
+	// whether State takes mu, waits for signal, or raises commit
+	stateLocks, stateAsks, stateCounts bool
 
 	send, call      func(to int)       // send a message; call Vote on that node
 	apply           func(index uint64) // reports an entry as applied

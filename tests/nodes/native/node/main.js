@@ -39,7 +39,8 @@ function step() {
   const stored = raft.stored();
   if (stored !== saved) save((saved = stored));
   for (const message of raft.outbox.splice(0)) {
-    socket.send(JSON.stringify(message), 7000 + message.to, "127.0.0.1", () => {}); // an error is a loss
+    // an error is a loss
+    socket.send(JSON.stringify(message), 7000 + message.to, "127.0.0.1", () => {});
   }
   clearTimeout(timer);
   timer = setTimeout(step, Math.ceil(raft.deadline - performance.now()));

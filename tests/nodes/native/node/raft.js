@@ -134,7 +134,8 @@ class Raft {
   }
 
   /**
-   * Notes that a peer's log matches up to index, and commits. The leader has stored all that it has sent.
+   * Notes that a peer's log matches up to index, and commits. The leader has stored all that it has
+   * sent.
    * @param {number} peer @param {number} index
    */
   advance(peer, index) {

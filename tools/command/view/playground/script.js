@@ -12,10 +12,14 @@ const BY_HAND = "by hand";
  * @property {string} [for] Its duration. If absent, it lasts to the end of the run.
  * @property {string} [comment] Free text; BY_HAND for a clicked step.
  * @property {unknown} [crash] The node to crash.
- * @property {{from: unknown, to: unknown, both_ways?: boolean}} [cut] The link to cut, by its nodes.
+ * @property {{from: unknown, to: unknown, both_ways?: boolean}} [cut] The link to cut, by its
+ *   nodes.
  */
 
-/** @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario A run's parsed JSON. */
+/**
+ * @typedef {{faults?: Step[], duration?: string} & Record<string, unknown>} Scenario A run's parsed
+ *   JSON.
+ */
 
 /** @param {number} time_us Whole microseconds, to write like "1.5ms". */
 const formatDuration = (time_us) => `${time_us / 1000}ms`;

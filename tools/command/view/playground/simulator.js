@@ -9,7 +9,8 @@ import { readRun, decodeDeltas } from "view/records";
  * @property {() => void} _initialize Sets up the C library; called once, first.
  * @property {(size: number) => number} play_input Allocates the input buffer; returns its address.
  * @property {() => number} play_output Returns the address of the output buffer.
- * @property {(size: number) => number} play_open Starts the input's scenario, or outputs its errors.
+ * @property {(size: number) => number} play_open Starts the input's scenario, or outputs its
+ *   errors.
  * @property {(until_us: number) => void} play_run Simulates up to that virtual time.
  * @property {() => number} play_data Outputs the run so far as JSON.
  * @property {(size: number) => number} play_pretty Outputs the input's JSON, indented.

@@ -4,7 +4,8 @@ package main
 
 import "math/rand"
 
-// choices are drawn anew at each start of a node. A failure of machine_version 6 or less has the zero value.
+// choices are drawn anew at each start of a node. A failure of machine_version 6 or less has the
+// zero value.
 type choices struct {
 	maxCommittedBytes  uint64 // MaxCommittedSizePerReady, or 0 for no limit
 	reportsUnreachable bool   // whether to call ReportUnreachable for a silent follower
@@ -13,9 +14,11 @@ type choices struct {
 }
 
 func drawChoices(seed uint64) choices {
-	random := rand.New(rand.NewSource(int64(^seed))) // election timeouts are drawn from the seed itself
+	// election timeouts are drawn from the seed itself
+	random := rand.New(rand.NewSource(int64(^seed)))
 	return choices{
-		maxCommittedBytes:  []uint64{0, 0, 1, 256}[random.Intn(4)], // a Ready has at least one entry
+		// a Ready has at least one entry
+		maxCommittedBytes:  []uint64{0, 0, 1, 256}[random.Intn(4)],
 		reportsUnreachable: random.Intn(2) == 0,
 		stepsDownOnRemoval: random.Intn(2) == 0,
 		proposesOldType:    random.Intn(2) == 0,

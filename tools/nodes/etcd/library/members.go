@@ -44,7 +44,8 @@ func (n *node) publishMembers(state ConfState) {
 	addToSet(&members.learners, state.LearnersNext)
 }
 
-// libraryMembers returns the members as the library has them, which can differ from a restored snapshot's.
+// libraryMembers returns the members as the library has them, which can differ from a restored
+// snapshot's.
 func (n *node) libraryMembers() ConfState {
 	config := n.raft.Status().Config
 	return ConfState{
@@ -94,7 +95,8 @@ func decodeChange(entry *Entry) (change ConfChangeV2) {
 	return change
 }
 
-// firstMembers returns a new cluster's members, from the context of its first entry, which changes nothing.
+// firstMembers returns a new cluster's members, from the context of its first entry, which changes
+// nothing.
 func firstMembers(entry *Entry) (members ConfState) {
 	must(members.Unmarshal(decodeChange(entry).Context))
 	return members
@@ -113,7 +115,8 @@ func (n *node) addFirstMembers(members ConfState) {
 
 // --- requested changes -------------------------------------------------------
 
-// change proposes a joint configuration, or only the first single-server change toward the requested members.
+// change proposes a joint configuration, or only the first single-server change toward the
+// requested members.
 func (n *node) change(input *C.struct_etcd_input) {
 	wanted := ConfState{
 		Voters:   idsOf(&input.members.voters),
@@ -144,8 +147,9 @@ func (n *node) change(input *C.struct_etcd_input) {
 	}
 }
 
-// triesOverlap counts a request that overlaps an earlier change, and reports whether to leave its refusal
-// to the library. That appends an empty entry each time, so only attempts 1, 2, 4, 8 and so on reach it.
+// triesOverlap counts a request that overlaps an earlier change, and reports whether to leave its
+// refusal to the library. That appends an empty entry each time, so only attempts 1, 2, 4, 8 and so
+// on reach it.
 func (n *node) triesOverlap(changes []ConfChangeSingle) bool {
 	if !reflect.DeepEqual(changes, n.overlapping) {
 		n.overlapping, n.overlaps = changes, 0
@@ -168,7 +172,8 @@ func membersAfter(now *ConfState, change ConfChangeSingle) ConfState {
 	return next
 }
 
-// proposeChange proposes changes that lead to `members`, and reports whether the library has appended them.
+// proposeChange proposes changes that lead to `members`, and reports whether the library has
+// appended them.
 func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	changes []ConfChangeSingle, members ConfState) bool {
 	context, err := members.Marshal()
@@ -245,7 +250,8 @@ func enterJoint(now, wanted *ConfState) ConfState {
 	return joint
 }
 
-// leaveJoint proposes to end a joint configuration. The library's own entry would not name the members.
+// leaveJoint proposes to end a joint configuration. The library's own entry would not name the
+// members.
 func (n *node) leaveJoint() {
 	now := n.storage.members
 	if len(now.VotersOutgoing) == 0 || !n.leads() || n.isChanging() {
@@ -257,7 +263,8 @@ func (n *node) leaveJoint() {
 	})
 }
 
-// areCaughtUp reports whether all new voters are learners with nine tenths of the log, as etcd requires.
+// areCaughtUp reports whether all new voters are learners with nine tenths of the log, as etcd
+// requires.
 func (n *node) areCaughtUp(changes []ConfChangeSingle) bool {
 	last := n.lastIndex()
 	ready := true

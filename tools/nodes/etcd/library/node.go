@@ -21,17 +21,19 @@ type node struct {
 	out     *C.struct_etcd_adapter // the state shared with C, in C's memory
 	answers *C.struct_sim_answers  // the outputs for the current input
 	config  raft.Config            // the library's settings
-	storage *disk                  // the durable log, hard state and members, which the library reads
-	raft    *RawNode               // the library's instance for this node
-	random  *rand.Rand             // draws the election timeouts
+	// the durable log, hard state and members, which the library reads
+	storage *disk
+	raft    *RawNode   // the library's instance for this node
+	random  *rand.Rand // draws the election timeouts
 	choices
 
 	tickUs          uint64 // the duration of a tick, in microseconds
 	nextTickUs      uint64 // the node's clock when the next tick is due
 	ticks           uint64 // the ticks since the start
 	leaderHeardTick uint64 // the value of ticks at the last message from the leader
-	stepDownTick    uint64 // the value of ticks at which a removed leader steps down; 0: none is due
-	nNodes          uint32 // all nodes of the run, members or not
+	// the value of ticks at which a removed leader steps down; 0: none is due
+	stepDownTick uint64
+	nNodes       uint32 // all nodes of the run, members or not
 
 	ready  *pendingReady // the Ready in progress, or nil
 	commit uint64        // the commit index that is written, or being written
@@ -52,7 +54,8 @@ type node struct {
 	reads            []pendingRead     // the reads that wait for their read index
 	readCounter      uint64            // a counter for unique read contexts, from a random start
 	snapshotsSentAt  map[uint64]uint64 // by receiver: the tick when a snapshot was last sent to it
-	unansweredSince  map[uint64]uint64 // by receiver: the tick of the first MsgApp since its last message
+	// by receiver: the tick of the first MsgApp since its last message
+	unansweredSince map[uint64]uint64
 }
 
 func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
@@ -171,7 +174,8 @@ func (n *node) start(commit uint64) {
 	n.restore()
 }
 
-// boot restarts the library from the durable state. The state machine stays, and gets no entry twice.
+// boot restarts the library from the durable state. The state machine stays, and gets no entry
+// twice.
 func (n *node) boot() {
 	var err error
 	useRandomSource(n.random)

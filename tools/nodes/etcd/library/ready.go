@@ -27,10 +27,11 @@ func (d *disk) InitialState() (HardState, ConfState, error) {
 // pendingReady is a Ready, with what is needed to finish it after its write.
 type pendingReady struct {
 	Ready
-	state          HardState // the library's term, vote and commit index when it made the Ready
-	awaitedWrite   uint64    // the ID of the write that must be durable first, or 0
-	delaysMessages bool      // whether the Ready's messages wait for a second write, of the commit index
-	isSoleVoter    bool      // whether the node leads by its own vote, which this Ready writes
+	state        HardState // the library's term, vote and commit index when it made the Ready
+	awaitedWrite uint64    // the ID of the write that must be durable first, or 0
+	// whether the Ready's messages wait for a second write, of the commit index
+	delaysMessages bool
+	isSoleVoter    bool // whether the node leads by its own vote, which this Ready writes
 }
 
 func (p *pendingReady) hasSnapshot() bool { return p.Snapshot.Metadata.Index > 0 }
@@ -127,7 +128,8 @@ func (n *node) sendReadyMessages() {
 	}
 }
 
-// written continues the work that waited for the write with this ID, or an earlier one, to be durable.
+// written continues the work that waited for the write with this ID, or an earlier one, to be
+// durable.
 func (n *node) written(id uint64) {
 	C.sim_answers_written(n.answers, C.uint64_t(id))
 	if n.snapshot != nil && id >= n.snapshot.awaitedWrite {
@@ -198,7 +200,8 @@ func (n *node) apply(entry *Entry) {
 
 // --- the state that raftsim's checks see -------------------------------------
 
-// publishReady shows a Ready's state to raftsim. An application sees no later change before the next Ready.
+// publishReady shows a Ready's state to raftsim. An application sees no later change before the
+// next Ready.
 func (n *node) publishReady() {
 	view, ready := &n.out.view, n.ready
 	status := n.raft.BasicStatus()

@@ -17,7 +17,8 @@ func (n *node) leads() bool {
 	return n.out.view.role == C.SIM_LEADER && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
 
-// acceptAtLastIndex tells raftsim that the request is accepted, with the position of the log's last entry.
+// acceptAtLastIndex tells raftsim that the request is accepted, with the position of the log's last
+// entry.
 func (n *node) acceptAtLastIndex(input *C.struct_etcd_input) {
 	C.sim_answers_accept(n.answers, input.tag, position(n.raft.BasicStatus().Term, n.lastIndex()))
 }
@@ -113,7 +114,8 @@ func (n *node) rejectReads(isLost func(each *pendingRead) bool) {
 	n.reads = left
 }
 
-// rejectStaleReads rejects the reads that were requested under another term or leader than `now` has.
+// rejectStaleReads rejects the reads that were requested under another term or leader than `now`
+// has.
 func (n *node) rejectStaleReads(now BasicStatus) {
 	n.rejectReads(func(each *pendingRead) bool { return each.status.Term != now.Term || each.status.Lead != now.Lead })
 }

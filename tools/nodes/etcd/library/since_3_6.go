@@ -12,14 +12,15 @@ import (
 // useRandomSource replaces crypto/rand, from which the library draws election timeouts.
 func useRandomSource(source *rand.Rand) { secure.Reader = source }
 
-// lastIndex returns the last log index, durable or not. A leader's own Progress counts only durable entries.
+// lastIndex returns the last log index, durable or not. A leader's own Progress counts only durable
+// entries.
 func (n *node) lastIndex() uint64 {
 	unstable := n.unstableLog()
 	return unstable.FieldByName("offset").Uint() + uint64(unstable.FieldByName("entries").Len()) - 1
 }
 
-// configureSince36 passes on the settings that earlier versions lack. The limit on the bytes in flight
-// also limits each message, because the library refuses a window that is smaller.
+// configureSince36 passes on the settings that earlier versions lack. The limit on the bytes in
+// flight also limits each message, because the library refuses a window that is smaller.
 func (n *node) configureSince36() {
 	n.config.StepDownOnRemoval = n.stepsDownOnRemoval
 	n.config.MaxInflightBytes = n.maxInflightBytes

@@ -12,11 +12,12 @@ import (
 	"go.etcd.io/etcd/raft"
 )
 
-// The election timeouts after which a snapshot without a reply counts as lost, as in etcd's own transport.
+// The election timeouts after which a snapshot without a reply counts as lost, as in etcd's own
+// transport.
 const snapshotTimeouts = 5
 
-// positionSize is the bytes of a position: a term and an index. A snapshot's Data has the position of
-// its configuration entry, then the serialized state machine (image). On the disk, that position
+// positionSize is the bytes of a position: a term and an index. A snapshot's Data has the position
+// of its configuration entry, then the serialized state machine (image). On the disk, that position
 // precedes the members in the metadata instead.
 const positionSize = 16
 
@@ -104,7 +105,8 @@ type ownSnapshot struct {
 	awaitedWrite uint64 // the ID of the write that makes it durable
 }
 
-// storeOwnSnapshot writes the snapshot that raftsim has taken of the state machine, and passes as the input.
+// storeOwnSnapshot writes the snapshot that raftsim has taken of the state machine, and passes as
+// the input.
 func (n *node) storeOwnSnapshot(input *C.struct_etcd_input) {
 	index := uint64(input.index)
 	term, err := n.storage.Term(index)
@@ -127,7 +129,8 @@ func (n *node) compact() {
 	n.snapshot = nil
 }
 
-// giveUpSnapshots reports timed-out snapshots as failed, so that the library sends to their receivers again.
+// giveUpSnapshots reports timed-out snapshots as failed, so that the library sends to their
+// receivers again.
 func (n *node) giveUpSnapshots() {
 	for id := uint64(1); len(n.snapshotsSentAt) > 0 && id <= uint64(n.nNodes); id++ {
 		at, sent := n.snapshotsSentAt[id]

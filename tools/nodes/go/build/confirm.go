@@ -1,4 +1,5 @@
-// Checks that runs are deterministic with the installed Go, by running the test node in ../probe repeatedly.
+// Checks that runs are deterministic with the installed Go, by running the test node in ../probe
+// repeatedly.
 
 package main
 
@@ -14,7 +15,8 @@ import (
 	"time"
 )
 
-// probeSteps is the number of inputs in a run of the probe (that test node), which collects garbage about 60 times.
+// probeSteps is the number of inputs in a run of the probe (that test node), which collects garbage
+// about 60 times.
 const probeSteps = 4000
 
 // probeTimeout limits a run of the probe, which takes half a second on an idle machine.
@@ -23,8 +25,8 @@ const probeTimeout = 2 * time.Minute
 // The replies to the probe's system calls, by name. Any other call gives EPERM.
 var syscallReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
 
-// probe runs the probe program for `steps` inputs, and returns its outputs. With `disturbed`, it also changes the
-// environment and the program's name, which must not affect them.
+// probe runs the probe program for `steps` inputs, and returns its outputs. With `disturbed`, it
+// also changes the environment and the program's name, which must not affect them.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	command := exec.Command(program)
 	command.Dir, command.Env = filepath.Dir(program), []string{}
@@ -95,7 +97,8 @@ func (t *toolchain) isConfirmed() bool {
 	return err == nil
 }
 
-// confirm makes sure, once for each Go, that a run depends on its seed only. A marker file records success.
+// confirm makes sure, once for each Go, that a run depends on its seed only. A marker file records
+// success.
 func (t *toolchain) confirm() error {
 	if t.isConfirmed() {
 		return nil

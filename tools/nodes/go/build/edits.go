@@ -2,8 +2,9 @@ package main
 
 import "runtime"
 
-// An edit is a patch to Go's standard library that makes a program deterministic, or hands control to raftsim.
-// Edits are applied through "go build -overlay". None adds a line, so tracebacks match the installed source.
+// An edit is a patch to Go's standard library that makes a program deterministic, or hands control
+// to raftsim. Edits are applied through "go build -overlay". None adds a line, so tracebacks match
+// the installed source.
 type edit struct {
 	file         string // the path below GOROOT/src
 	old          string // must be in the file exactly once
@@ -41,7 +42,8 @@ var edits = []edit{
 	{file: "runtime/vgetrandom_linux.go", old: "func vgetrandomInit() {", new: "@ return;", since: 24},
 	{file: "runtime/runtime1.go", old: "func goenvs_unix() {", new: "@ envs = []string{}; return;"},
 
-	// Walking a stack draws no random numbers. The size of each function would decide the order of goroutines.
+	// Walking a stack draws no random numbers. The size of each function would decide the order of
+	// goroutines.
 	{file: "runtime/symtab.go", old: "ci := fastrandn(", new: "ci := simNextSlot(", until: 21},
 	{file: "runtime/symtab.go", old: "ci := cheaprandn(", new: "ci := simNextSlot(", since: 22},
 
@@ -76,7 +78,8 @@ var edits = []edit{
 	{file: "sync/rwmutex.go", old: ") TryRLock() bool {",
 		new: ") TryRLock() (locked bool) { if simPeeks() { return true }; defer simTried(&rw.w, &locked);"},
 
-	// Tracing reads the Raft's state between statements (a "peek"), and records switches and channel sends.
+	// Tracing reads the Raft's state between statements (a "peek"), and records switches and
+	// channel sends.
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) Lock() {", new: "@ if simPeeks() { return };"},
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) Unlock() {", new: "@ if simPeeks() { return };"},
 	{file: "sync/rwmutex.go", old: ") TryLock() bool {", new: "@ if simPeeks() { return true };"},

@@ -15,28 +15,35 @@ import (
 // debianLibraries is where Debian's golang-*-dev packages are.
 const debianLibraries = "/usr/share/gocode"
 
-// A job builds the Go package in one folder as a node program for raftsim. It writes nothing into that folder.
+// A job builds the Go package in one folder as a node program for raftsim. It writes nothing into
+// that folder.
 type job struct {
 	tool     *toolchain // the installed Go
 	givenDir string     // the folder that the user gave; dir may become another
 	dir      string     // the folder in which Go runs
-	fields   []string   // the values of --field, such as "vote=votedFor": where an MIT lab's Raft keeps its state
+	// the values of --field, such as "vote=votedFor": where an MIT lab's Raft keeps its state
+	fields []string
 
-	files      map[string][]byte // the overlay: what Go sees in place of real files, by absolute path; nil hides one
-	marked     map[string][]byte // a second overlay, which takes precedence: the sources with tracing calls inserted
-	env, flags []string          // extra environment variables and flags for Go
-	symbols    []string          // NAME=VALUE for each string that the linker sets
-	target     string            // the package or file that Go builds
-	tags       string            // further build tags, each after a comma
+	// the overlay: what Go sees in place of real files, by absolute path; nil hides one
+	files map[string][]byte
+	// a second overlay, which takes precedence: the sources with tracing calls inserted
+	marked     map[string][]byte
+	env, flags []string // extra environment variables and flags for Go
+	symbols    []string // NAME=VALUE for each string that the linker sets
+	target     string   // the package or file that Go builds
+	tags       string   // further build tags, each after a comma
 
-	root, module string // the folder and name of the package's module; "" unless it requires other modules
-	inGopath     bool   // whether it is built in a GOPATH, because required modules are not downloaded
-	hasNoModules bool   // whether Go runs with GO111MODULE=off
+	// the folder and name of the package's module; "" unless it requires other modules
+	root, module string
+	// whether it is built in a GOPATH, because required modules are not downloaded
+	inGopath     bool
+	hasNoModules bool // whether Go runs with GO111MODULE=off
 
 	// Set only if inGopath.
-	required    map[string]requiredModule // what go.mod and go.work ask for, by module path
-	roots       []string                  // the GOPATH entries with links to the modules that are on this machine
-	substituted []string                  // a description of each library that replaces a missing module
+	required map[string]requiredModule // what go.mod and go.work ask for, by module path
+	// the GOPATH entries with links to the modules that are on this machine
+	roots       []string
+	substituted []string // a description of each library that replaces a missing module
 
 	home   string // the job's folder in the cache
 	output string // the path of the built program
@@ -59,7 +66,8 @@ func (t *toolchain) newJob(dir string, fields []string) *job {
 		target: ".", home: home, output: filepath.Join(home, "node")}
 }
 
-// writeOverlay stores the overlay's files in the cache, and returns the path of the list for "go -overlay".
+// writeOverlay stores the overlay's files in the cache, and returns the path of the list for "go
+// -overlay".
 func (j *job) writeOverlay() (string, error) {
 	all := map[string][]byte{}
 	for path, content := range j.tool.overlay {
@@ -167,7 +175,8 @@ func (j *job) checkVersion(module string, text []byte) error {
 	return nil
 }
 
-// withoutModule turns modules off. Imports are then found in any "src" above, GOPATH and Debian's libraries.
+// withoutModule turns modules off. Imports are then found in any "src" above, GOPATH and Debian's
+// libraries.
 func (j *job) withoutModule() {
 	var roots []string
 	for dir := j.dir; dir != "/"; dir = filepath.Dir(dir) {
@@ -243,7 +252,8 @@ func main() { raftsim.Fail("no init function of the package has called raftsim.R
 // missingPackageError matches Go's errors about a missing package.
 var missingPackageError = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
 
-// compile builds the prepared target into j.output. If that fails, it tries again without tracing calls.
+// compile builds the prepared target into j.output. If that fails, it tries again without tracing
+// calls.
 func (j *job) compile() error {
 	if j.inGopath {
 		if err := j.declareSubstituted(); err != nil {
@@ -267,8 +277,9 @@ func (j *job) compile() error {
 	return err
 }
 
-// digestOfFiles hashes the names, sizes and times of the files, and of those directly in the folders. It
-// leaves out a file that changed after `until`, so that a later check sees it as changed.
+// digestOfFiles hashes the names, sizes and times of the files, and of those directly in the
+// folders. It leaves out a file that changed after `until`, so that a later check sees it as
+// changed.
 func digestOfFiles(folders, files []string, until time.Time) string {
 	var text strings.Builder
 	add := func(name, path string) {

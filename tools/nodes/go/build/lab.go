@@ -16,8 +16,8 @@ import (
 	"time"
 )
 
-// A lab is the build of a student's solution of the Raft lab of MIT 6.5840 (6.824), of any year. Go's overlay
-// turns the year's folder layout into one module, and removes the course's tester.
+// A lab is the build of a student's solution of the Raft lab of MIT 6.5840 (6.824), of any year.
+// Go's overlay turns the year's folder layout into one module, and removes the course's tester.
 type lab struct {
 	*job
 	raft               []*source       // the parsed files of the solution's package
@@ -26,13 +26,15 @@ type lab struct {
 	labrpc             string          // the folder of labrpc, the course's RPC package
 	importsOtherModule bool            // whether the solution imports a package of another module
 	visited            map[string]bool // the folders that are already in the overlay
-	minor              int             // the minor version of Go that the solution's go.mod asks for
+	// the minor version of Go that the solution's go.mod asks for
+	minor int
 }
 
 // labDepth is how many levels below the given folder a solution is looked for.
 const labDepth = 5
 
-// findLab returns the solution in or below j.dir, or nil. It prefers the lab's usual path, then the nearest.
+// findLab returns the solution in or below j.dir, or nil. It prefers the lab's usual path, then the
+// nearest.
 func (j *job) findLab() (*lab, error) {
 	own, _ := parseFolder(j.dir)
 	for _, s := range own {
@@ -119,7 +121,8 @@ func isFolder(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// locate sets the module's folder and name from the import path of labrpc, as the solution has spelled it.
+// locate sets the module's folder and name from the import path of labrpc, as the solution has
+// spelled it.
 func (l *lab) locate(spelled string) {
 	l.top, l.name = filepath.Dir(l.folder), path.Dir(spelled)
 	for dir := l.top; dir != "/"; dir = filepath.Dir(dir) {
@@ -198,7 +201,8 @@ func (l *lab) add(sources []*source) error {
 
 const labrpcStandIn = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd = lab.ClientEnd\n"
 
-// replaceLabrpc swaps labrpc for labrpcStandIn, and keeps only the real constants that the solution uses.
+// replaceLabrpc swaps labrpc for labrpcStandIn, and keeps only the real constants that the solution
+// uses.
 func (l *lab) replaceLabrpc(sources []*source) []*source {
 	var wanted []string
 	for _, s := range l.raft {
@@ -213,7 +217,8 @@ func (l *lab) replaceLabrpc(sources []*source) []*source {
 	return sources
 }
 
-// writeModule puts a go.mod into the overlay, with requirements only if the solution imports another module.
+// writeModule puts a go.mod into the overlay, with requirements only if the solution imports
+// another module.
 func (l *lab) writeModule() error {
 	file := filepath.Join(l.top, "go.mod")
 	text, _ := os.ReadFile(findModule(l.folder))
@@ -258,7 +263,8 @@ import (
 func main() { lab.Main(solution.Make) }
 `
 
-// layoutBytes is the space reserved in the program for the field layout that survey finds. It saves a second link.
+// layoutBytes is the space reserved in the program for the field layout that survey finds. It saves
+// a second link.
 const layoutBytes = 1 << 14
 
 // build compiles the solution, surveys its fields, and patches the result into the program.
@@ -297,9 +303,9 @@ func (l *lab) build() error {
 	return replaceFile(l.output, bytes.ReplaceAll(program, []byte(padding), []byte(layout+padding[len(layout):])), 0o777)
 }
 
-// survey runs the program without raftsim to learn which fields hold the Raft's state, and returns that
-// layout in base 64. If the Raft crashes or hangs, it returns what was found before, so that a run can
-// show why.
+// survey runs the program without raftsim to learn which fields hold the Raft's state, and returns
+// that layout in base 64. If the Raft crashes or hangs, it returns what was found before, so that a
+// run can show why.
 func (l *lab) survey() (layout string, err error) {
 	limit, cancel := context.WithTimeout(context.Background(), lockTimeout)
 	defer cancel()

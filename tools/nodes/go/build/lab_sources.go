@@ -1,4 +1,5 @@
-// Parses and edits Go source files, mainly to remove the course's tester from a solution of MIT's Raft lab.
+// Parses and edits Go source files, mainly to remove the course's tester from a solution of MIT's
+// Raft lab.
 
 package main
 
@@ -60,7 +61,8 @@ func (s *source) replace(n ast.Node, text string) {
 	s.edits[n] = text + strings.Repeat("\n", bytes.Count(s.textOf(n), []byte("\n")))
 }
 
-// edited returns the text with its edits, and with `inserts` at their positions. Errors name the user's file.
+// edited returns the text with its edits, and with `inserts` at their positions. Errors name the
+// user's file.
 func (s *source) edited(inserts map[token.Pos]string) []byte {
 	text := []byte("//line " + s.path + ":1:1\n")
 	var nodes []ast.Node
@@ -83,7 +85,8 @@ func (s *source) edited(inserts map[token.Pos]string) []byte {
 
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
 
-// overlaySources makes Go compile the edited files, with calls inserted that yield in loops and trace statements.
+// overlaySources makes Go compile the edited files, with calls inserted that yield in loops and
+// trace statements.
 func (j *job) overlaySources(sources []*source) {
 	for _, s := range sources {
 		inserts := s.loopInserts()
@@ -210,7 +213,8 @@ func keepOnly(sources []*source, wanted []string) {
 	}
 }
 
-// mentions returns the identifiers below root that may refer to top-level names of the file's package.
+// mentions returns the identifiers below root that may refer to top-level names of the file's
+// package.
 func (s *source) mentions(root ast.Node) (names []string) {
 	unresolved := map[*ast.Ident]bool{}
 	for _, name := range s.Unresolved {
@@ -224,13 +228,15 @@ func (s *source) mentions(root ast.Node) (names []string) {
 	return names
 }
 
-// isTesterAnnotation reports whether a name belongs to the tester's API for annotating its timeline of a test.
+// isTesterAnnotation reports whether a name belongs to the tester's API for annotating its timeline
+// of a test.
 func isTesterAnnotation(name string) bool {
 	return strings.Contains(name, "Annotat") || strings.HasPrefix(name, "COLOR_")
 }
 
-// isTester reports whether the file belongs to the course's tester: it uses more of labrpc or of the tester's
-// package than a Raft needs, or a type from `testers`, the tester's files found so far.
+// isTester reports whether the file belongs to the course's tester: it uses more of labrpc or of
+// the tester's package than a Raft needs, or a type from `testers`, the tester's files found so
+// far.
 func (s *source) isTester(testers []*source) bool {
 	for _, name := range append(s.namesUsedFromFolder("labrpc"), s.namesUsedFromFolder(testerFolder)...) {
 		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isTesterAnnotation(name) {
@@ -266,7 +272,8 @@ func dropTester(sources []*source) {
 	keepOnly(testers, wanted)
 }
 
-// keepOfTester strips the tester's package to what the solution uses, and empties its timeline annotations.
+// keepOfTester strips the tester's package to what the solution uses, and empties its timeline
+// annotations.
 func keepOfTester(tester, solution []*source) {
 	var wanted []string
 	for _, s := range solution {
@@ -287,7 +294,8 @@ func keepOfTester(tester, solution []*source) {
 	keepOnly(tester, wanted)
 }
 
-// sharedLoopVariable returns a location where a closure or a pointer captures a loop variable, or "".
+// sharedLoopVariable returns a location where a closure or a pointer captures a loop variable, or
+// "".
 func (s *source) sharedLoopVariable() (where string) {
 	loops := map[*ast.Object]token.Pos{}
 	declare := func(names ...ast.Expr) {

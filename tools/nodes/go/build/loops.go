@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// loopInserts returns the code to insert, by position, so that a file's loops yield if they poll a variable.
-// raftsim's build of Go has no preemption, so such a loop would otherwise never end.
+// loopInserts returns the code to insert, by position, so that a file's loops yield if they poll a
+// variable. raftsim's build of Go has no preemption, so such a loop would otherwise never end.
 func (s *source) loopInserts() map[token.Pos]string {
 	starts, isTarget := map[ast.Stmt]*ast.LabeledStmt{}, map[string]bool{}
 	var loops []*ast.ForStmt
@@ -42,7 +42,8 @@ func (s *source) loopInserts() map[token.Pos]string {
 	return inserts
 }
 
-// overlayOwnPackages inserts loop yields and tracing calls into those of `all` below `top` that are not libraries.
+// overlayOwnPackages inserts loop yields and tracing calls into those of `all` below `top` that are
+// not libraries.
 func (j *job) overlayOwnPackages(all []listedPackage, top string) {
 	for _, p := range all {
 		below, _ := filepath.Rel(top, p.Dir)
@@ -50,7 +51,8 @@ func (j *job) overlayOwnPackages(all []listedPackage, top string) {
 		if isLibrary || p.Dir == "" || strings.HasPrefix(below, "..") {
 			continue
 		}
-		if sources, err := parseFolder(p.Dir); err == nil { // or else the compiler tells what is wrong
+		// or else the compiler tells what is wrong
+		if sources, err := parseFolder(p.Dir); err == nil {
 			j.overlaySources(sources)
 		}
 	}

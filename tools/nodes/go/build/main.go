@@ -21,7 +21,8 @@ import (
 // lockTimeout limits the wait for another build, which can take minutes on a loaded machine.
 const lockTimeout = 15 * time.Minute
 
-// build builds the program. If its modules are not downloaded, it tries again with installed libraries.
+// build builds the program. If its modules are not downloaded, it tries again with installed
+// libraries.
 func (j *job) build() error {
 	first := j.buildOnce()
 	if j.root == "" || !errors.As(first, new(goError)) || !j.lacksModules() {
@@ -40,7 +41,8 @@ func (j *job) build() error {
 	return nil
 }
 
-// buildOnce makes one attempt: as a solution of MIT's Raft lab if it finds one, or else as a plain package.
+// buildOnce makes one attempt: as a solution of MIT's Raft lab if it finds one, or else as a plain
+// package.
 func (j *job) buildOnce() error {
 	if l, err := j.findLab(); err != nil {
 		return err
@@ -86,7 +88,8 @@ func replaceFile(path string, content []byte, mode os.FileMode) error {
 	return os.Rename(temporary, path)
 }
 
-// checkOutput returns an error if writing to the path would destroy a file that this tool has not built.
+// checkOutput returns an error if writing to the path would destroy a file that this tool has not
+// built.
 func checkOutput(path string) error {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
@@ -101,7 +104,8 @@ func checkOutput(path string) error {
 		"choose another name, or remove the file first", path)
 }
 
-// writeOutput writes the program to path. It replaces a regular file, but writes into a device, FIFO or link.
+// writeOutput writes the program to path. It replaces a regular file, but writes into a device,
+// FIFO or link.
 func writeOutput(path string, program []byte) error {
 	if info, err := os.Lstat(path); err != nil || info.Mode().IsRegular() {
 		return replaceFile(path, program, 0o777)
@@ -142,7 +146,8 @@ func (j *job) update() error {
 	return j.stamp(began)
 }
 
-// run does the command's work. Its parameters are those of the usage above; output is "" without --output.
+// run does the command's work. Its parameters are those of the usage above; output is "" without
+// --output.
 func run(sources, cache, folder, output string, fields []string) error {
 	dir, err := filepath.Abs(folder)
 	if err == nil {
@@ -162,7 +167,8 @@ func run(sources, cache, folder, output string, fields []string) error {
 	if err := j.update(); err != nil {
 		return err
 	}
-	if survey, err := os.ReadFile(j.surveyPath()); err == nil && output != "" { // only a lab has one
+	// only a lab has one
+	if survey, err := os.ReadFile(j.surveyPath()); err == nil && output != "" {
 		os.Stderr.Write(survey)
 	}
 	if j.substituted != nil && (j.isNew || output != "") {

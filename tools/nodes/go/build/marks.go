@@ -8,9 +8,10 @@ import (
 	"strings"
 )
 
-// A marker instruments one source file. Around each statement that may change the Raft's state, it inserts
-// "marks": calls of package raftsim/tracing, which can then name the statement behind a change. Unless tracing
-// is on, a mark only tests a flag. A change by unmarked code counts for a marked caller, if any.
+// A marker instruments one source file. Around each statement that may change the Raft's state, it
+// inserts "marks": calls of package raftsim/tracing, which can then name the statement behind a
+// change. Unless tracing is on, a mark only tests a flag. A change by unmarked code counts for a
+// marked caller, if any.
 type marker struct {
 	*source
 	real     string               // the file's path without links
@@ -18,8 +19,9 @@ type marker struct {
 	before   map[token.Pos]string // the code to insert before what starts at a position
 	after    map[token.Pos]string // the code to insert after what ends at a position
 
-	isOwn bool     // whether the file is part of the Raft itself, and not an adapter or generated
-	sites []string // a Go literal for each site: a statement that records coverage or may be preempted
+	isOwn bool // whether the file is part of the Raft itself, and not an adapter or generated
+	// a Go literal for each site: a statement that records coverage or may be preempted
+	sites []string
 }
 
 // withMarks returns all code to insert into the file, by position: `inserts` and the marks.
@@ -136,7 +138,8 @@ func (m *marker) markAfter(statement ast.Stmt) string {
 	return fmt.Sprintf("raftsimTracing.After(%d)", m.line(statement.Pos()))
 }
 
-// pointerParameterOf returns the pointer parameter that an assignment writes through ("reply" for reply.Term), or "".
+// pointerParameterOf returns the pointer parameter that an assignment writes through ("reply" for
+// reply.Term), or "".
 func (m *marker) pointerParameterOf(target ast.Expr) string {
 	var inner ast.Expr
 	switch target := target.(type) {
@@ -166,7 +169,8 @@ func isPointer(parameter *ast.Field) bool {
 	return is
 }
 
-// mayChange reports whether a simple statement sets more than a local variable, or may call unmarked code.
+// mayChange reports whether a simple statement sets more than a local variable, or may call
+// unmarked code.
 func (m *marker) mayChange(statement ast.Stmt) (may bool) {
 	var targets []ast.Expr
 	switch s := statement.(type) {
@@ -211,7 +215,8 @@ func isLockCall(statement ast.Stmt) bool {
 	return false
 }
 
-// markReturns inserts a call of the tracing function named `mark` before each return of a function's body.
+// markReturns inserts a call of the tracing function named `mark` before each return of a
+// function's body.
 func (m *marker) markReturns(body *ast.BlockStmt, mark string) {
 	ast.Inspect(body, func(n ast.Node) bool {
 		if _, is := n.(*ast.ReturnStmt); is {
@@ -222,7 +227,8 @@ func (m *marker) markReturns(body *ast.BlockStmt, mark string) {
 	})
 }
 
-// markResults marks each return of a function with a result. A single bool result is traced as a decision.
+// markResults marks each return of a function with a result. A single bool result is traced as a
+// decision.
 func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	mark := "ReturnsValue"
 	if count := function.Results.NumFields(); count == 0 {
@@ -233,7 +239,8 @@ func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
 	m.markReturns(body, mark)
 }
 
-// markHandler marks a function that looks like an RPC handler: func(args, *reply), with at most one result.
+// markHandler marks a function that looks like an RPC handler: func(args, *reply), with at most one
+// result.
 func (m *marker) markHandler(function *ast.FuncType, body *ast.BlockStmt) {
 	if function.Params.NumFields() != 2 || function.Results.NumFields() > 1 {
 		return

@@ -12,10 +12,11 @@ import (
 	"strings"
 )
 
-// This file builds a module in a GOPATH if the modules that it requires are not downloaded. Each module that
-// is on this machine as go.mod or go.work asks for it is linked in. Any other, unless it is replaced, is
-// substituted by a library that is installed as source, and the program reports that to raftsim. A Raft
-// library is never substituted by another version from Debian, because it is the code under test.
+// This file builds a module in a GOPATH if the modules that it requires are not downloaded. Each
+// module that is on this machine as go.mod or go.work asks for it is linked in. Any other, unless
+// it is replaced, is substituted by a library that is installed as source, and the program reports
+// that to raftsim. A Raft library is never substituted by another version from Debian, because it
+// is the code under test.
 
 // A requiredModule is a module that the sources ask for.
 type requiredModule struct {
@@ -35,7 +36,8 @@ type moduleFile struct {
 	Use     []struct{ DiskPath string }
 }
 
-// newerDirectives matches the lines of a go.mod that select no module, and that an older Go may refuse.
+// newerDirectives matches the lines of a go.mod that select no module, and that an older Go may
+// refuse.
 var newerDirectives = regexp.MustCompile(`(?m)^[ \t]*(go|toolchain|godebug|tool|ignore)[ \t]+(\([^)]*\)|.*)`)
 
 // readModuleFile reads a go.mod if the kind is "mod", and a go.work if it is "work".
@@ -143,7 +145,8 @@ func (t *toolchain) readRequired(goMod string) (map[string]requiredModule, error
 	return all, nil
 }
 
-// applyReplacements pins in `all` the modules that a file (may be nil) replaces, and returns their new folders.
+// applyReplacements pins in `all` the modules that a file (may be nil) replaces, and returns their
+// new folders.
 func (t *toolchain) applyReplacements(file *moduleFile, all map[string]requiredModule) (folders []string) {
 	if file == nil {
 		return nil
@@ -175,7 +178,8 @@ func (j *job) requiredPaths() (paths []string) {
 	return paths
 }
 
-// linkRequired links each available module into a GOPATH root of its own, because links cannot be nested.
+// linkRequired links each available module into a GOPATH root of its own, because links cannot be
+// nested.
 func (j *job) linkRequired() error {
 	os.RemoveAll(filepath.Join(j.home, "modules"))
 	for i, path := range j.requiredPaths() {
@@ -221,7 +225,8 @@ func (j *job) lacksModules() bool {
 	return err != nil
 }
 
-// findSubstituted describes each library that is not taken from where go.mod asks. It fails if one is pinned.
+// findSubstituted describes each library that is not taken from where go.mod asks. It fails if one
+// is pinned.
 func (j *job) findSubstituted() (texts []string, err error) {
 	all, err := j.list()
 	if err != nil {
@@ -237,7 +242,8 @@ func (j *job) findSubstituted() (texts []string, err error) {
 		switch {
 		case p.Standard, name != "" && isWithin(p.Dir, w.folder) && !isVendored:
 			continue
-		case isOwn && (name == "" || name == j.module): // a lab may have no go.mod, or no folder for labrpc
+		case isOwn && (name == "" || name == j.module):
+			// a lab may have no go.mod, or no folder for labrpc
 			continue
 		case w.whyPinned != "" && !isFolder(w.folder):
 			return nil, fmt.Errorf("%s, which is missing, and raftsim takes no other copy in its place. "+
@@ -307,13 +313,15 @@ func debianVersion(p listedPackage) string {
 	return string(version)
 }
 
-// isRelease tells whether a Debian version, such as "1:1.1.2+dfsg-3", packages a module version, such as "v1.1.2".
+// isRelease tells whether a Debian version, such as "1:1.1.2+dfsg-3", packages a module version,
+// such as "v1.1.2".
 func isRelease(debian, module string) bool {
 	number := regexp.QuoteMeta(strings.TrimSuffix(strings.TrimPrefix(module, "v"), "+incompatible"))
 	return regexp.MustCompile(`^(\d+:)?` + number + `(\+(dfsg|ds)[^-]*)?-`).MatchString(debian)
 }
 
-// declareSubstituted adds a file to package raftsim that lists the substituted libraries for the simulator.
+// declareSubstituted adds a file to package raftsim that lists the substituted libraries for the
+// simulator.
 func (j *job) declareSubstituted() (err error) {
 	if j.substituted, err = j.findSubstituted(); j.substituted != nil {
 		j.files[filepath.Join(j.tool.links, "src", "raftsim", "substituted.go")] = []byte(
@@ -322,12 +330,14 @@ func (j *job) declareSubstituted() (err error) {
 	return err
 }
 
-// bothErrors combines the error of the first build, as a module, with that of the second, in a GOPATH.
+// bothErrors combines the error of the first build, as a module, with that of the second, in a
+// GOPATH.
 func (j *job) bothErrors(first, second error) error {
 	if !errors.As(second, new(goError)) {
 		return second
 	}
-	// Go's complaint about modules names any that is not downloaded, also one that is installed as source.
+	// Go's complaint about modules names any that is not downloaded, also one that is installed as
+	// source.
 	if missing := regexp.MustCompile(`cannot find package ("[^"]+")`).FindStringSubmatch(second.Error()); missing != nil {
 		return fmt.Errorf("%w\nNeither GOPATH nor %s has %s.", first, debianLibraries, missing[1])
 	}

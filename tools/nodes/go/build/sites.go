@@ -1,4 +1,5 @@
-// Generates each file's table of sites: the statements at which raftsim records line coverage or may preempt.
+// Generates each file's table of sites: the statements at which raftsim records line coverage or
+// may preempt.
 
 package main
 
@@ -15,7 +16,8 @@ import (
 
 var generatedOrRaftsimOnly = regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.|^//go:build .*raftsim`)
 
-// isOwn reports whether the file is part of the Raft itself: not the adapter, generated, or from MIT's course.
+// isOwn reports whether the file is part of the Raft itself: not the adapter, generated, or from
+// MIT's course.
 func (s *source) isOwn() bool {
 	switch filepath.Base(filepath.Dir(s.path)) {
 	case "labgob", "labrpc", testerFolder:
@@ -28,7 +30,8 @@ func (s *source) isOwn() bool {
 // table returns the name of the file's array of sites.
 func (m *marker) table() string { return "raftsimSites" + digest(filepath.Base(m.path)) }
 
-// markSite adds the statement to the table, and inserts a call of Site.Reach ahead of other inserted code.
+// markSite adds the statement to the table, and inserts a call of Site.Reach ahead of other
+// inserted code.
 func (m *marker) markSite(statement ast.Stmt) {
 	switch statement.(type) {
 	case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
@@ -62,7 +65,8 @@ func (m *marker) markSite(statement ast.Stmt) {
 	}
 }
 
-// uses reports whether a statement, without its blocks, may touch shared data, and whether it uses a channel.
+// uses reports whether a statement, without its blocks, may touch shared data, and whether it uses
+// a channel.
 func (m *marker) uses(statement ast.Stmt) (shares, usesChannel bool) {
 	ast.Inspect(statement, func(n ast.Node) bool {
 		switch n := n.(type) {
@@ -80,7 +84,8 @@ func (m *marker) uses(statement ast.Stmt) (shares, usesChannel bool) {
 	return shares, usesChannel
 }
 
-// mayLoopOverEvents reports whether a statement may be an event loop, such as a range over a channel.
+// mayLoopOverEvents reports whether a statement may be an event loop, such as a range over a
+// channel.
 func mayLoopOverEvents(statement ast.Stmt) bool {
 	switch s := statement.(type) {
 	case *ast.ForStmt:
@@ -91,7 +96,8 @@ func mayLoopOverEvents(statement ast.Stmt) bool {
 	return false
 }
 
-// sitesText returns Go code that declares the file's sites as static data, so a start allocates nothing.
+// sitesText returns Go code that declares the file's sites as static data, so a start allocates
+// nothing.
 func (m *marker) sitesText() string {
 	path, _ := json.Marshal(m.real)
 	return fmt.Sprintf("var %[1]s = [...]raftsimSites.Site{\n%[2]s}\n"+

@@ -12,7 +12,8 @@ import (
 // So a build tag such as raft.WithPreVote is set if an imported package of that name declares it.
 var declarationTag = regexp.MustCompile(`(?m)^//go:build (?:raftsim && )?((\w+)\.([A-Z]\w*))$`)
 
-// setDeclarationTags adds to j.tags each declarationTag that holds in `all` (target last); true if any does.
+// setDeclarationTags adds to j.tags each declarationTag that holds in `all` (target last); true if
+// any does.
 func (j *job) setDeclarationTags(all []listedPackage) bool {
 	for _, file := range all[len(all)-1].IgnoredGoFiles {
 		text, _ := os.ReadFile(filepath.Join(j.dir, file))

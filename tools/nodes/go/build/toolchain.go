@@ -15,7 +15,8 @@ import (
 // oldestMinor is the oldest supported minor version of Go.
 const oldestMinor = 19
 
-// A toolchain is the installed Go, with the overlay: the files that raftsim changes in its standard library.
+// A toolchain is the installed Go, with the overlay: the files that raftsim changes in its standard
+// library.
 type toolchain struct {
 	version   string            // Go's version, such as "go1.19.8"
 	minor     int               // its minor version, such as 19
@@ -52,7 +53,8 @@ func goCommand(dir string, env []string, arguments ...string) ([]byte, error) {
 	return output, nil
 }
 
-// findToolchain describes the Go on the PATH. `cache` is the folder below which all builds are kept.
+// findToolchain describes the Go on the PATH. `cache` is the folder below which all builds are
+// kept.
 func findToolchain(sources, cache string) (*toolchain, error) {
 	output, err := goCommand("/", nil, "env", "GOVERSION", "GOROOT", "GOPATH", "GOEXPERIMENT", "GOMODCACHE")
 	if err != nil {
@@ -75,8 +77,9 @@ func findToolchain(sources, cache string) (*toolchain, error) {
 	return t, nil
 }
 
-// link makes a GOROOT of links to the real one, with folders for raftsim's packages. Go ignores the overlay
-// when it decides whether a package is standard, and in a GOROOT that it has downloaded itself.
+// link makes a GOROOT of links to the real one, with folders for raftsim's packages. Go ignores the
+// overlay when it decides whether a package is standard, and in a GOROOT that it has downloaded
+// itself.
 func (t *toolchain) link() error {
 	for name := range t.overlay {
 		if strings.HasPrefix(name, "raftsim/") {

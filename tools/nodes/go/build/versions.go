@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// The "go" line of a go.mod decides the scope of loop variables and the defaults of GODEBUG. A build without
-// modules ignores that line, so this file passes its effects on to the compiler and the linker.
+// The "go" line of a go.mod decides the scope of loop variables and the defaults of GODEBUG. A
+// build without modules ignores that line, so this file passes its effects on to the compiler and
+// the linker.
 
 const (
 	assumedMinor    = 16 // the minor version of Go for a go.mod without a "go" line
@@ -32,7 +33,8 @@ func requestedMinor(text []byte) int {
 	return minor
 }
 
-// minorOf returns the minor version that a go.mod asks for, but at least `least`, and at most this Go's.
+// minorOf returns the minor version that a go.mod asks for, but at least `least`, and at most this
+// Go's.
 func (t *toolchain) minorOf(text []byte, least int) int {
 	if minor := requestedMinor(text); minor > t.minor {
 		return t.minor
@@ -66,7 +68,8 @@ func (j *job) keepVersions() error {
 	return err
 }
 
-// readMainModule returns the text of the build's go.work, or else its go.mod, or else what "go run" assumes.
+// readMainModule returns the text of the build's go.work, or else its go.mod, or else what "go run"
+// assumes.
 func (j *job) readMainModule() ([]byte, error) {
 	goMod := findModule(j.givenDir)
 	if j.root != "" {
@@ -84,7 +87,8 @@ func (j *job) readMainModule() ([]byte, error) {
 	return os.ReadFile(goMod)
 }
 
-// godebugDefaults returns the program's default GODEBUG, by asking Go about an empty program with its settings.
+// godebugDefaults returns the program's default GODEBUG, by asking Go about an empty program with
+// its settings.
 func (j *job) godebugDefaults(program listedPackage) (string, error) {
 	text, err := j.readMainModule()
 	if err != nil {

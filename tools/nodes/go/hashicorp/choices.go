@@ -6,22 +6,24 @@ import (
 	"raftsim"
 )
 
-// The version of the simulated machine from which the adapter makes choices, serves reads and lets writes fail.
+// The version of the simulated machine from which the adapter makes choices, serves reads and lets
+// writes fail.
 const choicesSince = 7
 
 // choices are the ways to use the library for which a scenario has no key. Each node draws its own.
 type choices struct {
-	servesReads   bool // whether raftsim asks for reads, so that the log can have barriers
-	failsWrites   bool // whether the stores return the disk's errors to the library
-	pipelineDepth int  // the most requests in flight in a pipeline; 0: the transport has no pipelines
+	servesReads bool // whether raftsim asks for reads, so that the log can have barriers
+	failsWrites bool // whether the stores return the disk's errors to the library
+	// the most requests in flight in a pipeline; 0: the transport has no pipelines
+	pipelineDepth int
 	batchesInput  bool // the library's BatchApplyCh
 	batchesApply  bool // whether the state machine is a BatchingFSM
 	isMonotonic   bool // whether the log store is a MonotonicLogStore
 	verifiesReads bool // whether reads use VerifyLeader, and not a Barrier each
 }
 
-// choicesKey holds the seed of the choices on the node's disk. They must outlast a restart, because raftsim
-// compares a cluster's speed before and after one.
+// choicesKey holds the seed of the choices on the node's disk. They must outlast a restart, because
+// raftsim compares a cluster's speed before and after one.
 const choicesKey = "choices"
 
 func drawChoices(n *raftsim.Node) choices {

@@ -5,8 +5,8 @@ import (
 	"reflect"
 )
 
-// This file encodes the RPCs of hashicorp/raft compactly, as the values of a struct's fields in order. With
-// the names and types that JSON and gob repeat, a run would take a quarter longer.
+// This file encodes the RPCs of hashicorp/raft compactly, as the values of a struct's fields in
+// order. With the names and types that JSON and gob repeat, a run would take a quarter longer.
 
 func encode(value interface{}) []byte { return appendValue(nil, reflect.ValueOf(value)) }
 

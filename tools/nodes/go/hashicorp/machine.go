@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// machine is the raft.FSM of the hashicorp/raft adapter. raftsim keeps the real state machine, so the state,
-// and its snapshot, is only the index up to which entries are applied.
+// machine is the raft.FSM of the hashicorp/raft adapter. raftsim keeps the real state machine, so
+// the state, and its snapshot, is only the index up to which entries are applied.
 type machine struct {
 	node          *raftsim.Node
 	lastDelivered uint64 // the index of the last entry that the library has handed over
@@ -59,7 +59,8 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // An indexSnapshot is a raft.FSMSnapshot that holds only the last index that it covers.
 type indexSnapshot uint64
 
-// Persist advances the index over barriers, which the library counts as applied but does not hand over.
+// Persist advances the index over barriers, which the library counts as applied but does not hand
+// over.
 func (i indexSnapshot) Persist(sink raft.SnapshotSink) error {
 	for p := sink.(*snapshot); uint64(i) < p.Index && p.store.isInternal[uint64(i)+1]; {
 		i++

@@ -29,7 +29,8 @@ var (
 // A change of members that the main loop does not take within this time is rejected.
 const changeTimeout = time.Millisecond
 
-// The capacity of NotifyCh. No input from raftsim causes more changes of leadership, so the library never blocks on it.
+// The capacity of NotifyCh. No input from raftsim causes more changes of leadership, so the library
+// never blocks on it.
 const noticesInStep = 16
 
 // A server is a running node: the library, and the parts that this adapter gives it.
@@ -39,7 +40,8 @@ type server struct {
 	store     *store
 	machine   *machine
 	transport *transport
-	commit    reflect.Value // the library's private field commitIndex; Raft.Stats has the value too, but is slow
+	// the library's private field commitIndex; Raft.Stats has the value too, but is slow
+	commit reflect.Value
 
 	notices    chan bool // the library's NotifyCh
 	lastNotice bool      // the last value read from notices: whether the node leads
@@ -118,8 +120,8 @@ func (s *server) state() raftsim.State {
 
 func (s *server) leads() bool { return s.raft.State() == raft.Leader }
 
-// propose applies a command, and returns false if it is rejected. Like an application that follows NotifyCh,
-// it keeps proposing until the library has announced the end of its leadership.
+// propose applies a command, and returns false if it is rejected. Like an application that follows
+// NotifyCh, it keeps proposing until the library has announced the end of its leadership.
 func (s *server) propose(command string) bool {
 	if !s.leads() && !s.lastNotice {
 		return false
@@ -128,8 +130,9 @@ func (s *server) propose(command string) bool {
 	return err != raft.ErrNotLeader && err != raft.ErrLeadershipTransferInProgress
 }
 
-// read returns true when the state machine may be read. Like Consul, it relies on VerifyLeader only after a
-// barrier in the same term. It also takes a barrier if the state machine is behind the commit index.
+// read returns true when the state machine may be read. Like Consul, it relies on VerifyLeader only
+// after a barrier in the same term. It also takes a barrier if the state machine is behind the
+// commit index.
 func (s *server) read(bool) bool {
 	if !s.leads() {
 		return false
@@ -144,7 +147,8 @@ func (s *server) read(bool) bool {
 	return true
 }
 
-// change makes one single-server change toward the wanted members, and reports whether it has succeeded.
+// change makes one single-server change toward the wanted members, and reports whether it has
+// succeeded.
 func (s *server) change(wanted raftsim.Members) bool {
 	if !s.leads() {
 		return false
@@ -167,7 +171,8 @@ func (s *server) change(wanted raftsim.Members) bool {
 	return future != nil && future.Error() == nil
 }
 
-// transfer transfers leadership to a node (0: the library chooses), and reports whether it has succeeded.
+// transfer transfers leadership to a node (0: the library chooses), and reports whether it has
+// succeeded.
 func (s *server) transfer(to int) bool {
 	if !s.leads() {
 		return false
@@ -189,7 +194,8 @@ func configure(n *raftsim.Node, chosen choices) *raft.Config {
 	c.SnapshotThreshold, c.TrailingLogs = 1<<60, n.SnapshotKeep // raftsim asks for snapshots
 	c.ShutdownOnRemove = false
 	setPreVote(c, n.PreVote)
-	if field := reflect.ValueOf(c).Elem().FieldByName("BatchApplyCh"); field.IsValid() { // older versions lack it
+	// older versions lack it
+	if field := reflect.ValueOf(c).Elem().FieldByName("BatchApplyCh"); field.IsValid() {
 		field.SetBool(chosen.batchesInput)
 	}
 	if c.LogOutput, c.LogLevel = io.Discard, "ERROR"; *verbose {

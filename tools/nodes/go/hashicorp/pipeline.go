@@ -10,16 +10,18 @@ import (
 // pipelineLabel marks a message whose body is a pipelinedRequest.
 const pipelineLabel = "pipelined"
 
-// A pipeline is a raft.AppendPipeline that behaves like NetworkTransport's on one TCP connection. The receiver
-// handles its requests in order, and none after a lost one. Their results reach the library in order too.
+// A pipeline is a raft.AppendPipeline that behaves like NetworkTransport's on one TCP connection.
+// The receiver handles its requests in order, and none after a lost one. Their results reach the
+// library in order too.
 type pipeline struct {
 	transport *transport
 	to        raft.ServerID
 	next      pipelinePosition       // the position of the next request
 	inFlight  chan struct{}          // holds one item for each request without a result
 	results   chan raft.AppendFuture // the finished requests, for the library
-	consumed  chan struct{}          // closed when the library has taken the result of the latest request
-	closed    chan struct{}
+	// closed when the library has taken the result of the latest request
+	consumed chan struct{}
+	closed   chan struct{}
 }
 
 // pipelinePosition identifies a request among those of all pipelines.
@@ -97,7 +99,8 @@ func (f *appendFuture) Error() error {
 
 // turnOf returns a channel that is closed when the request before this one has been handled.
 func (t *transport) turnOf(position pipelinePosition) chan struct{} {
-	if t.turns == nil { // not at the start, because a map takes random numbers from runs of earlier versions
+	// not at the start, because a map takes random numbers from runs of earlier versions
+	if t.turns == nil {
 		t.turns = map[pipelinePosition]chan struct{}{}
 	}
 	if t.turns[position] == nil {
@@ -106,7 +109,8 @@ func (t *transport) turnOf(position pipelinePosition) chan struct{} {
 	return t.turns[position]
 }
 
-// servePipelined handles a request in its turn. It drops the request if its turn does not come in time.
+// servePipelined handles a request in its turn. It drops the request if its turn does not come in
+// time.
 func (t *transport) servePipelined(m *raftsim.Message) *raftsim.Message {
 	var request pipelinedRequest
 	decode(m.Body, &request)

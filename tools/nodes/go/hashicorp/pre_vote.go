@@ -8,7 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// RequestPreVote sends a pre-vote RPC. hashicorp/raft, from 1.7 on, uses pre-vote if its transport has this method.
+// RequestPreVote sends a pre-vote RPC. hashicorp/raft, from 1.7 on, uses pre-vote if its transport
+// has this method.
 func (t *transport) RequestPreVote(to raft.ServerID, _ raft.ServerAddress,
 	a *raft.RequestPreVoteRequest, r *raft.RequestPreVoteResponse) error {
 	t.preVoteTerm = a.Term

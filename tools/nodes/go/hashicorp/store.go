@@ -24,9 +24,9 @@ const (
 
 var errNotFound = errors.New("not found") // the library compares the text
 
-// store is hashicorp/raft's log store, stable store and snapshot store, on raftsim's disk. As in BoltDB, each
-// write is atomic, has to wait for the one before, and blocks until it is durable. A write that returns
-// an error has changed nothing.
+// store is hashicorp/raft's log store, stable store and snapshot store, on raftsim's disk. As in
+// BoltDB, each write is atomic, has to wait for the one before, and blocks until it is durable. A
+// write that returns an error has changed nothing.
 type store struct {
 	choices
 	node   *raftsim.Node
@@ -38,7 +38,8 @@ type store struct {
 
 	logs        map[uint64]*entry // the log entries, by index
 	first, last uint64            // the range of indexes in logs; 0 if it is empty
-	isInternal  map[uint64]bool   // with servesReads, by index, also after compaction: whether the entry is a no-op or a barrier
+	// with servesReads, by index, also after compaction: whether the entry is a no-op or a barrier
+	isInternal map[uint64]bool
 
 	snapshots map[string]*snapshot // the snapshots loaded or written since the node's start, by ID
 	latest    *snapshot            // the snapshot that is on the disk, or nil
@@ -116,7 +117,8 @@ func (s *store) admit() error {
 	return s.node.Admit()
 }
 
-// write calls `change` under the lock, stores the changes that it returns, and waits until they are durable.
+// write calls `change` under the lock, stores the changes that it returns, and waits until they are
+// durable.
 func (s *store) write(change func() []raftsim.Change) error {
 	s.writer <- struct{}{}
 	err := s.admit()
@@ -144,7 +146,8 @@ func (s *store) Set(key, value []byte) error {
 		return nil
 	})
 	if err != nil && string(key) == voteKey {
-		s.isVoteHalfWritten = false // the library now takes the earlier candidate for its vote in this term
+		// the library now takes the earlier candidate for its vote in this term
+		s.isVoteHalfWritten = false
 	}
 	return err
 }
@@ -189,7 +192,8 @@ func (s *store) FirstIndex() (uint64, error) { return s.first, nil }
 func (s *store) LastIndex() (uint64, error)  { return s.last, nil }
 func (s *store) StoreLog(l *raft.Log) error  { return s.StoreLogs([]*raft.Log{l}) }
 
-// IsMonotonic makes the library delete the whole log when it installs a snapshot, in the versions that ask.
+// IsMonotonic makes the library delete the whole log when it installs a snapshot, in the versions
+// that ask.
 func (s *store) IsMonotonic() bool { return s.isMonotonic }
 
 func (s *store) GetLog(index uint64, l *raft.Log) error {

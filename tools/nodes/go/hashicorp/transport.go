@@ -29,7 +29,8 @@ type snapshotRequest struct {
 	Data []byte // the whole snapshot
 }
 
-// call sends args as the body of m, which describes the RPC to raftsim, and waits to decode the reply.
+// call sends args as the body of m, which describes the RPC to raftsim, and waits to decode the
+// reply.
 func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
 	m.Body = encode(args)
 	return decodeReply(t.node.Call(parseOrZero(string(to)), m, 0), reply)

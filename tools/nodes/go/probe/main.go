@@ -1,5 +1,6 @@
-// The probe is a test node without a Raft. It sends a digest of all that Go leaves to chance, such as the
-// order of maps and goroutines, so its outputs change if any of that does not follow from the seed.
+// The probe is a test node without a Raft. It sends a digest of all that Go leaves to chance, such
+// as the order of maps and goroutines, so its outputs change if any of that does not follow from
+// the seed.
 package main
 
 import (
@@ -86,8 +87,8 @@ func mixForever(id int) {
 	}
 }
 
-// checkSystemCalls fails unless system calls reach the simulator, which build/confirm.go plays here, and the
-// simulator's events wake Go's network poller.
+// checkSystemCalls fails unless system calls reach the simulator, which build/confirm.go plays
+// here, and the simulator's events wake Go's network poller.
 func checkSystemCalls() {
 	if _, err := net.Listen("tcp4", ":0"); !errors.Is(err, syscall.EPERM) {
 		raftsim.Fail("sockets are not simulated")

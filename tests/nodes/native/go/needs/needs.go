@@ -36,7 +36,8 @@ func spin() {
 	fmt.Println("same: preempted")
 }
 
-// collectOnFourProcessors lets the sweeper of Go 1.24 and later spin while another thread waits for its turn.
+// collectOnFourProcessors lets the sweeper of Go 1.24 and later spin while another thread waits for
+// its turn.
 func collectOnFourProcessors() {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(4))
 	for i := 0; i < 10; i++ {

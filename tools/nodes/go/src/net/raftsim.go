@@ -1,6 +1,7 @@
 //go:build faketime
 
-// raftsim's stand-ins for package net's host lookup and list of interfaces, which has only the loopback.
+// raftsim's stand-ins for package net's host lookup and list of interfaces, which has only the
+// loopback.
 
 package net
 

@@ -11,7 +11,8 @@ import (
 	"raftsim/tracing"
 )
 
-// longestTrip caps a measured round trip, in election timeouts, so that a pause does not inflate timeouts.
+// longestTrip caps a measured round trip, in election timeouts, so that a pause does not inflate
+// timeouts.
 const longestTrip = 4
 
 // calls is a node's state for the RPCs that it makes and serves.
@@ -42,7 +43,8 @@ func (n *Node) Call(to int, request *Message, timeout time.Duration) *Message {
 	return n.call(&packet{To: to, Message: *request}, timeout)
 }
 
-// StartCall is a Call that returns when the request is sent. Call its result once, to wait for the reply.
+// StartCall is a Call that returns when the request is sent. Call its result once, to wait for the
+// reply.
 func (n *Node) StartCall(to int, request *Message, timeout time.Duration) func() *Message {
 	p := &packet{To: to, Message: *request}
 	waiting := n.startCall(p, timeout)
@@ -166,7 +168,8 @@ func (n *Node) serveInvoke(request *Message) *Message {
 	return m
 }
 
-// describe returns the message, without a body, that shows a request (reply is nil) or a reply to raftsim.
+// describe returns the message, without a body, that shows a request (reply is nil) or a reply to
+// raftsim.
 func (n *Node) describe(method string, args, reply interface{}) *Message {
 	var m Message
 	if n.options.Describe != nil {

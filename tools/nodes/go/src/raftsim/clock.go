@@ -19,10 +19,12 @@ const (
 // clock is the node's simulated clock and timers, in nanoseconds. It stands still within a step.
 // Only time.Now moves, by a nanosecond for each reading.
 type clock struct {
-	now    int64    // the monotonic time
-	wall   int64    // the time of day minus now
-	day    int64    // the time of day minus raftsim's clock, in microseconds, as raftsim last gave it
-	timer  int64    // the instant of the runtime's next timer, read when all goroutines last blocked
+	now  int64 // the monotonic time
+	wall int64 // the time of day minus now
+	// the time of day minus raftsim's clock, in microseconds, as raftsim last gave it
+	day int64
+	// the instant of the runtime's next timer, read when all goroutines last blocked
+	timer  int64
 	alarms []*alarm // the alarms that have not fired
 
 	longest         int64 // the longest duration of any sleep, timer or alarm so far
@@ -32,13 +34,15 @@ type clock struct {
 	deferredUntil int64 // the instant to which the runtime's timers are put off
 }
 
-// An alarm is a timer that closes rung at the instant at. Unlike the runtime's, it costs no step once stopped.
+// An alarm is a timer that closes rung at the instant at. Unlike the runtime's, it costs no step
+// once stopped.
 type alarm struct {
 	at   int64
 	rung chan struct{}
 }
 
-// begin sets the clock from the start input. It adds random nanoseconds, because programs seed from them.
+// begin sets the clock from the start input. It adds random nanoseconds, because programs seed from
+// them.
 func (c *clock) begin(start *input) {
 	c.wall = start.Now*1000 - boot + int64(start.Seed%1000)
 	c.setDay(defaultDayUs)
@@ -60,7 +64,8 @@ func (c *clock) alarm(after time.Duration) *alarm {
 	return a
 }
 
-// longerWait returns the longest wait so far in microseconds, or 0 if that is already reported to raftsim.
+// longerWait returns the longest wait so far in microseconds, or 0 if that is already reported to
+// raftsim.
 func (c *clock) longerWait() int64 {
 	if c.longest = max(c.longest, longestTimer()); c.longest == c.reportedLongest {
 		return 0
@@ -103,10 +108,10 @@ func (c *clock) next() int64 {
 	return next
 }
 
-// deadline returns the instant of the next step, or never. isIdle: this step ran only timers, to no effect.
-// Many Rafts poll with sleeps of a millisecond, and nearly all steps would be theirs. So
-// the timers of an idle node are put off, by up to a sixteenth of the election timeout, and
-// then run in one step. To other nodes, that is a late message.
+// deadline returns the instant of the next step, or never. isIdle: this step ran only timers, to no
+// effect. Many Rafts poll with sleeps of a millisecond, and nearly all steps would be theirs. So
+// the timers of an idle node are put off, by up to a sixteenth of the election timeout, and then
+// run in one step. To other nodes, that is a late message.
 func (c *clock) deadline(isIdle bool) int64 {
 	wait := shortestSleep()
 	if !isIdle {
@@ -126,10 +131,12 @@ func (c *clock) deadline(isIdle bool) int64 {
 	return late.next()
 }
 
-// shortestSleep returns the least duration of a sleep: 1/256 of the election timeout, in nanoseconds.
+// shortestSleep returns the least duration of a sleep: 1/256 of the election timeout, in
+// nanoseconds.
 func shortestSleep() int64 { return int64(theNode.ElectionMin/256) + 1 }
 
-// advance moves the clock to now. Deferred timers run at their own times; later ones late, as after a pause.
+// advance moves the clock to now. Deferred timers run at their own times; later ones late, as after
+// a pause.
 func (c *clock) advance(now int64) {
 	for {
 		next := max(c.timer, c.now+shortestSleep())
@@ -143,7 +150,8 @@ func (c *clock) advance(now int64) {
 	c.runUntilIdle()
 }
 
-// collect runs the garbage collector if it is due. Between steps, that cannot change the order of goroutines.
+// collect runs the garbage collector if it is due. Between steps, that cannot change the order of
+// goroutines.
 func (c *clock) collect() {
 	if now, live := heapBytes(); now > 2*live+garbageBytes {
 		runtime.GC()

@@ -1,4 +1,5 @@
-// Reports to the simulator that the node's process ends by itself: by a panic, an exit or an impossible state.
+// Reports to the simulator that the node's process ends by itself: by a panic, an exit or an
+// impossible state.
 
 package raftsim
 
@@ -20,8 +21,9 @@ func (s *step) end(key, text string) {
 	exit(2)
 }
 
-// failInvalid ends the run because the Raft has done something impossible. Unless the same operation has
-// worked before (hasWorked), raftsim first checks whether the user's adapter is at fault.
+// failInvalid ends the run because the Raft has done something impossible. Unless the same
+// operation has worked before (hasWorked), raftsim first checks whether the user's adapter is at
+// fault.
 func failInvalid(hasWorked bool, format string, values ...interface{}) {
 	text := fmt.Sprintf(format, values...)
 	if hasWorked {
@@ -33,7 +35,8 @@ func failInvalid(hasWorked bool, format string, values ...interface{}) {
 	exit(2)
 }
 
-// findCaller returns the innermost call of the running goroutine whose function's name isWanted accepts.
+// findCaller returns the innermost call of the running goroutine whose function's name isWanted
+// accepts.
 func findCaller(isWanted func(function string) bool) (frame runtime.Frame, found bool) {
 	calls := make([]uintptr, 64)
 	for frames, more := runtime.CallersFrames(calls[:runtime.Callers(0, calls)]), true; more && !found; {
@@ -53,14 +56,16 @@ func panicked(value interface{}) {
 	crash(fmt.Sprintf("panic: %.160s", fmt.Sprint(value)))
 }
 
-// exited reports os.Exit as a crash, except in the node's first start, where raftsim quotes the last printed line.
+// exited reports os.Exit as a crash, except in the node's first start, where raftsim quotes the
+// last printed line.
 func exited(code int) {
 	if theNode.scheduler.mayDelay = false; !theNode.step.starting || theNode.Life > 1 || isStandalone() && code != 0 {
 		crash(fmt.Sprint("exit: code ", code))
 	}
 }
 
-// isAssertion reports whether a function's name is that of a helper, such as assert, whose caller is at fault.
+// isAssertion reports whether a function's name is that of a helper, such as assert, whose caller
+// is at fault.
 func isAssertion(function string) bool {
 	name := strings.ToLower(function[strings.LastIndex(function, ".")+1:])
 	return strings.Contains(name, "assert") || strings.Contains(name, "panic") ||

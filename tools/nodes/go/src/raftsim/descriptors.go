@@ -1,4 +1,5 @@
-// Translates the program's system calls on file descriptors to calls of the OS that raftsim simulates.
+// Translates the program's system calls on file descriptors to calls of the OS that raftsim
+// simulates.
 
 package raftsim
 
@@ -10,7 +11,8 @@ import (
 )
 
 const (
-	// The number under which the program sees raftsim's descriptor 0. It is above the process's real ones.
+	// The number under which the program sees raftsim's descriptor 0. It is above the process's
+	// real ones.
 	firstDescriptor = 16
 
 	// The most bytes in one write to a connection or pipe, which takes only what fits its buffer.
@@ -39,10 +41,12 @@ type descriptor struct {
 	wantsPort bool     // whether it was bound to port 0, and has no port yet
 	dialed    endpoint // the node and port to which the socket has connected
 	caller    int      // the node at the other end of an accepted connection; otherwise 0
-	promise   *promise // the calls queued while a dial that was reported as successful awaits its handshake, or nil
+	// the calls queued while a dial that was reported as successful awaits its handshake, or nil
+	promise *promise
 }
 
-// open stores d for raftsim's new descriptor fd, and returns the program's number for it, unless err is set.
+// open stores d for raftsim's new descriptor fd, and returns the program's number for it, unless
+// err is set.
 func (k *kernel) open(fd uintptr, err errno, d *descriptor) (uintptr, errno) {
 	if err != 0 {
 		return 0, err
@@ -66,7 +70,8 @@ func (k *kernel) pipe(ends *[2]int32, flags uintptr) (uintptr, errno) {
 // A syscallHandler runs system call number trap, with the arguments a, on raftsim's descriptor fd.
 type syscallHandler = func(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno)
 
-// withDescriptor looks up the descriptor in the first argument of system call `trap`, and calls handle.
+// withDescriptor looks up the descriptor in the first argument of system call `trap`, and calls
+// handle.
 func (k *kernel) withDescriptor(handle syscallHandler, trap uintptr, a [6]uintptr) (uintptr, errno) {
 	if a[0] <= 2 {
 		return callStandardStream(trap, a)
@@ -195,7 +200,8 @@ func (d *descriptor) blocks(flags uintptr) bool {
 	return d.flags&syscall.O_NONBLOCK == 0 && flags&syscall.MSG_DONTWAIT == 0
 }
 
-// askWhenReady makes raftsim's call `name` once fd is readable. If d does not block, it may return EAGAIN.
+// askWhenReady makes raftsim's call `name` once fd is readable. If d does not block, it may return
+// EAGAIN.
 func (k *kernel) askWhenReady(fd int, d *descriptor, flags uintptr, name string, arguments ...interface{}) (uintptr, errno) {
 	isMistake := d.listens != (name == "accept") || d.flags&syscall.O_ACCMODE == syscall.O_WRONLY
 	for ; ; k.await() {
@@ -223,7 +229,8 @@ func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []by
 	return k.reply.data(), 0
 }
 
-// write writes or sends data. flags are MSG_ flags, and `to` is a datagram's receiver, or zero for the peer.
+// write writes or sends data. flags are MSG_ flags, and `to` is a datagram's receiver, or zero for
+// the peer.
 func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to endpoint) (uintptr, errno) {
 	k.hasActed = k.hasActed || d.kind != file || !theNode.options.ScratchFiles
 	if d.kind == stream || d.kind == datagrams {

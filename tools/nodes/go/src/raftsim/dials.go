@@ -1,4 +1,5 @@
-// Outgoing connections on raftsim's simulated network, including those made while the node is still starting.
+// Outgoing connections on raftsim's simulated network, including those made while the node is still
+// starting.
 
 package raftsim
 
@@ -22,7 +23,8 @@ func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 
 func isUnderWay(err errno) bool { return err == syscall.EINPROGRESS || err == syscall.EALREADY }
 
-// A promise is a dial reported as successful before its handshake: no packet arrives while a node starts.
+// A promise is a dial reported as successful before its handshake: no packet arrives while a node
+// starts.
 type promise struct {
 	calls []func() // the writes, shutdown and close that are queued until the handshake is done
 }

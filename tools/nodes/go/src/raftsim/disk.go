@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// A Change is one write to the node's simulated key-value disk. Set, Add and Delete make it, for Store.
+// A Change is one write to the node's simulated key-value disk. Set, Add and Delete make it, for
+// Store.
 type Change struct {
 	Key    string  `json:"key"`
 	Set    *[]byte `json:"set,omitempty"`    // the new value, or nil
@@ -34,8 +35,9 @@ type disk struct {
 	waiting []chan struct{}   // one for each pending sync, oldest first; closed when it completes
 }
 
-// Admit asks whether the disk takes another write. After an error, leave out the Store, and return the error
-// to the Raft, which may then go on or end the process. A Sync that fails takes the node down in any case.
+// Admit asks whether the disk takes another write. After an error, leave out the Store, and return
+// the error to the Raft, which may then go on or end the process. A Sync that fails takes the node
+// down in any case.
 func (n *Node) Admit() error {
 	if n.step.starting || isStandalone() {
 		return nil

@@ -2,12 +2,12 @@ package raftsim
 
 import "math/rand"
 
-// draws has the goroutine scheduler's random generators, one for each kind of decision. A number depends only
-// on the seed, the step, the kind and its earlier draws in that
-// step, so one more lock moves no later step. incarnation chooses the settings at a node's start; yield,
-// whether to give way at a lock; delay, whether to sleep there; preemption, whether to stop at a statement;
-// arrival, whether an input ends a delay; service, how late the application calls the Raft; and idle, how
-// long an idle node's timers are put off.
+// draws has the goroutine scheduler's random generators, one for each kind of decision. A number
+// depends only on the seed, the step, the kind and its earlier draws in that step, so one more lock
+// moves no later step. incarnation chooses the settings at a node's start; yield, whether to give
+// way at a lock; delay, whether to sleep there; preemption, whether to stop at a statement;
+// arrival, whether an input ends a delay; service, how late the application calls the Raft; and
+// idle, how long an idle node's timers are put off.
 type draws struct {
 	incarnation, yield, delay, preemption, arrival, service, idle *rand.Rand
 }

@@ -1,4 +1,5 @@
-// Translates the program's system calls on paths and files to calls of the OS that raftsim simulates.
+// Translates the program's system calls on paths and files to calls of the OS that raftsim
+// simulates.
 
 package raftsim
 
@@ -11,7 +12,8 @@ import (
 )
 
 const (
-	firstFolder     = "/cwd"       // the initial working directory, where raftsim begins a relative path
+	// the initial working directory, where raftsim begins a relative path
+	firstFolder     = "/cwd"
 	atWorkingFolder = ^uintptr(99) // AT_FDCWD
 	blockBytes      = 4096         // the block size that stat and statfs report
 
@@ -19,7 +21,8 @@ const (
 	openDirectory, openNameless = 0o200000, 0o20000000
 )
 
-// resolvePath converts openat's dirfd and path pointer to raftsim's descriptor (-1: none) and a path.
+// resolvePath converts openat's dirfd and path pointer to raftsim's descriptor (-1: none) and a
+// path.
 func (k *kernel) resolvePath(folder, address uintptr) (int, []byte) {
 	size := uintptr(0)
 	for address != 0 && *pointerAt[byte](address + size) != 0 {
@@ -34,7 +37,8 @@ func (k *kernel) resolvePath(folder, address uintptr) (int, []byte) {
 	return -1, name
 }
 
-// callPath handles system call number trap, whose arguments a begin with a folder's descriptor and a path.
+// callPath handles system call number trap, whose arguments a begin with a folder's descriptor and
+// a path.
 func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	const removeFolder = 0x200
 	folder, name := k.resolvePath(a[0], a[1])

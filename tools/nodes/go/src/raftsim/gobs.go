@@ -6,9 +6,9 @@ import (
 	"reflect"
 )
 
-// A cache of gob encoders and decoders, because a new one spends ten times as long on type definitions as on
-// the value. One is reused only if the value is one gob message: an interface that holds a struct puts
-// further definitions into the middle, which a stream has only once.
+// A cache of gob encoders and decoders, because a new one spends ten times as long on type
+// definitions as on the value. One is reused only if the value is one gob message: an interface
+// that holds a struct puts further definitions into the middle, which a stream has only once.
 var (
 	encoders = map[reflect.Type]*encoder{} // the key is the type that it encodes
 	decoders = map[string]*decoder{}       // the key is the definitions that it has read
@@ -39,7 +39,8 @@ func gobNumber(b []byte) (value uint64, rest []byte) {
 	return value, b[1:]
 }
 
-// splitGob returns the bytes of type definitions at the start of b, and whether exactly one message follows.
+// splitGob returns the bytes of type definitions at the start of b, and whether exactly one message
+// follows.
 func splitGob(b []byte) (types int, isPlain bool) {
 	for {
 		size, rest := gobNumber(b[types:])

@@ -6,12 +6,14 @@ import (
 	"unsafe"
 )
 
-// stopped is the exit code of an incarnation (a node from one start to its crash) that raftsim has ended.
+// stopped is the exit code of an incarnation (a node from one start to its crash) that raftsim has
+// ended.
 const stopped = 251
 
-// forkIncarnations forks a child for each incarnation, and returns only in the children. That saves starting
-// the runtime again. The parent has one thread and allocates nothing between forks, so all children begin
-// alike. If a child exits with stopped, the parent tells raftsim so on p; otherwise it exits with that code.
+// forkIncarnations forks a child for each incarnation, and returns only in the children. That saves
+// starting the runtime again. The parent has one thread and allocates nothing between forks, so all
+// children begin alike. If a child exits with stopped, the parent tells raftsim so on p; otherwise
+// it exits with that code.
 func forkIncarnations(p *pipe) {
 	json.Unmarshal([]byte("{}"), new(input)) // encoding/json studies each type once
 	json.Marshal(new(output))

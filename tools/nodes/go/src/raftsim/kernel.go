@@ -14,17 +14,19 @@ import (
 
 type errno = syscall.Errno
 
-// kernel handles the Go program's system calls in place of Linux. It passes those on files and sockets to the
-// OS that raftsim simulates (machine), answers a few itself, and refuses the rest.
+// kernel handles the Go program's system calls in place of Linux. It passes those on files and
+// sockets to the OS that raftsim simulates (machine), answers a few itself, and refuses the rest.
 type kernel struct {
 	machine
 	random      *rand.Rand    // the source of getrandom's bytes
 	descriptors []*descriptor // indexed by raftsim's descriptor; nil: free
 	folder      string        // the working directory
-	hasActed    bool          // whether the program has dialed, sent or stored since raftsim's last input
+	// whether the program has dialed, sent or stored since raftsim's last input
+	hasActed bool
 }
 
-// The numbers of fstatat, getrandom, copy_file_range and syncfs, which have no portable names in syscall.
+// The numbers of fstatat, getrandom, copy_file_range and syncfs, which have no portable names in
+// syscall.
 var sysStat, sysRandom, sysCopyRange, sysSyncFS = func() (_, _, _, _ uintptr) {
 	if runtime.GOARCH == "arm64" {
 		return 79, 278, 285, 267
@@ -44,8 +46,8 @@ func (k *kernel) boot(n *Node) {
 	setKernel(k.call, resolve)
 }
 
-// pointerAt converts an argument of a system call back to a pointer. A negative one is an offset from the top
-// of the goroutine's stack, which can move: see ../syscall/raftsim.go.
+// pointerAt converts an argument of a system call back to a pointer. A negative one is an offset
+// from the top of the goroutine's stack, which can move: see ../syscall/raftsim.go.
 func pointerAt[T any](address uintptr) *T {
 	if int(address) < 0 {
 		address += stackTop()
@@ -53,10 +55,12 @@ func pointerAt[T any](address uintptr) *T {
 	return *(**T)(unsafe.Pointer(&address))
 }
 
-// memory returns the buffer that a system call's arguments give by its address and its size in bytes.
+// memory returns the buffer that a system call's arguments give by its address and its size in
+// bytes.
 func memory(address, size uintptr) []byte { return unsafe.Slice(pointerAt[byte](address), size) }
 
-// libraryCall returns the name of the library function, such as os.Chown, that led to this system call.
+// libraryCall returns the name of the library function, such as os.Chown, that led to this system
+// call.
 func libraryCall() (name string) {
 	calls := make([]uintptr, 32)
 	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
@@ -77,7 +81,8 @@ func refuse(what, instead string) (uintptr, errno) {
 	return 0, syscall.ENOSYS
 }
 
-// refuseCall ends the run because a call is not simulated. meaning names the argument whose value is number.
+// refuseCall ends the run because a call is not simulated. meaning names the argument whose value
+// is number.
 func refuseCall(meaning string, number uintptr) (uintptr, errno) {
 	return refuse(fmt.Sprintf("%s (%s %d)", libraryCall(), meaning, number), "Leave it out under the build tag raftsim")
 }
@@ -132,7 +137,8 @@ func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	return k.callProcess(trap, a)
 }
 
-// callProcess answers calls about the process, which is the only one, belongs to root, and uses no CPU time.
+// callProcess answers calls about the process, which is the only one, belongs to root, and uses no
+// CPU time.
 func (k *kernel) callProcess(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	const openFiles = 1 << 20
 	switch pid := uintptr(2 + theNode.Seed%4000000); {

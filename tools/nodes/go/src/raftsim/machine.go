@@ -13,16 +13,19 @@ const (
 	writable = syscall.EPOLLOUT | syscall.EPOLLERR | syscall.EPOLLHUP
 )
 
-// machine is the client of the OS that raftsim simulates for this node, with its files and sockets. Each call
-// is a line of JSON on the pipe to raftsim. Descriptors are raftsim's here, and so count from 0.
+// machine is the client of the OS that raftsim simulates for this node, with its files and sockets.
+// Each call is a line of JSON on the pipe to raftsim. Descriptors are raftsim's here, and so count
+// from 0.
 type machine struct {
 	line  []byte     // the buffer for a call
 	reply lineReader // the unread part of the last call's reply; valid until another goroutine runs
 
-	events  []int            // the poll(2) events of each descriptor
-	changed []int            // the descriptors with new events, whose goroutines have not been woken yet
-	waiting []chan struct{}  // a channel for each goroutine in await
-	tickets map[int]chan int // the channel for the result of each pending disk call, by the call's number
+	events []int // the poll(2) events of each descriptor
+	// the descriptors with new events, whose goroutines have not been woken yet
+	changed []int
+	waiting []chan struct{} // a channel for each goroutine in await
+	// the channel for the result of each pending disk call, by the call's number
+	tickets map[int]chan int
 
 	stub *stubMachine // the stand-in OS of a program that runs without the simulator; otherwise nil
 }
@@ -60,7 +63,8 @@ func (v *lineReader) data() []byte {
 	return digits[:size]
 }
 
-// ask makes the call `name` with int, uintptr or []byte arguments. Others run while it waits for the disk.
+// ask makes the call `name` with int, uintptr or []byte arguments. Others run while it waits for
+// the disk.
 func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
 	if m.stub != nil {
 		m.reply = m.stub.respond(name, arguments)
@@ -133,7 +137,8 @@ func (m *machine) finish(done []int) {
 	}
 }
 
-// await blocks until any descriptor has changed. Packages net and os wait in the runtime's poller instead.
+// await blocks until any descriptor has changed. Packages net and os wait in the runtime's poller
+// instead.
 func (m *machine) await() {
 	changed := make(chan struct{})
 	m.waiting = append(m.waiting, changed)

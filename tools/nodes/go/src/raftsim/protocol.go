@@ -31,22 +31,25 @@ type input struct {
 	Day   int64  `json:"day_us"` // the time of day minus Now; 0: unchanged
 	ID    uint64 // identifies a client's request
 
-	ready    lineReader // pairs of a descriptor and its poll(2) events; valid until the next system call
-	done     []int      // pairs of a finished disk call's number and its result
-	from     int        // the node that sent packet
-	packet   *packet    // the message that arrives
-	Command  string     // the command to propose
-	Key      string     // the key of a client's read or write
-	Value    string     // the value to write or append
-	Sync     uint64     // the number of the last sync that is durable
-	Lease    bool       // whether a read may rely on a lease
-	Members  Members    // the wanted members; in "start", the initial ones
-	To       int        // the node that is to take over the leadership; 0: any
-	Index    uint64     // the last index of the snapshot to take
-	KeepFrom uint64     `json:"keep_from"` // the first log index to keep after that snapshot
+	// pairs of a descriptor and its poll(2) events; valid until the next system call
+	ready    lineReader
+	done     []int   // pairs of a finished disk call's number and its result
+	from     int     // the node that sent packet
+	packet   *packet // the message that arrives
+	Command  string  // the command to propose
+	Key      string  // the key of a client's read or write
+	Value    string  // the value to write or append
+	Sync     uint64  // the number of the last sync that is durable
+	Lease    bool    // whether a read may rely on a lease
+	Members  Members // the wanted members; in "start", the initial ones
+	To       int     // the node that is to take over the leadership; 0: any
+	Index    uint64  // the last index of the snapshot to take
+	KeepFrom uint64  `json:"keep_from"` // the first log index to keep after that snapshot
 
 	// The keys of "start".
-	Node, Nodes, Life, Vote int                 // Nodes: how many; Life: this node's starts; Vote: as stored
+
+	// Nodes: how many; Life: this node's starts; Vote: as stored
+	Node, Nodes, Life, Vote int
 	Seed, Term              uint64              // Term is the stored term
 	Log                     []Entry             // the stored entries
 	Data                    map[string][][]byte // for each stored key, the parts of its value
@@ -56,39 +59,47 @@ type input struct {
 	MaxEntries              int                 `json:"max_entries_per_message"`
 	PreVote                 bool                `json:"pre_vote"`
 	CheckQuorum             bool                `json:"check_quorum"`
-	SnapshotEvery           uint64              `json:"snapshot_every"`    // entries between snapshots; 0: never
-	SnapshotKeep            uint64              `json:"snapshot_keep"`     // entries to keep behind a snapshot
-	PreemptsUntil           int64               `json:"preempts_until_us"` // when preemptions end; 0: none
-	OneStream               bool                `json:"one_stream"`        // the scheduler uses one random generator
-	MachineVersion          int                 `json:"machine_version"`   // the version to imitate; 0: the current one
+	// entries between snapshots; 0: never
+	SnapshotEvery uint64 `json:"snapshot_every"`
+	SnapshotKeep  uint64 `json:"snapshot_keep"`     // entries to keep behind a snapshot
+	PreemptsUntil int64  `json:"preempts_until_us"` // when preemptions end; 0: none
+	// the scheduler uses one random generator
+	OneStream bool `json:"one_stream"`
+	// the version to imitate; 0: the current one
+	MachineVersion int `json:"machine_version"`
 }
 
 // output is the node's answer to raftsim at the end of a step. Times are in microseconds.
 type output struct {
-	Role     string      `json:"role,omitempty"`
-	Leads    *bool       `json:"leads,omitempty"` // whether it is the leader, if Role is empty
-	Term     uint64      `json:"term"`
-	Vote     *int        `json:"vote,omitempty"`
-	Snapshot *Position   `json:"snapshot,omitempty"` // the end of a new snapshot
-	Truncate uint64      `json:"truncate,omitempty"` // the first log index to remove; 0: none
-	Append   []Entry     `json:"append,omitempty"`   // new log entries, added after Truncate
-	Commit   *uint64     `json:"commit,omitempty"`
-	Apply    []applied   `json:"apply,omitempty"`           // what the state machine got in this step
-	Applied  uint64      `json:"applied,omitempty"`         // the last applied index
-	Accepted bool        `json:"accepted,omitempty"`        // the command, change or transfer was accepted
-	Rejected interface{} `json:"rejected,omitempty"`        // if not: the leader to ask (0: unknown), or "later"
-	Ready    []uint64    `json:"ready,omitempty"`           // the IDs of the reads that may now be served
-	Refused  []refusal   `json:"refused,omitempty"`         // the reads that the Raft has refused
-	Results  []result    `json:"results,omitempty"`         // the outcomes of clients' key-value requests
-	Store    [][]Change  `json:"store,omitempty"`           // disk writes, in atomic groups
-	Sync     uint64      `json:"sync,omitempty"`            // the number of a sync to begin; 0: none
-	Deadline int64       `json:"deadline_us,omitempty"`     // the instant of the next timer; 0: none
-	Longest  int64       `json:"longest_wait_us,omitempty"` // the longest sleep or timeout so far; 0: unchanged
-	Threads  int         `json:"threads,omitempty"`         // the number of goroutines; 0: about as before
+	Role     string    `json:"role,omitempty"`
+	Leads    *bool     `json:"leads,omitempty"` // whether it is the leader, if Role is empty
+	Term     uint64    `json:"term"`
+	Vote     *int      `json:"vote,omitempty"`
+	Snapshot *Position `json:"snapshot,omitempty"` // the end of a new snapshot
+	Truncate uint64    `json:"truncate,omitempty"` // the first log index to remove; 0: none
+	Append   []Entry   `json:"append,omitempty"`   // new log entries, added after Truncate
+	Commit   *uint64   `json:"commit,omitempty"`
+	Apply    []applied `json:"apply,omitempty"`    // what the state machine got in this step
+	Applied  uint64    `json:"applied,omitempty"`  // the last applied index
+	Accepted bool      `json:"accepted,omitempty"` // the command, change or transfer was accepted
+	// if not: the leader to ask (0: unknown), or "later"
+	Rejected interface{} `json:"rejected,omitempty"`
+	Ready    []uint64    `json:"ready,omitempty"`   // the IDs of the reads that may now be served
+	Refused  []refusal   `json:"refused,omitempty"` // the reads that the Raft has refused
+	// the outcomes of clients' key-value requests
+	Results  []result   `json:"results,omitempty"`
+	Store    [][]Change `json:"store,omitempty"`       // disk writes, in atomic groups
+	Sync     uint64     `json:"sync,omitempty"`        // the number of a sync to begin; 0: none
+	Deadline int64      `json:"deadline_us,omitempty"` // the instant of the next timer; 0: none
+	// the longest sleep or timeout so far; 0: unchanged
+	Longest int64 `json:"longest_wait_us,omitempty"`
+	Threads int   `json:"threads,omitempty"` // the number of goroutines; 0: about as before
 
-	Unfinished bool   `json:"unfinished,omitempty"` // whether a goroutine may be in the middle of changing the Raft's state
-	SentTo     []int  `json:"sent_to,omitempty"`    // the receivers of messages that raftsim cannot parse
-	Preempted  string `json:"held,omitempty"`       // where a goroutine was preempted, or ""
+	// whether a goroutine may be in the middle of changing the Raft's state
+	Unfinished bool `json:"unfinished,omitempty"`
+	// the receivers of messages that raftsim cannot parse
+	SentTo    []int  `json:"sent_to,omitempty"`
+	Preempted string `json:"held,omitempty"` // where a goroutine was preempted, or ""
 
 	send []*packet // the messages to send
 }
@@ -99,7 +110,8 @@ func (a *output) noteSentTo(node int) {
 	}
 }
 
-// applied is a command that was applied at Index, or a restored snapshot that ends at the index Restore.
+// applied is a command that was applied at Index, or a restored snapshot that ends at the index
+// Restore.
 type applied struct {
 	Index   uint64  `json:"index,omitempty"`
 	Command string  `json:"command,omitempty"`
@@ -143,7 +155,8 @@ func max[T ~int | ~int64 | ~uint64](a, b T) T {
 	return b
 }
 
-// substituted describes each library that the build took in place of a module that was not downloaded.
+// substituted describes each library that the build took in place of a module that was not
+// downloaded.
 var substituted []string
 
 // declaration returns the line that tells raftsim, before any run, what this Raft supports.
@@ -197,7 +210,8 @@ func (o *Options) declaration() map[string]interface{} {
 	return map[string]interface{}{"declare": declared}
 }
 
-// pipe is the connection to raftsim. Its allocations do not depend on the pieces in which lines arrive.
+// pipe is the connection to raftsim. Its allocations do not depend on the pieces in which lines
+// arrive.
 type pipe struct {
 	out  uintptr      // the real descriptor that leads to raftsim
 	line []byte       // the buffer for the line being read
@@ -208,7 +222,8 @@ type pipe struct {
 	shadow shadow // the forked process that repeats a step to trace it
 }
 
-// open moves the pipe from descriptor 1 to p.out, and sends what the program prints to standard error.
+// open moves the pipe from descriptor 1 to p.out, and sends what the program prints to standard
+// error.
 func (p *pipe) open() {
 	p.out, _, _ = realCall(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
 	realCall(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
@@ -218,7 +233,8 @@ func (p *pipe) open() {
 // exit ends the process. os.Exit would count as a crash of the Raft.
 func exit(code uintptr) { realCall(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
 
-// transfer makes one read or write (system call trap), and returns its size. It exits if the pipe is closed.
+// transfer makes one read or write (system call trap), and returns its size. It exits if the pipe
+// is closed.
 func transfer(trap, fd uintptr, b []byte) int {
 	for {
 		n, _, err := realCall(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)

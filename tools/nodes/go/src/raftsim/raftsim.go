@@ -21,8 +21,8 @@ type Options struct {
 	// Raft. If they can be configured, take them from Node instead.
 	ElectionTimeout [2]time.Duration
 
-	// Features are what the Raft supports, such as "pre_vote" or "snapshots"; some need a function in Raft.
-	// Assumes is what it relies on, such as "fifo" for ordered messages.
+	// Features are what the Raft supports, such as "pre_vote" or "snapshots"; some need a function
+	// in Raft. Assumes is what it relies on, such as "fifo" for ordered messages.
 	Features, Assumes []string
 
 	Hides        []string // what State cannot tell: "role", "vote", "commit"
@@ -57,8 +57,9 @@ type Options struct {
 
 	More map[string]interface{} // further JSON keys for the line that describes the Raft to raftsim
 
-	// ReadsSince is only for raftsim's own adapters: the first MachineVersion with the feature "reads". It is not
-	// in More, because making a map takes a random number, which would change the runs of earlier versions.
+	// ReadsSince is only for raftsim's own adapters: the first MachineVersion with the feature
+	// "reads". It is not in More, because making a map takes a random number, which would change
+	// the runs of earlier versions.
 	ReadsSince int
 }
 
@@ -90,10 +91,12 @@ type Raft struct {
 	// a Call, or nil for none.
 	Serve func(from int, m *Message) *Message
 
-	Snapshot func(index, keepFrom uint64) // asks for a snapshot at index that keeps the log from keepFrom on
-	Read     func(lease bool) bool        // returns when the state machine may be read; lease: by a lease
-	Change   func(wanted Members) bool    // makes one change of membership towards these members
-	Transfer func(to int) bool            // transfers the leadership; 0: to any node
+	// asks for a snapshot at index that keeps the log from keepFrom on
+	Snapshot func(index, keepFrom uint64)
+	// returns when the state machine may be read; lease: by a lease
+	Read     func(lease bool) bool
+	Change   func(wanted Members) bool // makes one change of membership towards these members
+	Transfer func(to int) bool         // transfers the leadership; 0: to any node
 }
 
 // State is what a Raft has in memory. Nodes and entries count from 1.
@@ -165,9 +168,11 @@ type Node struct {
 	ElectionMin, ElectionMax, Heartbeat time.Duration
 	MaxEntries                          int // the most log entries in one message
 	PreVote, CheckQuorum                bool
-	SnapshotEvery, SnapshotKeep         uint64 // entries between snapshots (0: none), and kept behind one
+	// entries between snapshots (0: none), and kept behind one
+	SnapshotEvery, SnapshotKeep uint64
 
-	MachineVersion int // in a saved failure or a shrunk scenario, the version of the simulated machine; otherwise 0
+	// in a saved failure or a shrunk scenario, the version of the simulated machine; otherwise 0
+	MachineVersion int
 
 	// With Options.TakesInitial, in the first incarnation: what to store before the Raft starts.
 	Initial struct {
@@ -199,7 +204,8 @@ func Run(options Options, start func(n *Node) Raft) {
 	}
 }
 
-// Applied reports that the state machine got the command at this index. Other entries may be left out.
+// Applied reports that the state machine got the command at this index. Other entries may be left
+// out.
 func (n *Node) Applied(index uint64, command string) {
 	tracing.Applies(index)
 	n.step.output.Apply = append(n.step.output.Apply, applied{Index: index, Command: clientCommand(command)})
@@ -223,7 +229,8 @@ func Try(f func()) bool {
 		f()
 		returned = true
 	}()
-	if theNode.clock.runUntilIdle(); !returned && theNode.scheduler.delayed != nil { // f may wait for that goroutine
+	// f may wait for that goroutine
+	if theNode.clock.runUntilIdle(); !returned && theNode.scheduler.delayed != nil {
 		theNode.scheduler.endDelay()
 	}
 	return returned
@@ -234,6 +241,7 @@ func Fail(format string, values ...interface{}) {
 	theNode.step.end("error", fmt.Sprintf(format, values...))
 }
 
-// Print writes to the real standard output. It is for a program that was started with -raftsim-alone, which
-// runs without the simulator, on the simulated clock, and with files that stay empty.
+// Print writes to the real standard output. It is for a program that was started with
+// -raftsim-alone, which runs without the simulator, on the simulated clock, and with files that
+// stay empty.
 func Print(text string) { theNode.step.pipe.write([]byte(text)) }

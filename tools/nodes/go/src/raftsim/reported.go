@@ -2,11 +2,13 @@ package raftsim
 
 import "reflect"
 
-// comparedEntries bounds the cost of finding changes in the log. Each update compares this many entries at the
-// end, going back while they differ, and as many earlier ones in rotation, which only a wrong Raft changes.
+// comparedEntries bounds the cost of finding changes in the log. Each update compares this many
+// entries at the end, going back while they differ, and as many earlier ones in rotation, which
+// only a wrong Raft changes.
 const comparedEntries = 12
 
-// reported is the Raft's state and log as last reported to the simulator, which gets only the log's changes.
+// reported is the Raft's state and log as last reported to the simulator, which gets only the log's
+// changes.
 type reported struct {
 	state  State
 	log    []Entry // the entries after state.Snapshot
@@ -18,7 +20,8 @@ func (e *Entry) equals(other *Entry) bool {
 		(e.Members == other.Members || reflect.DeepEqual(e.Members, other.Members))
 }
 
-// update writes the new state, without the parts named in hides, and the log's changes to the output a.
+// update writes the new state, without the parts named in hides, and the log's changes to the
+// output a.
 func (s *reported) update(now State, hides []string, a *output) {
 	before := s.state
 	s.state = now

@@ -26,21 +26,26 @@ const (
 type scheduler struct {
 	draws                  draws // the random generators
 	usesYields, usesDelays bool  // whether yields, and delays, are on until the node restarts
-	mayDelay               bool  // whether yields and delays are allowed now; not in the start or a state read
+	// whether yields and delays are allowed now; not in the start or a state read
+	mayDelay bool
 
-	// No lock was taken since a message came. Delaying that first lock would only delay the message.
+	// No lock was taken since a message came. Delaying that first lock would only delay the
+	// message.
 	isFirstLock bool
 
-	delayed     *alarm      // the timer that wakes the one delayed goroutine; nil if none is delayed
-	odds        int         // an input ends that delay with a chance of 1/odds
-	nextDelayAt int64       // no delay at a lock begins before this instant, in ns of the node's clock
+	delayed *alarm // the timer that wakes the one delayed goroutine; nil if none is delayed
+	odds    int    // an input ends that delay with a chance of 1/odds
+	// no delay at a lock begins before this instant, in ns of the node's clock
+	nextDelayAt int64
 	preemptions preemptions // the state of delays before other statements than locks
 
-	count      int                      // the scheduling points in this step
-	step       int                      // the number of the current period in which visits are counted, usually a step
-	hasPolling bool                     // whether any call site was found to be in a busy loop
-	polling    []*alarm                 // the timers that wake the goroutines that were stopped for polling
-	callSites  map[[3]uintptr]*callSite // the call sites seen so far, by their three innermost return addresses
+	count int // the scheduling points in this step
+	// the number of the current period in which visits are counted, usually a step
+	step       int
+	hasPolling bool     // whether any call site was found to be in a busy loop
+	polling    []*alarm // the timers that wake the goroutines that were stopped for polling
+	// the call sites seen so far, by their three innermost return addresses
+	callSites map[[3]uintptr]*callSite
 }
 
 // A callSite is where the program locks, selects or yields.
@@ -76,8 +81,8 @@ func (s *scheduler) currentCallSite() *callSite {
 	return p
 }
 
-// schedulingPoint may yield or delay. The runtime calls it before a lock (atLock), select or Gosched. held is
-// the number of mutexes that are locked or waited for in the process.
+// schedulingPoint may yield or delay. The runtime calls it before a lock (atLock), select or
+// Gosched. held is the number of mutexes that are locked or waited for in the process.
 func schedulingPoint(atLock bool, held int) {
 	s := &theNode.scheduler
 	if s.count++; s.hasPolling || s.count > maxSchedulingPoints {
@@ -101,16 +106,18 @@ func schedulingPoint(atLock bool, held int) {
 	}
 }
 
-// Loop counts a loop's iterations, to detect polling. The build adds one to each loop without a post clause.
+// Loop counts a loop's iterations, to detect polling. The build adds one to each loop without a
+// post clause.
 type Loop struct{ callSite }
 
-// Turn begins an iteration. A loop that seems to poll still gets many in a step, because it may only be long.
+// Turn begins an iteration. A loop that seems to poll still gets many in a step, because it may
+// only be long.
 func (l *Loop) Turn() {
 	theNode.scheduler.throttlePolling(&l.callSite, maxLoopIterations, maxLoopIterations/100)
 }
 
-// throttlePolling marks a call site as polling once a step visits it more than `often` times. From then on,
-// visits beyond `allowed` block until the next step, which could otherwise never come.
+// throttlePolling marks a call site as polling once a step visits it more than `often` times. From
+// then on, visits beyond `allowed` block until the next step, which could otherwise never come.
 func (s *scheduler) throttlePolling(p *callSite, often, allowed int) {
 	if p.step != s.step {
 		p.step, p.stepVisits = s.step, 0
@@ -143,12 +150,14 @@ func (s *scheduler) maybeDelay(p *callSite) {
 	}
 }
 
-// delay blocks the goroutine for at most `longest`, and returns the nanoseconds that have passed. Each input
-// ends it with a chance of 1/odds. usesChannel tells the trace that the next statement uses a channel.
+// delay blocks the goroutine for at most `longest`, and returns the nanoseconds that have passed.
+// Each input ends it with a chance of 1/odds. usesChannel tells the trace that the next statement
+// uses a channel.
 func (s *scheduler) delay(longest time.Duration, odds int, usesChannel bool) int64 {
 	since := theNode.clock.now
 	s.delayed, s.odds = theNode.clock.alarm(longest), odds
-	if sites.BeforeStatement != nil { // without host.preempts, the hash of a run must not depend on this
+	// without host.preempts, the hash of a run must not depend on this
+	if sites.BeforeStatement != nil {
 		theNode.step.output.Preempted = tracing.Preempted(usesChannel)
 	}
 	<-s.delayed.rung
@@ -170,8 +179,9 @@ func (s *scheduler) resetPolling() {
 	s.step++
 }
 
-// noteArrival may end the current delay because an input arrives at the instant now (ns). The goroutine then
-// resumes in a step of its own, so that raftsim does not take its work for the reaction to that input.
+// noteArrival may end the current delay because an input arrives at the instant now (ns). The
+// goroutine then resumes in a step of its own, so that raftsim does not take its work for the
+// reaction to that input.
 func (s *scheduler) noteArrival(now int64) {
 	if a := s.delayed; a != nil && (a.at <= now || s.draws.arrival.Intn(s.odds) == 0) {
 		a.at = now + 1

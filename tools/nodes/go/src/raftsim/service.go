@@ -1,4 +1,5 @@
-// Passes requests of raftsim's clients to the server's key-value service: Raft.Put, Get, Append and Delete.
+// Passes requests of raftsim's clients to the server's key-value service: Raft.Put, Get, Append and
+// Delete.
 
 package raftsim
 
@@ -9,24 +10,31 @@ import (
 	"raftsim/tracing"
 )
 
-// ErrRefused is for Put, Append and Delete, if the write can never take effect. raftsim checks that.
+// ErrRefused is for Put, Append and Delete, if the write can never take effect. raftsim checks
+// that.
 var ErrRefused = errors.New("refused")
 
-// keyOfReads is the key that the default Propose writes. If a Raft has Put but no Propose, raftsim's clients
-// read by sending a command through the log, and that command is stored under this key.
+// keyOfReads is the key that the default Propose writes. If a Raft has Put but no Propose,
+// raftsim's clients read by sending a command through the log, and that command is stored under
+// this key.
 const keyOfReads = "reads"
 
 // A result is the outcome of one client request, as it is reported to raftsim.
 type result struct {
-	ID       uint64   `json:"id"`                 // the request's ID
-	Outcome  string   `json:"outcome"`            // "ok", "refused" or "unknown"
-	Values   []string `json:"values,omitempty"`   // Get's value, or "" in its place if it is malformed; nil if the key has none
-	Leader   int      `json:"leader,omitempty"`   // after a refusal, the node to ask instead; 0: unknown
-	Reason   string   `json:"reason,omitempty"`   // what the function returned, in words, for traces and errors
-	Mismatch string   `json:"mismatch,omitempty"` // advice that raftsim prints to the user if Get's value is malformed
+	ID      uint64 `json:"id"`      // the request's ID
+	Outcome string `json:"outcome"` // "ok", "refused" or "unknown"
+	// Get's value, or "" in its place if it is malformed; nil if the key has none
+	Values []string `json:"values,omitempty"`
+	// after a refusal, the node to ask instead; 0: unknown
+	Leader int `json:"leader,omitempty"`
+	// what the function returned, in words, for traces and errors
+	Reason string `json:"reason,omitempty"`
+	// advice that raftsim prints to the user if Get's value is malformed
+	Mismatch string `json:"mismatch,omitempty"`
 }
 
-// splitFeatures divides Options.Features into Raft's features and the service's calls, in protocol names.
+// splitFeatures divides Options.Features into Raft's features and the service's calls, in protocol
+// names.
 func splitFeatures(names []string) (features, service []string) {
 	for _, name := range names {
 		if call := map[string]string{"put": "write", "get": "read", "append": "append", "delete": "delete"}[name]; call != "" {
@@ -38,8 +46,8 @@ func splitFeatures(names []string) (features, service []string) {
 	return features, service
 }
 
-// checkService fails unless the Raft has exactly the service functions that Options.Features names. It also
-// makes a Propose from Put if there is none.
+// checkService fails unless the Raft has exactly the service functions that Options.Features names.
+// It also makes a Propose from Put if there is none.
 func (n *Node) checkService() {
 	r, features := &n.raft, n.options.Features
 	if (r.Put != nil) != contains(features, "put") || (r.Get != nil) != contains(features, "get") {
@@ -55,7 +63,8 @@ func (n *Node) checkService() {
 	}
 }
 
-// put runs a client's write, append or delete, and records the result. It blocks until the server answers.
+// put runs a client's write, append or delete, and records the result. It blocks until the server
+// answers.
 func (n *Node) put(in *input) {
 	switch in.Input {
 	case "append":
@@ -72,7 +81,8 @@ func (n *Node) get(in *input) {
 	n.addResult(in, "Get", value, err)
 }
 
-// addResult adds to the output for raftsim the value and err that the Raft's function `name` returned for in.
+// addResult adds to the output for raftsim the value and err that the Raft's function `name`
+// returned for in.
 func (n *Node) addResult(in *input, name, value string, err error) {
 	r := result{ID: in.ID, Outcome: "ok"}
 	if value != "" {

@@ -12,8 +12,8 @@ import (
 //
 // The process itself must not trace. The garbage of that would move its next collection, and
 // with it the order of goroutines, and a State may have effects or fail between two statements.
-// So it runs the step as ever, allocates nothing more, and passes each line from and to raftsim on to
-// the shadow. The shadow's trace counts only if it would have written the same lines.
+// So it runs the step as ever, allocates nothing more, and passes each line from and to raftsim on
+// to the shadow. The shadow's trace counts only if it would have written the same lines.
 type shadow struct {
 	exists, isSelf bool    // whether this process has a shadow, and whether it is one
 	process, fd    uintptr // the shadow's process ID, and the socket between the two
@@ -25,8 +25,8 @@ type shadow struct {
 // tracingKey in an input asks for a trace of that step.
 var tracingKey = []byte(`,"watch":true`)
 
-// begin returns the input without tracingKey. If it had the key, begin forks the shadow, and returns in both.
-// The shadow closes outputFD, the pipe to raftsim.
+// begin returns the input without tracingKey. If it had the key, begin forks the shadow, and
+// returns in both. The shadow closes outputFD, the pipe to raftsim.
 func (s *shadow) begin(line []byte, outputFD uintptr) []byte {
 	at := bytes.Index(line, tracingKey)
 	if at < 0 {
@@ -60,7 +60,8 @@ func closeReal(fds ...uintptr) {
 	}
 }
 
-// move sends or receives b, by the system call trap, and returns false if the other process has ended.
+// move sends or receives b, by the system call trap, and returns false if the other process has
+// ended.
 func (s *shadow) move(trap uintptr, b []byte) bool {
 	for len(b) > 0 {
 		n, _, err := realCall(trap, s.fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), syscall.MSG_NOSIGNAL, 0, 0)
@@ -111,7 +112,8 @@ func (s *shadow) report(output []byte) {
 	exit(0)
 }
 
-// complete writes the real process's output to p, with the shadow's trace if one comes, and reaps the shadow.
+// complete writes the real process's output to p, with the shadow's trace if one comes, and reaps
+// the shadow.
 func (s *shadow) complete(output []byte, p *pipe) {
 	s.pass(output)
 	realCall(syscall.SYS_SHUTDOWN, s.fd, syscall.SHUT_WR, 0, 0, 0, 0)

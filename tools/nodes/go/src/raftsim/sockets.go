@@ -1,4 +1,5 @@
-// Translates the program's system calls on TCP and UDP sockets to calls of raftsim's simulated network.
+// Translates the program's system calls on TCP and UDP sockets to calls of raftsim's simulated
+// network.
 
 package raftsim
 
@@ -19,7 +20,8 @@ const (
 // Address is where a node listens, by the default of Options.NodeOfPort.
 func (n *Node) Address(id int) string { return fmt.Sprint("127.0.0.1:", firstPort+id) }
 
-// An endpoint is an address as raftsim has it. The node is derived from the port, or by Options.NodeOfHost.
+// An endpoint is an address as raftsim has it. The node is derived from the port, or by
+// Options.NodeOfHost.
 type endpoint struct{ node, port int }
 
 func isNode(node int) bool { return node >= 1 && node <= theNode.Nodes }
@@ -110,7 +112,8 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 		} else if port := pointerAt[address](a[1]).port(); port != 0 {
 			return k.ask("bind", fd, port)
 		}
-		if d.wantsPort = true; d.kind == datagrams { // a stream that dials must not take the port of Node.Address
+		// a stream that dials must not take the port of Node.Address
+		if d.wantsPort = true; d.kind == datagrams {
 			k.choosePort(fd, d)
 		}
 	case syscall.SYS_LISTEN:
@@ -161,7 +164,8 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 	return 0, 0
 }
 
-// checkFlags returns the MSG_ flags of a send or a receive, and ends the run if one is not simulated.
+// checkFlags returns the MSG_ flags of a send or a receive, and ends the run if one is not
+// simulated.
 func checkFlags(flags uintptr) uintptr {
 	if flags&(syscall.MSG_OOB|syscall.MSG_WAITALL|syscall.MSG_TRUNC|syscall.MSG_ERRQUEUE) != 0 {
 		refuseCall("flags", flags)

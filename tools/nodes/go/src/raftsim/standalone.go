@@ -7,11 +7,13 @@ import (
 	"syscall"
 )
 
-// isStandalone reports whether the program runs without the simulator, as when the build inspects a Raft.
+// isStandalone reports whether the program runs without the simulator, as when the build inspects a
+// Raft.
 func isStandalone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
 
-// stubMachine answers system calls in such a process in place of raftsim's simulated OS, so that a Raft can
-// open its debug log. It knows which paths were created. All files stay empty, and all sockets silent.
+// stubMachine answers system calls in such a process in place of raftsim's simulated OS, so that a
+// Raft can open its debug log. It knows which paths were created. All files stay empty, and all
+// sockets silent.
 type stubMachine struct {
 	modes       map[string]int // the file type (S_IFMT bits) of each path that exists
 	descriptors int            // the last descriptor that was given out
@@ -22,7 +24,8 @@ func newStubMachine() *stubMachine {
 	return &stubMachine{modes: map[string]int{"/": folder, "/tmp": folder, firstFolder: folder, os.DevNull: syscall.S_IFCHR}}
 }
 
-// respond returns raftsim's form of a reply to the named call: [result or -errno, events, further values].
+// respond returns raftsim's form of a reply to the named call: [result or -errno, events, further
+// values].
 func (s *stubMachine) respond(call string, arguments []interface{}) lineReader {
 	result, mode := 0, syscall.S_IFREG
 	switch call {

@@ -1,5 +1,5 @@
-// The node's main loop. A step reads one input from the simulator, runs the Raft until all its goroutines are
-// blocked, and sends one output with the Raft's state and messages.
+// The node's main loop. A step reads one input from the simulator, runs the Raft until all its
+// goroutines are blocked, and sends one output with the Raft's state and messages.
 
 package raftsim
 
@@ -36,15 +36,17 @@ type step struct {
 
 	threads int // the last number of goroutines that was reported
 
-	starting, observing bool // whether the function given to Run is running, and whether the Raft's State is
+	// whether the function given to Run is running, and whether the Raft's State is
+	starting, observing bool
 
-	// Whether a state, a log entry and a message have gone out since the start. If so, the adapter works, and
-	// a later impossible value is blamed on the Raft.
+	// Whether a state, a log entry and a message have gone out since the start. If so, the adapter
+	// works, and a later impossible value is blamed on the Raft.
 	hasReportedState, hasReportedEntry, hasSent bool
 	readsEntries                                bool // whether State.Entry may be running
 }
 
-// init runs before the program's packages are initialized, which may read the clock or draw random numbers.
+// init runs before the program's packages are initialized, which may read the clock or draw random
+// numbers.
 func init() {
 	n := &theNode
 	n.step.pipe.open()
@@ -97,7 +99,8 @@ func (n *Node) configure(in *input) {
 	}
 }
 
-// detectBlocking runs when all goroutines are blocked. In the start it calls skipTime; later it fails.
+// detectBlocking runs when all goroutines are blocked. In the start it calls skipTime; later it
+// fails.
 func (n *Node) detectBlocking(limit int64) {
 	complaint := "the program is blocked, and has not called raftsim.Run"
 	if limit == never {
@@ -111,8 +114,8 @@ func (n *Node) detectBlocking(limit int64) {
 	}
 }
 
-// skipTime unblocks a start: its dials return, or else only the node's clock moves to the next timer. If that
-// is not before the instant limit (in ns), it fails with the text complaint.
+// skipTime unblocks a start: its dials return, or else only the node's clock moves to the next
+// timer. If that is not before the instant limit (in ns), it fails with the text complaint.
 func (n *Node) skipTime(limit int64, complaint string) {
 	if n.kernel.promiseDials() {
 		return
@@ -216,8 +219,9 @@ func (n *Node) handle(in *input) {
 	}
 }
 
-// deliver hands an input to the Raft. For a command, change or transfer, it returns where to read whether the
-// Raft has accepted it, and otherwise nil. A request that is still under way counts as accepted.
+// deliver hands an input to the Raft. For a command, change or transfer, it returns where to read
+// whether the Raft has accepted it, and otherwise nil. A request that is still under way counts as
+// accepted.
 func (n *Node) deliver(in *input) *bool {
 	var request func() bool
 	switch in.Input {
@@ -287,7 +291,8 @@ func (n *Node) readState() {
 	s.observing, s.readsEntries = false, false
 }
 
-// readStateWhilePreempted ends the preemption if State fails, because the preemption may be the reason.
+// readStateWhilePreempted ends the preemption if State fails, because the preemption may be the
+// reason.
 func (n *Node) readStateWhilePreempted() {
 	s, before := &n.step, n.step.reported
 	before.log = append([]Entry(nil), before.log...)
@@ -301,7 +306,8 @@ func (n *Node) readStateWhilePreempted() {
 	}
 }
 
-// observe adds the Raft's state and next deadline to the output. isTimer: the step's input was a timer.
+// observe adds the Raft's state and next deadline to the output. isTimer: the step's input was a
+// timer.
 func (n *Node) observe(isTimer bool) {
 	s, before := &n.step, n.step.reported.state
 	if n.scheduler.preemptions.isActive {

@@ -34,7 +34,8 @@ func (p *packet) reportedTerm() uint64 {
 	return p.Term
 }
 
-// wire encodes fields to b, or with reads decodes them from b, so that one list of fields serves both.
+// wire encodes fields to b, or with reads decodes them from b, so that one list of fields serves
+// both.
 type wire struct {
 	b     []byte
 	reads bool
@@ -99,7 +100,8 @@ func (w *wire) packet(p *packet) {
 	w.bytes(&p.Body)
 }
 
-func appendNumber(line []byte, key string, value uint64) []byte { // key includes its JSON punctuation
+// key includes its JSON punctuation
+func appendNumber(line []byte, key string, value uint64) []byte {
 	return strconv.AppendUint(append(line, key...), value, 10)
 }
 

@@ -1,7 +1,7 @@
 //go:build faketime
 
-// The runtime's support for raftsim's tracing: which goroutine holds each mutex, which sent on a channel, and
-// "peeks", in which the Raft's state is read without side effects.
+// The runtime's support for raftsim's tracing: which goroutine holds each mutex, which sent on a
+// channel, and "peeks", in which the Raft's state is read without side effects.
 
 package runtime
 
@@ -38,7 +38,8 @@ func SimTaken(lock unsafe.Pointer) { // adds a mutex to the held locks
 	}
 }
 
-// SimReleased removes a mutex from the held locks: the running goroutine's entry, or else another's.
+// SimReleased removes a mutex from the held locks: the running goroutine's entry, or else
+// another's.
 func SimReleased(lock unsafe.Pointer) {
 	w, found := &simTracing, -1
 	for i := w.nLocks - 1; i >= 0; i-- {
@@ -55,14 +56,16 @@ func SimReleased(lock unsafe.Pointer) {
 	}
 }
 
-// simCommunicates precedes a channel operation, and panics in a peek if that may block or wake (mayAct).
+// simCommunicates precedes a channel operation, and panics in a peek if that may block or wake
+// (mayAct).
 func simCommunicates(mayAct bool) {
 	if mayAct && simTracing.peeks {
 		panic(plainError("a peek uses a channel"))
 	}
 }
 
-// simHandOff records the sender's stack if a value goes directly to a receiver on the selected channel.
+// simHandOff records the sender's stack if a value goes directly to a receiver on the selected
+// channel.
 func simHandOff(c *hchan, sender *g) {
 	if w := &simTracing; unsafe.Pointer(c) == w.channel {
 		w.sender = simCalls(sender, w.sender[:cap(w.sender)])
@@ -94,8 +97,10 @@ func simSetPeeking(peeks bool) { // begins or ends a peek
 	}
 }
 
+// buffer is room for a sender's stack
+//
 //go:linkname simSetChannel raftsim/tracing.setChannel
-func simSetChannel(channel unsafe.Pointer, buffer []uintptr) { // buffer is room for a sender's stack
+func simSetChannel(channel unsafe.Pointer, buffer []uintptr) {
 	simTracing.channel, simTracing.sender = channel, buffer[:0]
 }
 
@@ -129,7 +134,8 @@ func simHasMutex() bool { // whether the running goroutine may hold a mutex
 	return simTracing.nLocks == len(simTracing.locks)
 }
 
-// simVisit passes visit each goroutine, the last mutex that it asked for, and its stack (in buffer).
+// simVisit passes visit each goroutine, the last mutex that it asked for, and its stack (in
+// buffer).
 //
 //go:linkname simVisit raftsim/tracing.visitGoroutines
 func simVisit(buffer []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr)) {

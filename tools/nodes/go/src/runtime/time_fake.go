@@ -1,8 +1,8 @@
 //go:build faketime
 
-// Replaces the Go Playground's fake clock in the runtime. With build/edits.go, it gives the simulator's package
-// raftsim control of the clock, the scheduler and the poller. There is one thread, so nothing is
-// locked.
+// Replaces the Go Playground's fake clock in the runtime. With build/edits.go, it gives the
+// simulator's package raftsim control of the clock, the scheduler and the poller. There is one
+// thread, so nothing is locked.
 
 package runtime
 
@@ -14,10 +14,11 @@ var faketime int64 = 1e9 // the simulated monotonic clock; all times here are in
 var simStartup = [16]byte{1, 2, 3, 4, 5, 6, 7, 8, 9}
 
 var sim struct {
-	wall    int64       // the time of day is faketime plus this
-	read    int64       // the program's last reading of the monotonic clock
-	longest int64       // the duration of the program's longest timer so far
-	waiters gList       // the goroutines that wait until all others are blocked; the last one wakes first
+	wall    int64 // the time of day is faketime plus this
+	read    int64 // the program's last reading of the monotonic clock
+	longest int64 // the duration of the program's longest timer so far
+	// the goroutines that wait until all others are blocked; the last one wakes first
+	waiters gList
 	polled  []*pollDesc // the poller's entry for each descriptor
 	held    int         // mutexes that are locked or waited for
 
@@ -76,7 +77,8 @@ func write(fd uintptr, p unsafe.Pointer, n int32) int32 { // replaces the runtim
 	return write1(fd, p, n)
 }
 
-// simIdle is called when nothing can run. It returns a goroutine to wake, or true if a timer is due.
+// simIdle is called when nothing can run. It returns a goroutine to wake, or true if a timer is
+// due.
 func simIdle() (*g, bool) {
 	if timeSleepUntil() <= faketime {
 		return nil, true
@@ -92,7 +94,8 @@ func simNextSlot(n uint32) uint32 {
 	return simSlots % n
 }
 
-// simTurn is called where a goroutine of the program may yield: before a lock (atLock), select or Gosched.
+// simTurn is called where a goroutine of the program may yield: before a lock (atLock), select or
+// Gosched.
 func simTurn(atLock bool) {
 	gp := getg()
 	if sim.turn != nil && !simTracing.peeks && gp == gp.m.curg && gp.goid != 1 && gp.m.locks == 0 &&
@@ -125,7 +128,8 @@ func simExit(code int) {
 	}
 }
 
-// simMain returns the function to run as main: the replacement if there is one, or else the program's own.
+// simMain returns the function to run as main: the replacement if there is one, or else the
+// program's own.
 func simMain(own func()) func() {
 	sim.inMain = true
 	if sim.main != nil {
@@ -146,7 +150,8 @@ func simShowStack(c *sigctxt, gp *g) {
 }
 
 // simTick handles the signal that comes every few seconds of processor time in a process
-// that raftsim does not time. If the process has not been idle since the last one, the step will not end.
+// that raftsim does not time. If the process has not been idle since the last one, the step will
+// not end.
 func simTick() {
 	if sim.idleCount != sim.idleCountAtTick {
 		sim.idleCountAtTick = sim.idleCount
@@ -156,7 +161,8 @@ func simTick() {
 		`If it polls a variable, the loop needs a lock, a select or a sleep"}` + "\n")
 }
 
-// simBypass ends the process with an error, because golang.org/x/sys is about to bypass package syscall.
+// simBypass ends the process with an error, because golang.org/x/sys is about to bypass package
+// syscall.
 func simBypass() {
 	simEnd(`{"error":"the program uses unix.Sync or unix.Exit, which raftsim cannot simulate. ` +
 		`Use those of package syscall"}` + "\n")
@@ -180,16 +186,20 @@ func simPollOpen(fd uintptr, pd *pollDesc) {
 
 // Package raftsim calls the following functions, under the names that go:linkname gives them.
 
+// waits until all other goroutines block; returns the next timer's due time
+//
 //go:linkname simAwaitIdle raftsim.awaitIdle
-func simAwaitIdle() int64 { // waits until all other goroutines block; returns the next timer's due time
+func simAwaitIdle() int64 {
 	sim.idleCount++
 	sim.waiters.push(getg())
 	gopark(nil, nil, waitReasonZero, 0, 1)
 	return timeSleepUntil()
 }
 
+// wall: the time of day minus now
+//
 //go:linkname simSetClock raftsim.setClock
-func simSetClock(now, wall int64) { faketime, sim.wall = now, wall } // wall: the time of day minus now
+func simSetClock(now, wall int64) { faketime, sim.wall = now, wall }
 
 //go:linkname simSetSeed raftsim.setSeed
 func simSetSeed(seed uint64) { // seeds the order of goroutines, select and maps
@@ -199,8 +209,10 @@ func simSetSeed(seed uint64) { // seeds the order of goroutines, select and maps
 	startingStackSize = 16 << 10 // growing the stack of each new goroutine is slow
 }
 
+// sets these fields of sim
+//
 //go:linkname simSetHooks raftsim.setHooks
-func simSetHooks(turn func(bool, int), panics func(any), exits func(int), outputFD int) { // sets these fields of sim
+func simSetHooks(turn func(bool, int), panics func(any), exits func(int), outputFD int) {
 	sim.turn, sim.panics, sim.exits, sim.outputFD = turn, panics, exits, uintptr(outputFD)
 }
 

@@ -7,11 +7,14 @@ import (
 	"unsafe"
 )
 
-// The patched mutexes call these hooks, so that raftsim's runtime knows which goroutine holds which.
-// A RWMutex is identified by its inner Mutex.
+// The patched mutexes call these hooks, so that raftsim's runtime knows which goroutine holds
+// which. A RWMutex is identified by its inner Mutex.
 
-func simPeeks() bool     { return runtime.SimPeeks() }           // raftsim is reading state: mutexes do nothing
-func simLock(m *Mutex)   { runtime.SimLock(unsafe.Pointer(m)) }  // before Lock; may let other goroutines run
+// raftsim is reading state: mutexes do nothing
+func simPeeks() bool { return runtime.SimPeeks() }
+
+// before Lock; may let other goroutines run
+func simLock(m *Mutex)   { runtime.SimLock(unsafe.Pointer(m)) }
 func simLocked(m *Mutex) { runtime.SimTaken(unsafe.Pointer(m)) } // after Lock
 
 func simUnlock(m *Mutex) { // at Unlock

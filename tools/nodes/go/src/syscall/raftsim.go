@@ -1,8 +1,9 @@
 //go:build faketime
 
-// Redirects system calls to the simulator's package raftsim, once that is initialized. A stack can move
-// during a call, so a pointer into it is passed as an offset from its top. The functions from Syscall6 on
-// replace Go's own: trap is the call's number, a1 to a6 are its arguments, and r1 is its result.
+// Redirects system calls to the simulator's package raftsim, once that is initialized. A stack can
+// move during a call, so a pointer into it is passed as an offset from its top. The functions from
+// Syscall6 on replace Go's own: trap is the call's number, a1 to a6 are its arguments, and r1 is
+// its result.
 
 package syscall
 
@@ -11,7 +12,8 @@ import (
 	"unsafe"
 )
 
-var simKernel func(trap uintptr, a [6]uintptr) (uintptr, Errno) // handles each call; nil: use the real kernel
+// handles each call; nil: use the real kernel
+var simKernel func(trap uintptr, a [6]uintptr) (uintptr, Errno)
 
 // SimResolve returns the simulated IPv4 address of a host, for package net.
 var SimResolve func(host string) [4]byte

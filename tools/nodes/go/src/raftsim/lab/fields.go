@@ -1,4 +1,5 @@
-// Finds by reflection which fields of an unknown Raft hold known values, such as its term, and reads them.
+// Finds by reflection which fields of an unknown Raft hold known values, such as its term, and
+// reads them.
 
 package lab
 
@@ -12,7 +13,9 @@ import (
 type field struct {
 	Name string // the field's dotted name, such as "log.entries"
 	Path []int  // the field's index at each level of nesting; in a slice, 0 is its first element
-	Add  int64  // an offset to raftsim's numbering (1 if the Raft counts from 0); for a flag, minus its "yes" value
+	// an offset to raftsim's numbering (1 if the Raft counts from 0); for a flag, minus its "yes"
+	// value
+	Add int64
 
 	isBool bool // whether its type is bool; set only in the trial run that finds the fields
 }
@@ -25,7 +28,8 @@ func dereference(v reflect.Value) reflect.Value {
 	return v
 }
 
-// in returns the field's value in v, or the zero Value if the field is unknown or v does not have it now.
+// in returns the field's value in v, or the zero Value if the field is unknown or v does not have
+// it now.
 func (p *field) in(v reflect.Value) reflect.Value {
 	if p == nil {
 		return reflect.Value{}
@@ -60,7 +64,8 @@ func scalar(v reflect.Value) (int64, bool) {
 	return 0, v.Kind() == reflect.Bool
 }
 
-// number returns the field's value in raftsim's numbering, or 0 if the field is missing or negative.
+// number returns the field's value in raftsim's numbering, or 0 if the field is missing or
+// negative.
 func (p *field) number(v reflect.Value) uint64 {
 	if n, ok := scalar(p.in(v)); ok && n+p.Add > 0 {
 		return uint64(n + p.Add)
@@ -147,7 +152,8 @@ func commandSlices(root reflect.Value) (all []commandSlice) {
 	return all
 }
 
-// nameScore returns 2 if name is the field's whole dotted name, 1 if it is its last parts, and otherwise 0.
+// nameScore returns 2 if name is the field's whole dotted name, 1 if it is its last parts, and
+// otherwise 0.
 func (p *field) nameScore(name string) int {
 	if p.Name == name {
 		return 2
@@ -185,7 +191,8 @@ func (s *samples) add(root reflect.Value, fact uint64) {
 }
 
 // agreement returns the share of samples in which the field has the fact. Each different
-// fact weighs the same, so that a constant does not score. isFlag: the fact is a yes (not 0) or a no.
+// fact weighs the same, so that a constant does not score. isFlag: the fact is a yes (not 0) or a
+// no.
 func (s *samples) agreement(p field, isFlag bool) float64 {
 	all, right := map[uint64]int{}, map[uint64]int{}
 	for i, fact := range s.facts {
@@ -235,8 +242,9 @@ func (s *samples) steadyFlags() (steady []field) {
 	return steady
 }
 
-// best returns the field that agrees most with the facts of m, or nil if none agrees enough. The user's name
-// for it (given) outweighs any agreement. The usual name, and then the shorter path, only break ties.
+// best returns the field that agrees most with the facts of m, or nil if none agrees enough. The
+// user's name for it (given) outweighs any agreement. The usual name, and then the shorter path,
+// only break ties.
 func (s *samples) best(m *meaning, given string) (best *field) {
 	most := m.minAgreement
 	for _, p := range s.fields {

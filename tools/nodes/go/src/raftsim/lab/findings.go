@@ -1,4 +1,5 @@
-// Evaluates the survey: a trial run that shows which fields of a solution of MIT's Raft lab hold what.
+// Evaluates the survey: a trial run that shows which fields of a solution of MIT's Raft lab hold
+// what.
 
 package lab
 
@@ -12,11 +13,12 @@ import (
 
 // A meaning is a part of Raft's state or RPCs that a field can hold, such as the commit index.
 type meaning struct {
-	option       string  // its name in the build's option --field MEANING=NAME
-	what         string  // its description in a warning
-	usual        string  // a pattern of the usual names of such a field
-	minAgreement float64 // the least share of samples that a field must match; the Raft may be wrong
-	isFlag       bool    // whether the field holds a yes or no, not a number
+	option string // its name in the build's option --field MEANING=NAME
+	what   string // its description in a warning
+	usual  string // a pattern of the usual names of such a field
+	// the least share of samples that a field must match; the Raft may be wrong
+	minAgreement float64
+	isFlag       bool // whether the field holds a yes or no, not a number
 }
 
 func (m *meaning) isUsualName(name string) bool {
@@ -46,7 +48,8 @@ var (
 		lastIndex, lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
 )
 
-// meaningsOf returns the meanings of the log index, log term and yes/no reply in a "vote" or "append" RPC.
+// meaningsOf returns the meanings of the log index, log term and yes/no reply in a "vote" or
+// "append" RPC.
 func meaningsOf(kind string) (index, term, yes *meaning) {
 	if kind == "vote" {
 		return lastIndex, lastTerm, granted
@@ -60,15 +63,17 @@ type subject struct {
 	method string // the RPC's name; "": the Raft's own struct
 }
 
-// findings are the evidence of a survey, and the layout (which field holds what) that follows from it.
+// findings are the evidence of a survey, and the layout (which field holds what) that follows from
+// it.
 type findings struct {
 	layout
-	given    map[*meaning]string      // the field names that the user gave with --field
-	evidence map[subject]*samples     // the observed field values, each with the true value
-	kinds    map[string]string        // for each RPC's name: "vote", "append" or "install"
-	entries  map[string]*commandSlice // the slice of entries in each AppendEntries request, by the RPC's name
-	lengths  map[string]int           // the length of each slice in a new Raft, by field name
-	notes    []string                 // warnings for the user about what cannot be checked
+	given    map[*meaning]string  // the field names that the user gave with --field
+	evidence map[subject]*samples // the observed field values, each with the true value
+	kinds    map[string]string    // for each RPC's name: "vote", "append" or "install"
+	// the slice of entries in each AppendEntries request, by the RPC's name
+	entries map[string]*commandSlice
+	lengths map[string]int // the length of each slice in a new Raft, by field name
+	notes   []string       // warnings for the user about what cannot be checked
 
 	hasApplied bool // whether any server has applied a command
 }
@@ -123,7 +128,8 @@ func (f *findings) sample(m *meaning, method string, in reflect.Value, fact uint
 	f.evidence[about].add(in, fact)
 }
 
-// find returns the field that holds m in the named RPC ("": in the Raft itself), or nil if none is known.
+// find returns the field that holds m in the named RPC ("": in the Raft itself), or nil if none is
+// known.
 func (f *findings) find(m *meaning, method string) *field {
 	evidence := f.evidence[subject{m, method}]
 	if evidence == nil {
@@ -137,7 +143,8 @@ func (f *findings) find(m *meaning, method string) *field {
 	return best
 }
 
-// need is like find, but if no field is found, it adds a note with the consequence (loss) for the user.
+// need is like find, but if no field is found, it adds a note with the consequence (loss) for the
+// user.
 func (f *findings) need(m *meaning, method, loss string) *field {
 	found := f.find(m, method)
 	if found == nil {
@@ -209,7 +216,8 @@ func (f *findings) findMethods() {
 		if m.Kind == "append" {
 			m.Entries, m.Command = &f.entries[name].slice, &f.entries[name].command
 			m.Commit, m.Match = f.find(leaderCommit, name), f.find(matchIndex, name)
-			if m.Commit != nil && m.Index != nil && m.Commit.Name == m.Index.Name { // the two are equal without faults
+			// the two are equal without faults
+			if m.Commit != nil && m.Index != nil && m.Commit.Name == m.Index.Name {
 				m.Commit = nil
 			}
 		}

@@ -9,33 +9,37 @@ import (
 	"raftsim"
 )
 
-// A layout says which fields hold the state of a solution of MIT's Raft lab. A trial run (the survey) finds
-// them by their values. A field that it has not found is nil.
+// A layout says which fields hold the state of a solution of MIT's Raft lab. A trial run (the
+// survey) finds them by their values. A field that it has not found is nil.
 type layout struct {
-	Timeout      [2]time.Duration   // the shortest and the longest election timeout
-	TermAdd      int                // the number to add to the solution's terms so that they begin at 0
-	Vote         *field             // votedFor
-	Commit       *field             // commitIndex
-	Log          *field             // the slice of entries
-	End          *field             // the log's last index, if the slice Log may keep deleted entries after it
-	EntryTerm    *field             // the term, in an element of Log
-	Command      *field             // the command, in an element of Log
-	Snapshot     *field             // the snapshot's last index
-	SnapshotTerm []field            // every field that holds the term of the snapshot's last entry
-	Placeholders [2]int             // dummy elements at the start of Log: [0] without a snapshot, [1] with one
-	CondInstalls bool               // whether the application must confirm a snapshot by CondInstallSnapshot
-	VotesOnce    bool               // whether the Raft grants a vote only as it enters a term, and so need not store it
-	AsksLocked   bool               // whether a candidate holds its lock while it asks for votes
-	Methods      map[string]*method // the recognised RPCs, by name
-	PreVotes     map[string]bool    // the results of shapeOf that are pre-vote requests
-	Guesses      []string           // the survey's caveats, which raftsim prints with its verdict
+	Timeout [2]time.Duration // the shortest and the longest election timeout
+	TermAdd int              // the number to add to the solution's terms so that they begin at 0
+	Vote    *field           // votedFor
+	Commit  *field           // commitIndex
+	Log     *field           // the slice of entries
+	// the log's last index, if the slice Log may keep deleted entries after it
+	End          *field
+	EntryTerm    *field  // the term, in an element of Log
+	Command      *field  // the command, in an element of Log
+	Snapshot     *field  // the snapshot's last index
+	SnapshotTerm []field // every field that holds the term of the snapshot's last entry
+	// dummy elements at the start of Log: [0] without a snapshot, [1] with one
+	Placeholders [2]int
+	CondInstalls bool // whether the application must confirm a snapshot by CondInstallSnapshot
+	// whether the Raft grants a vote only as it enters a term, and so need not store it
+	VotesOnce  bool
+	AsksLocked bool               // whether a candidate holds its lock while it asks for votes
+	Methods    map[string]*method // the recognised RPCs, by name
+	PreVotes   map[string]bool    // the results of shapeOf that are pre-vote requests
+	Guesses    []string           // the survey's caveats, which raftsim prints with its verdict
 }
 
 // method is an RPC whose meaning is known.
 type method struct {
-	Kind            string  // "vote", "append" or "install"
-	Term            *field  // the sender's term, in the request
-	Index, LogTerm  *field  // the request's lastLogIndex and lastLogTerm, or prevLogIndex and prevLogTerm
+	Kind string // "vote", "append" or "install"
+	Term *field // the sender's term, in the request
+	// the request's lastLogIndex and lastLogTerm, or prevLogIndex and prevLogTerm
+	Index, LogTerm  *field
 	Entries, Commit *field  // the slice of entries, and the leader's commit index
 	Command         *field  // the command, in an element of Entries
 	Granted, Match  *field  // in the reply: the yes or no, and the last acknowledged index
@@ -51,7 +55,8 @@ func (m *method) grants(reply reflect.Value) bool {
 	return m.Granted.yes(reply)
 }
 
-// shapeOf returns a call's name with its flags, which tells a pre-vote from a vote even in one method.
+// shapeOf returns a call's name with its flags, which tells a pre-vote from a vote even in one
+// method.
 func shapeOf(name string, args reflect.Value) string {
 	if args = dereference(args); args.Kind() == reflect.Struct {
 		for i := 0; i < args.NumField(); i++ {
@@ -69,7 +74,8 @@ func namesKind(field string) bool {
 	return strings.HasSuffix(field, "Type") || strings.HasSuffix(field, "Kind")
 }
 
-// request returns the message for a call of the RPC `name`. An unrecognised one gets the kind "other".
+// request returns the message for a call of the RPC `name`. An unrecognised one gets the kind
+// "other".
 func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	m := &raftsim.Message{Kind: "other", Label: name, Body: encode(args)}
 	known, v := l.Methods[name], reflect.ValueOf(args)

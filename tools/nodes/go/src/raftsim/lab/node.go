@@ -22,7 +22,8 @@ import (
 	"raftsim/tracing"
 )
 
-// surveyed is the layout, as parts of JSON in base 64, joined by "." and padded with "_". The build sets it.
+// surveyed is the layout, as parts of JSON in base 64, joined by "." and padded with "_". The build
+// sets it.
 var surveyed string
 
 // Main runs the node, or the survey. Its argument is the solution's function Make.
@@ -74,19 +75,21 @@ type node struct {
 	service service       // the application that reads applyCh
 	random  *rand.Rand
 
-	currentTerm     uint64            // the node's term, as of the last GetState or message
-	campaignTerm    uint64            // the last term in which it has asked for votes
-	ledTerm         uint64            // the last term in which it has sent entries or heartbeats
-	leaderKnownTerm uint64            // the last term in which the node has heard a leader, or led according to GetState
-	leads           bool              // whether it is the leader of currentTerm
-	getStateSince   time.Time         // when a call of GetState began that has not returned; zero: none
-	getStateSteps   int               // the steps for which that call of GetState has been blocked
-	voteFieldTerm   uint64            // the last term in which the solution's votedFor held a vote
-	unlocked        chan bool         // closed a step after this candidate releases its mutex; nil unless it holds the mutex
-	hasJustVoted    bool              // whether it has voted in this step
-	commit          uint64            // the commit index that is reported to raftsim
-	terms           map[uint64]uint64 // the term at the last index of each snapshot that it was given
-	delivered       map[uint64]string // the command at each index that the service has got
+	currentTerm  uint64 // the node's term, as of the last GetState or message
+	campaignTerm uint64 // the last term in which it has asked for votes
+	ledTerm      uint64 // the last term in which it has sent entries or heartbeats
+	// the last term in which the node has heard a leader, or led according to GetState
+	leaderKnownTerm uint64
+	leads           bool      // whether it is the leader of currentTerm
+	getStateSince   time.Time // when a call of GetState began that has not returned; zero: none
+	getStateSteps   int       // the steps for which that call of GetState has been blocked
+	voteFieldTerm   uint64    // the last term in which the solution's votedFor held a vote
+	// closed a step after this candidate releases its mutex; nil unless it holds the mutex
+	unlocked     chan bool
+	hasJustVoted bool              // whether it has voted in this step
+	commit       uint64            // the commit index that is reported to raftsim
+	terms        map[uint64]uint64 // the term at the last index of each snapshot that it was given
+	delivered    map[uint64]string // the command at each index that the service has got
 
 	kit, storedKit kitState // this adapter's own state: kit in memory, storedKit on disk
 	stored         [][]byte // the disk's copy of each byte slice of the lab's Persister
@@ -94,8 +97,9 @@ type node struct {
 
 // kitState is what this adapter, not the solution, stores across restarts.
 type kitState struct {
-	// The term and candidate (0: none) of the vote that the node has acted on, by a grant or by leading.
-	// The solution's votedFor may hold something else without harm, such as the leader of the term.
+	// The term and candidate (0: none) of the vote that the node has acted on, by a grant or by
+	// leading. The solution's votedFor may hold something else without harm, such as the leader of
+	// the term.
 	VoteTerm uint64
 	Vote     int
 
@@ -131,7 +135,8 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	}
 }
 
-// checkSnapshot panics if the Raft has forgotten its snapshot's index, which would shift the log's indexes.
+// checkSnapshot panics if the Raft has forgotten its snapshot's index, which would shift the log's
+// indexes.
 func (n *node) checkSnapshot() {
 	saved, _ := n.savedMark()
 	if log := n.logOf(n.raft); n.Snapshot != nil && log.snapshot < saved.index && log.entry(saved.index).Term != saved.term {
@@ -193,10 +198,12 @@ func (n *node) shownVote() int {
 	return 0
 }
 
-// The persister's data is stored in blocks of this size, and only those that have changed are written.
+// The persister's data is stored in blocks of this size, and only those that have changed are
+// written.
 const blockBytes = 256
 
-// blockKey returns the disk key of the block at byte offset `at` of the Persister's slice number `field`.
+// blockKey returns the disk key of the block at byte offset `at` of the Persister's slice number
+// `field`.
 func blockKey(field, at int) string { return fmt.Sprint(field, "/", at/blockBytes) }
 
 func block(data []byte, at int) []byte {
@@ -222,7 +229,8 @@ func (n *node) load() {
 	}
 }
 
-// store writes the changes of the Persister and of n.kit to the simulated disk. load reads them back.
+// store writes the changes of the Persister and of n.kit to the simulated disk. load reads them
+// back.
 func (n *node) store() {
 	var changes []raftsim.Change
 	for i, field := range n.saved() {
@@ -246,10 +254,12 @@ func (n *node) store() {
 	n.sim.Store(changes...)
 }
 
-// withoutOwnVote marks a vote request whose sender has not voted for itself. Only its reply is checked.
+// withoutOwnVote marks a vote request whose sender has not voted for itself. Only its reply is
+// checked.
 const withoutOwnVote = "without its own vote"
 
-// call implements labrpc's Call. Without a reply it returns false, soon or only after the next election.
+// call implements labrpc's Call. Without a reply it returns false, soon or only after the next
+// election.
 func (n *node) call(to int, method string, args, reply interface{}) bool {
 	m := n.request(method, args)
 	switch {
@@ -336,7 +346,8 @@ func (n *node) raiseTerm(term uint64) {
 	}
 }
 
-// serve passes a request to the solution's RPC handler, and returns the reply as a message for raftsim.
+// serve passes a request to the solution's RPC handler, and returns the reply as a message for
+// raftsim.
 func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	if given, found := markIn(m.Body); found {
 		n.service.noteHidden()
@@ -377,8 +388,9 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	return r
 }
 
-// acknowledgedIndex returns the last index that a successful reply to m acknowledges. That need not be m's
-// last: a leader can ignore replies to heartbeats, or use an index in the reply's field `own` (nil: none).
+// acknowledgedIndex returns the last index that a successful reply to m acknowledges. That need not
+// be m's last: a leader can ignore replies to heartbeats, or use an index in the reply's field
+// `own` (nil: none).
 func (n *node) acknowledgedIndex(m *raftsim.Message, own *field, reply reflect.Value) uint64 {
 	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
 	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {

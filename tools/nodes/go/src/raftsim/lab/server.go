@@ -1,4 +1,5 @@
-// Calls a solution of MIT's Raft lab by reflection, because the lab's interface differs from year to year.
+// Calls a solution of MIT's Raft lab by reflection, because the lab's interface differs from year
+// to year.
 
 package lab
 
@@ -72,8 +73,8 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 	close(s.made)
 }
 
-// methodOf returns "RequestVote" for a name such as "Raft.RequestVote". As in labrpc, the first part has to
-// be the name of the Raft's type, which is known when Make has returned.
+// methodOf returns "RequestVote" for a name such as "Raft.RequestVote". As in labrpc, the first
+// part has to be the name of the Raft's type, which is known when Make has returned.
 func (s *server) methodOf(name string) string {
 	method := name[strings.LastIndex(name, ".")+1:]
 	if s.api != nil {
@@ -126,7 +127,8 @@ func (s *server) callCondInstall(d delivery) bool {
 	return s.invoke(condInstall, d.term, d.index, d.snapshot)[0].Bool()
 }
 
-// snapshotMismatch returns how the Raft differs from the labs' snapshot interface (since 2021), or "".
+// snapshotMismatch returns how the Raft differs from the labs' snapshot interface (since 2021), or
+// "".
 func (s *server) snapshotMismatch() string {
 	if !s.fits("Snapshot", 0, []byte{}) {
 		return "there is no Snapshot(int, []byte)"
@@ -145,7 +147,8 @@ func (s *server) snapshotMismatch() string {
 // takeSnapshot calls Snapshot. Like the lab's tester, it ignores any result.
 func (s *server) takeSnapshot(index int, snapshot []byte) { s.invoke("Snapshot", index, snapshot) }
 
-// saved returns the persister's byte slices, which unlike its methods are the same in all years of the lab.
+// saved returns the persister's byte slices, which unlike its methods are the same in all years of
+// the lab.
 func (s *server) saved() (fields []*[]byte) {
 	for disk, i := s.disk.Elem(), 0; i < disk.NumField(); i++ {
 		if field := disk.Field(i); field.Type() == reflect.TypeOf([]byte(nil)) {

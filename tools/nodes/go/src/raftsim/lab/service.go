@@ -8,13 +8,15 @@ import (
 	"raftsim/tracing"
 )
 
-// service plays the application above a solution of MIT's Raft lab: it reads applyCh and takes snapshots, in
-// one goroutine as the lab's tester does. Delivered indexes are the log's, unless the Raft hides its no-ops.
+// service plays the application above a solution of MIT's Raft lab: it reads applyCh and takes
+// snapshots, in one goroutine as the lab's tester does. Delivered indexes are the log's, unless the
+// Raft hides its no-ops.
 type service struct {
 	*node
 	snapshotRequests chan bool // the channel on which raftsim asks the service to take a snapshot
 	resume           chan bool // the channel on which a value ends the service's pause early
-	deadlockHint     string    // appended to the report of a deadlock: the call that the service is in
+	// appended to the report of a deadlock: the call that the service is in
+	deadlockHint string
 
 	received *tracing.Item // the trace item of the last delivery; nil unless tracing
 
@@ -23,12 +25,15 @@ type service struct {
 	restored       int          // the same index for the last snapshot that was installed
 	pending        []event      // the deliveries that are not yet reported to raftsim
 	applied        snapshotMark // the last entry that was reported to raftsim
-	upcoming       snapshotMark // the index and term of the entry after applied, if it was seen to hold a command
+	// the index and term of the entry after applied, if it was seen to hold a command
+	upcoming snapshotMark
 
-	hidden map[uint64]bool // by log index: whether the entry was a no-op that applyCh skips; kept for compacted entries
+	// by log index: whether the entry was a no-op that applyCh skips; kept for compacted entries
+	hidden map[uint64]bool
 }
 
-// An event is a delivery that is not yet reported to raftsim. For a snapshot, restores is its position.
+// An event is a delivery that is not yet reported to raftsim. For a snapshot, restores is its
+// position.
 type event struct {
 	delivery
 	restores  snapshotMark
@@ -83,14 +88,16 @@ func (s *service) take(d delivery) {
 	case d.isSnapshot:
 		s.install(d)
 	case !d.isCommand:
-	case s.CondInstalls && d.index <= s.restored: // it was in flight when CondInstallSnapshot agreed
+	case s.CondInstalls && d.index <= s.restored:
+		// it was in flight when CondInstallSnapshot agreed
 	case d.index <= s.number && s.isHarmlessRepeat(d):
 	default:
 		s.number, s.pending = d.index, append(s.pending, event{delivery: d, traceItem: s.received})
 	}
 }
 
-// isHarmlessRepeat reports whether d repeats a command in a lab before 2021, whose tester allows that.
+// isHarmlessRepeat reports whether d repeats a command in a lab before 2021, whose tester allows
+// that.
 func (s *service) isHarmlessRepeat(d delivery) bool {
 	if s.snapshotMismatch() == "" {
 		return false
@@ -153,7 +160,8 @@ func (s *service) isHidden(log *log, index uint64) bool {
 	return !given && !isCommand && index <= log.snapshot
 }
 
-// noteHidden remembers which unapplied entries are hidden, before a leader's snapshot may replace the log.
+// noteHidden remembers which unapplied entries are hidden, before a leader's snapshot may replace
+// the log.
 func (s *service) noteHidden() {
 	log := s.logOf(s.raft)
 	for index := s.applied.index + 1; index <= log.last; index++ {

@@ -21,8 +21,9 @@ const (
 	withoutLogLoss = "only terms, leaders and what is applied are checked"
 )
 
-// A survey is a trial run of a solution of MIT's Raft lab: a cluster within this process, which shows which
-// fields hold known values. In each round a leader is elected, takes commands, and is cut off.
+// A survey is a trial run of a solution of MIT's Raft lab: a cluster within this process, which
+// shows which fields hold known values. In each round a leader is elected, takes commands, and is
+// cut off.
 type survey struct {
 	findings
 	members []*member       // the servers of the cluster
@@ -34,27 +35,32 @@ type survey struct {
 	anchor      string
 	anchorIndex uint64 // the log index of anchor
 	commands    int    // the number of commands proposed so far
-	lastCommand string // the command that is to stay uncommitted: a server that receives it is cut off
+	// the command that is to stay uncommitted: a server that receives it is cut off
+	lastCommand string
 
-	knowsLog           bool                 // whether the fields found so far suffice to read a server's log
-	campaigns          map[string]bool      // the RPCs (name and flags) sent before the first leader
-	sent               map[string]bool      // the requests seen so far, by sender, receiver and body
-	oldExchanges       map[string]*exchange // a request of each kind, to deliver again in a later term
-	voteRequest        *exchange            // any request for a vote
-	installed, refused bool                 // whether CondInstallSnapshot has ever returned true, and false
+	// whether the fields found so far suffice to read a server's log
+	knowsLog     bool
+	campaigns    map[string]bool      // the RPCs (name and flags) sent before the first leader
+	sent         map[string]bool      // the requests seen so far, by sender, receiver and body
+	oldExchanges map[string]*exchange // a request of each kind, to deliver again in a later term
+	voteRequest  *exchange            // any request for a vote
+	// whether CondInstallSnapshot has ever returned true, and false
+	installed, refused bool
 }
 
 type member struct {
 	*server
-	id                    int
-	isCutOff, slow        bool      // whether it is partitioned, and whether its applyCh is left unread
-	term                  uint64    // the server's term, from the last GetState
-	leads                 bool      // whether the server leads, from the last GetState
-	applied               int       // the highest index that its applyCh has delivered
-	heardAt, campaignedAt time.Time // when it last got a request, and when it first made a call after that
+	id             int
+	isCutOff, slow bool   // whether it is partitioned, and whether its applyCh is left unread
+	term           uint64 // the server's term, from the last GetState
+	leads          bool   // whether the server leads, from the last GetState
+	applied        int    // the highest index that its applyCh has delivered
+	// when it last got a request, and when it first made a call after that
+	heardAt, campaignedAt time.Time
 }
 
-// returnsSoon runs f, which may block on the Raft's lock, and reports whether it returns within 1 ms.
+// returnsSoon runs f, which may block on the Raft's lock, and reports whether it returns within 1
+// ms.
 func returnsSoon(f func()) bool {
 	done := make(chan bool, 1)
 	go func() { f(); done <- true }()
@@ -66,7 +72,8 @@ func returnsSoon(f func()) bool {
 	}
 }
 
-// refresh reads a member's term and role, and returns false if it has not started or GetState is blocked.
+// refresh reads a member's term and role, and returns false if it has not started or GetState is
+// blocked.
 func (s *survey) refresh(m *member) bool {
 	returned := m.api != nil && returnsSoon(func() {
 		term, leads := m.GetState()
@@ -125,7 +132,8 @@ func (s *survey) serve(m *member) {
 	}
 }
 
-// begin starts the servers, all cut off. If their terms stay as they are, their requests are pre-votes.
+// begin starts the servers, all cut off. If their terms stay as they are, their requests are
+// pre-votes.
 func (s *survey) begin(create interface{}) {
 	for id := 1; id <= surveySize; id++ {
 		s.members = append(s.members, &member{server: newServer(create), id: id, isCutOff: true})
@@ -166,7 +174,8 @@ func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 	return all
 }
 
-// elect connects all servers but the last leader, and returns the new one's followers, or nil if none wins.
+// elect connects all servers but the last leader, and returns the new one's followers, or nil if
+// none wins.
 func (s *survey) elect() (followers []*member) {
 	for _, m := range s.members {
 		m.isCutOff = m == s.leader
@@ -248,7 +257,8 @@ func (s *survey) endsWith(command string) bool {
 	return next == log.Len() || commandOf(s.Command.in(log.Index(next))) != "" || log.Index(next).IsZero()
 }
 
-// round runs one round, with a snapshot if compacts is set, and reports whether a leader was elected.
+// round runs one round, with a snapshot if compacts is set, and reports whether a leader was
+// elected.
 func (s *survey) round(compacts bool) bool {
 	followers := s.elect()
 	if followers == nil {
@@ -261,7 +271,8 @@ func (s *survey) round(compacts bool) bool {
 	if at := marks[1]; compacts && at.index > 0 && marks[3].index > 0 {
 		s.compact(at)
 	}
-	if s.rounds++; s.rounds%2 == 1 { // not in each round, or last index and commit index would differ by a constant
+	// not in each round, or last index and commit index would differ by a constant
+	if s.rounds++; s.rounds%2 == 1 {
 		s.leaveUncommitted(marks[3])
 	}
 	for _, m := range s.members {
@@ -278,7 +289,8 @@ func (s *survey) runRounds(rounds int, compacts bool) {
 	}
 }
 
-// leaveUncommitted gives all servers an uncommitted entry, so that last index and commit index differ.
+// leaveUncommitted gives all servers an uncommitted entry, so that last index and commit index
+// differ.
 func (s *survey) leaveUncommitted(committed snapshotMark) {
 	s.commands++
 	s.lastCommand = fmt.Sprint("command ", s.commands)
@@ -379,7 +391,8 @@ func (s *survey) findSnapshots() {
 		s.Snapshot = s.need(snapshotIndex, "", "snapshots are not tested")
 		s.Commit = s.find(commitIndex, "")
 	}
-	s.CondInstalls = s.leader.hasCondInstall() && (s.installed || !s.refused) // later labs keep the method, and never call it
+	// later labs keep the method, and never call it
+	s.CondInstalls = s.leader.hasCondInstall() && (s.installed || !s.refused)
 }
 
 // confirmSnapshot decides between fields that agree so far. One may be the index
@@ -440,7 +453,8 @@ func (s *survey) leavesLeftovers() bool {
 	return true
 }
 
-// withoutLog notes why no log is checked. It returns an error if the user has named one that was not found.
+// withoutLog notes why no log is checked. It returns an error if the user has named one that was
+// not found.
 func (s *survey) withoutLog() error {
 	found, name := s.Log != nil, s.given[theLog]
 	s.Log, s.Commit = nil, nil
@@ -458,7 +472,8 @@ func (s *survey) withoutLog() error {
 	return nil
 }
 
-// report prints the findings so far for the build. loss says what goes unchecked if this report is the last.
+// report prints the findings so far for the build. loss says what goes unchecked if this report is
+// the last.
 func (s *survey) report(loss string) {
 	if all := s.timeout; all != nil {
 		sort.Slice(all, func(a, b int) bool { return all[a] < all[b] })
@@ -487,8 +502,8 @@ func (s *survey) report(loss string) {
 	raftsim.Print(strings.Join(lines, "\n") + "\n")
 }
 
-// runSurvey surveys the Raft that create (the solution's Make) returns; fields are the values of --field. It
-// prints lines that begin with "layout", "loss", "found", "guess", "note" or "error".
+// runSurvey surveys the Raft that create (the solution's Make) returns; fields are the values of
+// --field. It prints lines that begin with "layout", "loss", "found", "guess", "note" or "error".
 func runSurvey(create interface{}, fields []string) {
 	s := &survey{findings: newFindings(), campaigns: map[string]bool{}, sent: map[string]bool{}, oldExchanges: map[string]*exchange{}}
 	err := s.parseFieldOptions(fields)

@@ -6,18 +6,21 @@ import (
 	"time"
 )
 
-// An exchange is an RPC in the survey: the trial run that learns which fields of a solution of MIT's Raft lab
-// hold what. Its values come from the sender's state, and are compared with the request's fields.
+// An exchange is an RPC in the survey: the trial run that learns which fields of a solution of
+// MIT's Raft lab hold what. Its values come from the sender's state, and are compared with the
+// request's fields.
 type exchange struct {
-	from, to       *member
-	method         string // the RPC's name, such as "RequestVote"
-	body           []byte // the encoded request
-	kind           string // "vote", "append" or "install"; empty if it is not known
-	term           uint64 // the sender's term
-	index, logTerm uint64 // the index and term of the candidate's last entry, or of the one before the entries
+	from, to *member
+	method   string // the RPC's name, such as "RequestVote"
+	body     []byte // the encoded request
+	kind     string // "vote", "append" or "install"; empty if it is not known
+	term     uint64 // the sender's term
+	// the index and term of the candidate's last entry, or of the one before the entries
+	index, logTerm uint64
 	end            uint64 // the last index of the entries
 
-	// The decoded request, if the sender may be a candidate and holds its mutex, so that its term is unknown.
+	// The decoded request, if the sender may be a candidate and holds its mutex, so that its term
+	// is unknown.
 	locked reflect.Value
 }
 
@@ -103,7 +106,8 @@ func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 	}
 }
 
-// deliverLocked delivers x.locked, returns the reply, and learns x.term if the receiver enters that term.
+// deliverLocked delivers x.locked, returns the reply, and learns x.term if the receiver enters that
+// term.
 func (s *survey) deliverLocked(x *exchange) reflect.Value {
 	to, args := x.to, x.locked
 	isKnown, termBefore := s.refresh(to), to.term
@@ -165,8 +169,8 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 	return reply
 }
 
-// studyReply samples a reply's fields where Raft's rules dictate the answer. termBefore is the receiver's
-// term before the request, and fits says whether its log allowed a yes.
+// studyReply samples a reply's fields where Raft's rules dictate the answer. termBefore is the
+// receiver's term before the request, and fits says whether its log allowed a yes.
 func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64, fits bool) {
 	to := x.to
 	_, _, flag := meaningsOf(x.kind)

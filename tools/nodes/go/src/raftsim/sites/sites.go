@@ -1,7 +1,9 @@
-// Package sites lists the statements of the program under test. The build instruments each (build/sites.go),
-// so that raftsim can record line coverage and preempt goroutines. A Raft's own files do not call it.
+// Package sites lists the statements of the program under test. The build instruments each
+// (build/sites.go), so that raftsim can record line coverage and preempt goroutines. A Raft's own
+// files do not call it.
 //
-// Nothing here allocates during a run, because that would move a collection, and so reorder goroutines.
+// Nothing here allocates during a run, because that would move a collection, and so reorder
+// goroutines.
 package sites
 
 import (
@@ -71,8 +73,8 @@ func (s *Site) reach() {
 	}
 }
 
-// appendLines appends to text a JSON list with an object per file: the lines of the sites that `takes`
-// accepts, after the literal key. It appends nothing if there are none.
+// appendLines appends to text a JSON list with an object per file: the lines of the sites that
+// `takes` accepts, after the literal key. It appends nothing if there are none.
 func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
 	start := len(text)
 	for f := files; f != nil; f = f.next {
@@ -96,12 +98,14 @@ func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
 	return text
 }
 
-// Code returns the lines of all the Raft's statements as a JSON list by file, or nil if there are none.
+// Code returns the lines of all the Raft's statements as a JSON list by file, or nil if there are
+// none.
 func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { return true }) }
 
 var buffer [1 << 18]byte // holds the result of WithNewLines
 
-// WithNewLines adds the newly covered lines to output, a JSON object. The next call overwrites the result.
+// WithNewLines adds the newly covered lines to output, a JSON object. The next call overwrites the
+// result.
 func WithNewLines(output []byte) []byte {
 	if !hasNewLines {
 		return output

@@ -1,6 +1,7 @@
 package tracing
 
-// A log is a copy of the Raft's log. Comparing copies shows which statement has appended or truncated.
+// A log is a copy of the Raft's log. Comparing copies shows which statement has appended or
+// truncated.
 type log struct {
 	snapshot uint64 // the index before the first entry
 	entries  []slot
@@ -21,7 +22,8 @@ func (l *log) at(index uint64) slot {
 	return l.entries[index-l.snapshot-1]
 }
 
-// readLog returns a copy of the log, or the previous copy if the log is unchanged or cannot be read.
+// readLog returns a copy of the log, or the previous copy if the log is unchanged or cannot be
+// read.
 func readLog(s *State) *log {
 	l := lastLook.log
 	if s.Entry == nil || s.Last-s.Snapshot > maxReads {
@@ -44,7 +46,8 @@ func readLog(s *State) *log {
 	return l
 }
 
-// withLogChanges adds a "truncate" or "append" after each trace item whose copy of the log shows one.
+// withLogChanges adds a "truncate" or "append" after each trace item whose copy of the log shows
+// one.
 //
 // A compaction takes several statements, between which all entries seem to have other
 // indexes. So if the snapshot has moved, only the first and the last copy are compared.
@@ -69,8 +72,9 @@ func withLogChanges(all []*Item) (result []*Item) {
 	return result
 }
 
-// attributeChange finds the first index at which the first and the last log of changes differ. In found, it
-// adds a "truncate" under the change that removed the old entry, and an "append" under that of the new one.
+// attributeChange finds the first index at which the first and the last log of changes differ. In
+// found, it adds a "truncate" under the change that removed the old entry, and an "append" under
+// that of the new one.
 func attributeChange(changes []*Item, found map[*Item][]*Item) {
 	first, last := changes[0].log, changes[len(changes)-1].log
 	index := last.snapshot + 1

@@ -2,8 +2,8 @@ package tracing
 
 import "unsafe"
 
-// The build inserts calls of these functions ("marks") into the Raft's source, so that a trace can name the
-// source line behind each change. Some return 0, to fit into a condition.
+// The build inserts calls of these functions ("marks") into the Raft's source, so that a trace can
+// name the source line behind each change. Some return 0, to fit into a condition.
 
 // Before precedes a statement that may change the state.
 func Before() {
@@ -106,10 +106,12 @@ func returnsBool(line int) { // records the return as a decision
 	})
 }
 
-// results has the stack of each goroutine's last return statement, ignoring calls nested in that statement.
+// results has the stack of each goroutine's last return statement, ignoring calls nested in that
+// statement.
 var results map[uint64][]frame
 
-// maxReturns is the number of returns in a step after which responses are not attributed to a statement.
+// maxReturns is the number of returns in a step after which responses are not attributed to a
+// statement.
 const maxReturns = 1 << 16
 
 var nReturns int // the returns in this step so far

@@ -14,8 +14,9 @@ func Goroutine() uint64
 //go:linkname Switches
 func Switches() uint64
 
-// setPeeking begins or ends a peek: a reading of the Raft's state without effects. Mutexes then do nothing,
-// and a channel operation that could block or wake panics. Its end restores the clock and random numbers.
+// setPeeking begins or ends a peek: a reading of the Raft's state without effects. Mutexes then do
+// nothing, and a channel operation that could block or wake panics. Its end restores the clock and
+// random numbers.
 //
 //go:linkname setPeeking
 func setPeeking(peeks bool)
@@ -35,13 +36,14 @@ func lastSender() []uintptr
 //go:linkname setLockLocation
 func setLockLocation(location string)
 
-// holder returns the goroutine that has held the mutex at address lock longest, or 0, and where it locked it.
+// holder returns the goroutine that has held the mutex at address lock longest, or 0, and where it
+// locked it.
 //
 //go:linkname holder
 func holder(lock uintptr) (goroutine uint64, location string)
 
-// visitGoroutines calls visit for each goroutine, with the address of the last mutex that it asked for
-// (lock) and its stack's program counters (calls), which are stored in buffer.
+// visitGoroutines calls visit for each goroutine, with the address of the last mutex that it asked
+// for (lock) and its stack's program counters (calls), which are stored in buffer.
 //
 //go:linkname visitGoroutines
 func visitGoroutines(buffer []uintptr, visit func(id uint64, isBlocked bool, lock uintptr, calls []uintptr))

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// This file reduces a goroutine's stack (calls: its program counters) to the frames of the Raft under test.
+// This file reduces a goroutine's stack (calls: its program counters) to the frames of the Raft
+// under test.
 const maxCalls = 64 // the most frames that are read
 
 type frame struct {
@@ -23,8 +24,9 @@ type file struct {
 
 var files []file
 
-// File registers an instrumented file, by the compiler's path and by its real path (without symlinks). It is glue
-// (the user's adapter, not the Raft) if it imports raftsim. The result is always true.
+// File registers an instrumented file, by the compiler's path and by its real path (without
+// symlinks). It is glue (the user's adapter, not the Raft) if it imports raftsim. The result is
+// always true.
 func File(compiled, real string, isGlue bool) bool {
 	files = append(files, file{compiled, real, isGlue})
 	return true
@@ -95,8 +97,9 @@ func stackOf(calls []uintptr) []frame { // returns only the Raft's frames
 	return stack
 }
 
-// currentStack returns the running goroutine's frames in the Raft. A line other than 0 replaces the innermost
-// frame's, because the inserted call that asks for the stack may stand after its statement.
+// currentStack returns the running goroutine's frames in the Raft. A line other than 0 replaces the
+// innermost frame's, because the inserted call that asks for the stack may stand after its
+// statement.
 func currentStack(line int) []frame {
 	calls := make([]uintptr, maxCalls)
 	stack, callees := split(calls[:runtime.Callers(1, calls)])

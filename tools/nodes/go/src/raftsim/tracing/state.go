@@ -3,9 +3,11 @@ package tracing
 // Unknown is the value of a field of State that cannot be read.
 const Unknown = -1
 
-// State is what the Raft has in memory between two statements. Tracing compares it before and after each.
+// State is what the Raft has in memory between two statements. Tracing compares it before and after
+// each.
 type State struct {
-	Term, Vote, Role, Commit, Applied int64 // Role: 0 follower, 1 pre-candidate, 2 candidate, 3 leader
+	// Role: 0 follower, 1 pre-candidate, 2 candidate, 3 leader
+	Term, Vote, Role, Commit, Applied int64
 
 	Snapshot, Last uint64                   // the snapshot's last index, and the log's
 	Entry          func(index uint64) Entry // nil: the log is unknown
@@ -17,10 +19,12 @@ type Entry struct {
 	Command string
 }
 
-// Peek reads the state, once the Raft has started. It may take the Raft's locks, and may panic in the middle of a change.
+// Peek reads the state, once the Raft has started. It may take the Raft's locks, and may panic in
+// the middle of a change.
 var Peek func() State
 
-// maxReads is the number of entries that tracing may read for one input. Later changes go unrecorded.
+// maxReads is the number of entries that tracing may read for one input. Later changes go
+// unrecorded.
 const maxReads = 1 << 21
 
 const readsOfState = 32 // what a call of Peek counts towards maxReads

@@ -1,7 +1,8 @@
 // Package tracing records which statements of the Raft have changed its state or sent messages in a
 // step, and where its goroutines wait. A Raft's own files do not call it.
 //
-// It is active only in a fork of the process that repeats a step. Elsewhere, most functions return at once.
+// It is active only in a fork of the process that repeats a step. Elsewhere, most functions return
+// at once.
 package tracing
 
 import (
@@ -14,12 +15,14 @@ import (
 
 // An Item is something that a statement did.
 type Item struct {
-	What    string  `json:"what"`              // the action, such as "term", "send" or "write"
-	Value   int64   `json:"value"`             // the new value ("term"), log index ("append") or receiver ("send")
-	Message *int    `json:"message,omitempty"` // the position of a sent message in the output
-	Text    string  `json:"text,omitempty"`    // a file's name, or a description
-	To      string  `json:"to,omitempty"`      // a file's new name
-	Stack   []frame `json:"stack"`             // the Raft's call stack at the statement, innermost first
+	What string `json:"what"` // the action, such as "term", "send" or "write"
+	// the new value ("term"), log index ("append") or receiver ("send")
+	Value   int64  `json:"value"`
+	Message *int   `json:"message,omitempty"` // the position of a sent message in the output
+	Text    string `json:"text,omitempty"`    // a file's name, or a description
+	To      string `json:"to,omitempty"`      // a file's new name
+	// the Raft's call stack at the statement, innermost first
+	Stack []frame `json:"stack"`
 
 	log *log // in place of What: a copy of the Raft's log after the statement
 }
@@ -94,8 +97,8 @@ func Sends(to, position int, mayReply bool) {
 	})
 }
 
-// lastPreemption is raftsim's last pause of a goroutine, which may precede the traced step. It is traced
-// when the goroutine resumes, and with usesChannel also while it is paused.
+// lastPreemption is raftsim's last pause of a goroutine, which may precede the traced step. It is
+// traced when the goroutine resumes, and with usesChannel also while it is paused.
 var lastPreemption struct {
 	calls       [maxCalls]uintptr // the goroutine's stack
 	count       int               // the used elements of calls
@@ -115,7 +118,8 @@ func Preempted(usesChannel bool) string {
 	return ""
 }
 
-// Resumes records the last preemption in the trace, if the running goroutine is the one that was preempted.
+// Resumes records the last preemption in the trace, if the running goroutine is the one that was
+// preempted.
 func Resumes() {
 	if isTracing && lastPreemption.goroutine == Goroutine() {
 		lastPreemption.goroutine = 0
@@ -146,7 +150,8 @@ func Accesses(what, name string) {
 	}
 }
 
-// Names notes a "rename" or "link" (what) of a file or folder: name is its old name, and to its new one.
+// Names notes a "rename" or "link" (what) of a file or folder: name is its old name, and to its new
+// one.
 func Names(what string, name, to []byte) {
 	withoutEffects(func() {
 		// Without a stack, End would leave the item out.
@@ -165,7 +170,8 @@ func SetApplyChannel(channel unsafe.Pointer) {
 	withoutEffects(func() { setChannel(applyCh, make([]uintptr, maxCalls)) })
 }
 
-// Received adds an item for the last send on applyCh (nil if not tracing). End drops it without item.Applies.
+// Received adds an item for the last send on applyCh (nil if not tracing). End drops it without
+// item.Applies.
 func Received() (item *Item) {
 	withoutEffects(func() { item = add(Item{Stack: stackOf(lastSender())}) })
 	return item
@@ -178,7 +184,8 @@ func (item *Item) Applies(index uint64) {
 	}
 }
 
-// Crashes notes a panic or an exit, described by text. It drops innermost frames for which isAssertion holds.
+// Crashes notes a panic or an exit, described by text. It drops innermost frames for which
+// isAssertion holds.
 func Crashes(text string, isAssertion func(function string) bool) {
 	withoutEffects(func() {
 		stack := currentStack(0)

@@ -1,4 +1,5 @@
-// Describes, for a trace, where the Raft's goroutines are blocked and which of them holds a contended lock.
+// Describes, for a trace, where the Raft's goroutines are blocked and which of them holds a
+// contended lock.
 
 package tracing
 
@@ -16,10 +17,12 @@ const leakThreshold = 500
 // A reason gives the text for a goroutine that is blocked in a function whose name has the prefix.
 type reason struct {
 	prefix, text string
-	value        int64 // the trace item's Value: 1 if no message or timer is meant to end such a wait, else 0
+	// the trace item's Value: 1 if no message or timer is meant to end such a wait, else 0
+	value int64
 }
 
-// The first match in reasons counts. Functions of the runtime match only if the Raft calls them directly.
+// The first match in reasons counts. Functions of the runtime match only if the Raft calls them
+// directly.
 var reasons = []reason{
 	{"raftsim.(*scheduler).", "is about to go on", 0},
 	{"raftsim.(*Node).call", "waits for a reply", 0},
@@ -39,7 +42,8 @@ var reasons = []reason{
 	{"runtime.selectgo", "waits in a select", 0},
 }
 
-func reasonOf(callees []string) reason { // callees: the functions that the Raft is calling, innermost first
+// callees: the functions that the Raft is calling, innermost first
+func reasonOf(callees []string) reason {
 	for _, r := range reasons {
 		for _, function := range callees {
 			if strings.HasPrefix(function, r.prefix) &&
@@ -51,7 +55,8 @@ func reasonOf(callees []string) reason { // callees: the functions that the Raft
 	return reason{text: "waits in a call"}
 }
 
-// A thread is a goroutine with the Raft's code on its stack. lock is the last mutex that it has asked for.
+// A thread is a goroutine with the Raft's code on its stack. lock is the last mutex that it has
+// asked for.
 type thread struct {
 	id        uint64
 	isBlocked bool
@@ -60,7 +65,8 @@ type thread struct {
 	reason
 }
 
-// waits returns an item for each location at which goroutines are blocked in the Raft, and one for the holder of its lock.
+// waits returns an item for each location at which goroutines are blocked in the Raft, and one for
+// the holder of its lock.
 func waits() (all []*Item) {
 	var threads []thread
 	visitGoroutines(make([]uintptr, maxCalls), func(id uint64, isBlocked bool, lock uintptr, calls []uintptr) {
@@ -89,7 +95,8 @@ func waits() (all []*Item) {
 	return all
 }
 
-// holderOf describes the holder of the waiter's lock. The item has no stack if the holder is not known.
+// holderOf describes the holder of the waiter's lock. The item has no stack if the holder is not
+// known.
 func holderOf(waiter thread, threads []thread) *Item {
 	id, location := holder(waiter.lock)
 	item := &Item{What: "holds"}
