@@ -1,5 +1,7 @@
 #include "sim/check/evidence.h"
 
+#include <stdarg.h>
+
 #include "sim/base/text.h"
 
 static bool add(struct sim_evidence *evidence, struct sim_evidence_item item)

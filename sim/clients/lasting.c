@@ -12,6 +12,7 @@
 #include "sim/base/memory.h"
 #include "sim/clients/internal.h"
 #include "sim/clients/service.h"
+#include "sim/random/prng.h"
 
 /* Appends per list. The limit keeps reads small and the check quick. */
 #define LIST_LENGTH 12u

@@ -18,6 +18,7 @@
 #include "sim/base/numbers.h"
 #include "sim/clients/internal.h"
 #include "sim/model/kv.h"
+#include "sim/random/prng.h"
 
 /* The last reads go to the keys with one of these notes. A key is WRITTEN once
  * a write to it is answered with OK, unless a client has asked to delete it. */

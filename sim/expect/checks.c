@@ -4,8 +4,11 @@
 #include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stddef.h>
 #include <stdio.h>
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/expect/internal.h"
 
 void expect__note(struct sim_expect_tracker *tracker,

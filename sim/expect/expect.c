@@ -4,6 +4,8 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/remarks.h"
+#include "sim/base/text.h"
 
 static struct window_state *begun(const struct sim_expect_tracker *tracker,
                                   size_t i)

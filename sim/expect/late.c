@@ -1,5 +1,7 @@
 /* Detects that an expectation that a test missed has come true later, and
  * reports when. A sample is the cluster's state and counters at one instant. */
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/expect/internal.h"
 
 #include <inttypes.h>

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "sim/clients/waits.h"
 #include "sim/expect/internal.h"
 
 void sim_expect_measure_waits(struct sim_expect_tracker *tracker,

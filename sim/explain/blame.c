@@ -3,7 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/explain/internal.h"
+#include "sim/model/log_tree.h"
 
 /* A kit holds a change back while the thread that makes it is held up. So its
  * statement may have run some of the node's steps before the change shows. */

@@ -4,8 +4,13 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/clients/waits.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
+#include "sim/record/timeline.h"
 
 static const char *const sentences[SIM_CAUSE_KIND_COUNT] = {
 #define CAUSE(constant, sentence) [constant] = (sentence),

@@ -1,9 +1,16 @@
 #include "sim/explain/columns.h"
 
 #include "sim/base/columns.h"
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
+#include "sim/history/linearizability.h"
 #include "sim/model/kv.h"
+#include "sim/model/log_tree.h"
+#include "sim/node.h"
 #include "sim/node/set_json.h"
+#include "sim/record/timeline.h"
+#include "sim/trace/event.h"
 
 /* --- text ----------------------------------------------------------------- */
 

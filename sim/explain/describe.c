@@ -2,7 +2,12 @@
  * `record` is the index of a start, crash or step. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
 #include "sim/explain/internal.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
+#include "sim/trace/event.h"
 
 /* Returns "its log up to entry 8 of term 3". */
 static struct sim_phrase log_up_to(struct sim_position last)

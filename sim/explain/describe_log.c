@@ -2,8 +2,12 @@
  * the recorded run. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
 #include "sim/model/kv.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
 
 /* Returns whether there are voters only: no learner, witness or old voter. */
 static bool is_plain(const struct sim_configuration *members)

@@ -2,7 +2,10 @@
  * is the index of a recorded step. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
+#include "sim/node.h"
 
 static void add_role_and_indexes(struct sim_text *text,
                                  const struct rec_record *r)

@@ -2,7 +2,10 @@
  * `record` is a step's index in the recorded run. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
 #include "sim/explain/internal.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
 
 /* So many warnings fit into one line, together with the state. */
 #define MAX_WARNINGS 3u

@@ -1,8 +1,12 @@
 /* Describes as text the faults of links and nodes in an epoch: a time span in
  * which they do not change. Only the nodes in `among` are considered. */
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
+#include "sim/record/timeline.h"
+#include "sim/scenario/action_table.h"
 
 /* The most "from ... to ..." phrases in one text; further ones are summed
  * up. */

@@ -5,7 +5,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/cause_text.h"
+#include "sim/model/log_tree.h"
+#include "sim/stall/rounds.h"
 
 struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight)

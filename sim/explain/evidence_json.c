@@ -1,8 +1,15 @@
 #include "sim/explain/evidence_json.h"
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/cause_text.h"
 #include "sim/explain/internal.h"
+#include "sim/history/linearizability.h"
+#include "sim/node.h"
 #include "sim/node/set_json.h"
+#include "sim/record/timeline.h"
+#include "sim/scenario/action_table.h"
+#include "sim/stall/rounds.h"
 #include "sim/trace/operations.h"
 
 /* A picture cannot show more messages of one step than this. */

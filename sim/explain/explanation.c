@@ -2,8 +2,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/internal.h"
+#include "sim/history/linearizability.h"
+#include "sim/node.h"
 
 /* Facts that are further away get no line, even where there is room. */
 #define MAX_COST 6u

@@ -2,7 +2,10 @@
  * names, so that they get lines however far they are from it. Missing facts are
  * added, without their causes. A record is one item of the recorded run, known
  * by its index. */
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
 #include "sim/explain/internal.h"
+#include "sim/model/log_tree.h"
 
 /* Of the nodes that a violation only lists or counts as crashed, so many get a
  * line. */

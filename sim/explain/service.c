@@ -4,9 +4,14 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/clients/misread.h"
 #include "sim/explain/internal.h"
+#include "sim/history/linearizability.h"
 #include "sim/model/kv.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
 
 static const struct sim_history_operation *
 operation_of(const struct why_walk *walk, uint32_t number)

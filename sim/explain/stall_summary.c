@@ -5,7 +5,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/base/text.h"
 #include "sim/explain/cause_text.h"
+#include "sim/node.h"
+#include "sim/record/queries.h"
 
 /* Returns the detail of that kind, or one that is all zero. */
 static struct sim_cause detail_of(const struct sim_diagnosis *main_cause,

@@ -5,6 +5,7 @@
 #include "sim/base/numbers.h"
 #include "sim/explain/cause_text.h"
 #include "sim/explain/event_log.h"
+#include "sim/record/timeline.h"
 
 static int compare_lines(const void *left, const void *right)
 {

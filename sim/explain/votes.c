@@ -3,8 +3,11 @@
  * a phrase about many, and the rule of Raft behind it or NULL. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
+#include "sim/record/queries.h"
 
 const struct why_vote_text why__vote_texts[SIM_VOTE_OUTCOME_COUNT] = {
     [SIM_VOTE_DOWN] = {"down", "voters were down", NULL},

@@ -1,7 +1,13 @@
 /* Finds out whether an applied fault was idle: made no difference to any node,
  * like a cut of a node that stays down. Each scripted step and nemesis has a
  * note that keeps the answer for all its faults. */
+#include "sim/configuration.h"
 #include "sim/faults/injector_internal.h"
+#include "sim/node/traits.h"
+#include "sim/scenario/action_table.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/disk.h"
+#include "sim/world/network.h"
 
 static bool is_up(const struct sim_cluster *cluster, uint32_t node)
 {

@@ -3,6 +3,10 @@
  * freely, so an undo looks at those that remain. */
 #include "sim/clients/service.h"
 #include "sim/faults/injector_internal.h"
+#include "sim/scenario/action_table.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/disk.h"
+#include "sim/world/network.h"
 
 /* --- machines ------------------------------------------------------------- */
 

@@ -1,7 +1,10 @@
 /* Adds remarks (notes for the user) on faults that were idle: had no effect. A
  * step is a scripted fault, and `i` is the index of a step or a nemesis.
  * `run_ended`: the run reached its planned end. */
+#include "sim/base/text.h"
 #include "sim/faults/faults_internal.h"
+#include "sim/scenario/action_table.h"
+#include "sim/scenario/scenario.h"
 
 bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)
 {

@@ -1,9 +1,15 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "sim/base/event_queue.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
 #include "sim/faults/injector_internal.h"
+#include "sim/scenario/action_table.h"
+#include "sim/scenario/scenario.h"
+#include "sim/trace/event.h"
+#include "sim/world/network.h"
 
 struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients)

@@ -1,5 +1,6 @@
 /* Stops machines cleanly. A leader first transfers its leadership
  * (dissertation, 3.10), for at most one election timeout. */
+#include "sim/base/event_queue.h"
 #include "sim/faults/injector_internal.h"
 
 /* Identifies the transfer request; clients and the operator use other tags. */

@@ -1,5 +1,6 @@
 /* Dispatches the system calls of a simulated kernel. A call returns a number or
  * a negated errno, and may "give" further values to its caller. */
+#include <assert.h>
 #include <string.h>
 
 #include "sim/base/memory.h"

@@ -1,5 +1,6 @@
 /* Keeps a simulated kernel's descriptor table, hands out poll() events and the
  * results of finished syncs, and implements close, dup, read and write. */
+#include <assert.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

@@ -2,6 +2,7 @@
  * change is a write, resize or folder entry that is not durable yet. An inode's
  * live content is what the process sees; its durable content is on the disk. A
  * part is what one random draw decides: a sector, a name, or a PART_ below. */
+#include <assert.h>
 #include <string.h>
 
 #include "sim/kernel/file_system_internal.h"

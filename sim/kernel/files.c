@@ -1,5 +1,7 @@
 /* Simulated system calls on open files, with syncs and the faults of the disk.
  * A sync that takes time gives a ticket: an id for its later result. */
+#include <assert.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,7 @@
 /* Starts, steps and stops the simulated kernels, and keeps their time of
  * day. */
+#include <assert.h>
+#include <stdint.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

@@ -1,5 +1,6 @@
 /* Simulated system calls that take a path: open, stat, mkdir, rename and more.
  * Errors are negated errnos. `creates_folders` makes missing parent folders. */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 

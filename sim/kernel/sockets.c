@@ -1,5 +1,6 @@
 /* Simulated system calls that open, configure, connect and close sockets and
  * pipes. An end is one side of a connection. Errors are negated errnos. */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,6 @@
 /* Simulates reads, writes and poll() events of sockets and pipes, and predicts
  * their results. An end is one side of a connection. */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -3,8 +3,14 @@
 #include <assert.h>
 #include <inttypes.h>
 
+#include "sim/base/event_queue.h"
+#include "sim/check/checker.h"
+#include "sim/check/checks.h"
+#include "sim/check/evidence.h"
 #include "sim/liveness/audit_checks.h"
+#include "sim/scenario/scenario.h"
 #include "sim/stall/baseline.h"
+#include "sim/world/network.h"
 
 /* The checks themselves cause up to seven elections. */
 #define MAX_ELECTIONS 14u

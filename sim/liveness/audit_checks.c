@@ -1,7 +1,10 @@
 #include "sim/liveness/audit_checks.h"
 
 #include "sim/check/settings.h"
+#include "sim/clients/clients.h"
 #include "sim/clients/probe.h"
+#include "sim/configuration.h"
+#include "sim/faults/operator.h"
 #include "sim/stall/baseline.h"
 
 /* Chance alone makes an attempt slow in fewer than three of four cases, so it

@@ -15,6 +15,9 @@
  * begins anew. */
 #include <assert.h>
 
+#include "sim/check/checks.h"
+#include "sim/check/evidence.h"
+#include "sim/clients/clients.h"
 #include "sim/clients/service.h"
 #include "sim/liveness/audit_checks.h"
 

@@ -3,7 +3,10 @@
 #include <assert.h>
 #include <inttypes.h>
 
+#include "sim/base/event_queue.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "sim/clients/clients.h"
 #include "sim/kernel/kernel.h"
 
 /* A period has at least so many election timeouts, and a quarter of the time so

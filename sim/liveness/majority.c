@@ -1,8 +1,14 @@
 #include "sim/liveness/majority.h"
 
 #include <assert.h>
+#include <stdint.h>
 
 #include "sim/faults/faults.h"
+#include "sim/random/distribution.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/cluster.h"
+#include "sim/world/disk.h"
+#include "sim/world/network.h"
 
 #define PPM INT64_C(1000000)
 

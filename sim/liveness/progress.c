@@ -4,6 +4,11 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/base/event_queue.h"
+#include "sim/check/checker.h"
+#include "sim/clients/clients.h"
+#include "sim/trace/records.h"
+
 /* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u
 

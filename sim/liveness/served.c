@@ -4,6 +4,10 @@
 #include <inttypes.h>
 
 #include "sim/base/numbers.h"
+#include "sim/check/checks.h"
+#include "sim/check/evidence.h"
+#include "sim/clients/clients.h"
+#include "sim/faults/operator.h"
 
 /* A cluster that is partly broken has at least this much time, however soon the
  * scenario wants progress when nothing is broken. */

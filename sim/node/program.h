@@ -20,6 +20,8 @@
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
 
+#include <stddef.h>
+
 #include "sim/base/intern.h"
 #include "sim/node.h"
 #include "sim/node/exemptions.h"

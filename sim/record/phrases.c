@@ -2,6 +2,8 @@
 
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/node.h"
 #include "sim/record/queries.h"
 
 /* A longer time in flight is worth mentioning. */

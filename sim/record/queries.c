@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/bisect.h"
+#include "sim/model/memberships.h"
 
 uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
                     uint32_t record)

@@ -4,6 +4,7 @@
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 
+#include "sim/model/log_tree.h"
 #include "sim/record/recorder.h"
 
 /* The kinds of fact about a record that a line of an explanation can state.

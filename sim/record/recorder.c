@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/history/linearizability.h"
 
 /* Most short runs fit, so their records are never moved. */
 #define FIRST_ROOM 16384u

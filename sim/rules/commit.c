@@ -4,6 +4,11 @@
  * the facts to `s->evidence`. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
 #include "sim/rules/internal.h"
 
 static bool raises_commit(const struct rule_step *s)

@@ -4,6 +4,9 @@
  * its rule is broken. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/node.h"
 #include "sim/rules/internal.h"
 
 static bool is_asked_for_vote(const struct rule_step *s)

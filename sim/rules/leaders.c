@@ -4,6 +4,10 @@
  * broken. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
 #include "sim/rules/internal.h"
 
 /* Returns whether a leader with known settings gets this input in the step. */

@@ -3,6 +3,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
 #include "sim/rules/internal.h"
 
 /* --- by a leader's request ----------------------------------------------- */

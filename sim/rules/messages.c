@@ -4,6 +4,12 @@
  * broken. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
 #include "sim/rules/internal.h"
 
 /* A follower counts as reachable once it has sent this many answers. */

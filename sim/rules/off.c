@@ -1,5 +1,6 @@
 #include "sim/rules/off.h"
 
+#include "sim/node/traits.h"
 #include "sim/rules/rules.h"
 
 static const struct sim_off_reason rows[] = {

@@ -5,6 +5,11 @@
 #include <inttypes.h>
 
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
 #include "sim/rules/internal.h"
 
 /* Returns whether the node was not the leader when the read arrived. */

@@ -1,7 +1,11 @@
 /* This file checks records and messages against the rules of all groups. */
 #include <assert.h>
+#include <stdarg.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/check/survivable.h"
 #include "sim/rules/internal.h"
 
 #define HOW_SIZE 1024u

@@ -9,6 +9,12 @@
 #include <inttypes.h>
 
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
 #include "sim/rules/internal.h"
 
 static uint64_t log_length(const struct sim_recorder *rec, sim_tip tip)

@@ -1,6 +1,11 @@
 /* Checks in a recorded run that a node's log and state match its disk. A check
  * in `rules` returns true, and reports why, if its rule is broken. The show_
  * functions add evidence to a failure's report. */
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/phrases.h"
+#include "sim/node.h"
 #include "sim/rules/internal.h"
 
 /* Returns whether the node shows a log that it did not write. A leader may

@@ -2,6 +2,10 @@
  * in `rules` returns true, and reports why, if its rule is broken. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "sim/check/evidence.h"
+#include "sim/configuration.h"
+#include "sim/node.h"
 #include "sim/rules/internal.h"
 
 /* --- terms --------------------------------------------------------------- */

@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/model/log_tree.h"
 
 struct sim_open_fault {
     uint64_t time_us;

@@ -3,8 +3,12 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/check/checker.h"
 #include "sim/check/checks.h"
+#include "sim/check/evidence.h"
+#include "sim/clients/clients.h"
 #include "sim/clients/misread.h"
+#include "sim/history/linearizability.h"
 #include "sim/run/lost_write.h"
 
 /* The search gives up after this many states of one key: some seconds, and

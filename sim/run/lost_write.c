@@ -1,5 +1,6 @@
 #include "sim/run/lost_write.h"
 
+#include "sim/history/linearizability.h"
 #include "sim/record/phrases.h"
 
 /* A longer key or value is cut. */

@@ -3,9 +3,11 @@
 #include <assert.h>
 #include <string.h>
 
+#include "sim/check/checks.h"
 #include "sim/explain/cause_text.h"
 #include "sim/explain/columns.h"
 #include "sim/explain/evidence_json.h"
+#include "sim/record/queries.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
 #include "sim/run/symptoms.h"

@@ -2,7 +2,14 @@
  * fault that never happened. Each becomes a remark: a note to the user. */
 #include <string.h>
 
+#include "sim/base/remarks.h"
+#include "sim/base/text.h"
+#include "sim/check/survivable.h"
+#include "sim/clients/clients.h"
+#include "sim/random/distribution.h"
 #include "sim/run/internal.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/network.h"
 
 static void remark_no_reply(const struct sim_simulation *simulation,
                             struct sim_remarks *remarks)

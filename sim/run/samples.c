@@ -3,6 +3,11 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/configuration.h"
+#include "sim/faults/injector.h"
+#include "sim/world/cluster.h"
+#include "sim/world/disk.h"
+#include "sim/world/network.h"
 
 /* The leader that was elected last. */
 struct leadership {

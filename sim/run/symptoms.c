@@ -2,10 +2,12 @@
  * no progress, and puts the answers into text. */
 #include "sim/run/symptoms.h"
 
+#include "sim/base/text.h"
 #include "sim/explain/cause_text.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/symptoms.h"
 #include "sim/run/internal.h"
+#include "sim/scenario/action_table.h"
 
 /* Returns the symptom as which a missing event is diagnosed. */
 static enum sim_symptom_kind symptom_of_event(const struct sim_trigger *trigger)

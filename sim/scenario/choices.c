@@ -1,7 +1,9 @@
 /* Reads a value of a scenario (a test's JSON file), which may be {"one_of":
  * [...]}: the run's seed then draws one of these alternatives. */
+#include <stdint.h>
 #include <stdlib.h>
 
+#include "sim/random/prng.h"
 #include "sim/scenario/reader.h"
 
 struct sim_prng scenario__stream(const struct scenario_reader *reader,

@@ -1,5 +1,7 @@
 /* Warns of the parts of a scenario that test nothing, without running it. */
 
+#include <stdint.h>
+
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"

@@ -1,6 +1,7 @@
 /* Defines and reads the top-level keys of a scenario. Keys are read in the
  * order of top_keys, so those on which others depend come first. Each
  * sim_key_type says how to read the key of the same name. */
+#include <stdint.h>
 #include <string.h>
 
 #include "sim/check/survivable.h"

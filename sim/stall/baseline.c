@@ -1,6 +1,9 @@
 #include "sim/stall/baseline.h"
 
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/network.h"
 
 /* A part explains a wait that is at most this many times as long. */
 #define MAX_WAIT_RATIO 4u

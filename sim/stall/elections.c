@@ -1,5 +1,6 @@
 /* Adds to a diagnosis why a recorded run elected no leader, or too few. A round
  * is one request for votes or pre-votes; a record is one event. */
+#include "sim/configuration.h"
 #include "sim/stall/internal.h"
 
 /* The election rounds of an interval. */

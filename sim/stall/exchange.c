@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/configuration.h"
 #include "sim/stall/internal.h"
 
 /* Fewer messages may be one request and its duplicates. */

@@ -1,5 +1,6 @@
 /* Adds to a recorded run's diagnosis why a leader commits or answers nothing:
  * since when, and what it waits for. A record is one event of the run. */
+#include "sim/configuration.h"
 #include "sim/stall/internal.h"
 
 /* --- its followers -------------------------------------------------------- */

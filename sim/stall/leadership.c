@@ -1,5 +1,6 @@
 /* Adds to a diagnosis why a recorded run had too many elections, or an
  * unexpected leader. A `record` is the index of one event at one node. */
+#include "sim/configuration.h"
 #include "sim/stall/internal.h"
 
 static struct sim_interval instant(uint64_t time_us)

@@ -1,5 +1,7 @@
 /* Adds to a diagnosis why a recorded run's logs, commits or members are not as
  * expected, and what held back a straggler: a node that is behind. */
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
 #include "sim/stall/internal.h"
 
 /* A leader usually has fewer messages in flight to a follower. */

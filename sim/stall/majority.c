@@ -3,6 +3,8 @@
  * Each node counts by the members in its own log, and a node with other members
  * and a newer log refuses to follow it. This is what Raft cannot do without;
  * sim/liveness/majority.h is stricter: when Raft has to work. */
+#include "sim/configuration.h"
+#include "sim/node.h"
 #include "sim/stall/internal.h"
 
 struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,

@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
 #include "sim/stall/internal.h"
 
 static void count_message(struct stall_counts *counts,

@@ -1,6 +1,8 @@
 /* Adds to a stalled run's diagnosis which messages and snapshots were lost,
  * slow or never sent, and their "origin": the fault or rule that lost them. */
+#include "sim/configuration.h"
 #include "sim/stall/internal.h"
+#include "sim/world/network.h"
 
 bool stall__knows_kinds(const struct stall *stall)
 {

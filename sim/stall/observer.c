@@ -1,7 +1,12 @@
 #include "sim/stall/observer.h"
 
+#include "sim/configuration.h"
+#include "sim/faults/injector.h"
 #include "sim/stall/internal.h"
+#include "sim/world/clock.h"
+#include "sim/world/disk.h"
 #include "sim/world/host.h"
+#include "sim/world/network.h"
 
 static uint32_t state_if(bool is_so, enum sim_state state)
 {

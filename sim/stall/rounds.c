@@ -1,5 +1,8 @@
 #include "sim/stall/rounds.h"
 
+#include "sim/node.h"
+#include "sim/record/timeline.h"
+
 static bool asks_for_votes(const struct rec_message *sent)
 {
     return sent->message.kind == SIM_MESSAGE_VOTE_REQUEST ||

@@ -1,5 +1,6 @@
 /* Diagnoses why a run had too few commits, reads or answers (the symptom): a
  * gap with none, or slowness. Also picks the interval that a report shows. */
+#include "sim/clients/clients.h"
 #include "sim/stall/internal.h"
 
 static bool is_about_service(enum sim_symptom_kind kind)

@@ -1,7 +1,11 @@
 /* Diagnoses why a cluster that works all the time serves too little: a setting
  * holds it back, clients wait for slow answers, or they ask for no more. Each
  * bool function adds its cause to the diagnosis if it returns true. */
+#include <stdint.h>
+
 #include "sim/check/settings.h"
+#include "sim/clients/clients.h"
+#include "sim/configuration.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
 

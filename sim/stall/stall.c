@@ -1,5 +1,8 @@
 /* Dispatches each symptom (an unmet expectation) to its diagnosis, and explains
  * those that follow from a run's settings and counts alone. */
+#include "sim/check/checker.h"
+#include "sim/configuration.h"
+#include "sim/scenario/scenario.h"
 #include "sim/stall/internal.h"
 #include "sim/world/host.h"
 

@@ -1,8 +1,10 @@
 /* Diagnoses why a client waited: from the faults during most of its wait, or
  * else from the latency that the settings imply. To "blame" sets its reason. */
+#include "sim/configuration.h"
 #include "sim/stall/backlog.h"
 #include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
+#include "sim/world/network.h"
 
 /* The reason of a wait for each SIM_STATE_* bit of the server asked. */
 static const struct {

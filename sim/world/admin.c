@@ -4,6 +4,7 @@
  * removed or added again, and that change stays open until an attempt is
  * answered with OK, or all are refused. So the real members differ from the
  * known ones by at most one node, and the others are a majority either way. */
+#include "sim/configuration.h"
 #include "sim/world/cluster_internal.h"
 
 /* With fewer, the node of an open change could be needed for a majority. */

@@ -2,6 +2,7 @@
  * /initial is that key of the scenario file. */
 #include <stdlib.h>
 
+#include "sim/configuration.h"
 #include "sim/world/cluster_internal.h"
 
 struct sim_configuration

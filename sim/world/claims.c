@@ -5,6 +5,7 @@
  * have been deposed meanwhile. That does not matter to Election Safety, which
  * is about all leaders that a term has ever had. Faults for the leader hit (the
  * "aim") the claimant with the highest term, or else the latest. */
+#include "sim/configuration.h"
 #include "sim/world/cluster_internal.h"
 
 struct claimant {

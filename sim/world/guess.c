@@ -11,6 +11,7 @@
  * change of the store is a write. That is of a vote if no node seems to lead,
  * and else of entries.
  */
+#include "sim/check/checker.h"
 #include "sim/world/cluster_internal.h"
 
 struct traffic {             /* One node's recent messages. */

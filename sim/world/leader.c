@@ -1,4 +1,6 @@
 /* Tracks the running leader of the highest term, and each node's members. */
+#include "sim/configuration.h"
+#include "sim/model/memberships.h"
 #include "sim/world/cluster_internal.h"
 
 /* Sets the cluster's members from the leader's log, unless unreadable. */

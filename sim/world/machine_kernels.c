@@ -1,5 +1,8 @@
 /* Connects the simulated kernels, which serve the system calls of nodes, to the
  * cluster's network, event queue and disks. */
+#include <stdint.h>
+
+#include "sim/check/checker.h"
 #include "sim/world/cluster_internal.h"
 
 /* A sync's id on the disk is this plus its ticket, the kernel's own id. */

@@ -1,5 +1,6 @@
 /* Handles nodes that run as child processes ("programs"): their starts,
  * failures and exits, and the data that they store and sync on their own. */
+#include "sim/check/checker.h"
 #include "sim/world/cluster_internal.h"
 #include "sim/world/store.h"
 

@@ -10,9 +10,13 @@
 
 #include "sim/base/memory.h"
 #include "sim/explain/why.h"
+#include "sim/scenario/scenario.h"
 #include "sim/simulation.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/internal.h"
+#include "tools/command/program/lines.h"
+#include "tools/command/program/program.h"
 
 /* The limit on the simulator's events for each input. */
 #define EVENTS 2000u

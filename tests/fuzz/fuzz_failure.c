@@ -4,6 +4,9 @@
 #include <stdlib.h>
 
 #include "sim/builtin/raft_node.h"
+#include "sim/random/recording.h"
+#include "sim/simulation.h"
+#include "tools/command/failure/artifact.h"
 #include "tools/command/failure/replay.h"
 
 /* The limit on the simulator's events for each input. */

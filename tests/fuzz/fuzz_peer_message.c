@@ -7,8 +7,12 @@
 #include <assert.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include <uv.h>
 
 #include "tests/fuzz/kv_bare_server.h"
+#include "tools/server/buffer.h"
+#include "tools/server/clients.h"
+#include "tools/server/resp.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,7 +10,9 @@
 #include <unistd.h>
 
 #include "tests/fuzz/kv_bare_server.h"
+#include "tools/server/buffer.h"
 #include "tools/server/commands.h"
+#include "tools/server/resp.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

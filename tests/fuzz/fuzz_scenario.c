@@ -7,6 +7,7 @@
 
 #include "sim/builtin/raft_node.h"
 #include "sim/scenario/expand.h"
+#include "sim/scenario/scenario.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/input.h"
 

@@ -2,9 +2,18 @@
 
 #include <assert.h>
 #include <sys/socket.h>
+#include <uv.h>
 
+#include "raft/data.h"
+#include "tools/server/buffer.h"
+#include "tools/server/clients.h"
+#include "tools/server/folder.h"
+#include "tools/server/machine.h"
 #include "tools/server/members.h"
 #include "tools/server/node.h"
+#include "tools/server/queue.h"
+#include "tools/server/store.h"
+#include "tools/server/table.h"
 
 /* --- in place of the clock and the disk ----------------------------------- */
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "raft/data.h"
 #include "raft/message.h"
 #include "raft/raft.h"
 

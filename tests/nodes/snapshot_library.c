@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/answers.h"
 #include "sim/library.h"
 // NOLINTNEXTLINE(bugprone-suspicious-include): this extends its internals.
 #include "tools/nodes/example/my_raft.c"

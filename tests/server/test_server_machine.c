@@ -6,7 +6,10 @@
 #include <string.h>
 
 #include "raft/bytes.h"
+#include "tools/server/batch.h"
+#include "tools/server/buffer.h"
 #include "tools/server/machine.h"
+#include "tools/server/map.h"
 
 static struct slice text(const char *string)
 {

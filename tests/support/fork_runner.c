@@ -15,7 +15,9 @@
  * between. tests/support/made_to_fail.c tests it. */
 #define _DEFAULT_SOURCE /* MAP_ANONYMOUS */
 
+#include <criterion/abort.h>
 #include <criterion/criterion.h>
+#include <criterion/event.h>
 #include <criterion/logging.h>
 #include <fnmatch.h>
 #include <setjmp.h>

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 #include "tests/support/sim_harness.h"
 
 struct told why_told(const char *body, const struct sim_node_type *type,

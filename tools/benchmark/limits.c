@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "raft/data.h"
 #include "raft/raft.h"
 #include "tools/benchmark/meter.h"
 

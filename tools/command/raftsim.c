@@ -7,8 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/help.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/load/node.h"

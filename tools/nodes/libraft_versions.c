@@ -3,6 +3,8 @@
  * 0.22 has a new interface, raft_step(), and keeps that of 0.15 as a layer on
  * top of it. The adapter uses the old interface with both versions. */
 
+#include <raft.h>
+
 #include "tools/nodes/libraft.h"
 
 #ifdef RAFT_VERSION_NUMBER /* 0.22 */

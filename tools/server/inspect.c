@@ -1,5 +1,7 @@
 #include "tools/server/inspect.h"
 
+#include <unistd.h>
+
 #include "tools/nodes/native/native.h"
 #include "tools/server/server.h"
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <uv.h>
 
 #include "raft/bytes.h"
 #include "tools/server/addresses.h"

@@ -10,7 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
+#include <uv.h>
 
+#include "raft/data.h"
 #include "tools/server/command.h"
 #include "tools/server/options.h"
 #include "tools/server/server.h"

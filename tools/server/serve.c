@@ -5,7 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <uv.h>
 
+#include "raft/data.h"
 #include "tools/server/addresses.h"
 #include "tools/server/call.h"
 #include "tools/server/command.h"

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <limits.h>
+#include <sqlite3.h>
 #include <stdio.h>
 
 static const char schema[] =

@@ -1,6 +1,7 @@
 /* Loads a server's Raft state from its SQLite file (a struct table), and
  * verifies checksums. A false result leaves the reason in `table->problem`. */
 #include <inttypes.h>
+#include <sqlite3.h>
 #include <stdio.h>
 
 #include "tools/server/table_internal.h"

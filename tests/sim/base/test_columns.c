@@ -1,9 +1,11 @@
 /* Tests the writer that stores rows of integers as JSON, column by column and
  * as differences. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <string.h>
 
 #include "sim/base/columns.h"
+#include "sim/base/json_write.h"
 
 static const char *const names[] = {"step", "node", NULL};
 

@@ -4,6 +4,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
 #include "tests/sim/check/checker_harness.h"
 
 static const struct sim_node_type type = {

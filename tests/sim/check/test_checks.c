@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/check/checker.h"
 #include "sim/check/checks.h"
 
 /* Lines "PROPERTY<tab>KIND": each `failure.kind` that revision 7f2cc16 can

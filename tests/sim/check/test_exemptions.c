@@ -6,11 +6,20 @@
  * A `struct paper` is a hand-written history of a cluster. Cases that need a
  * real one are in transcripts, the command-line tests in tests/commands/. */
 #include <criterion/criterion.h>
+#include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/check/checks.h"
 #include "sim/check/internal.h"
+#include "sim/configuration.h"
 #include "sim/liveness/majority.h"
+#include "sim/model/log_tree.h"
+#include "sim/model/memberships.h"
 #include "sim/node/program.h"
+#include "sim/node/traits.h"
+#include "sim/record/recorder.h"
 #include "sim/rules/rules.h"
 #include "tests/sim/check/checker_harness.h"
 #include "tests/support/sim_harness.h"

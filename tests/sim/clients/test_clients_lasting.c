@@ -5,6 +5,7 @@
 
 #include "sim/clients/misread.h"
 #include "sim/clients/service.h"
+#include "sim/history/linearizability.h"
 #include "tests/sim/clients/clients_harness.h"
 
 /* A write that was sent: the tag that its answer needs, and its value. */

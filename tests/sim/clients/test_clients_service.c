@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 
 #include "sim/clients/service.h"
+#include "sim/history/linearizability.h"
 #include "tests/sim/clients/clients_harness.h"
 
 /* Returns one client of three servers, which has sent its first attempt at

@@ -6,11 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
+#include "sim/check/checks.h"
+#include "sim/configuration.h"
 #include "sim/explain/blame.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/internal.h"
+#include "sim/explain/why.h"
+#include "sim/model/log_tree.h"
 #include "sim/model/memberships.h"
+#include "sim/record/recorder.h"
 
 #define MAX_EVENTS 10u
 

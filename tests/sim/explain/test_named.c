@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/explain/why.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/effort.h"
 #include "tests/support/why_harness.h"

@@ -2,14 +2,20 @@
  * lines of many explanations claim about faults, and compares that with the
  * recorded run. An explanation is a `struct sim_why_story`. */
 #include <criterion/criterion.h>
+#include <criterion/logging.h>
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/configuration.h"
+#include "sim/explain/why.h"
+#include "sim/record/timeline.h"
 #include "sim/run/internal.h"
 #include "sim/run/records.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"

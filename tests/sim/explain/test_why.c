@@ -5,6 +5,9 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
+#include "sim/explain/why.h"
 #include "sim/record/phrases.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"

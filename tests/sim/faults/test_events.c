@@ -4,6 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/configuration.h"
+#include "sim/record/recorder.h"
+#include "sim/trace/event.h"
+#include "sim/world/network.h"
 #include "tests/support/sim_harness.h"
 
 #define SIZE 1024u

@@ -3,6 +3,7 @@
 #include "sim/history/linearizability.h"
 
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

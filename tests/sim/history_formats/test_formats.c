@@ -1,10 +1,13 @@
 /* Tests the reader of client histories (Jepsen's EDN and logs, JSON Lines and
  * traces): which spellings it accepts, and how it reports invalid files. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/history_formats/formats.h"
+#include "sim/history_formats/operations.h"
 #include "sim/history_formats/value.h"
 #include "sim/random/prng.h"
 #include "tests/support/effort.h"

@@ -4,7 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/history/linearizability.h"
 #include "sim/history_formats/formats.h"
+#include "sim/history_formats/operations.h"
 #include "sim/random/prng.h"
 #include "tests/support/effort.h"
 

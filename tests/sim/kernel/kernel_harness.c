@@ -1,7 +1,9 @@
 #include "tests/sim/kernel/kernel_harness.h"
 
 #include <criterion/criterion.h>
+#include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"

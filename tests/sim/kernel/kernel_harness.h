@@ -5,6 +5,8 @@
 #ifndef TESTS_KERNEL_HARNESS_H
 #define TESTS_KERNEL_HARNESS_H
 
+#include <stdint.h>
+
 #include "sim/kernel/kernel.h"
 
 /* Linux's negated errno values, as the system calls return them. */

@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/random/prng.h"
 #include "tests/sim/kernel/kernel_harness.h"
 #include "tests/support/effort.h"
 

@@ -2,6 +2,7 @@
  * one request of each kind that the nodes support. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tests/support/broken_node.h"

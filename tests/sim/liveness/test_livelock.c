@@ -1,6 +1,7 @@
 /* Tests the detection of livelocks: how many messages and bytes a lagging node
  * may receive without making progress. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <string.h>
 
 #include "sim/liveness/livelock.h"

@@ -2,11 +2,14 @@
  * here declares that it exposes its role and term, but neither its log nor its
  * commits. */
 #include <criterion/criterion.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/answers.h"
+#include "sim/check/checker.h"
 #include "sim/model/kv.h"
 #include "sim/node/program.h"
+#include "sim/simulation.h"
 #include "tests/support/sim_harness.h"
 
 /* The servers are not a Raft. They share one register, and node 2 leads. */

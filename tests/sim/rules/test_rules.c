@@ -7,8 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/explain/why.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
 #include "tests/support/effort.h"

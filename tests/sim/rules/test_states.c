@@ -3,7 +3,10 @@
  * nearest correct history. */
 #include <criterion/criterion.h>
 
+#include "sim/configuration.h"
+#include "sim/model/log_tree.h"
 #include "sim/model/memberships.h"
+#include "sim/record/recorder.h"
 #include "sim/rules/rules.h"
 
 #define NODES 3u

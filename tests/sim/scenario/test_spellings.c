@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/expand.h"
+#include "sim/scenario/keys.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/spellings.h"
 

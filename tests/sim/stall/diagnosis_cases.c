@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "sim/explain/why.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 

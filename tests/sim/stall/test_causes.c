@@ -2,6 +2,7 @@
  * settings, links or members. diagnosis_cases.h describes the fields of a
  * case. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 

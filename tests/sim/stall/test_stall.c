@@ -2,11 +2,20 @@
  * change, and the diagnosis of stalls, under random faults and in corner
  * cases. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/clients/waits.h"
 #include "sim/explain/cause_text.h"
+#include "sim/record/queries.h"
+#include "sim/record/timeline.h"
 #include "sim/run/internal.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
+#include "sim/stall/rounds.h"
+#include "sim/stall/stall.h"
 #include "tests/sim/stall/diagnosis_cases.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"

@@ -2,8 +2,14 @@
  * stops, disks that hang or lose durable writes, per-node settings, and clients
  * that are cut off. A rig (sim_harness.h) is a cluster that a test drives. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <string.h>
 
+#include "sim/faults/injector.h"
+#include "sim/model/log_tree.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/cluster.h"
+#include "sim/world/disk.h"
 #include "tests/support/sim_harness.h"
 
 #define MS UINT64_C(1000)

@@ -2,12 +2,16 @@
  * timers, report writes, send messages or apply entries. Also tests damaged
  * messages, restarts with other settings, and large values. */
 #include <criterion/criterion.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "raft/message.h"
 #include "sim/liveness/majority.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/cluster.h"
 #include "sim/world/host.h"
 #include "tests/support/sim_harness.h"
 

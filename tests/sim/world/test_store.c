@@ -1,6 +1,7 @@
 /* Tests the simulated key-value store in which a node can keep its own data:
  * what is durable after a sync or a crash, and how many bytes that copies. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -1,11 +1,13 @@
 /* Tests the composer, which generates a scenario from a seed: the order of its
  * faults, and that it writes valid scenarios. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
+#include "sim/scenario/scenario.h"
 #include "tests/support/effort.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"

@@ -1,6 +1,7 @@
 /* Tests how the diagnosis picks the statement or thread to blame from traced
  * events of a node's source. Each heuristic has a case that it matches, and the
  * nearest one that it must not match. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -8,8 +9,11 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
+#include "sim/explain/blame.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/diagnosis/internal.h"
+#include "tools/command/diagnosis/tracing.h"
 
 #define MAX_STEPS 4u
 

@@ -3,7 +3,9 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/scenario/keys.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failure.h"
 
 /* Returns the failure of a run that missed the expectations at these pointers.

@@ -1,6 +1,7 @@
 /* Tests how --start-from derives the first seed from the hash of a Git
  * commit. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 
 #include "tools/command/jobs/start_from.h"
 

@@ -1,6 +1,7 @@
 /* Tests the stopwatch, which estimates how long a child process would have
  * taken on an idle machine. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/child.h"

@@ -4,6 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/answers.h"
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "sim/model/kv.h"
+#include "tools/command/cli/strvec.h"
+
 static char *with_double_quotes(char *text)
 {
     for (char *at = text; (at = strchr(at, '\'')) != NULL;) {

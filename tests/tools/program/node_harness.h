@@ -4,6 +4,8 @@
 #ifndef TESTS_NODE_HARNESS_H
 #define TESTS_NODE_HARNESS_H
 
+#include <stdint.h>
+
 #include "tools/command/program/internal.h"
 
 /* The node's election timeout. */

@@ -3,6 +3,8 @@
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
+#include "sim/answers.h"
+#include "sim/base/text.h"
 #include "tests/tools/program/node_harness.h"
 
 #define LEADER "'role': 'leader', 'term': 1, 'vote': 1"

@@ -3,7 +3,10 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/kernel/kernel.h"
 #include "tests/tools/program/node_harness.h"
+#include "tools/command/program/child.h"
 
 /* Returns the node after a step with this call. */
 static struct program_node step_with(const char *call)

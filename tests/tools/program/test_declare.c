@@ -2,8 +2,10 @@
  * declarations are refused, and with what message. */
 #include <criterion/criterion.h>
 #include <criterion/redirect.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "tests/tools/program/node_harness.h"
 
 #define FILES "'storage': 'files', "

@@ -3,10 +3,13 @@
  * printed lines are in tables. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/answers.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/configuration.h"
 #include "tools/command/program/internal.h"
 
 /* Commands are letters. These entries are also the log of the other nodes. */

@@ -3,7 +3,9 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tests/tools/program/node_harness.h"
+#include "tools/command/program/program.h"
 
 #define FOLLOWER "'role': 'follower', 'term': 0, 'vote': null"
 

@@ -4,7 +4,9 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/kernel/kernel.h"
 #include "tests/tools/program/node_harness.h"
+#include "tools/command/program/suspicion.h"
 
 #define SERVER "'storage': 'files', 'service': ['write', 'read'], 'shows': []"
 /* The ways in which a call fails, as members of its result. */

@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "tools/command/program/traceback.h"
 
 /* `lines` ends with NULL. */

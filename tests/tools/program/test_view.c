@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/node.h"
 #include "tests/tools/program/view_harness.h"
 
 /* Ends a step with the state in `text`: "ROLE TERM VOTE", and perhaps " LOG

@@ -2,9 +2,13 @@
 
 #include <criterion/criterion.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/answers.h"
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/configuration.h"
 
 static uint64_t term_of(char letter)
 {

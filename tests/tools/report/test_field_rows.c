@@ -1,8 +1,10 @@
 /* Tests the tables that describe the fields of a report: writing them as JSON,
  * reading them back, and merging two reports. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
+#include "sim/base/json_write.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/report/field_rows.h"
 

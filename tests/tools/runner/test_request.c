@@ -1,8 +1,12 @@
 /* Tests the table of options that describe a run (struct run_request): which
  * commands take them, and that they reach a worker process unchanged. */
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/options.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/help/pages.h"
 

@@ -1,11 +1,17 @@
 /* Tests that the JSON Schema and the manual's tables of keys agree with the
  * parser of scenarios. tests/docs/check_schema.py validates whole files against
  * the schema. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/random/prng.h"
+#include "sim/scenario/keys.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/units.h"
+#include "sim/simulation.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 #include "tools/command/cli/json_tree.h"

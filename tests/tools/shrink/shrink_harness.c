@@ -6,7 +6,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/scenario/expand.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/failure/failure.h"
 
 cJSON *tree_of(const char *json)
 {

@@ -1,12 +1,16 @@
 /* Tests each edit by which the shrinker simplifies a failing scenario. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/random/prng.h"
 #include "sim/scenario/expand.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 #include "tests/tools/shrink/shrink_harness.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/shrink/edits.h"
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/times.h"

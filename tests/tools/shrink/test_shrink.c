@@ -1,11 +1,15 @@
 /* Tests the shrinker, which reduces a failing scenario to a small one, with
  * real runs in this process. A script is a scenario with fixed steps. */
+#include <cjson/cJSON.h>
 #include <criterion/criterion.h>
 
 #include "sim/builtin/raft_node.h"
+#include "sim/random/prng.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/effort.h"
 #include "tests/tools/shrink/shrink_harness.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/shrink/edits.h"
 #include "tools/command/shrink/values.h"
 
 /* Shrinks a failure, and checks what holds for every result: it fails in the

@@ -1,5 +1,6 @@
 /* Tests how statistical estimates are printed. Values are in thousandths. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdlib.h>
 
 #include "sim/random/prng.h"

@@ -1,12 +1,14 @@
 /* Tests the axes and curves of the plots of `raftsim measure` with random
  * samples. A censored sample is only a lower bound of its value. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/random/prng.h"
 #include "tests/support/effort.h"
 #include "tools/command/statistics/plot.h"
+#include "tools/command/statistics/statistics.h"
 
 /* Returns the summary of 1 to 30 samples of a random magnitude. If `censors` is
  * set, the last one is censored, and above all others. */

@@ -1,6 +1,7 @@
 /* Tests percentiles, means and confidence intervals with samples whose answers
  * are known. A censored sample is only a lower bound of its value. */
 #include <criterion/criterion.h>
+#include <stdint.h>
 #include <stdlib.h>
 
 #include "sim/random/prng.h"

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "tools/symbols/internal.h"
+#include "tools/symbols/symbols.h"
 
 Test(names, a_symbol_becomes_the_name_in_the_source)
 {

@@ -6,6 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
 #include "tools/command/cli/folder.h"
+#include "tools/command/jobs/shards.h"
 
 struct test_target target_with(uint32_t features)
 {

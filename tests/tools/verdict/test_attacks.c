@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/verdict/attacks.h"
 
 static const char attack[] =

@@ -6,7 +6,10 @@
 
 #include "sim/faults/asks.h"
 #include "tests/tools/verdict/plans.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/reasons.h"
+#include "tools/command/verdict/verdict.h"
 
 static struct planned_test test;
 

@@ -5,7 +5,10 @@
 #include <string.h>
 
 #include "tests/tools/verdict/plans.h"
+#include "tools/command/compose/compose.h"
+#include "tools/command/jobs/shards.h"
 #include "tools/command/verdict/schedule.h"
+#include "tools/command/verdict/verdict.h"
 
 #define MAX_ENTRIES 128u
 #define MAX_SEED 400u

@@ -6,8 +6,15 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tests/tools/verdict/plans.h"
+#include "tools/command/causes/findings.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/shards.h"
+#include "tools/command/verdict/pairs.h"
 #include "tools/command/verdict/reasons.h"
+#include "tools/command/verdict/verdict.h"
 
 static struct planned_test test, other_test;
 

@@ -7,6 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "tools/command/program/program.h"
 #include "tools/command/statistics/rates.h"

@@ -1,16 +1,22 @@
 /* Reads and writes a baseline. The reader refuses all that the writer would
  * drop, so that an update loses nothing that a user wrote. */
+#include <cjson/cJSON.h>
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/bisect.h"
 #include "sim/base/json_pretty.h"
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/causes/baseline.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/option_types.h"
 #include "tools/command/cli/output.h"
 
 #define FORMAT "raftsim baseline"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/check/checker.h"
 
 /* A finding keeps its first few runs as samples. After those, it keeps only the
  * 8th, the 16th and so on, so that tracing them costs little in a long test. */

@@ -2,6 +2,7 @@
  * symptom is known, is also shown with one that tells more of that symptom. */
 #include <string.h>
 
+#include "sim/check/checks.h"
 #include "tools/command/causes/findings.h"
 
 static bool fails_check(const struct finding *finding, enum sim_check check)

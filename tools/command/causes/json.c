@@ -1,7 +1,14 @@
 /* Writes findings into the reports of tests and sweeps, and reads them back. */
+#include <cjson/cJSON.h>
+
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/check/checks.h"
+#include "sim/check/stall_kind.h"
 #include "sim/check/survivable.h"
 #include "tools/command/causes/findings.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/failure/failure.h"
 
 #define FINDING_AT(field) FIELD_AT(struct finding, field)
 #define SHRINKING_AT(field) FIELD_AT(struct test_shrinking, field)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/failure/failure.h"
 
 /* Returns the finding with the easiest example of those that fit this one. */
 static const struct finding *easiest_of(const struct findings *findings,

@@ -6,11 +6,16 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/driver.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/runner/runner.h"
 
 /* A diagnosis takes several runs, and has hung if it takes this much longer. */
 #define DIAGNOSIS_LIMIT_US UINT64_C(600000000)

@@ -1,5 +1,6 @@
 /* Prints what may follow on a command line, for shell completion: "to offer" is
  * to print WORD<tab>MEANING. <file>, <json> and <directory> ask for paths. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -2,6 +2,7 @@
 #include "tools/command/cli/help.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>

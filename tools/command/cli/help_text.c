@@ -2,6 +2,7 @@
 #include "tools/command/cli/help.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "tools/command/cli/terminal.h"

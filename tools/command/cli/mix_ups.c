@@ -1,6 +1,7 @@
 #include "tools/command/cli/mix_ups.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>

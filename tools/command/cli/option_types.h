@@ -4,6 +4,9 @@
 #ifndef TOOLS_OPTION_TYPES_H
 #define TOOLS_OPTION_TYPES_H
 
+#include <stddef.h>
+#include <stdint.h>
+
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/seeds.h"
 

@@ -1,5 +1,6 @@
 #include "tools/command/cli/strvec.h"
 
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 

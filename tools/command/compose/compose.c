@@ -2,12 +2,14 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/node/traits.h"
+#include "sim/random/prng.h"
 #include "tools/command/compose/tables.h"
 #include "tools/command/program/program.h"
 

@@ -1,8 +1,12 @@
 /* Writes a diagnosis as JSON, and reads it back. A diagnosis traces a failed
  * run to the user's source: the statement to blame, the threads that wait or
  * fail, and the nodes' last output. A location is a text with stack frames. */
+#include <cjson/cJSON.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
+#include "sim/configuration.h"
+#include "sim/explain/blame.h"
 #include "sim/node/set_json.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"

@@ -1,4 +1,5 @@
 /* Turns a traced event into stack frames with lines of the user's source. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/node.h"
 #include "tools/command/diagnosis/internal.h"
 
 /* Lines of source to show around a statement, to include its condition. */

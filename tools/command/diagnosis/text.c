@@ -1,9 +1,11 @@
 /* Prints a failed run's diagnosis for people: the statement of the user's Raft
  * that is to blame, waiting threads, and the nodes' last output. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/configuration.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/configuration.h"
 #include "tools/command/diagnosis/internal.h"
 
 /* An exception is reported once it has been caught this many times. */

@@ -1,7 +1,11 @@
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/explain/blame.h"
+#include "sim/random/recording.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/program/program.h"

@@ -1,10 +1,14 @@
 #include "tools/command/failure/artifact.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"

@@ -9,8 +9,10 @@
 #include <unistd.h>
 
 #include "sim/base/json_pretty.h"
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/random/recording.h"
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/atomic_file.h"

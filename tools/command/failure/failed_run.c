@@ -1,8 +1,11 @@
 #include "tools/command/failure/failed_run.h"
 
+#include <cjson/cJSON.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/artifact.h"

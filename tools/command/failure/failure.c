@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/base/remarks.h"
 #include "tools/command/program/error_line.h"
 #include "tools/command/program/program.h"
 

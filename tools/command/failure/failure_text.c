@@ -1,8 +1,10 @@
 /* Writes and reads the texts by which files and reports name a failure. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/check/checker.h"
 #include "sim/check/checks.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/terminal.h"

@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/check/checker.h"
+#include "sim/random/recording.h"
 #include "tools/command/failure/failure.h"
 
 /* The first points in time are spread evenly over the run. The others go where

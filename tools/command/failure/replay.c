@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/check/checker.h"
+#include "sim/check/checks.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/guard/sanitizer.h"

@@ -1,5 +1,6 @@
 /* Prints the result of a replay, and the evidence that it rests on. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/run/recording_json.h"

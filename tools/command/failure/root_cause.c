@@ -1,5 +1,8 @@
 #include "tools/command/failure/root_cause.h"
 
+#include <stdio.h>
+
+#include "sim/explain/why.h"
 #include "sim/node/traits.h"
 #include "sim/rules/off.h"
 #include "sim/rules/rules.h"

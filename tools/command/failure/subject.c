@@ -3,8 +3,10 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/runner/draws.h"
 #include "tools/command/runner/without.h"
 
 /* Reads a saved failure, which is run from its recorded decisions. */

@@ -1,7 +1,10 @@
 /* Parses a history of client operations, and checks it for linearizability. */
+#include <stdint.h>
 #include <stdlib.h>
 
+#include "sim/history/linearizability.h"
 #include "sim/history_formats/formats.h"
+#include "sim/history_formats/notes.h"
 #include "tools/command/history/verdict.h"
 
 /* The search's default step limit is a base plus an amount per operation. A

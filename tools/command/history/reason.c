@@ -4,6 +4,9 @@
 #include <assert.h>
 #include <string.h>
 
+#include "sim/history/linearizability.h"
+#include "sim/history_formats/ids.h"
+#include "sim/history_formats/notes.h"
 #include "sim/history_formats/value.h"
 #include "tools/command/history/verdict.h"
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/json_write.h"
+#include "sim/history_formats/ids.h"
 #include "sim/history_formats/value.h"
 #include "sim/trace/operations.h"
 #include "tools/command/cli/json_tree.h"

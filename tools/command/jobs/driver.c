@@ -7,13 +7,19 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/check/checks.h"
 #include "sim/check/survivable.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/failure/post_mortem.h"
+#include "tools/command/failure/replay_state.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
+#include "tools/command/runner/runner.h"
 
 #define OUT_OF_MEMORY "raftsim: out of memory\n" /* sim_out_of_memory() */
 

@@ -1,11 +1,17 @@
 #include "tools/command/jobs/outcome.h"
 
+#include <cjson/cJSON.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/check/stall_kind.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/post_mortem.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/report/remark_counts.h"

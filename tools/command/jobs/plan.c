@@ -5,10 +5,12 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/jobs/progress.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/watchdog.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/batches.h"
 #include "tools/command/runner/guide.h"
 
 /* A plan while it runs. */

@@ -1,7 +1,10 @@
 /* Defines --shard, --max-wall-time and --max-memory. They set a struct plan,
  * which says which runs this machine makes, and limits its worker processes. */
+#include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "tools/command/cli/options.h"
 #include "tools/command/jobs/plan.h"
 #include "tools/command/runner/batches.h"
 

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 

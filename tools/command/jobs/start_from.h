@@ -2,6 +2,8 @@
 #ifndef TOOLS_START_FROM_H
 #define TOOLS_START_FROM_H
 
+#include <stdint.h>
+
 #include "tools/command/cli/option_types.h"
 
 /* The first seeds of two commits are a multiple of this apart. */

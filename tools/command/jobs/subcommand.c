@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 
 static void take_line(struct pool_client *self, uint32_t job, const char *line,

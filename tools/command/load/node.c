@@ -8,12 +8,14 @@
 #include <unistd.h>
 
 #include "sim/base/json.h"
+#include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
 #include "sim/node/node_type.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/guard/sanitizer.h"

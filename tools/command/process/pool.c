@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/stopwatch.h"

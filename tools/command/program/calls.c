@@ -2,6 +2,7 @@
  * simulated kernel, and writes that kernel's events and predicted results into
  * inputs. Calls are many and of fixed form, so the JSON parser is not used. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/base/hex.h"

@@ -3,6 +3,9 @@
  * it suspects the user's file, which says how to drive the server. A smoke run,
  * which has no faults, then checks that suspicion. */
 
+#include <stdio.h>
+
+#include "sim/configuration.h"
 #include "tools/command/program/internal.h"
 
 /* If writes work for this many election timeouts, a node must claim to lead. */

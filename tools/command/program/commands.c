@@ -8,6 +8,7 @@
 
 #include "sim/base/bytes.h"
 #include "sim/base/hex.h"
+#include "sim/base/intern.h"
 #include "sim/base/numbers.h"
 #include "tools/command/program/internal.h"
 

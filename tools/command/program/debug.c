@@ -1,12 +1,15 @@
 /* Supports `replay --debug`. A node's process is not in the terminal's
  * foreground, so raftsim relays the I/O of its debugger, or starts gdb. */
+#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/program/internal.h"
 
 /* The step's time limit while debugging, in seconds: two weeks. */

@@ -1,12 +1,15 @@
 /* Reads the declaration of a program: the features, limits and storage that its
  * first JSON output lists. take_X() checks keys and stores them in struct
  * program. */
+#include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/base/problems.h"
 #include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
 #include "sim/scenario/scenario.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 

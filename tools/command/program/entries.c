@@ -1,5 +1,6 @@
 /* Parses the log entries that a node's process prints; encodes memberships. */
 
+#include "sim/configuration.h"
 #include "tools/command/program/internal.h"
 
 /* An encoded membership has one byte for each node, a sum of these bits. */

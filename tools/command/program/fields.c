@@ -3,6 +3,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
+
 #define MAX_KEYS 64u
 
 const struct sim_json_value *fields_get(const struct sim_json *json,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 

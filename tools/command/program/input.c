@@ -1,5 +1,6 @@
 /* Writes the simulator's inputs as lines of JSON for a program, which may list
  * its abilities in a first "declaration". */
+#include "sim/configuration.h"
 #include "sim/explain/blame.h"
 #include "sim/node/set_json.h"
 #include "tools/command/program/internal.h"

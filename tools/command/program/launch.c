@@ -8,6 +8,8 @@
 #include <unistd.h>
 #include <wordexp.h>
 
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/server_file.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"

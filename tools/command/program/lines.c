@@ -6,6 +6,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"

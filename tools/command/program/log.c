@@ -5,9 +5,11 @@
  * The copy also has the entries that a snapshot covers. So raftsim computes the
  * terms of applied entries, and each snapshot's image and members, from it. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/numbers.h"
+#include "sim/configuration.h"
 #include "sim/model/phrases.h"
 #include "tools/command/program/internal.h"
 

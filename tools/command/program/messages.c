@@ -1,5 +1,6 @@
 /* Parses the Raft messages of a node's process; describes them for traces. */
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "sim/base/utf8.h"
 #include "tools/command/cli/terminal.h"

@@ -1,6 +1,7 @@
 /* Runs one incarnation of a program, through the callbacks of sim_node_type and
  * sim_program. A step sends one input as a line of JSON, and reads the
  * output. */
+#include <stdint.h>
 #include <stdlib.h>
 
 #include "sim/base/numbers.h"

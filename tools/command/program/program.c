@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 #include "tools/command/program/launch.h"

@@ -5,10 +5,12 @@
  * pattern in the user's file. If the same happens in a smoke run, which has no
  * faults, a part of that file (writes, reads, ...) is blamed, not the
  * server. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/hash.h"
+#include "sim/configuration.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 

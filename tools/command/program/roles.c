@@ -3,6 +3,7 @@
  * file" in errors is the user's file that connects the Raft to raftsim. */
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>

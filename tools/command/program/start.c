@@ -1,8 +1,10 @@
 /* Starts a program outside any run, to learn what it declares and whether it
  * starts at all. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/configuration.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 

@@ -7,6 +7,8 @@
 #ifndef TOOLS_PROGRAM_STATE_H
 #define TOOLS_PROGRAM_STATE_H
 
+#include <stdint.h>
+
 #include "sim/answers.h"
 #include "sim/base/json_write.h"
 #include "sim/kernel/kernel.h"

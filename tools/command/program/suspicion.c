@@ -1,7 +1,10 @@
 #include "tools/command/program/suspicion.h"
 
 #include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
 
+#include "sim/configuration.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 

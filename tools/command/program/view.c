@@ -14,6 +14,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "sim/configuration.h"
 #include "tools/command/program/internal.h"
 
 /* What an output says about its step, apart from the log. */

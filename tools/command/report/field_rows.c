@@ -1,12 +1,14 @@
 #include "tools/command/report/field_rows.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/bits.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/check/checker.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"

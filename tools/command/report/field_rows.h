@@ -7,6 +7,8 @@
 #ifndef TOOLS_FIELD_ROWS_H
 #define TOOLS_FIELD_ROWS_H
 
+#include <stddef.h>
+
 #include "sim/base/json_write.h"
 #include "tools/command/cli/json_tree.h"
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"

@@ -3,8 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"

@@ -6,6 +6,8 @@
 #ifndef TOOLS_PROPERTY_COUNTS_H
 #define TOOLS_PROPERTY_COUNTS_H
 
+#include <stdint.h>
+
 #include "sim/base/json_write.h"
 #include "sim/check/checker.h"
 #include "tools/command/cli/json_tree.h"

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/coverage/situations.h"
 #include "sim/faults/asks.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"

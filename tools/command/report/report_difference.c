@@ -1,9 +1,12 @@
 /* Prints how two runs of the same seed differ, which --double-check finds. A
  * "side" is one of the two runs. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/node/traits.h"
+#include "sim/run/double_check.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 

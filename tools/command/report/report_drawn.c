@@ -1,8 +1,11 @@
 /* Prints the random values that a seed chose ("drew") for a scenario: in the
  * form of --set for summaries and traces, or as JSON. */
+#include <cjson/cJSON.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"

@@ -4,11 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/clients/waits.h"
+#include "sim/coverage/situations.h"
 #include "sim/run/recording_json.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/failure/replay_state.h"
+#include "tools/command/program/lines.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"

@@ -1,6 +1,10 @@
 /* Prints the metrics in the text report of one run, as labelled lines. */
 #include <inttypes.h>
+#include <stdio.h>
 
+#include "sim/clients/waits.h"
+#include "sim/node/traits.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/report/features.h"

@@ -1,9 +1,12 @@
 /* Prints which properties a run has checked, and what it did not test. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/check/checker.h"
 #include "sim/check/survivable.h"
+#include "sim/node/traits.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"

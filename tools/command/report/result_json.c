@@ -1,5 +1,7 @@
 #include "tools/command/report/result_json.h"
 
+#include "sim/base/remarks.h"
+#include "sim/check/checker.h"
 #include "sim/check/stall_kind.h"
 
 const char *result_json_verdict(const struct sim_result *result)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/node/traits.h"
+#include "sim/rules/off.h"
 #include "sim/rules/rules.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/load/node.h"

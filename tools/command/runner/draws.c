@@ -1,10 +1,12 @@
 #include "tools/command/runner/draws.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/options.h"
 
 bool draws_read(const char *text, struct sim_draws *draws)

@@ -2,9 +2,12 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/random/prng.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/output.h"
 
 /* This many of the best runs are kept as parents. */

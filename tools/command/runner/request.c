@@ -1,5 +1,6 @@
 #include "tools/command/runner/request.h"
 
+#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +8,9 @@
 #include <unistd.h>
 
 #include "sim/base/json.h"
+#include "sim/base/json_write.h"
+#include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/check/survivable.h"
 #include "sim/rules/rules.h"
 #include "sim/scenario/spellings.h"

@@ -8,6 +8,8 @@
 #ifndef TOOLS_REQUEST_H
 #define TOOLS_REQUEST_H
 
+#include <stddef.h>
+
 #include "sim/simulation.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/option_types.h"

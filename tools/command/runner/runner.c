@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/run/records.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/guard/guard.h"

@@ -6,6 +6,7 @@
 
 #include "sim/base/json.h"
 #include "sim/scenario/ranges.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/spellings.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/input.h"

@@ -3,10 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/node/traits.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/compose/tables.h"
+#include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/program/suspicion.h"

@@ -1,6 +1,7 @@
 #include "tools/command/schema/key_tables.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

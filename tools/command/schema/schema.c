@@ -1,6 +1,7 @@
 #include "tools/command/schema/schema.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include "sim/base/json.h"
 #include "sim/base/json_pretty.h"
 #include "sim/scenario/action_table.h"
+#include "sim/scenario/actions.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/schema/key_text.h"
 #include "tools/command/schema/schema_parts.h"

@@ -3,13 +3,16 @@
  * (timed faults and requests) and rules (the delay or loss of messages). */
 #include "tools/command/shrink/shrink.h"
 
+#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/node/traits.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
+#include "tools/command/program/program.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"
 

@@ -1,5 +1,6 @@
 /* Removes the keys of a scenario's "expect" that the failure being shrunk does
  * not violate. A window is an item of "during": a time span's expectations. */
+#include <cjson/cJSON.h>
 #include <string.h>
 
 #include "tools/command/shrink/shrink.h"

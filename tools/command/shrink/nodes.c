@@ -1,5 +1,7 @@
 #include "tools/command/shrink/nodes.h"
 
+#include <cjson/cJSON.h>
+
 #include "tools/command/program/program.h"
 #include "tools/command/shrink/edits.h"
 

@@ -1,16 +1,23 @@
 #include "tools/command/shrink/oracle.h"
 
+#include <cjson/cJSON.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/check/checks.h"
+#include "sim/random/recording.h"
 #include "sim/run/symptoms.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/post_mortem.h"
+#include "tools/command/process/child.h"
 #include "tools/command/process/crash_record.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/process/watchdog.h"

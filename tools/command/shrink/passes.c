@@ -1,5 +1,7 @@
 /* Lists and runs the shrinker's passes. Each tries one kind of simplification
  * on "the best", the smallest failing scenario so far. */
+#include <cjson/cJSON.h>
+
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"

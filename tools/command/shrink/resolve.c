@@ -1,5 +1,7 @@
 /* Prepares a scenario for shrinking: replaces random choices with what the seed
  * drew, and removes comments and parts that then have no effect. */
+#include <cjson/cJSON.h>
+
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/tree.h"
 

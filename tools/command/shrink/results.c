@@ -2,10 +2,13 @@
  * becomes its result. No result may be larger than the original. A stall is
  * tried with a short wait, and is "verified" once it has lasted for the whole
  * wait. */
+#include <cjson/cJSON.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/numbers.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/shrink/settings.h"
 
 /* The initial short wait for progress, in election timeouts. */

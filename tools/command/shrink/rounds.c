@@ -1,6 +1,9 @@
 /* The shrinker's setup and main loop. Each round tries more seeds than the
  * last, and takes "the best", the smallest failing scenario so far, from random
  * faults to a script (timed faults) that fails with any seed. */
+#include <cjson/cJSON.h>
+
+#include "sim/random/prng.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/shrink/shrink.h"

@@ -1,7 +1,9 @@
 #include "tools/command/shrink/script.h"
 
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 
+#include "sim/node.h"
 #include "tools/command/shrink/times.h"
 #include "tools/command/shrink/tree.h"
 

@@ -1,5 +1,6 @@
 #include "tools/command/shrink/shrink.h"
 
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"

@@ -5,6 +5,8 @@
 #ifndef TOOLS_SHRINK_TIMES_H
 #define TOOLS_SHRINK_TIMES_H
 
+#include <stdint.h>
+
 #include "tools/command/shrink/shrink.h"
 
 /* Virtual time left after an action, for its effects on a fast network. */

@@ -3,6 +3,8 @@
 #ifndef TOOLS_SHRINK_TREE_H
 #define TOOLS_SHRINK_TREE_H
 
+#include <cjson/cJSON.h>
+
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"

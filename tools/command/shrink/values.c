@@ -1,5 +1,6 @@
 #include "tools/command/shrink/values.h"
 
+#include <cjson/cJSON.h>
 #include <string.h>
 
 #include "sim/scenario/action_table.h"

@@ -3,8 +3,10 @@
  * "manners" of writing a script, the first that still fails is taken. A "log"
  * lists the faults, requests and messages of a run. */
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <string.h>
 
+#include "sim/check/checker.h"
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"

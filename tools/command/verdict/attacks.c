@@ -1,9 +1,13 @@
 #include "tools/command/verdict/attacks.h"
 
 #include <assert.h>
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/shrink/tree.h"
 
 #define ABOUT_VOTES "one_vote", "no_vote_in_new_term", "term_never_falls"

@@ -1,9 +1,13 @@
 /* Checks whether the overrides of --set fit a scenario of `raftsim test`: it
  * must stay valid, and keep the features and cluster size that it needs. */
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/faults/asks.h"
+#include "sim/scenario/scenario.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/verdict/plan.h"
 

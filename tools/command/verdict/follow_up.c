@@ -7,7 +7,13 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/identity.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/verdict/attacks.h"
 #include "tools/command/verdict/stage.h"
 

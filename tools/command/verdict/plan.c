@@ -3,7 +3,10 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/faults/asks.h"
+#include "sim/scenario/scenario.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/program/program.h"
 
 /* Optional features, which are not reported as missing if a Raft lacks them. */

@@ -1,10 +1,17 @@
 /* `raftsim test` simulates what ext4, XFS and btrfs keep in a power failure. A
  * run that passed without syncing a folder is repeated with only what POSIX
  * promises. If it then fails, that counts as a broken rule (a deviation). */
+#include <cjson/cJSON.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/identity.h"
+#include "tools/command/jobs/outcome.h"
 #include "tools/command/verdict/stage.h"
 
 #define TRIES_PER_FOLDER 3u /* Most runs that are repeated for one folder. */

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "sim/base/text.h"
 #include "tools/command/report/features.h"
 
 const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {

@@ -3,9 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/driver.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 

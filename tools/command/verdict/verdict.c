@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/check/checker.h"
 
 const struct test_label test_property_labels[TEST_PROPERTY_RESULTS] = {
     [TEST_NOT_EVALUATED] = {"not_evaluated", "not evaluated", TERMINAL_PLAIN},

@@ -1,5 +1,8 @@
 /* Options and entry point of 'raftsim view', which writes a run as HTML. */
+#include <stddef.h>
+
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/option_types.h"
 #include "tools/command/view/view.h"
 
 static const struct option_row options[] = {

@@ -1,15 +1,26 @@
 #include "tools/command/view/view.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "sim/explain/why.h"
 #include "sim/run/records.h"
+#include "sim/simulation.h"
 #include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/inevitability.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
@@ -17,6 +28,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/view/page.h"
 
 /* The most lines of a failure's explanation, as in 'raftsim explain'. */

@@ -1,5 +1,7 @@
 /* The command 'view' of a build without zlib: it says what is missing. */
 
+#include <stdio.h>
+
 #include "tools/command/view/view.h"
 
 const char *const cmd_view_lacks =

@@ -1,5 +1,8 @@
 /* Decodes etcd's Raft messages and membership changes (protocol buffers, see
  * raft/raftpb/raft.proto) for raftsim, and encodes the first members. */
+#include <stdio.h>
+
+#include "sim/configuration.h"
 #include "sim/node/describe.h"
 #include "tools/nodes/etcd/node.h"
 

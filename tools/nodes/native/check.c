@@ -5,6 +5,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
+#include "sim/scenario/server_file.h"
 #include "tools/command/cli/text_file.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/common/settings.h"

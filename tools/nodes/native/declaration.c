@@ -11,6 +11,8 @@
 #include <unistd.h>
 
 #include "sim/base/hash.h"
+#include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "tools/nodes/native/client/leader.h"
 #include "tools/nodes/native/client/programs.h"
 #include "tools/nodes/native/common/encodings.h"

@@ -1,5 +1,6 @@
 /* main() of the native kit, which runs a Linux server (the program) as a node
  * of raftsim. It reads FILE.json, and forks for each node start. */
+#include <cjson/cJSON.h>
 #include <libgen.h>
 #include <signal.h>
 #include <stdio.h>
@@ -12,9 +13,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "tools/nodes/native/client/forming.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/top.h"
 

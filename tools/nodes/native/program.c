@@ -2,11 +2,13 @@
  * the simulated Linux: sets its addresses, files, environment and hooks. */
 #include <arpa/inet.h>
 #include <fcntl.h>
+#include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/nodes/native/client/admin.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/forming.h"
@@ -20,11 +22,15 @@
 #include "tools/nodes/native/debug/tracing.h"
 #include "tools/nodes/native/glue/glue.h"
 #include "tools/nodes/native/linux/addresses.h"
+#include "tools/nodes/native/linux/descriptors.h"
 #include "tools/nodes/native/linux/inside.h"
 #include "tools/nodes/native/linux/kernel.h"
+#include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/process.h"
+#include "tools/nodes/native/linux/syscalls.h"
+#include "tools/nodes/native/linux/threads.h"
 #include "tools/nodes/native/top.h"
 
 /* --- the command ---------------------------------------------------------- */

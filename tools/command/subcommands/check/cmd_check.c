@@ -1,12 +1,16 @@
 /* The command `check` validates scenarios and files that configure a server,
  * without running them. */
 #include <errno.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
+#include "sim/base/remarks.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/server_file.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"

@@ -1,11 +1,14 @@
 #include "tools/command/subcommands/check/server.h"
 
+#include <cjson/cJSON.h>
 #include <libgen.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/program/launch.h"

@@ -1,16 +1,22 @@
 /* The command `compare` runs scenarios on several Rafts, here "nodes". */
 #include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/compare/compare.h"
 
 struct option_values {

@@ -1,13 +1,19 @@
 /* Prints the tables of `raftsim compare`: results, metrics and failures of the
  * same runs on several Raft implementations, here called "nodes". */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/faults/asks.h"
+#include "sim/node/traits.h"
 #include "tools/command/cli/grid.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/field_rows.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
 

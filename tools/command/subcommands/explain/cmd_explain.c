@@ -2,18 +2,29 @@
  * steps (inputs to nodes) that led to the failure, as text, JSON or a diagram.
  * A "rule" says what a correct node does in a single step. */
 #include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/remarks.h"
 #include "sim/base/text.h"
+#include "sim/check/checker.h"
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
+#include "sim/random/recording.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/failure/inevitability.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/subject.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
@@ -23,6 +34,7 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/explain/explain_mermaid.h"
 
 /* Limit on the lines of an explanation without --all. */

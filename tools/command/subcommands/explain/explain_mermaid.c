@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/configuration.h"
 
 /* A note is broken at the first space from this column on. A note over all
  * nodes is wider than one at a single node. */

@@ -1,11 +1,14 @@
 /* Implements `raftsim help`, and the overview that raftsim prints without a
  * command. Help pages are compiled in; the manual's are Markdown files. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"

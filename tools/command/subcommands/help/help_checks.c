@@ -1,9 +1,13 @@
 /* The help pages about properties (what every run must keep), rules (what a
  * node must do in one step) and checks (single ways to violate a property). */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
 #include "sim/check/checks.h"
+#include "sim/rules/off.h"
 #include "sim/rules/rules.h"
 #include "tools/command/subcommands/help/pages.h"
 

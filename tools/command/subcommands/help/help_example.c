@@ -1,5 +1,7 @@
 /* Help pages that print source for the user to save: the example Rafts in C and
  * Python, the files that connect them, and a template for a node. */
+#include <stdio.h>
+
 #include "tools/command/cli/help.h"
 
 /* The contents of those files, embedded by the build. */

@@ -2,6 +2,8 @@
  * native server (a compiled binary) under raftsim. */
 #include <assert.h>
 
+#include "sim/base/text.h"
+#include "sim/scenario/keys.h"
 #include "sim/scenario/server_file.h"
 #include "tools/command/schema/key_tables.h"
 

@@ -1,4 +1,5 @@
 /* The help pages about the scenario format and its JSON Schema. */
+#include <stdio.h>
 #include <string.h>
 
 #include "tools/command/schema/key_tables.h"

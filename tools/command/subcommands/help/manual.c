@@ -1,9 +1,12 @@
 #include "tools/command/subcommands/help/manual.h"
 
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"

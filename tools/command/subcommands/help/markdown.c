@@ -2,10 +2,12 @@
  * the other help pages. It knows only what the manual uses: headings,
  * paragraphs, lists, tables, code, links and bold type. */
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/help/manual.h"
 

@@ -1,5 +1,6 @@
 #include "tools/command/subcommands/help/pages.h"
 
+#include "tools/command/cli/options.h"
 #include "tools/command/subcommands/help/manual.h"
 
 /* Each page is defined beside its code, and is known nowhere else. */

@@ -1,15 +1,19 @@
 /* The command `check-history` checks client histories for linearizability. */
 #include <errno.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/base/utf8.h"
+#include "sim/history_formats/data.h"
 #include "sim/history_formats/number.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/history/verdict.h"
 
 /* Prints the text at once, and frees it. */

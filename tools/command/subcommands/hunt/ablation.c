@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 
 static struct hunt_start *start_of(const struct task *task)
 {

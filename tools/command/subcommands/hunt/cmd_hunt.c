@@ -1,10 +1,15 @@
 /* The command `hunt` measures how well scenarios find mutants: a corpus of
  * patches, or generated ("mechanical") changes. */
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"

@@ -1,9 +1,11 @@
 /* Runs the control of a mutation test: the unmutated build, on the scenarios (a
  * "ground") and seeds (a "start") that the mutants had. Any failure of it is a
  * false alarm. */
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 /* Returns whether the control has run as much as the longest mutant search. */
 static bool has_run_enough(const struct task *task,

@@ -2,6 +2,7 @@
  * it is run with, and reads those scenarios. */
 #include "tools/command/subcommands/hunt/internal.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

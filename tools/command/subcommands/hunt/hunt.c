@@ -2,10 +2,12 @@
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/progress_bar.h"
 
 struct hunt_start *hunt_start_of(const struct hunt *hunt, size_t mutant,
                                  uint32_t start)

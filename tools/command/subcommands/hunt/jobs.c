@@ -2,11 +2,15 @@
  * is a job with the mutant, scenarios and seeds that it is for. */
 #include "tools/command/subcommands/hunt/internal.h"
 
+#include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/jobs/outcome.h"
 #include "tools/command/runner/guide.h"
+#include "tools/command/runner/request.h"
 
 /* Processor time for repeating one run: ten times what a run may take. */
 #define SINGLE_RUN_CPU_US UINT64_C(5000000)

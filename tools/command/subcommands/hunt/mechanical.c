@@ -7,9 +7,15 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/jobs/outcome.h"
+#include "tools/command/process/child.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/hunt/internal.h"
 
 /* A mutant hangs if a run takes this many times the longest of the control, and

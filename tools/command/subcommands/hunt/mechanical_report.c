@@ -2,11 +2,16 @@
  * have one generated change each, as text, Markdown and JSON. */
 #include "tools/command/subcommands/hunt/mechanical.h"
 
+#include <cjson/cJSON.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/grid.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/runner/request.h"
 
 /* A row of the table shows this many characters of code. */
 #define CODE_WIDTH 44

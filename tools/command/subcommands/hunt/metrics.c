@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
 
 bool hunt__is_found(const struct hunt_start *start)
 {

@@ -3,9 +3,11 @@
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
 
 static void print_control_result(const struct hunt *hunt, FILE *out)

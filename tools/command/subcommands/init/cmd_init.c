@@ -10,6 +10,7 @@
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
 

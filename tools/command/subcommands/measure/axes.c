@@ -5,7 +5,10 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
+#include "tools/command/runner/values.h"
 
 struct axes_column *axes_add(struct axes *axes, const char *key,
                              bool shares_axis)

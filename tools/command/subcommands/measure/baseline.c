@@ -8,12 +8,18 @@
  *
  * A measured row gets the one baseline row that agrees with it in all keys that
  * both vary. A row of the same node is preferred. */
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
 #include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/subcommands/measure/measure.h"

@@ -1,16 +1,23 @@
 /* The command `raftsim measure` runs a scenario with each row of a grid of
  * settings, and reports statistics. Here are its options and output files. */
 #include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/option_types.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/jobs/driver.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* The most seeds. All samples of a row stay in memory until it is done. */

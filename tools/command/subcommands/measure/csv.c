@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 /* A spreadsheet rounds numbers with more digits. */

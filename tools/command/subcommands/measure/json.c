@@ -1,8 +1,12 @@
 /* Writes the statistics of `raftsim measure` as JSON with stable keys. A row is
  * a Raft with one choice of settings; a quantity is, say, its latency. */
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"

@@ -1,10 +1,13 @@
 /* Names, labels, commands and queries that all outputs of a measurement use. */
 #include <stdlib.h>
 
+#include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 const struct quantity_text quantities[QUANTITY_COUNT] = {

@@ -6,7 +6,11 @@
 #include <sys/stat.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u

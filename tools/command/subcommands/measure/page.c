@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/measure.h"

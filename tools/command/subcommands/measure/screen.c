@@ -1,9 +1,12 @@
 /* Prints `raftsim measure`'s table for each quantity (such as latency), with a
  * row for each Raft and choice of settings (keys), and then the failures. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/grid.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/measure/measure.h"
 

@@ -1,16 +1,24 @@
 /* The command `raftsim merge` joins the JSON reports of `raftsim sweep` (runs
  * of many seeds) or of `raftsim test`, and prints and writes the result. */
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "tools/command/causes/baseline.h"
+#include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/duplicates.h"
+#include "tools/command/report/files.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/subcommands/sweep/kept.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 struct option_values {
     struct report_files files;  /* The reports to write. */

@@ -1,27 +1,40 @@
 /* The command `raftsim replay` runs saved failures (artifacts) again, and
  * reports whether each still fails. "Isolated" means in a child process. */
+#include <cjson/cJSON.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <libgen.h>
 #include <limits.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/random/recording.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/failure/replay_state.h"
 #include "tools/command/load/node.h"
+#include "tools/command/process/child.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/replay/debug.h"
 
 struct replayer {

@@ -3,19 +3,26 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/explain/why.h"
 #include "sim/node/node_type.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/failure/isolation.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/guard/guard.h"
 #include "tools/command/guard/sanitizer.h"
+#include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
+#include "tools/command/runner/runner.h"
 
 /* --- the guilty step ------------------------------------------------------ */
 

@@ -1,16 +1,27 @@
 /* The command `raftsim run`: its options, the loop that simulates each scenario
  * file with one seed, and the JUnit report. */
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/seeds.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/process/child.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/junit.h"
+#include "tools/command/runner/draws.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
 
 /* The longest line of JSON that is written at once, in bytes. */

@@ -1,12 +1,17 @@
 /* If a Raft node may end its process ("die"), `raftsim run` makes its runs in a
  * child, and reports the death here. `is_allowed`: --allow waives it. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/screenful.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/post_mortem.h"
 #include "tools/command/subcommands/run/run.h"
 
 void run_set_current(struct run *run, const char *path,

@@ -2,19 +2,31 @@
  * handles the trace file, and warns of a scenario shrunk with another Raft. */
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/remarks.h"
+#include "sim/base/text.h"
+#include "sim/check/checks.h"
 #include "sim/check/survivable.h"
+#include "sim/run/double_check.h"
+#include "sim/run/samples.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/load/line_counters.h"
+#include "tools/command/program/lines.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
+#include "tools/command/runner/draws.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
 
 /* --- the trace ------------------------------------------------------------ */

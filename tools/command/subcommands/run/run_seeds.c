@@ -1,11 +1,17 @@
 /* Runs scenarios with many seeds and prints the totals, for --seeds and for the
  * workers of `raftsim sweep`. `i` is an index in a seed_loop's `files`. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/seeds.h"
 #include "tools/command/program/notes.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/run/run.h"
 
 struct scenario_file {

@@ -1,22 +1,32 @@
 /* The command `shrink` reduces a failure to a small scenario. The oracle runs
  * the candidates; the control is a correct Raft that must pass the result. */
+#include <cjson/cJSON.h>
 #include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json_pretty.h"
+#include "sim/base/json_write.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
 #include "sim/node/traits.h"
 #include "sim/scenario/expand.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/program/notes.h"
@@ -24,6 +34,8 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/request.h"
+#include "tools/command/runner/runner.h"
+#include "tools/command/shrink/oracle.h"
 #include "tools/command/shrink/tree.h"
 #include "tools/command/subcommands/shrink/control.h"
 

@@ -2,16 +2,19 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/launch.h"
+#include "tools/command/shrink/oracle.h"
 
 /* This limits a control's processor time. */
 #define CPU_LIMIT_US UINT64_C(18000000)

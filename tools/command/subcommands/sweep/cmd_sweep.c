@@ -1,17 +1,26 @@
 /* The command `raftsim sweep` runs scenarios with many seeds in parallel worker
  * processes, saves the failures, and prints and writes a report. */
 #include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 struct option_values {

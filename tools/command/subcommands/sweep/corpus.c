@@ -2,13 +2,22 @@
  * seeds. Each file gets its own worker process, because a replay may crash or
  * hang. The results are printed in the order of the files' names. */
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/command/cli/folder.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/outcome.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/node.h"
 #include "tools/command/subcommands/sweep/sweep.h"

@@ -2,9 +2,12 @@
  * the output, and as a job summary in Markdown. The corpus is the saved
  * failures that it replayed; `kept` is one of them. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/github.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 /* A table in the summary has at most this many rows. */

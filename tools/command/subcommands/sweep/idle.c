@@ -1,5 +1,7 @@
 /* Reports "idle" scenarios, which a sweep left untested, wholly or in part, and
  * fails the sweep for them under --strict. */
+#include <stdio.h>
+
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 

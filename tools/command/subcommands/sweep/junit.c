@@ -4,7 +4,11 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/sweep/report.h"
 

@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 
 /* --- one ------------------------------------------------------------------ */
 

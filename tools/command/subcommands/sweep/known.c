@@ -5,7 +5,10 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "tools/command/causes/findings.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
+#include "tools/command/failure/identity.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 struct topic_list sweep_topic_list(const struct sweep_report *report)

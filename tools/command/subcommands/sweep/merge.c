@@ -1,9 +1,11 @@
 /* Reports of sweeps, joined: in whatever order and however often, the same
  * comes of the same reports. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"

@@ -1,6 +1,8 @@
 /* Makes web pages and a Mermaid diagram of the failures that a sweep saved. */
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 

@@ -3,9 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/scenario/scenario.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/jobs/driver.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 static bool read_scenario(struct sweep *sweep, uint32_t i)

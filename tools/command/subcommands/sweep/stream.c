@@ -8,10 +8,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 static bool make_folder(struct sweep_streams *streams, const char *folder)

@@ -1,7 +1,9 @@
 /* Prints the totals, failures and missing seeds of `raftsim sweep`. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"

@@ -5,12 +5,17 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/tracer.h"
 #include "tools/command/cli/folder.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/artifact.h"
 #include "tools/command/failure/duplicates.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/runner/batches.h"
 
 /* After a sweep by time, samples are traced for its time divided by this. */
 #define TRACING_DIVISOR 10u

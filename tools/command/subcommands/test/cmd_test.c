@@ -1,26 +1,48 @@
 /* The command `raftsim test` runs the shipped scenarios on a Raft, and gives
  * one verdict. A finding is all runs that failed one check. */
 #include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
 #include "sim/node/node_type.h"
+#include "tools/command/causes/baseline.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/options.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/driver.h"
+#include "tools/command/jobs/progress.h"
+#include "tools/command/jobs/shards.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/line_counters.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/files.h"
+#include "tools/command/report/scope.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/runner/smoke.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/plan.h"
 #include "tools/command/verdict/stage.h"
+#include "tools/command/verdict/verdict.h"
 
 #define DEFAULT_TIME_LIMIT_US UINT64_C(60000000)
 

@@ -3,8 +3,10 @@
  *
  * Only shrinking and rates (how often other seeds fail alike) depend on the
  * time left. Saving, explaining and drawing take a few runs each. */
+#include <cjson/cJSON.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -12,16 +14,33 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
+#include "sim/base/text.h"
+#include "sim/node/traits.h"
+#include "tools/command/causes/baseline.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/causes/tracer.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/progress_bar.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/jobs/driver.h"
+#include "tools/command/jobs/plan.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"
+#include "tools/command/report/field_rows.h"
+#include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/stage.h"
+#include "tools/command/verdict/topics.h"
+#include "tools/command/verdict/verdict.h"
 
 /* The time beyond its limit in which `shrink` may write its result. */
 #define GRACE_US UINT64_C(2000000)

@@ -1,11 +1,14 @@
 /* The page 'raftsim help test', and its tables for the manual. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/verdict/attacks.h"
+#include "tools/command/verdict/topics.h"
 
 static const struct help_line description[] = {
     {NULL, "Tests a Raft implementation without a scenario of yours. It begins "

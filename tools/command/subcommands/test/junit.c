@@ -4,9 +4,13 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 static const struct finding *
 worst_failure_of_topic(const struct test_verdict *verdict, uint32_t topic)

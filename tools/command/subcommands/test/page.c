@@ -5,10 +5,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 /* The text of page.css, which the build embeds. */
 extern const char test_page_style[];

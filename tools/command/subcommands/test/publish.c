@@ -1,8 +1,14 @@
 /* Writes the report files of `raftsim test`, and reports to GitHub Actions. */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "tools/command/cli/github.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/program/lines.h"
+#include "tools/command/report/files.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 static void annotate_causes_for_github(const struct test_verdict *verdict,
                                        const char *program, FILE *out)

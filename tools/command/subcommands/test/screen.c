@@ -9,6 +9,8 @@
 #include "tools/command/causes/known.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/verdict/verdict.h"
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {

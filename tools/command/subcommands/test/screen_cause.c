@@ -1,11 +1,20 @@
 /* Prints a cause (one defect that `raftsim test` found), and builds the
  * commands for its example run. An attack adds faults to exploit a broken
  * rule. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/rules/rules.h"
+#include "tools/command/causes/findings.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/topics.h"
+#include "tools/command/verdict/verdict.h"
 
 #define INDENT 4u /* Columns before a cause's details. */
 

@@ -1,12 +1,19 @@
 /* Builds and prints the last line of `raftsim test`. Scripts read its first
  * word, so it is never wrapped: a note that does not fit goes above it. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 static bool has_room(const struct test_last_line *end, size_t size)
 {

@@ -1,9 +1,16 @@
 /* Prints which properties held in `raftsim test`, and how often each was
  * evaluated. */
+#include <stdio.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "sim/check/checker.h"
+#include "sim/check/checks.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 /* Appends `prefix` and "A, B and C." for the properties with this result, if
  * there are any. Beyond `max_names` names, it ends in "and 3 more". */

@@ -2,12 +2,20 @@
  * failed test ends with its worst cause (defect), so that this stays in sight.
  */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/known.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 #define INDENT 4u /* Columns before a cause's details. */
 

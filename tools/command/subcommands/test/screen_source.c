@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define ALL SIZE_MAX    /* no limit, in a struct cut */

@@ -1,9 +1,14 @@
 /* Prints the result of each topic of `raftsim test`. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/screen.h"
+#include "tools/command/verdict/verdict.h"
 
 #define NAME_WIDTH 18   /* columns for a topic's name */
 #define RESULT_WIDTH 12 /* columns for its result, such as "passed" */

@@ -1,6 +1,10 @@
 /* Reports the tested Raft's line coverage and unreached lines: text or HTML. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
+#include "tools/command/cli/strvec.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/program/lines.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"

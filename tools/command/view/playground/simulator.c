@@ -13,6 +13,7 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/spellings.h"
 #include "sim/simulation.h"
 #include "tools/command/report/explain_json.h"

@@ -3,10 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
 #include "sim/node/program.h"
+#include "sim/random/prng.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/linux/bytes.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/threads.h"
 
 #define FOUND "{found}"

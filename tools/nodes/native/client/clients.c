@@ -1,17 +1,25 @@
 #include "tools/nodes/native/client/clients.h"
 
+#include <assert.h>
 #include <fnmatch.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "sim/random/prng.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/client/protocols.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/linux/addresses.h"
+#include "tools/nodes/native/linux/bytes.h"
+#include "tools/nodes/native/linux/descriptors.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/sockets.h"
 #include "tools/nodes/native/linux/threads.h"
 

@@ -14,9 +14,11 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/linux/kernel.h"
+#include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/threads.h"
 

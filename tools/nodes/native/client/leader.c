@@ -6,6 +6,9 @@
 #include "tools/nodes/native/client/clients.h"
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/linux/bytes.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/threads.h"
 
 #define MAX_TERM_DIGITS 15u /* JSON holds such a number exactly. */

@@ -4,10 +4,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "sim/random/prng.h"
 #include "tools/nodes/native/client/forming.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/debug/console.h"
 #include "tools/nodes/native/linux/addresses.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/sockets.h"
 #include "tools/nodes/native/linux/threads.h"
 

@@ -1,5 +1,6 @@
 #include "tools/nodes/native/client/protocols.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +8,7 @@
 
 #include "tools/nodes/native/client/patterns.h"
 #include "tools/nodes/native/common/binary.h"
+#include "tools/nodes/native/linux/bytes.h"
 #include "tools/nodes/native/linux/kit.h"
 
 /* Returns what follows the next end of a line, or NULL. */

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "tools/nodes/native/linux/kit.h"
 
 #define HEX_DIGITS "0123456789abcdefABCDEF"

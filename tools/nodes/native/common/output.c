@@ -2,6 +2,7 @@
 
 #include <stdarg.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/text.h"
 
 static struct {

@@ -1,5 +1,6 @@
 #include "tools/nodes/native/common/templates.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "tools/nodes/native/linux/bytes.h"
 #include "tools/nodes/native/linux/descriptors.h"
 #include "tools/nodes/native/linux/process.h"
 

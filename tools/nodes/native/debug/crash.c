@@ -1,5 +1,6 @@
 #include "tools/nodes/native/debug/crash.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>

@@ -6,6 +6,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/common/input.h"
 #include "tools/nodes/native/debug/stacks.h"

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/symbols/symbols.h"
 

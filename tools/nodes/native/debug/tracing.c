@@ -5,10 +5,12 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/nodes/native/common/input.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/debug/console.h"
+#include "tools/nodes/native/linux/pipe.h"
 
 /* A step reports only this number of calls, because each has to be unwound. */
 #define MAX_CALLS 64u

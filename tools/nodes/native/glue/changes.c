@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/nodes/native/common/input.h"
 #include "tools/nodes/native/debug/tracing.h"
 #include "tools/nodes/native/glue/glue.h"

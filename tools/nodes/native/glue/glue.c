@@ -1,16 +1,22 @@
 #include "tools/nodes/native/glue/glue.h"
 
+#include <assert.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/debug/tracing.h"
+#include "tools/nodes/native/linux/bytes.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/threads.h"
 
 #define GLUE_PORT 1

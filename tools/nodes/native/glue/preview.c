@@ -2,6 +2,7 @@
  * fork finds its position as a certain visit to a breakpoint. */
 #include "tools/nodes/native/glue/preview.h"
 
+#include <assert.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
@@ -11,8 +12,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/numbers.h"
 #include "tools/nodes/native/glue/glue.h"
 #include "tools/nodes/native/glue/state_parser.h"
+#include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/threads.h"
 

@@ -1,12 +1,18 @@
 #include "tools/nodes/native/glue/state.h"
 
+#include <assert.h>
+#include <stdint.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
+#include "sim/base/numbers.h"
+#include "sim/base/text.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/glue/glue.h"
 #include "tools/nodes/native/glue/state_parser.h"
+#include "tools/nodes/native/linux/bytes.h"
 
 /* Committed entries are compared only at this interval of steps. */
 #define STEPS_PER_WHOLE_LOG 64u

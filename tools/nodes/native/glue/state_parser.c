@@ -4,13 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/node.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/output.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/glue/glue.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/threads.h"
 
 /* Every reader of JSON keeps 53 bits of a number. */

@@ -1,6 +1,8 @@
 #include "tools/nodes/native/linux/addresses.h"
 
 #include <arpa/inet.h>
+#include <assert.h>
+#include <netinet/in.h>
 #include <string.h>
 
 #include "sim/base/memory.h"

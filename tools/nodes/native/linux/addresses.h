@@ -2,6 +2,8 @@
 #ifndef NATIVE_ADDRESSES_H
 #define NATIVE_ADDRESSES_H
 
+#include <stdint.h>
+
 #include "tools/nodes/native/linux/bytes.h"
 
 #define LOOPBACK UINT32_C(0x7f000001) /* 127.0.0.1 */

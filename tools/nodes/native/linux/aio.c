@@ -1,6 +1,7 @@
 /* Simulates io_submit(2) and its relatives for the program under test. A
  * request that waits for the disk gets a thread, and any other is carried out
  * when it is submitted. RWF_NOWAIT is not supported. */
+#include <assert.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/aio_abi.h>

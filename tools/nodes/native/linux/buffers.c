@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/buffers.h"
 
+#include <assert.h>
 #include <limits.h>
 #include <string.h>
 

@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/clock.h"
 
+#include <assert.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/time.h>

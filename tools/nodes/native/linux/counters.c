@@ -1,4 +1,5 @@
 /* Simulates eventfd(2), timerfd(2), and a silent signalfd(2) and inotify(7). */
+#include <assert.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <string.h>

@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/descriptors.h"
 
+#include <assert.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>

@@ -1,6 +1,7 @@
 /* Handles the calls on open files and folders, and read() and write(). */
 #include "tools/nodes/native/linux/files.h"
 
+#include <assert.h>
 #include <dirent.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -8,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"

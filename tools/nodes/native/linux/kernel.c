@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/kernel.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,7 @@
 #include "tools/nodes/native/linux/kit.h"
 
+#include <assert.h>
+#include <stdarg.h>
 #include <unistd.h>
 
 #include "sim/base/text.h"

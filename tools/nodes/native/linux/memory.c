@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/memory.h"
 
+#include <assert.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,6 +2,7 @@
  * simulated disk, which the "kernel" keeps (raftsim's, not Linux). If nothing
  * is there, it leads, read-only, to a synthetic file (made-up text, as for
  * /proc/cpuinfo) or else to a real one (on the host's own disk). */
+#include <assert.h>
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <limits.h>
@@ -9,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"

@@ -1,10 +1,13 @@
 /* Simulates poll(2), select(2) and epoll(7) for the program under test. */
+#include <assert.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/select.h>
+#include <sys/time.h>
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/linux/buffers.h"

@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/process.h"
 
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

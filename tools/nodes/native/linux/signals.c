@@ -1,5 +1,8 @@
 #include "tools/nodes/native/linux/signals.h"
 
+#include <assert.h>
+#include <stdint.h>
+
 #include "tools/nodes/native/linux/clock.h"
 #include "tools/nodes/native/linux/threads.h"
 

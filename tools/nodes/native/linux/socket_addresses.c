@@ -1,5 +1,7 @@
 /* Finds simulated sockets, and maps their struct sockaddr to and from nodes. */
 #include <arpa/inet.h>
+#include <netinet/in.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "tools/nodes/native/linux/sockets_internal.h"

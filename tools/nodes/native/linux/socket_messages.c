@@ -1,5 +1,6 @@
 /* Simulates the system calls that read from and write to sockets and pipes. The
  * data is in the "kernel", which is raftsim's simulated one, not Linux. */
+#include <assert.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>

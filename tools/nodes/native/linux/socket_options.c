@@ -1,9 +1,11 @@
 /* Simulates setsockopt() and getsockopt(). Integer options are stored in the
  * "kernel", which is raftsim's simulated one, not Linux. */
+#include <assert.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <string.h>
+#include <sys/time.h>
 
 #include "tools/nodes/native/linux/clock.h"
 #include "tools/nodes/native/linux/kernel.h"

@@ -1,5 +1,6 @@
 #include "tools/nodes/native/linux/threads.h"
 
+#include <assert.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>

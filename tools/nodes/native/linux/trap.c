@@ -2,10 +2,13 @@
  * under test as signals, for the kit (the code that simulates Linux). */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <signal.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/time.h>
 
 #include "tools/nodes/native/linux/buffers.h"
 #include "tools/nodes/native/linux/clock.h"

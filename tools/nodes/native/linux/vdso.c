@@ -1,6 +1,7 @@
 /* Builds a vDSO, by which the program under test reads the simulated clock
  * without a system call. Go reads it at almost every switch of goroutines. */
 #include <elf.h>
+#include <stddef.h>
 #include <string.h>
 #include <sys/mman.h>
 
