@@ -1,6 +1,7 @@
 /* Parses the JSON line (an output) that a node's process prints for an input.
  * take_X() checks keys of the output, and passes them on to the simulator. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,9 +1,11 @@
 /* Writes the verdict (result) of `raftsim test` as JSON, and reads it back. A
  * topic is a group of scenarios, and a finding is a distinct failure. */
+#include <cjson/cJSON.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tools/command/causes/report.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/verdict/reasons.h"
 
 /* --- tables that map JSON keys to struct fields --------------------------- */

@@ -3,9 +3,12 @@
 #include <stdlib.h>
 
 #include "sim/faults/asks.h"
+#include "sim/node/traits.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/runner/smoke.h"
 #include "tools/command/verdict/stage.h"
 

@@ -20,6 +20,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/load/line_counters.h"
+#include "tools/command/program/cost.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/program/notes.h"
 #include "tools/command/program/program.h"

@@ -2,14 +2,25 @@
  * its other forms. The corpus is the saved failures that were replayed (`kept`:
  * one). A remark names a part of a scenario that tested nothing. A digest is a
  * hash of how a batch of seeds ended. Readers return false on bad input. */
+#include <cjson/cJSON.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/remarks.h"
+#include "tools/command/causes/findings.h"
 #include "tools/command/causes/report.h"
+#include "tools/command/cli/file_kind.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
 #include "tools/command/report/report.h"
+#include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
 /* --- the plain fields ----------------------------------------------------- */
