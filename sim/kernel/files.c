@@ -319,9 +319,10 @@ int64_t files__write(struct open_file *file, const struct sim_call_value *data)
 /* Predicts nothing after an error, because the process may then end and lose
  * the calls that it has not sent yet. */
 bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
+                             int64_t descriptor,
                              struct sim_file_foresight *foreseen)
 {
-    const struct open_file *file = kernel__file(kernel, kernel->last_written);
+    const struct open_file *file = kernel__file(kernel, descriptor);
     if (file == NULL || file->inode == NULL || !files__can_write(file) ||
         (file->flags & LINUX_O_DSYNC) != 0 || syncs_at_once(kernel) ||
         kernel->has_failed ||
@@ -329,11 +330,15 @@ bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
          file->offset != file->inode->live.size)) {
         return false;
     }
-    *foreseen = (struct sim_file_foresight){.descriptor = kernel->last_written,
-                                            .room = FORESEEN_SIZE,
+    *foreseen = (struct sim_file_foresight){.room = FORESEEN_SIZE,
                                             .offset = file->offset,
                                             .ticket = kernel->last_ticket + 1};
     return file->offset + FORESEEN_SIZE <= max_size_of(kernel, file->inode);
+}
+
+int64_t sim_kernel_last_written(const struct sim_kernel *kernel)
+{
+    return kernel->last_written;
 }
 
 int64_t files__pwrite(struct sim_kernel *kernel,

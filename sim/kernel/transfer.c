@@ -350,28 +350,60 @@ int64_t sockets__send(struct sim_kernel *kernel,
     return sockets__write(file, data, node, port);
 }
 
+/* --- predictions ---------------------------------------------------------- */
+
 /* The peer's buffer does not count, because the peer may shrink it. A read of
  * more than a segment may be split, which is drawn only when it is made. */
-bool sim_kernel_foresee_stream(const struct sim_kernel *kernel,
-                               int64_t descriptor,
-                               struct sim_stream_foresight *foreseen)
+static bool foresee_stream(const struct open_file *file,
+                           struct sim_socket_foresight *foreseen)
 {
-    const struct open_file *file = kernel__file(kernel, descriptor);
-    const struct stream_end *end = file != NULL ? file->end : NULL;
-    if (end == NULL || end->peer->node == kernel->node || end->is_shut ||
-        file->n_descriptors > 1 ||
-        (file->events & ~LINUX_POLLIN) != LINUX_POLLOUT) {
+    const struct stream_end *end = file->end;
+    if (end == NULL || end->peer->node == file->kernel->node || end->is_shut) {
         return false;
     }
     const struct stream_end *peer = end->peer;
     int64_t room = sockets__option(file, LINUX_SO_SNDBUF) -
                    (int64_t)(end->written - end->read);
     *foreseen =
-        (struct sim_stream_foresight){.room = room > 0 ? (size_t)room : 0};
+        (struct sim_socket_foresight){.room = room > 0 ? (size_t)room : 0};
     size_t size = sockets__unread_of(end);
-    if (size > 0 && size <= segment_size_of(kernel)) {
+    if (size > 0 && size <= segment_size_of(file->kernel)) {
         foreseen->bytes = peer->bytes + (peer->read - peer->first);
         foreseen->size = size;
+        foreseen->node = peer->node;
+        foreseen->port = peer->port;
     }
     return true;
+}
+
+static bool foresee_datagrams(const struct open_file *file,
+                              struct sim_socket_foresight *foreseen)
+{
+    const struct datagram *first = file->datagrams;
+    bool is_pair = file->peer_node != 0 && file->peer_port == 0;
+    if (is_pair || file->reads_nothing || file->writes_nothing) {
+        return false;
+    }
+    *foreseen = (struct sim_socket_foresight){.has_datagrams = true,
+                                              .room = MAX_DATAGRAM_SIZE};
+    if (first != NULL && first->next == NULL) {
+        foreseen->bytes = first->bytes;
+        foreseen->size = first->size;
+        foreseen->node = first->node;
+        foreseen->port = first->port;
+    }
+    return true;
+}
+
+bool sim_kernel_foresee_socket(const struct sim_kernel *kernel,
+                               int64_t descriptor,
+                               struct sim_socket_foresight *foreseen)
+{
+    const struct open_file *file = kernel__file(kernel, descriptor);
+    if (file == NULL || file->n_descriptors > 1 ||
+        (file->events & ~LINUX_POLLIN) != LINUX_POLLOUT) {
+        return false;
+    }
+    return file->kind == OPEN_DATAGRAMS ? foresee_datagrams(file, foreseen)
+                                        : foresee_stream(file, foreseen);
 }

@@ -13,8 +13,8 @@
  * loop, because time stands still meanwhile. */
 #define MAX_CALLS 200000u
 
-/* An input predicts the results of calls on at most this many streams. */
-#define MAX_STREAMS 16u
+/* An input predicts the results of calls on at most this many sockets. */
+#define MAX_SOCKETS 16u
 
 /* Sums of numbers with this many digits do not overflow. */
 #define MAX_DIGITS 18u
@@ -93,7 +93,7 @@ static void put_signed(struct sim_json_writer *line, int64_t number)
 
 /* Writes the ready descriptors. Stores the first ones, and returns how many. */
 static size_t put_ready(struct program_node *node, const char *name,
-                        int64_t first[MAX_STREAMS])
+                        int64_t first[MAX_SOCKETS])
 {
     int64_t descriptor;
     int64_t events;
@@ -102,7 +102,7 @@ static size_t put_ready(struct program_node *node, const char *name,
     while (sim_kernel_next_ready(node->kernel, &descriptor, &events)) {
         put_signed(&node->line, descriptor);
         put_signed(&node->line, events);
-        if (count < MAX_STREAMS) {
+        if (count < MAX_SOCKETS) {
             first[count++] = descriptor;
         }
     }
@@ -110,41 +110,88 @@ static size_t put_ready(struct program_node *node, const char *name,
     return count;
 }
 
-/* Writes each stream's room for writes, and the bytes that a read will get. */
-static void put_stream_predictions(struct program_node *node,
-                                   const int64_t *descriptors, size_t count)
+/* Writes each socket's room for writes, and the bytes that a read will get. */
+static void put_socket_predictions(struct program_node *node,
+                                   const int64_t *descriptors, size_t count,
+                                   bool of_datagrams)
 {
-    struct sim_stream_foresight stream;
-    sim_json_open_list(&node->line, "streams");
+    struct sim_json_writer *line = &node->line;
+    struct sim_socket_foresight socket;
+    sim_json_open_list(line, of_datagrams ? "datagrams" : "streams");
     for (size_t i = 0; i < count; i++) {
-        if (sim_kernel_foresee_stream(node->kernel, descriptors[i], &stream)) {
-            put_signed(&node->line, descriptors[i]);
-            sim_json_put_number(&node->line, NULL, stream.room);
-            sim_json_put_bytes(&node->line, NULL, stream.bytes, stream.size);
+        if (!sim_kernel_foresee_socket(node->kernel, descriptors[i], &socket) ||
+            socket.has_datagrams != of_datagrams) {
+            continue;
+        }
+        put_signed(line, descriptors[i]);
+        sim_json_put_number(line, NULL, socket.room);
+        sim_json_put_bytes(line, NULL, socket.bytes, socket.size);
+        if (of_datagrams) {
+            sim_json_put_number(line, NULL, socket.node);
+            sim_json_put_number(line, NULL, socket.port);
         }
     }
-    sim_json_close_list(&node->line);
+    sim_json_close_list(line);
+}
+
+static void put_file_prediction(struct sim_json_writer *line,
+                                const struct sim_file_foresight *file)
+{
+    sim_json_put_number(line, NULL, file->room);
+    sim_json_put_number(line, NULL, file->offset);
+    put_signed(line, file->ticket);
 }
 
 void program__put_file(struct program_node *node)
 {
     struct sim_file_foresight file;
-    if (node->program->foresees &&
-        sim_kernel_foresee_file(node->kernel, &file)) {
+    if (!node->program->foresees) {
+        return;
+    }
+    int64_t descriptor = sim_kernel_last_written(node->kernel);
+    if (sim_kernel_foresee_file(node->kernel, descriptor, &file)) {
         sim_json_open_list(&node->line, "file");
-        put_signed(&node->line, file.descriptor);
-        sim_json_put_number(&node->line, NULL, file.room);
-        sim_json_put_number(&node->line, NULL, file.offset);
-        put_signed(&node->line, file.ticket);
+        put_signed(&node->line, descriptor);
+        put_file_prediction(&node->line, &file);
         sim_json_close_list(&node->line);
     }
+}
+
+/* Answers ["foresee",FD] in `node->line`. Returns false for any other line. */
+static bool answer_foresee(struct program_node *node, const char *question)
+{
+    static const char head[] = "[\"foresee\",";
+    struct sim_json_writer *line = &node->line;
+    struct sim_socket_foresight socket;
+    struct sim_file_foresight file;
+    int64_t descriptor = -1;
+    if (!node->program->foresees ||
+        strncmp(question, head, strlen(head)) != 0) {
+        return false;
+    }
+    const char *rest =
+        read_number(skip_spaces(question + strlen(head)), &descriptor);
+    if (rest == NULL || *rest != ']' || *skip_spaces(rest + 1) != '\0') {
+        return false;
+    }
+
+    sim_json_rewind(line);
+    sim_json_open_list(line, NULL);
+    if (sim_kernel_foresee_file(node->kernel, descriptor, &file)) {
+        put_file_prediction(line, &file);
+    } else if (sim_kernel_foresee_socket(node->kernel, descriptor, &socket)) {
+        sim_json_put_number(line, NULL, socket.room);
+    }
+    sim_json_close_list(line);
+    sim_json_end_line(line);
+    return true;
 }
 
 void program__put_events(struct program_node *node)
 {
     int64_t ticket;
     int64_t result;
-    int64_t descriptors[MAX_STREAMS];
+    int64_t descriptors[MAX_SOCKETS];
     size_t count = put_ready(node, "ready", descriptors);
     sim_json_open_list(&node->line, "done");
     while (sim_kernel_next_synced(node->kernel, &ticket, &result)) {
@@ -154,7 +201,8 @@ void program__put_events(struct program_node *node)
     }
     sim_json_close_list(&node->line);
     if (node->program->foresees && count > 0) {
-        put_stream_predictions(node, descriptors, count);
+        put_socket_predictions(node, descriptors, count, false);
+        put_socket_predictions(node, descriptors, count, true);
     }
 }
 
@@ -162,7 +210,7 @@ static void put_call_reply(struct program_node *node,
                            const struct sim_call_result *reply)
 {
     struct sim_json_writer *line = &node->line;
-    int64_t descriptors[MAX_STREAMS];
+    int64_t descriptors[MAX_SOCKETS];
     sim_json_rewind(line);
     sim_json_open_list(line, NULL);
     put_signed(line, reply->result);
@@ -193,7 +241,7 @@ static bool was_foreseen(struct program_node *node,
             return false;
         }
     }
-    return strcmp(type->name, "write") == 0
+    return strcmp(type->name, "write") == 0 || strcmp(type->name, "send") == 0
                ? reply->result == (int64_t)arguments[1].size
                : reply->result >= 0 || reply->n_values > 0;
 }
@@ -247,12 +295,18 @@ static bool serve_call(struct program_node *node, char **line)
 bool program__exchange(struct program_node *node, char **output)
 {
     bool asks = true;
-    for (uint32_t n_calls = 0;; n_calls++) {
+    bool has_foreseen = false;
+    for (uint32_t n_calls = 0;; n_calls += !has_foreseen) {
         if (asks && !program_child_ask(&node->child, node->line.text,
                                        node->line.size, output)) {
             return false;
         }
         asks = true;
+        /* Such a question counts as part of the call that follows it. */
+        has_foreseen = !has_foreseen && answer_foresee(node, *output);
+        if (has_foreseen) {
+            continue;
+        }
         if ((node->is_debugged && program__serve_debugger(node, *output)) ||
             program__answer_role_query(node, *output)) {
             if (node->program->refusal.is_refused) {

@@ -467,7 +467,9 @@ bool program_child_ask(struct program_child *child, const char *text,
     child->last_function[0] = '\0';
     if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
         traceback_clear(&child->stack);
-        read_output(child);
+        if (!child->prints_stack) { /* A kit keeps its output to itself. */
+            read_output(child);
+        }
     }
     if (child->size > child->n_consumed) {
         char *stray = child->text + child->n_consumed;

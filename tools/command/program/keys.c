@@ -62,15 +62,8 @@ const struct help_line program_declaration_keys[] = {
     {"calls", "Boolean: it makes system calls. That needs its own `storage`, "
               "which then applies to its files too."},
     {"foresees",
-     "Boolean, with `calls`: inputs tell it the results of some calls, which "
-     "it may then make without a reply, by going on with its next call or its "
-     "answer on the same line. `streams` in the input `ready` is a flat list "
-     "of `FD, ROOM, DATA`: writes of `ROOM` bytes in all succeed, and a read "
-     "with room for `DATA`, unless that is empty, gives it and ends `POLLIN`. "
-     "That holds until `FD` is in a list `ready` again, or gets a call with a "
-     "reply. `file` is `[FD, ROOM, OFFSET, TICKET]`, and holds until the next "
-     "reply or input: writes of `ROOM` bytes in all succeed and advance "
-     "`OFFSET`, and each `fsync` gives the next ticket from `TICKET` on."},
+     "Boolean, with `calls`: it is told the results of some calls in advance, "
+     "and makes those without waiting for a reply."},
     {"upgrades",
      "Boolean: it has a new version, which it runs if `start` has `upgraded`. "
      "It then gets the action and the topic `upgrade`."},

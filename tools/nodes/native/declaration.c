@@ -125,6 +125,7 @@ void declaration_put(struct sim_json_writer *line)
     pipe_put_text(line, "binary", declaration_fingerprint());
     sim_json_put_bool(line, "stays_alive", true);
     sim_json_put_bool(line, "calls", true);
+    sim_json_put_bool(line, "foresees", true);
     sim_json_put_bool(line, "watches_ends", true);
     sim_json_put_bool(line, "watches_changes", shows);
     sim_json_put_bool(line, "prints_stack", true);

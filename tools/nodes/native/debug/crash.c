@@ -9,6 +9,7 @@
 #include "tools/nodes/native/debug/console.h"
 #include "tools/nodes/native/debug/debugger.h"
 #include "tools/nodes/native/debug/tracing.h"
+#include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/loader.h"
 #include "tools/nodes/native/linux/pipe.h"
 
@@ -42,6 +43,7 @@ static void print_stack(int descriptor, const struct locations *locations)
 void crash_by_signal(int signal, uintptr_t fault)
 {
     uintptr_t location = fault != 0 ? loader_code_offset(fault) : 0;
+    kernel_flush();
     debugger_stop_at_end();
     console_forward();
     tracing_end(signal == SIGABRT ? "aborts"
@@ -73,6 +75,7 @@ void crash_by_exit(int code)
     bool is_of_go = console_traceback()[0] != '\0';
     bool is_by_panic =
         is_of_go || (code == EXIT_OF_PANIC && console_first_panic() != NULL);
+    kernel_flush();
     debugger_stop_at_end();
     console_forward();
     tracing_end(

@@ -10,6 +10,7 @@
 #include <sys/uio.h>
 
 #include "sim/base/memory.h"
+#include "tools/nodes/native/linux/foresight.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
@@ -78,7 +79,12 @@ void description_release(struct description *description)
     }
     if (description->number >= 0) {
         *slot_at((size_t)description->number) = (struct kernel_slot){NULL, 0};
-        kernel_call("close", "i", description->number);
+        foresight_forget(description->number);
+        if (description->closes_quietly && kernel_may_post(0)) {
+            kernel_post("close", "i", description->number);
+        } else {
+            kernel_call("close", "i", description->number);
+        }
     }
     free(description);
 }

@@ -33,8 +33,9 @@ struct description {
     /* The descriptor behind it, which the program never sees: the kernel's, or
      * the host's for a file that is read from the host, or -1 for neither. */
     int number;
-    unsigned events; /* Events of poll() that the kernel reported last. */
-    uint64_t edges;  /* Count of new events; EPOLLET fires if it grows. */
+    bool closes_quietly; /* Closing that causes no event on this machine. */
+    unsigned events;     /* Events of poll() that the kernel reported last. */
+    uint64_t edges;      /* Count of new events; EPOLLET fires if it grows. */
     uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
 };
 

@@ -15,6 +15,7 @@
 #include "sim/base/memory.h"
 #include "tools/nodes/native/linux/buffers.h"
 #include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/foresight.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/memory.h"
 #include "tools/nodes/native/linux/process.h"
@@ -67,7 +68,7 @@ static long write_file(struct description *file, const void *data, size_t size)
         kernel_call("seek", "iii", file->number, 0, SEEK_END);
     }
     hooks.note_io("write", 0, ((struct file *)file)->path);
-    long result = kernel_call("write", "ib", file->number, data, size);
+    long result = foresight_write_file(file->number, data, size);
     if (result > 0) {
         memory_note_change(file, -1, data, (size_t)result);
     }
@@ -330,7 +331,7 @@ SYSCALL(lseek, int descriptor, long offset, int whence)
         file->entries.size = file->position > 0 ? file->entries.size : 0;
         return offset;
     }
-    return kernel_call("seek", "ini", base->number, offset, whence);
+    return foresight_seek(base->number, offset, whence);
 }
 
 SYSCALL(sendfile, int to, int from, long *given_offset, size_t most)
@@ -413,7 +414,7 @@ SYSCALL(fsync, int descriptor)
         return error;
     }
     memory_write_back();
-    return kernel_call("fsync", "i", file->number);
+    return foresight_fsync(file->number);
 }
 SYSCALL_ALIAS(fdatasync, fsync);
 

@@ -8,6 +8,7 @@
 #include "sim/base/hex.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/linux/descriptors.h"
+#include "tools/nodes/native/linux/foresight.h"
 #include "tools/nodes/native/linux/pipe.h"
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
@@ -21,6 +22,9 @@
 #define BUSY_CALLS 190000u
 #define CALLS_PER_TICK 500u
 #define QUIET_TICKS 3u
+
+/* The calls that wait to be sent have at most about this many bytes. */
+#define MAX_POSTED_BYTES ((size_t)64 << 10)
 
 /* A ticket stands for a thread that waits for the disk. */
 struct ticket {
@@ -72,6 +76,12 @@ const char *kernel_next_data(size_t *size)
     return data;
 }
 
+void kernel_take_events(int number, unsigned events)
+{
+    foresight_forget(number);
+    descriptors_take_events(number, events);
+}
+
 /* Reads a reply up to its values. */
 static long take_reply(void)
 {
@@ -82,7 +92,7 @@ static long take_reply(void)
     skip('[');
     for (bool is_first = true; *kernel.rest != ']'; is_first = false) {
         long descriptor = is_first ? take_int() : kernel_next_int();
-        descriptors_take_events((int)descriptor, (unsigned)kernel_next_int());
+        kernel_take_events((int)descriptor, (unsigned)kernel_next_int());
     }
     skip(']');
     return result;
@@ -90,20 +100,20 @@ static long take_reply(void)
 
 /* --- the disk ------------------------------------------------------------- */
 
-static long wait_for_disk(long number)
+long kernel_wait_for_disk(long ticket)
 {
-    struct ticket ticket = {.number = number, .next = kernel.tickets};
-    kernel.tickets = &ticket;
-    while (!ticket.is_done) {
+    struct ticket own = {.number = ticket, .next = kernel.tickets};
+    kernel.tickets = &own;
+    while (!own.is_done) {
         threads_wait(WAITS_FOR_DISK, NEVER);
     }
     struct ticket **link = &kernel.tickets;
-    while (*link != &ticket) {
+    while (*link != &own) {
         assert(*link != NULL);
         link = &(*link)->next;
     }
-    *link = ticket.next;
-    return ticket.result;
+    *link = own.next;
+    return own.result;
 }
 
 void kernel_take_result(long ticket, long result)
@@ -150,30 +160,73 @@ static void put_signed(struct sim_json_writer *line, long number)
     sim_json_put_raw(line, NULL, digits.text, strlen(digits.text));
 }
 
-long kernel_call(const char *name, const char *types, ...)
+/* Writes the call to `kernel.call`. Returns its first argument if that is a
+ * number, or else -1. */
+static long put_call(const char *name, const char *types, va_list list)
 {
     struct sim_json_writer *line = &kernel.call;
-    va_list list;
+    long first = -1;
     sim_json_open_list(line, NULL);
     sim_json_put_text(line, NULL, name);
-    va_start(list, types);
-    for (; *types != '\0'; types++) {
-        if (*types == 'i' || *types == 'n') {
-            put_signed(line,
-                       *types == 'i' ? va_arg(list, int) : va_arg(list, long));
+    for (const char *type = types; *type != '\0'; type++) {
+        if (*type == 'i' || *type == 'n') {
+            long number = *type == 'i' ? va_arg(list, int) : va_arg(list, long);
+            first = type == types ? number : first;
+            put_signed(line, number);
             continue;
         }
-        assert(*types == 's' || *types == 'b');
+        assert(*type == 's' || *type == 'b');
         const char *data = va_arg(list, const char *);
         sim_json_put_bytes(line, NULL, (const uint8_t *)data,
-                           *types == 's' ? strlen(data) : va_arg(list, size_t));
+                           *type == 's' ? strlen(data) : va_arg(list, size_t));
     }
-    va_end(list);
     sim_json_close_list(line);
-    pipe_send(line);
     kernel.n_calls++;
+    return first;
+}
+
+long kernel_call(const char *name, const char *types, ...)
+{
+    va_list list;
+    va_start(list, types);
+    foresight_note_reply((int)put_call(name, types, list));
+    va_end(list);
+    pipe_send(&kernel.call);
     long result = take_reply();
     return result == -EINPROGRESS && *kernel.rest == ','
-               ? wait_for_disk(kernel_next_int())
+               ? kernel_wait_for_disk(kernel_next_int())
                : result;
+}
+
+void kernel_post(const char *name, const char *types, ...)
+{
+    va_list list;
+    va_start(list, types);
+    put_call(name, types, list);
+    va_end(list);
+    pipe_post(&kernel.call);
+}
+
+bool kernel_may_post(size_t size)
+{
+    return pipe_posted_size() + 2 * size <= MAX_POSTED_BYTES;
+}
+
+void kernel_flush(void)
+{
+    if (pipe_posted_size() > 0) {
+        kernel_call("close", "i", -1);
+    }
+}
+
+size_t kernel_foresee(int number)
+{
+    sim_json_open_list(&kernel.call, NULL);
+    sim_json_put_text(&kernel.call, NULL, "foresee");
+    put_signed(&kernel.call, number);
+    sim_json_close_list(&kernel.call);
+    pipe_send(&kernel.call);
+    kernel.rest = pipe_receive();
+    skip('[');
+    return *kernel.rest == ']' ? 0 : (size_t)take_int();
 }

@@ -1,12 +1,15 @@
 #include "tools/nodes/native/linux/pipe.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/linux/bytes.h"
 
 #define READ_BYTES ((size_t)65536)
+
+static struct sim_text unsent;
 
 /* raftsim sends nothing before it has the answer to its last line, so no byte
  * is read ahead, and a fork can take over. */
@@ -26,18 +29,30 @@ char *pipe_receive(void)
     return line.bytes;
 }
 
+void pipe_post(struct sim_json_writer *value)
+{
+    memcpy(bytes_extend(&unsent, value->size), value->text, value->size);
+    sim_json_rewind(value);
+}
+
+size_t pipe_posted_size(void)
+{
+    return unsent.size;
+}
+
 void pipe_send(struct sim_json_writer *line)
 {
     sim_json_end_line(line);
-    for (size_t sent = 0; sent < line->size;) {
+    pipe_post(line);
+    for (size_t sent = 0; sent < unsent.size;) {
         ssize_t size =
-            write(STDOUT_FILENO, line->text + sent, line->size - sent);
+            write(STDOUT_FILENO, unsent.bytes + sent, unsent.size - sent);
         if (size < 0) {
             _exit(0);
         }
         sent += (size_t)size;
     }
-    sim_json_rewind(line);
+    unsent.size = 0;
 }
 
 void pipe_put_text(struct sim_json_writer *writer, const char *name,

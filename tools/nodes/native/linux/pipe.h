@@ -11,6 +11,10 @@ char *pipe_receive(void);
 /* Sends the line, and empties it. */
 void pipe_send(struct sim_json_writer *line);
 
+/* Keeps a value that needs no reply, to begin the next line. Empties it. */
+void pipe_post(struct sim_json_writer *value);
+size_t pipe_posted_size(void); /* Returns how many bytes are kept. */
+
 /* Adds a JSON string member, with '?' for all but printable ASCII. */
 void pipe_put_text(struct sim_json_writer *writer, const char *name,
                    const char *text);

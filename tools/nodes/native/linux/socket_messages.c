@@ -9,6 +9,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/linux/buffers.h"
+#include "tools/nodes/native/linux/foresight.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/signals.h"
 #include "tools/nodes/native/linux/sockets_internal.h"
@@ -32,13 +33,40 @@ struct transfer {
 
 /* --- data ----------------------------------------------------------------- */
 
+/* Reads up to `room` bytes, or a whole datagram. Returns 0 or -errno. */
+static long read_from_kernel(const struct socket *socket, long room, int flags,
+                             struct arrival *arrival)
+{
+    int number = socket->base.number;
+    room = socket->type == SOCK_DGRAM ? MAX_DATAGRAM_BYTES : room;
+    if ((flags & MSG_PEEK) == 0 &&
+        foresight_read(number, (size_t)room, arrival)) {
+        descriptors_take_events(number,
+                                socket->base.events & ~(unsigned)POLLIN);
+        arrival->node =
+            socket->type == SOCK_DGRAM ? arrival->node : socket->peer;
+        return 0;
+    }
+    long result = socket->type == 0 ? kernel_call("read", "in", number, room)
+                                    : kernel_call("recv", "ini", number, room,
+                                                  flags & MSG_PEEK);
+    if (result < 0) {
+        return result;
+    }
+    arrival->data = kernel_next_data(&arrival->size);
+    assert(arrival->size == (size_t)result);
+    arrival->node = (uint32_t)kernel_next_int();
+    arrival->port = (uint16_t)kernel_next_int();
+    return 0;
+}
+
 static long try_receive(struct description *base, void *argument)
 {
     const struct socket *socket = (struct socket *)base;
     struct transfer *transfer = argument;
     assert(transfer->done <= transfer->size);
     long room = (long)sim_min(transfer->size - transfer->done, INT_MAX);
-    size_t size = 0;
+    struct arrival arrival;
     if ((base->events & (POLLIN | POLLERR | POLLHUP)) == 0 && room > 0 &&
         !socket->listens) {
         return -EAGAIN;
@@ -47,47 +75,54 @@ static long try_receive(struct description *base, void *argument)
         kernel_call("unread", "i", base->number) > 0) {
         return -EFAULT;
     }
-    long result =
-        socket->type == 0
-            ? kernel_call("read", "in", base->number, room)
-            : kernel_call("recv", "ini", base->number,
-                          socket->type == SOCK_DGRAM ? MAX_DATAGRAM_BYTES
-                                                     : room,
-                          transfer->flags & MSG_PEEK);
-    if (result < 0) {
-        return result;
+    long error = read_from_kernel(socket, room, transfer->flags, &arrival);
+    if (error != 0) {
+        return error;
     }
-    const char *data = kernel_next_data(&size);
-    assert(size == (size_t)result);
-    transfer->n_lost = size - sim_min(size, (size_t)room);
-    size -= transfer->n_lost;
+    size_t size = sim_min(arrival.size, (size_t)room);
+    transfer->n_lost = arrival.size - size;
     if (size > 0 && !transfer->drops) {
-        memcpy(transfer->data + transfer->done, data, size);
+        memcpy(transfer->data + transfer->done, arrival.data, size);
     }
     transfer->done += size;
-    transfer->node = (uint32_t)kernel_next_int();
-    transfer->port = (uint16_t)kernel_next_int();
+    transfer->node = arrival.node;
+    transfer->port = arrival.port;
     if (is_remote(transfer->node) && size > 0) {
         traffic.has_reached_peer = traffic.has_received = true;
         threads_offer_pause();
     }
     return (transfer->flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL &&
-                   socket->type == SOCK_STREAM && result > 0 && result < room
+                   socket->type == SOCK_STREAM && size > 0 &&
+                   size < (size_t)room
                ? -EAGAIN
                : 0;
+}
+
+/* Returns the bytes written, or -errno. `to` is the receiving node, or 0. */
+static long write_to_kernel(const struct socket *socket,
+                            const struct transfer *transfer, uint32_t to)
+{
+    int number = socket->base.number;
+    const char *data = transfer->data + transfer->done;
+    size_t size = transfer->size - transfer->done;
+    bool leaves = to != 0 && to != machine.node;
+    if (socket->type != SOCK_DGRAM) {
+        return leaves ? foresight_write_stream(number, data, size)
+                      : kernel_call("write", "ib", number, data, size);
+    }
+    return leaves ? foresight_send(number, data, size, transfer->node,
+                                   transfer->port)
+                  : kernel_call("send", "ibii", number, data, size,
+                                (int)transfer->node, (int)transfer->port);
 }
 
 static long try_send(struct description *base, void *argument)
 {
     const struct socket *socket = (struct socket *)base;
     struct transfer *transfer = argument;
-    const char *data = transfer->data + transfer->done;
     size_t size = transfer->size - transfer->done;
     uint32_t to = transfer->port != 0 ? transfer->node : socket->peer;
-    long result = socket->type == SOCK_DGRAM
-                      ? kernel_call("send", "ibii", base->number, data, size,
-                                    (int)transfer->node, (int)transfer->port)
-                      : kernel_call("write", "ib", base->number, data, size);
+    long result = write_to_kernel(socket, transfer, to);
     if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_of_kit &&
         (transfer->flags & MSG_NOSIGNAL) == 0 && transfer->done == 0) {
         signals_raise(SIGPIPE);

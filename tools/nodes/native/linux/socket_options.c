@@ -8,6 +8,7 @@
 #include <sys/time.h>
 
 #include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/foresight.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/sockets_internal.h"
 
@@ -101,8 +102,8 @@ SYSCALL(setsockopt, int descriptor, int level, int name, const void *bytes,
     default:
         break;
     }
-    return kernel_call("setsockopt", "iiii", socket->base.number, level, name,
-                       value.number);
+    return foresight_set_option(socket->base.number, socket->type, level, name,
+                                value.number);
 }
 
 /* --- getting -------------------------------------------------------------- */

@@ -243,6 +243,7 @@ static long try_accept(struct description *base, void *argument)
     socket->peer = (uint32_t)kernel_next_int();
     struct address peer = socket_address_of(socket->peer, kernel_next_int());
     socket->is_connected = true;
+    socket->base.closes_quietly = is_remote(socket->peer);
     socket->own_host = listener->own_host;
     socket->peer_host = peer.host;
     socket->base.read_timeout_ns = base->read_timeout_ns;
@@ -281,6 +282,7 @@ static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
     long error = kernel_call("connect", "iii", base->number, (int)node, port);
     if (error == 0 || error == -EINPROGRESS) {
         socket->peer = node;
+        base->closes_quietly = is_remote(node);
         socket->is_connected = true;
     }
     if (error == -EINPROGRESS && is_remote(node) && !socket->is_of_kit) {

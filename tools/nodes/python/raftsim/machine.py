@@ -7,6 +7,7 @@ from select import POLLIN, POLLOUT
 from typing import Any
 
 from . import problems
+from .addresses import addresses
 from .pipe import Json, pipe
 from .scheduler import Signal, scheduler
 
@@ -28,12 +29,14 @@ def error(number: int, *path: Any) -> OSError:  # `number` is an errno
 class Readiness(Signal):
     """The last poll() events of a socket or a pipe, and the tasks that wait for it."""
 
-    __slots__ = "events", "edges", "room", "data"
+    __slots__ = "events", "edges", "room", "data", "sender", "is_asked"
 
     def __init__(self) -> None:
         self.events = 0  # the bits of poll()
         self.edges = 0  # the count of new events, for edge-triggered epoll
         self.room, self.data = 0, ""  # writable bytes, and readable data in hex
+        self.sender = 0, 0  # the node and the port from which a datagram has that data
+        self.is_asked = False  # whether raftsim has once had too little room for it
 
 
 class Machine:
@@ -96,17 +99,31 @@ class Machine:
             if name == "seek" and value == 0 and more == (os.SEEK_CUR,):
                 return [file[2]]
         elif (state := self.readiness.get(number)) is not None:
-            if name == "write" and 0 < (size := len(value) // 2) <= state.room:
-                state.room -= size
-                unsent.append(f'["write",{number},"{value}"]')
-                return [size]
-            if name == "recv" and 0 < (size := len(state.data) // 2) <= value and (
-                    more == (0,)):
-                data, state.data = state.data, ""
-                state.events &= ~POLLIN
-                unsent.append(f'["read",{number},{size}]')
-                return [size, data, 0, 0]
+            if name == "recv":
+                if 0 < (size := len(state.data) // 2) <= value and more == (0,):
+                    data, state.data = state.data, ""
+                    state.events &= ~POLLIN
+                    unsent.append(f'["read",{number},{size}]')
+                    return [size, data, *state.sender]
+            elif name == "write":
+                if self.take_room(number, state, size := len(value) // 2):
+                    unsent.append(f'["write",{number},"{value}"]')
+                    return [size]
+            elif name == "send" and more[0] not in (0, addresses.me) and more[1]:
+                if self.take_room(number, state, size := len(value) // 2):
+                    unsent.append(f'["send",{number},"{value}",{more[0]},{more[1]}]')
+                    return [size]
         return None
+
+    def take_room(self, number: int, state: Readiness, size: int) -> bool:
+        """Tells whether a write of `size` bytes is sure to succeed, and counts it."""
+        if size > state.room and not state.is_asked:
+            state.room = next(iter(pipe.ask("foresee", number)), 0)
+            state.is_asked = size > state.room
+        if not 0 < size <= state.room:
+            return False
+        state.room -= size
+        return True
 
     def postpone(self, call: Call) -> list[Any]:
         """Imports run before there is a node. Each incarnation makes their calls when it
@@ -151,6 +168,11 @@ class Machine:
         for number in streams:
             state = self.readiness[number]
             state.room, state.data = next(streams), next(streams)
+        datagrams = iter(event["datagrams"])
+        for number in datagrams:
+            state = self.readiness[number]
+            state.room, state.data = next(datagrams), next(datagrams)
+            state.sender = next(datagrams), next(datagrams)
         return signals
 
     def take_events(self, ready: Iterable[int]) -> list[Signal]:

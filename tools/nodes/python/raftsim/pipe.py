@@ -81,7 +81,7 @@ class Pipe:
         self.owes_output = False
         self.write_line(output, "append" in output and output.keys() <= PLAIN_KEYS)
 
-    def ask(self, *question: str) -> list[Any]:
+    def ask(self, *question: str | int) -> list[Any]:
         """Sends a question such as ("role", NAME) within a step; returns the reply."""
         self.write_line(question)
         reply: list[Any] = self.read_line()
