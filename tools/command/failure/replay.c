@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/check/checker.h"
 #include "sim/check/checks.h"
 #include "tools/command/cli/progress_bar.h"
@@ -11,7 +12,9 @@
 #include "tools/command/failure/machine.h"
 #include "tools/command/guard/sanitizer.h"
 #include "tools/command/process/child.h"
+#include "tools/command/process/task_pool.h"
 #include "tools/command/program/notes.h"
+#include "tools/command/program/program.h"
 
 /* These runs take a Raft in Python a minute or two. */
 #define USUAL_SEARCH_RUNS 100u
@@ -276,10 +279,10 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     return false;
 }
 
-/* Runs the scenario with the search's seed, and saves the same failure. */
-static void try_seed(const struct artifact *artifact,
-                     const struct runner_options *options,
-                     const char *directory, struct replay_search *search)
+/* Its scenario is NULL after an error. end_attempt() frees it. */
+static struct attempt attempt_of(const struct artifact *artifact,
+                                 const struct runner_options *options,
+                                 uint64_t seed)
 {
     struct attempt attempt = {.base.run = attempt_in_child,
                               .artifact = *artifact,
@@ -288,11 +291,26 @@ static void try_seed(const struct artifact *artifact,
                                           .is_brief = true,
                                           .is_quiet = true}};
     struct artifact *other = &attempt.artifact;
-    other->seed = search->seed;
+    other->seed = seed;
     other->recording = NULL;
     other->scenario = input_parse(artifact->file, artifact->expanded.bytes,
                                   artifact->expanded.size, &other->seed);
-    if (other->scenario != NULL &&
+    return attempt;
+}
+
+static void end_attempt(struct attempt *attempt)
+{
+    replay_clear(&attempt->replay);
+    sim_scenario_free(attempt->artifact.scenario);
+}
+
+/* Runs the scenario with the search's seed, and saves the same failure. */
+static void try_seed(const struct artifact *artifact,
+                     const struct runner_options *options,
+                     const char *directory, struct replay_search *search)
+{
+    struct attempt attempt = attempt_of(artifact, options, search->seed);
+    if (attempt.artifact.scenario != NULL &&
         (!isolation_is_needed_for(artifact, options) ||
          survives_and_fails(&attempt, directory, search))) {
         enum replay_end end = make_attempt(&attempt);
@@ -307,30 +325,120 @@ static void try_seed(const struct artifact *artifact,
                 &attempt.options, &attempt.outcome, attempt.replay.differs);
         }
     }
-    replay_clear(&attempt.replay);
-    sim_scenario_free(other->scenario);
+    end_attempt(&attempt);
+}
+
+/* A worker's attempt. If it shows the failure, the search makes it again. */
+struct early_attempt {
+    struct worker_task base;
+    const struct artifact *artifact;
+    const struct runner_options *options;
+    uint64_t seed;
+    enum replay_end end; /* REPLAY_SAME unless the worker has settled it. */
+};
+
+static void attempt_in_worker(struct worker_task *task, const char *text,
+                              FILE *reply)
+{
+    struct early_attempt *self = (struct early_attempt *)task;
+    struct attempt attempt =
+        attempt_of(self->artifact, self->options, self->seed);
+    (void)text;
+    (void)reply;
+    if (attempt.artifact.scenario != NULL) {
+        enum replay_end end = make_attempt(&attempt);
+        bool is_cut = attempt.outcome.interrupted ||
+                      program_is_refused(self->options->simulation.node_type);
+        self->end = is_cut ? REPLAY_SAME : end;
+    }
+    end_attempt(&attempt);
+}
+
+/* The workers of a search, which are up to `n_tasks` seeds ahead of it. */
+struct lookahead {
+    struct task_pool *pool;      /* NULL if the search has no workers. */
+    struct early_attempt *tasks; /* Run N is at N % `n_tasks`. */
+    uint64_t n_tasks, n_added;
+};
+
+/* Only the runs of programs take long enough to be worth workers. */
+static struct lookahead lookahead_for(const struct runner_options *options,
+                                      uint32_t n_workers)
+{
+    struct lookahead ahead = {.n_tasks = 2 * (uint64_t)n_workers};
+    if (n_workers > 1 && program_is_type(options->simulation.node_type)) {
+        ahead.tasks = sim_calloc(ahead.n_tasks, sizeof *ahead.tasks);
+        ahead.pool = task_pool_new(
+            &(struct task_pool_options){.workers = n_workers,
+                                        .keeps_workers = true,
+                                        .task_size = sizeof *ahead.tasks});
+    }
+    return ahead;
+}
+
+/* Keeps the workers busy up to the run `n_runs`. Returns whether one of them
+ * has settled the search's latest run, which is then counted. */
+static bool settle_by_worker(struct lookahead *ahead,
+                             const struct artifact *artifact,
+                             const struct runner_options *options,
+                             uint64_t n_runs, struct replay_search *search)
+{
+    while (ahead->n_added < n_runs &&
+           ahead->n_added + 1 < search->runs + ahead->n_tasks) {
+        struct early_attempt *task =
+            &ahead->tasks[++ahead->n_added % ahead->n_tasks];
+        *task = (struct early_attempt){.base = {.run = attempt_in_worker,
+                                                .size = sizeof *task,
+                                                .text = ""},
+                                       .artifact = artifact,
+                                       .options = options,
+                                       .seed = artifact->seed + ahead->n_added,
+                                       .end = REPLAY_SAME};
+        task_pool_add(ahead->pool, &task->base);
+    }
+
+    struct early_attempt *task = &ahead->tasks[search->runs % ahead->n_tasks];
+    while (!task_pool_wait(ahead->pool, &task->base)) {
+        if (runner_is_interrupted()) {
+            return true;
+        }
+    }
+    free(task->base.reply);
+    task->base.reply = NULL;
+    search->n_passed += task->end == REPLAY_PASSED ? 1 : 0;
+    search->n_other_failures += task->end == REPLAY_OTHER ? 1 : 0;
+    return task->end != REPLAY_SAME;
+}
+
+static void lookahead_clear(struct lookahead *ahead)
+{
+    task_pool_free(ahead->pool);
+    for (size_t i = 0; ahead->tasks != NULL && i < ahead->n_tasks; i++) {
+        free(ahead->tasks[i].base.reply);
+    }
+    free(ahead->tasks);
 }
 
 /* Returns how long a search without a limit is, as far as is known now. It is
- * as long as the rate needs even if the replay already suggests a fix, because
- * a shorter one would often miss a defect that has only moved. It makes up for
- * runs that do not count, with at most as many again. */
+ * as long as the rate needs to rule out chance, even if the replay already
+ * suggests a fix, because a shorter one would often miss a defect that has only
+ * moved. It makes up for runs that do not count, with at most as many again. */
 static uint64_t usual_runs(const struct replay *replay)
 {
     const struct replay_search *search = &replay->search;
     uint64_t needed = rate_runs_needed(&replay->rate);
     uint64_t lost = search->runs - search->n_passed;
-    bool goes_on = replay->end == REPLAY_PASSED &&
-                   replay->violation_step == 0 &&
-                   search->n_rule_broken + search->n_other_failures == 0 &&
-                   needed + lost > USUAL_SEARCH_RUNS && lost <= needed;
-    return goes_on ? needed + lost : USUAL_SEARCH_RUNS;
+    bool uses_rate =
+        replay->end == REPLAY_PASSED && replay->violation_step == 0 &&
+        search->n_rule_broken + search->n_other_failures == 0 && needed > 0 &&
+        (lost <= needed || needed + lost < USUAL_SEARCH_RUNS);
+    return uses_rate ? needed + lost : USUAL_SEARCH_RUNS;
 }
 
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
-                   const uint64_t *max_runs, const char *directory,
-                   struct replay *replay)
+                   const uint64_t *max_runs, uint32_t n_workers,
+                   const char *directory, struct replay *replay)
 {
     struct replay_search *search = &replay->search;
     struct progress_bar bar;
@@ -342,6 +450,7 @@ void replay_search(const struct artifact *artifact,
         replay->is_check_off || failure_is_slow_run(&artifact->failure)) {
         return;
     }
+    struct lookahead ahead = lookahead_for(options, n_workers);
     progress_bar_start(&bar);
     while (!search->found && !runner_is_interrupted() &&
            !program_is_refused(options->simulation.node_type)) {
@@ -354,8 +463,12 @@ void replay_search(const struct artifact *artifact,
                               "searching its scenario");
         }
         search->seed = artifact->seed + ++search->runs;
-        try_seed(artifact, options, directory, search);
+        if (ahead.pool == NULL ||
+            !settle_by_worker(&ahead, artifact, options, runs, search)) {
+            try_seed(artifact, options, directory, search);
+        }
     }
+    lookahead_clear(&ahead);
     progress_bar_clear(&bar);
     if (runner_is_interrupted() && !search->found) {
         replay->end = REPLAY_INTERRUPTED;

@@ -48,11 +48,12 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
 
 /* If the failure did not repeat, runs its scenario with further seeds, until
  * one fails the same check. That run is saved in `directory`. If `max_runs` is
- * NULL, the search is as long as the saved rate needs. */
+ * NULL, the search is as long as the saved rate needs. A program's runs are
+ * shared among `n_workers`, which changes no result. */
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options,
-                   const uint64_t *max_runs, const char *directory,
-                   struct replay *replay);
+                   const uint64_t *max_runs, uint32_t n_workers,
+                   const char *directory, struct replay *replay);
 
 /* Returns the first recorded step that the run did not make, or 0. */
 uint64_t replay_diverged_at(const struct replay *replay);

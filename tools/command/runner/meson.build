@@ -8,6 +8,7 @@ command_sources += files(
   'runner.c',
   'settings.c',
   'smoke.c',
+  'tail.c',
   'values.c',
   'without.c',
 )

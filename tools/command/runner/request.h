@@ -256,9 +256,10 @@ static const struct option_row run_request_rows[] = {
      OPTION_FIELD(struct run_request, search),
      .forwarding = FORWARD_TO_WORKERS,
      .commands = "replay",
-     .help = "If a failure no longer occurs, look for it with up to N further "
-             "seeds of its scenario (default: 100, or up to 2000 if its rate "
-             "needs more)."},
+     .help =
+         "If a failure no longer occurs, look for it with up to N further "
+         "seeds of its scenario (default: as many as its rate needs to rule "
+         "out chance, up to 2000; without a rate, 100)."},
     {.name = "strict",
      OPTION_FIELD(struct run_request, strict),
      .commands = "run sweep merge",

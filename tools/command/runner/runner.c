@@ -30,6 +30,9 @@
 /* Large messages take as long as many steps, so they bring it forward. */
 #define CHECKPOINT_BYTES (UINT64_C(16) << 20)
 
+/* A failed run that took longer is not repeated just to see that it repeats. */
+#define COSTLY_RUN_US UINT64_C(10000000)
+
 /* timeout(1) signals its command and then its group, so the same signal can
  * come twice. A signal counts as a second one only after this time. */
 #define SAME_SIGNAL_MS 300
@@ -266,6 +269,9 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
 {
     struct live_run live;
     live_run_begin(&live, options);
+    if (options->tail != NULL) {
+        tail_attach(options->tail, &live.options);
+    }
     live.options.explain =
         live.options.explain || options->rule != NULL || options->finds_blame;
     program_begin_notes(live.options.node_type, !options->is_brief);
@@ -479,16 +485,24 @@ char *runner_last_steps(const struct sim_scenario *scenario,
     struct sim_options settings = options->simulation;
     const struct sim_result *first = &outcome->result;
     uint64_t last = first->violated ? first->violation.step : first->steps;
-    sim_text_put(&sink.text, "");
     settings.trace_format = SIM_TRACE_STORY;
     settings.trace_from_step = last >= steps ? last - steps + 1 : 1;
+    char *kept = options->tail != NULL
+                     ? tail_text(options->tail, settings.trace_from_step)
+                     : NULL;
+    if (kept != NULL && outcome->wall_us > COSTLY_RUN_US) {
+        return kept;
+    }
+
+    sim_text_put(&sink.text, kept != NULL ? kept : "");
     struct sim_simulation *simulation =
-        rerun(scenario, settings, &sink.base, UINT64_MAX);
+        rerun(scenario, settings, kept != NULL ? NULL : &sink.base, UINT64_MAX);
     const struct sim_result *second = sim_simulation_result(simulation);
     bool unfinished = second->verdict == SIM_VERDICT_RUNNING;
     bool repeats = same_end(first, second);
     *differs = !unfinished && !repeats && !runner_is_ended_by_node(first);
     sim_simulation_free(simulation);
+    free(kept);
     if (unfinished || !repeats) {
         free(sink.text.bytes);
         return NULL;

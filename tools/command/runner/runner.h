@@ -11,6 +11,7 @@
 #include "sim/run/samples.h"
 #include "sim/simulation.h"
 #include "tools/command/cli/progress_bar.h"
+#include "tools/command/runner/tail.h"
 
 #include <stdio.h>
 
@@ -40,6 +41,7 @@ struct runner_options {
     /* Each of the rest may be NULL. */
     struct sim_remarks *remarks; /* Gets notes on parts without effect. */
     struct sim_samples *samples; /* Gets measured waits, unless run twice. */
+    struct tail *tail; /* Gets the last steps, for runner_last_steps(). */
     struct runner_inspector *inspector; /* Called by runner_explain(). */
 };
 
@@ -113,7 +115,8 @@ bool runner_prefix_differs(const struct sim_scenario *scenario,
 
 /* Repeats a run that violated a property or the node interface, and returns the
  * trace of its last `steps` steps, to be freed. Returns NULL if the second run
- * was interrupted, or differed from the first, which sets `*differs`. */
+ * was interrupted, or differed from the first, which sets `*differs`. A costly
+ * run is not repeated if `options->tail` has those steps. */
 char *runner_last_steps(const struct sim_scenario *scenario,
                         const struct runner_options *options,
                         const struct runner_outcome *outcome, uint64_t steps,

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <libgen.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -11,10 +12,12 @@
 #include <unistd.h>
 
 #include "sim/base/hash.h"
+#include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/client/leader.h"
 #include "tools/nodes/native/client/programs.h"
+#include "tools/nodes/native/common/cache.h"
 #include "tools/nodes/native/common/encodings.h"
 #include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/common/templates.h"
@@ -28,6 +31,16 @@
 #define DEFAULT_VALUE_BYTES 64
 
 #define NAME_SIZE 32 /* most characters of the declared name */
+
+/* The hash of an executable of this size is kept in the cache. */
+#define CACHED_BYTES ((off_t)16 << 20)
+
+/* The executables and files of all commands. */
+struct server_files {
+    char **paths;
+    size_t count, capacity;
+    bool has_large; /* Whether one has CACHED_BYTES. */
+};
 
 static void hash_file(struct sim_hash *hash, const char *path)
 {
@@ -44,18 +57,55 @@ static void hash_file(struct sim_hash *hash, const char *path)
     close(file);
 }
 
-/* Hashes a command's executable and files; returns the executable's name. */
-static const char *hash_command(struct sim_hash *hash, const char *command)
+static void add_file(struct server_files *files, char *path)
+{
+    struct stat status;
+    files->has_large = files->has_large || (stat(path, &status) == 0 &&
+                                            status.st_size >= CACHED_BYTES);
+    files->paths = sim_grow(files->paths, &files->capacity, files->count + 1,
+                            sizeof(char *));
+    files->paths[files->count++] = path;
+}
+
+/* Adds a command's executable and files; returns the executable's name. */
+static const char *add_command(struct server_files *files, const char *command)
 {
     char **arguments = template_arguments(command, 1);
     char *program = loader_find(arguments[0], settings.package);
     sanitizers_refuse(program);
-    hash_file(hash, program);
+    add_file(files, program);
     for (char **word = arguments + 1; *word != NULL; word++) {
-        hash_file(hash, *word);
+        add_file(files, *word);
     }
-    free(program);
     return basename(arguments[0]);
+}
+
+static uint64_t hash_files(const struct server_files *files)
+{
+    struct sim_hash hash = {0};
+    for (size_t i = 0; i < files->count; i++) {
+        hash_file(&hash, files->paths[i]);
+    }
+    return sim_hash_value(&hash);
+}
+
+/* The cache has the hash as the target of a link, which is made atomically. */
+static uint64_t cached_hash_of(const struct server_files *files)
+{
+    struct sim_hash key = {0};
+    for (size_t i = 0; i < files->count; i++) {
+        cache_hash_age(&key, files->paths[i]);
+    }
+    char *path =
+        cache_path(sim_phrase("hashes/%016" PRIx64, sim_hash_value(&key)).text);
+    char digits[17] = "";
+    bool is_known = readlink(path, digits, 16) == 16;
+    uint64_t hash = is_known ? strtoull(digits, NULL, 16) : hash_files(files);
+    if (!is_known && symlink(sim_phrase("%016" PRIx64, hash).text, path) != 0) {
+        errno = 0; /* Without a cache, each start takes longer. */
+    }
+    free(path);
+    return hash;
 }
 
 const char *declaration_fingerprint(void)
@@ -63,19 +113,22 @@ const char *declaration_fingerprint(void)
     static char *text;
     if (text == NULL) {
         const struct linux_machine own = machine;
-        struct sim_hash hash = {0};
+        struct server_files files = {.count = 0};
         machine.node = machine.nodes = 1;
-        const char *name = hash_command(&hash, settings.command);
+        const char *name = add_command(&files, settings.command);
         if (settings.upgrade != NULL) {
-            hash_command(&hash, settings.upgrade);
+            add_command(&files, settings.upgrade);
         }
         for (uint32_t i = 0; i < settings.programs.n_items; i++) {
-            hash_command(&hash, settings.programs.items[i].command);
+            add_command(&files, settings.programs.items[i].command);
         }
         if (settings.form.program.command != NULL) {
-            hash_command(&hash, settings.form.program.command);
+            add_command(&files, settings.form.program.command);
         }
-        text = sim_format("%s %016" PRIx64, name, sim_hash_value(&hash));
+        text = sim_format("%s %016" PRIx64, name,
+                          files.has_large ? cached_hash_of(&files)
+                                          : hash_files(&files));
+        free(files.paths);
         machine = own;
     }
     return text;

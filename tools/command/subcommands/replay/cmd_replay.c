@@ -43,12 +43,14 @@ struct replayer {
     struct runner_options runner;   /* Options of the simulation. */
     bool is_strict, uses_debugger;  /* --strict and --debug. */
     struct program_breakpoint stop; /* Where the debugger stops. */
+    uint32_t n_workers;             /* --jobs. */
     bool is_brief;                  /* Print only whether each still fails. */
     uint64_t *counts; /* Files per replay_state, in shared memory. */
 };
 
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct replayer, request)},
+    {.group = jobs_option, .offset = offsetof(struct replayer, n_workers)},
     {.name = "strict",
      OPTION_FIELD(struct replayer, is_strict),
      .help = "Exit with 1 if a failure is undecided, so that 0 means that all "
@@ -117,10 +119,11 @@ static void search_and_count(const struct replayer *replaying, const char *path,
 {
     const struct option_number *runs = &replaying->request.search;
     char *copy = sim_strdup(path);
-    replay_search(
-        artifact, &replaying->runner, runs->given ? &runs->value : NULL,
-        scenario_files_is_stream(path) ? "raftsim-failures" : dirname(copy),
-        replay);
+    replay_search(artifact, &replaying->runner,
+                  runs->given ? &runs->value : NULL, replaying->n_workers,
+                  scenario_files_is_stream(path) ? "raftsim-failures"
+                                                 : dirname(copy),
+                  replay);
     free(copy);
     replay->is_strict = replaying->is_strict;
     if (!program_is_refused(replaying->runner.simulation.node_type)) {
@@ -142,8 +145,13 @@ static enum exit_code replay_artifact(struct replayer *replaying,
                path, failure_print(&artifact->failure, message));
         fflush(stdout);
     }
-    replay_run(artifact, &replaying->runner, &outcome, &replay);
+    struct tail tail = {.is_attached = false};
+    struct runner_options first = replaying->runner;
+    first.tail = program_is_type(first.simulation.node_type) ? &tail : NULL;
+    replay_run(artifact, &first, &outcome, &replay);
+    replaying->runner.simulation = first.simulation;
     if (outcome.trace_error != 0) {
+        tail_clear(&tail);
         output_print_error(replaying->request.trace, outcome.trace_error);
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
@@ -169,13 +177,13 @@ static enum exit_code replay_artifact(struct replayer *replaying,
         if (replay.has_recording) {
             sim_recording_follow(artifact->recording);
         }
-        last_steps =
-            runner_last_steps(artifact->scenario, &replaying->runner, &outcome,
-                              REPORT_LAST_STEPS, &report.differs);
+        last_steps = runner_last_steps(artifact->scenario, &first, &outcome,
+                                       REPORT_LAST_STEPS, &report.differs);
         if (report.differs) {
             replay_set_differs(artifact, &outcome.result, &replay);
         }
     }
+    tail_clear(&tail);
     report.last_steps = last_steps;
     search_and_count(replaying, path, artifact, &replay);
     enum exit_code code = EXIT_BAD_INPUT;

@@ -339,6 +339,7 @@ static enum exit_code run_once(struct run *run, const char *path,
     struct sim_difference difference = {.step = 0};
     struct sim_remarks remarks = {0};
     struct sim_samples samples = {.commits = 0};
+    struct tail tail = {.is_attached = false};
     simulation->seed = seed;
     run->runner.remarks = &remarks;
     run->runner.is_brief =
@@ -362,10 +363,15 @@ static enum exit_code run_once(struct run *run, const char *path,
                             .remarks = &remarks,
                             .strict = run->request.strict && !run->many_seeds};
     run->runner.samples = run->request.samples ? &samples : NULL;
+    run->runner.tail =
+        program_is_type(simulation->node_type) && !run_is_brief(run) ? &tail
+                                                                     : NULL;
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
     report.samples = run->runner.samples;
     run->runner.samples = NULL;
     if (outcome.trace_error != 0) {
+        tail_clear(&tail);
+        run->runner.tail = NULL;
         report_write_error(run, run->request.trace, outcome.trace_error);
         sim_remarks_clear(&remarks);
         sim_samples_clear(&samples);
@@ -378,6 +384,8 @@ static enum exit_code run_once(struct run *run, const char *path,
     guide_learn(run->guide, &outcome.result);
     bool has_repeated = repeat_for_blame(run, &report, &outcome);
     char *last_steps = rerun_failure(run, &report, &outcome, has_repeated);
+    tail_clear(&tail);
+    run->runner.tail = NULL;
     if (program_report_refusal(simulation->node_type)) {
         free(last_steps);
         sim_remarks_clear(&remarks);

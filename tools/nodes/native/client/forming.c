@@ -17,6 +17,7 @@
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/client/clients.h"
+#include "tools/nodes/native/common/cache.h"
 #include "tools/nodes/native/linux/kernel.h"
 #include "tools/nodes/native/linux/kit.h"
 #include "tools/nodes/native/linux/memory.h"
@@ -330,39 +331,16 @@ static void form(const char *folder, const char *mark)
     free(output);
 }
 
-static void make_folders(char *path)
-{
-    for (char *slash = path; (slash = strchr(slash + 1, '/')) != NULL;) {
-        *slash = '\0';
-        mkdir(path, 0777);
-        *slash = '/';
-    }
-}
-
-static void hash_age(struct sim_hash *hash, const char *path)
-{
-    struct stat status = {0};
-    if (path != NULL && stat(path, &status) == 0) {
-        sim_hash_word(hash, (uint64_t)status.st_mtim.tv_sec);
-        sim_hash_word(hash, (uint64_t)status.st_mtim.tv_nsec);
-    }
-}
-
 char *forming_disks(const char *fingerprint)
 {
-    const char *cache = getenv("XDG_CACHE_HOME");
-    const char *home = getenv("HOME");
     struct sim_hash hash = {0};
     sim_hash_bytes(&hash, (const uint8_t *)fingerprint, strlen(fingerprint));
-    hash_age(&hash, getenv("RAFTSIM"));
-    hash_age(&hash, "/proc/self/exe");
-    home = home != NULL ? home : "";
-    bool has_cache = cache != NULL && cache[0] == '/';
-    char *folder = sim_format(
-        "%s%s/raftsim/formed/%016" PRIx64 "-%" PRIu32, has_cache ? cache : home,
-        has_cache ? "" : "/.cache", sim_hash_value(&hash), machine.nodes);
-    char *mark = sim_format("%s/done", folder);
-    make_folders(mark);
+    cache_hash_age(&hash, getenv("RAFTSIM"));
+    cache_hash_age(&hash, "/proc/self/exe");
+    char *mark = cache_path(sim_phrase("formed/%016" PRIx64 "-%" PRIu32 "/done",
+                                       sim_hash_value(&hash), machine.nodes)
+                                .text);
+    char *folder = sim_format("%.*s", (int)(strrchr(mark, '/') - mark), mark);
     int lock = open(folder, O_RDONLY | O_CLOEXEC);
     while (lock < 0 || flock(lock, LOCK_EX | LOCK_NB) != 0) {
         if (lock < 0 || errno != EWOULDBLOCK) {
