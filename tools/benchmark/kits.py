@@ -9,6 +9,7 @@ import sys
 from typing import Any
 
 from . import runs
+from .kit_cost import cost_of_a_run
 from .section import Job, Section
 from .table import number, table, times, whole
 
@@ -111,4 +112,5 @@ def kits(job: Job) -> Section:
     if job.against is not None:
         text += (" Brackets hold the ratio to the other raftsim. That may need other "
                  "steps for the same run, so compare the runs too.")
-    return Section("Programs and kits", f"{text}\n\n{table(HEADS, rows)}")
+    return Section("Programs and kits", f"{text}\n\n{table(HEADS, rows)}\n\n"
+                   + cost_of_a_run(job, commands))

@@ -30,3 +30,13 @@ const struct option_row jobs_option[] = {
              "processor)."},
     {0},
 };
+
+const struct option_row jobs_long_option[] = {
+    {.name = "jobs",
+     .value = "N",
+     .type = &jobs,
+     .max = POOL_MAX_WORKERS,
+     .help = "Search a program's other seeds with N workers (default: one for "
+             "each processor)."},
+    {0},
+};

@@ -93,6 +93,8 @@ uint32_t pool_processors(void);
 
 /* The option --jobs. Its uint32_t says how many workers run at once. */
 extern const struct option_row jobs_option[];
+/* The same for `raftsim replay`, in which -j means --json. */
+extern const struct option_row jobs_long_option[];
 
 /* How many of so many workers the limit on open files allows. It is raised
  * first if need be, as far as the system lets. */

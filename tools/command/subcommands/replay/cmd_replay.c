@@ -50,7 +50,7 @@ struct replayer {
 
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct replayer, request)},
-    {.group = jobs_option, .offset = offsetof(struct replayer, n_workers)},
+    {.group = jobs_long_option, .offset = offsetof(struct replayer, n_workers)},
     {.name = "strict",
      OPTION_FIELD(struct replayer, is_strict),
      .help = "Exit with 1 if a failure is undecided, so that 0 means that all "
