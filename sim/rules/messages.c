@@ -51,6 +51,12 @@ bool rules__lacks_vote(const struct rule_message *m)
         traits->exempt.own_vote) {
         return false; /* It is still writing its own vote, which is allowed. */
     }
+    const struct sim_configuration *members =
+        asks ? sim_rec_members_of(m->rec, sent->made) : NULL;
+    if (members != NULL && disk.term >= term &&
+        !sim_configuration_is_voter(members, sent->from)) {
+        return false; /* It has no vote of its own (dissertation, 4.2.2). */
+    }
     bool is_late = disk.term > term && (m->made->view.hard_state.term == term ||
                                         traits->exempt.late_outputs);
     return !is_late &&

@@ -284,6 +284,9 @@ void program__take_change(const struct program_output *output);
 /* Appends an entry to raftsim's copy of the log, and to the step's write. */
 void program__append(struct program_node *node, const struct sim_entry *entry);
 
+/* Returns whether the node is a voter by the last members in its log. */
+bool program__is_voter(const struct program_node *node);
+
 /* Returns the state machine serialized at `index`. `node->answers` owns it. */
 const uint8_t *program__image_at(struct program_node *node, uint64_t index,
                                  size_t *size);

@@ -110,6 +110,14 @@ members_or_initial(const struct program_node *node,
     return members;
 }
 
+bool program__is_voter(const struct program_node *node)
+{
+    struct sim_configuration members = members_or_initial(
+        node, last_members(node->log.entries, node->log.n_entries));
+    return (node->base.type->features & SIM_FEATURE_MEMBERS) == 0 ||
+           sim_configuration_is_voter(&members, node->options.id);
+}
+
 /* Returns whether the node commits without any other. */
 static bool is_own_quorum(const struct program_node *node)
 {

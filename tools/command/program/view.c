@@ -34,6 +34,14 @@ struct report {
 
 /* --- reading an output ---------------------------------------------------- */
 
+/* Returns the vote that a campaign or a leadership implies. A node that is no
+ * voter may campaign without one (dissertation, 4.2.2), and keeps `otherwise`.
+ */
+static uint32_t own_vote(const struct program_node *node, uint32_t otherwise)
+{
+    return program__is_voter(node) ? node->options.id : otherwise;
+}
+
 static void note_sent_messages(const struct program_output *output,
                                struct report *report)
 {
@@ -50,7 +58,7 @@ static void note_sent_messages(const struct program_output *output,
         program__read_message(json, item, &message);
         bool is_of_term = message.term == report->state.term;
         if (message.kind == SIM_MESSAGE_VOTE_REQUEST && is_of_term) {
-            report->sent_vote = options->id;
+            report->sent_vote = own_vote(output->node, report->sent_vote);
             report->sent_index = UINT64_MAX;
         } else if (message.kind == SIM_MESSAGE_APPEND_REQUEST ||
                    message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
@@ -243,7 +251,8 @@ static uint32_t vote_that_counts(const struct program_node *node,
     if ((vote == SIM_NONE &&
          (node->program->shows_variables || report->is_unfinished)) ||
         (role == SIM_LEADER && report->is_unfinished)) {
-        return given == SIM_NONE && role == SIM_LEADER ? self : given;
+        return given == SIM_NONE && role == SIM_LEADER ? own_vote(node, given)
+                                                       : given;
     }
     if (vote == report->sent_vote || vote == given) {
         return vote;
@@ -284,7 +293,7 @@ static void take_role_term_vote(struct program_node *node,
     struct sim_hard_state state = {report->state.term,
                                    vote_that_counts(node, report, role)};
     if (node->program->traits.hides_vote && role == SIM_LEADER) {
-        state.vote = node->options.id;
+        state.vote = own_vote(node, state.vote);
     }
     if (view->was_unfinished) {
         note_if_sent(node, report, view->last, before);
