@@ -203,6 +203,44 @@ static void add_no_campaign(struct stall *stall, struct sim_interval time)
     }
 }
 
+/* Returns the end of the node's log at that time. */
+static struct sim_position last_entry_at(const struct stall *stall,
+                                         uint32_t node, uint64_t time_us)
+{
+    const struct rec_record *r = sim_rec_last_before(stall->rec, node, time_us);
+    return r != NULL ? r->view.last : (struct sim_position){0};
+}
+
+static bool is_newer(struct sim_position a, struct sim_position b)
+{
+    return a.term != b.term ? a.term > b.term : a.index > b.index;
+}
+
+/* Adds who campaigned, if running voters with better logs did not. */
+static void add_passive_nodes(struct stall *stall,
+                              const struct sim_set *candidates,
+                              uint64_t time_us)
+{
+    const struct sim_epoch *epoch = sim_timeline_at(stall->timeline, time_us);
+    struct sim_set running = sim_epoch_running(epoch, &epoch->members.voters);
+    struct sim_set passive = {{0}};
+    struct sim_position best = {0};
+    SIM_SET_FOR_EACH (node, candidates) {
+        struct sim_position last = last_entry_at(stall, node, time_us);
+        best = is_newer(last, best) ? last : best;
+    }
+    SIM_SET_FOR_EACH (node, &running) {
+        if (is_newer(last_entry_at(stall, node, time_us), best)) {
+            sim_set_add(&passive, node);
+        }
+    }
+    if (!sim_set_is_empty(&passive)) {
+        STALL_ADD(stall, SIM_CAUSE_CANDIDATES, .nodes = *candidates);
+        STALL_ADD(stall, SIM_CAUSE_BEST_LOGS_PASSIVE, .nodes = passive,
+                  .count = sim_set_count(&passive));
+    }
+}
+
 /* Adds repeated campaigns that no lost round explains; false if none. */
 static bool campaigns_failed(struct stall *stall, struct sim_interval time)
 {
@@ -214,12 +252,14 @@ static bool campaigns_failed(struct stall *stall, struct sim_interval time)
          at != REC_NONE;
          at = sim_campaign_next(stall->rec, cause.time, at + 1)) {
         cause.count += sim_campaign_begins(stall->rec, at);
+        sim_set_add(&cause.nodes, sim_rec_get(stall->rec, at)->node);
     }
     if (cause.count < 2 || 2 * sim_length_us(longest_lull(stall, time)) >
                                sim_length_us(cause.time)) {
         return false;
     }
     stall__add(stall, SIM_CAUSE_FAILED_CAMPAIGNS, cause);
+    add_passive_nodes(stall, &cause.nodes, cause.time.until_us);
     stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE,
                       sim_middle_us(cause.time), NULL);
     return true;

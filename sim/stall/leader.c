@@ -106,14 +106,17 @@ struct work {
     uint64_t read_us;  /* the instant it was first asked for a read */
     /* the record in which it last refused a command as busy */
     uint32_t put_off;
+    /* the instant of the first command after which its log did not grow */
+    uint64_t ignored_us;
 };
 
 static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
                              struct sim_interval time)
 {
-    struct work work = {SIM_NEVER, SIM_NEVER, REC_NONE};
+    struct work work = {SIM_NEVER, SIM_NEVER, REC_NONE, SIM_NEVER};
     const struct rec_record *r =
         sim_rec_last_before(rec, leader, time.until_us);
+    uint64_t last_index = r != NULL ? r->view.last.index : 0;
     for (; r != NULL;
          r = r->before != REC_NONE ? sim_rec_get(rec, r->before) : NULL) {
         bool is_first = r->time_us <= time.from_us;
@@ -124,6 +127,11 @@ static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
             break;
         }
         work.read_us = r->input == SIM_INPUT_READ ? r->time_us : work.read_us;
+        if (r->input == SIM_INPUT_PROPOSAL && r->view.role == SIM_LEADER &&
+            sim_rec_view_before(rec, (uint32_t)(r - rec->records)).last.index ==
+                last_index) {
+            work.ignored_us = r->time_us;
+        }
         if (r->input == SIM_INPUT_PROPOSAL && r->put_off &&
             work.put_off == REC_NONE) {
             work.put_off = (uint32_t)(r - rec->records);
@@ -201,6 +209,9 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
     } else if (work.put_off != REC_NONE && kind != SIM_SYMPTOM_FEW_READS) {
         stall__add(stall, SIM_CAUSE_PUTS_OFF, cause);
         cause.other = last_transfer_target(stall->rec, work.put_off);
+    } else if (work.ignored_us != SIM_NEVER && kind != SIM_SYMPTOM_FEW_READS) {
+        cause.time.from_us = work.ignored_us;
+        stall__add(stall, SIM_CAUSE_APPENDS_NOTHING, cause);
     } else {
         stall__add(stall, causes_by_symptom[kind].idle, cause);
     }

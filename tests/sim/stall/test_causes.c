@@ -535,6 +535,53 @@ static void drop_timer(struct broken_node *self, const struct sim_input *input)
 extern const struct broken_type broken_sets_no_timer;
 BROKEN_TYPE(sets_no_timer, .options = wait_for_an_hour, .outputs = drop_timer);
 
+Test(missed_causes, a_leader_that_gets_commands_is_not_said_to_get_none)
+{
+    static const struct diagnosis_case cases[] = {
+        {.body = "'duration': '500ms', 'expect': {'progress_within': '1s'}",
+         .type = &broken_refuses_clients.base,
+         .causes = {SIM_CAUSE_APPENDS_NOTHING},
+         .never = SIM_CAUSE_NO_REQUESTS,
+         .text = "leads and gets commands, but appends none until"},
+    };
+    EXPECT_CASES(cases);
+}
+
+/* After a second, campaigns have no rounds, as if messages were opaque. */
+static void send_no_vote_requests(struct broken_node *self,
+                                  const struct sim_input *input)
+{
+    for (size_t i = self->count; input->now_us > 1000000 && i-- > 0;) {
+        struct raft_message message;
+        if (broken__says(&self->items[i], RAFT_MESSAGE_VOTE_REQUEST,
+                         &message)) {
+            broken__drop(self, &self->items[i]);
+        }
+    }
+}
+
+extern const struct broken_type broken_campaigns_in_silence;
+BROKEN_TYPE(campaigns_in_silence, .outputs = send_no_vote_requests);
+
+Test(missed_causes, nodes_that_could_win_and_never_campaign_are_named)
+{
+    static const struct diagnosis_case cases[] = {
+        {.body =
+             "'duration': '1500ms', 'raft': {'pre_vote': false, "
+             "'check_quorum': false, 'by_node': "
+             "[{'nodes': [1, 2], 'election_timeout': '1h'}]}, 'faults': "
+             "[{'at': '0s', 'crash': 3}, {'at': '0s', 'expire_timer': 1}, "
+             "{'at': '900ms', 'crash': 1, 'for': '200ms'}, {'at': '1100ms', "
+             "'restart': 3}], 'expect': {'progress_within': '3s'}",
+         .type = &broken_campaigns_in_silence.base,
+         .causes = {SIM_CAUSE_FAILED_CAMPAIGNS, SIM_CAUSE_CANDIDATES,
+                    SIM_CAUSE_BEST_LOGS_PASSIVE},
+         .text = "all of them came from 3, and none from 1, 2, whose logs are "
+                 "more up to date"},
+    };
+    EXPECT_CASES(cases);
+}
+
 Test(missed_causes, timers_that_start_no_campaign_are_reported)
 {
     static const struct diagnosis_case cases[] = {
