@@ -42,10 +42,15 @@ struct search {
 };
 
 /* Returns the first read, after the node's restart, of the file that the event
- * `access` wrote or synced, even if it was renamed; or NULL. */
+ * `access` wrote or synced, even if it was renamed. Without one, it returns a
+ * TRACED_LOOK for that file, or NULL. */
 const struct traced_event *
 diagnosis__find_read(const struct search *search,
                      const struct traced_event *access);
+
+/* Returns whether the node syncs the file of `write` before its restart. */
+bool diagnosis__is_synced(const struct search *search,
+                          const struct traced_event *write);
 
 /* Returns the whole diagnosis; the four functions below each fill a part. */
 struct diagnosis diagnosis__find(const struct sim_blame *blame,

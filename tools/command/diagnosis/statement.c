@@ -148,6 +148,17 @@ static const char *file_name(const struct traced_event *access)
     return slash != NULL ? slash + 1 : access->location.text;
 }
 
+/* Returns "`phrase` FILE", with the name that the restart reads, to be freed.
+ */
+static char *name_access(const char *phrase, const struct traced_event *access,
+                         const struct traced_event *read)
+{
+    bool is_renamed = strcmp(file_name(access), file_name(read)) != 0;
+    return sim_format("%s %s%s%s", phrase, file_name(access),
+                      is_renamed ? ", which becomes " : "",
+                      is_renamed ? file_name(read) : "");
+}
+
 /* Records, after `phrase`, the step's first write or sync (`what`) from `at` on
  * whose file the restart reads. Returns that read, or NULL. */
 static const struct traced_event *add_access(const struct search *search,
@@ -157,19 +168,107 @@ static const struct traced_event *add_access(const struct search *search,
     for (; at->what != TRACED_STEP; at++) {
         const struct traced_event *read =
             at->what == what ? diagnosis__find_read(search, at) : NULL;
-        if (read != NULL && has_source(at)) {
-            bool is_renamed = strcmp(file_name(at), file_name(read)) != 0;
-            search->diagnosis->statement.write =
-                location_of(search->diagnosis, at,
-                            sim_format("%s %s%s%s", phrase, file_name(at),
-                                       is_renamed ? ", which becomes " : "",
-                                       is_renamed ? file_name(read) : ""));
+        if (read == NULL || read->what != TRACED_READ) {
+            continue;
         }
-        if (read != NULL) {
-            return read;
+        if (has_source(at)) {
+            search->diagnosis->statement.write = location_of(
+                search->diagnosis, at, name_access(phrase, at, read));
+        }
+        return read;
+    }
+    return NULL;
+}
+
+/* Returns the blamed node's next write after `at` that may hold its lost
+ * change, or NULL. */
+static const struct traced_event *next_write(const struct search *search,
+                                             const struct traced_event *at)
+{
+    const struct sim_blame *blame = search->blame;
+    for (at++; at < search->trace->end; at++) {
+        if (at->what == TRACED_WRITE && at->step.node == blame->node &&
+            at->step.number >= blame->change_step &&
+            at->step.number <= blame->until_step) {
+            return at;
         }
     }
     return NULL;
+}
+
+/* Returns whether a write between the two goes to the file of `write`. */
+static bool is_written_before(const struct search *search,
+                              const struct traced_event *from,
+                              const struct traced_event *write)
+{
+    const struct traced_event *at = next_write(search, from);
+    while (strcmp(at->location.text, write->location.text) != 0) {
+        at = next_write(search, at);
+    }
+    return at != write;
+}
+
+/* Returns the first write after `from` that is never synced, although the
+ * restart looks for its file, or NULL. Of each file only the first write
+ * counts, because a later one is for a later change. */
+static const struct traced_event *
+find_unsynced_write(const struct search *search,
+                    const struct traced_event *from)
+{
+    const struct traced_event *at = next_write(search, from);
+    while (at != NULL && (is_written_before(search, from, at) ||
+                          diagnosis__is_synced(search, at) ||
+                          diagnosis__find_read(search, at) == NULL)) {
+        at = next_write(search, at);
+    }
+    return at;
+}
+
+/* Returns whether the write's file is renamed in the same step, so that the
+ * crash has not merely come before its sync. */
+static bool is_renamed_at_once(const struct traced_event *write)
+{
+    const struct traced_event *at = write;
+    while (at->what != TRACED_STEP &&
+           (at->what != TRACED_RENAME ||
+            strcmp(at->location.text, write->location.text) != 0)) {
+        at++;
+    }
+    return at->what == TRACED_RENAME;
+}
+
+/* A change that was synced can still be lost, if a file without a sync takes
+ * the place of its own. This blames the write to that file, if there is one. */
+static bool blame_replacement(const struct search *search,
+                              const struct traced_event *change)
+{
+    struct diagnosis *diagnosis = search->diagnosis;
+    const struct traced_event *at = next_write(search, change);
+    if (at == NULL || search->blame->kept_files ||
+        !diagnosis__is_synced(search, at)) {
+        return false;
+    }
+    while (at != NULL &&
+           (!is_renamed_at_once(at) || diagnosis__is_synced(search, at) ||
+            diagnosis__find_read(search, at) == NULL)) {
+        at = next_write(search, at);
+    }
+    if (!has_source(at)) {
+        return false;
+    }
+
+    char *text = name_access(
+        sim_phrase("In step %" PRIu64 ", node %" PRIu32
+                   " renames a file that it never syncs. It writes to",
+                   at->step.number, at->step.node)
+            .text,
+        at, diagnosis__find_read(search, at));
+    diagnosis->statement.location = diagnosis__locate(
+        &diagnosis->memory, at, text, LINES_BEFORE_GUILTY, LINES_AFTER);
+    diagnosis->statement.step = at->step.number;
+    diagnosis->statement.preemption = (struct diagnosis_location){.text = NULL};
+    free(text);
+    return true;
 }
 
 /* Adds where a lost change was written or synced, and where it was read. */
@@ -295,18 +394,15 @@ static void set_early_reply(const struct search *search,
                             const struct traced_event *send)
 {
     const struct sim_state_change change = {SIM_STATE_CHANGE_SEND, 0};
-    const struct traced_event *read = NULL;
+    const struct traced_event *write =
+        find_unsynced_write(search, search->trace->items);
     diagnosis__set_statement(search->diagnosis, send, &change,
                              send->step.number, false);
-    for (const struct traced_event *at = search->trace->items;
-         at != search->trace->end && read == NULL; at++) {
-        if (at->what == TRACED_STEP && at->step.node == send->step.node &&
-            at->step.number >= search->blame->change_step &&
-            at->step.number <= search->blame->until_step) {
-            read = add_access(
-                search, at + 1, TRACED_WRITE,
-                "That reply does not wait for a sync of this write to");
-        }
+    if (has_source(write)) {
+        search->diagnosis->statement.write = location_of(
+            search->diagnosis, write,
+            name_access("That reply does not wait for a sync of this write to",
+                        write, diagnosis__find_read(search, write)));
     }
 }
 
@@ -489,7 +585,9 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         diagnosis__set_statement(diagnosis, found, change, blame->change_step,
                                  blame->was_lost);
         if (blame->was_lost) {
-            add_storage(&search, found);
+            if (!blame_replacement(&search, found)) {
+                add_storage(&search, found);
+            }
         } else {
             diagnosis->statement.decision = find_decision(diagnosis, found);
             add_blamed_reply(&search);

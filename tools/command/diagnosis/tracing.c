@@ -74,7 +74,7 @@ static unsigned what_named(const char *name)
         [TRACED_CATCH] = "catch",       [TRACED_WAIT] = "wait",
         [TRACED_LOCK_HOLDER] = "holds", [TRACED_PANIC] = "panic",
         [TRACED_PRINT] = "print",       [TRACED_RETURN] = "return",
-        [TRACED_PREEMPTION] = "held",
+        [TRACED_PREEMPTION] = "held",   [TRACED_LOOK] = "look",
     };
     unsigned what = sim_state_change_named(name);
     while (what >= SIM_STATE_CHANGE_KINDS && what < TRACED_OTHER &&

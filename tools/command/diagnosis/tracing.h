@@ -10,6 +10,7 @@ enum {
     TRACED_WRITE = SIM_STATE_CHANGE_KINDS, /* A file is written. */
     TRACED_SYNC,                           /* A file is synced. */
     TRACED_READ,                           /* A file is read. */
+    TRACED_LOOK,                           /* A file is looked for. */
     TRACED_RENAME,                         /* A file is renamed. */
     TRACED_LINK,                           /* A file gets a second name. */
     TRACED_DECIDE,      /* A function of the Raft returns a boolean. */

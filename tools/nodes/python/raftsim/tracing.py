@@ -135,6 +135,8 @@ class Tracer:  # collects the trace items of each step, through sys.settrace()
         if call[0] in ("rename", "link") and result >= 0:
             old, new = (os.fsdecode(bytes.fromhex(str(name))) for name in call[2::2])
             item = {"what": call[0], "text": old, "to": new}
+        elif call[0] in ("open", "stat") and call[2]:
+            item = {"what": "look", "text": os.fsdecode(bytes.fromhex(str(call[2])))}
         elif (call[0] in FILE_ACCESSES
               and isinstance(file := table.open.get(int(call[1])), NamedFile)):
             item = {"what": FILE_ACCESSES[str(call[0])], "text": paths.short(file.path)}

@@ -113,6 +113,7 @@ func (k *kernel) openFile(folder int, name []byte, flags uintptr) (uintptr, errn
 	if flags&syscall.O_DIRECTORY != 0 {
 		translated |= openDirectory
 	}
+	tracing.Accesses("look", string(name))
 	fd, err := k.ask("open", folder, name, translated)
 	return k.open(fd, err, &descriptor{name: string(name),
 		flags: flags &^ (syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC | syscall.O_CLOEXEC)})
@@ -122,6 +123,7 @@ func (k *kernel) openFile(folder int, name []byte, flags uintptr) (uintptr, errn
 func set[T uint32 | uint64](field *T, value int) { *field = T(value) }
 
 func (k *kernel) stat(folder int, name []byte, stat *syscall.Stat_t) (uintptr, errno) {
+	tracing.Accesses("look", string(name))
 	_, err := k.ask("stat", folder, name)
 	if r := &k.reply; err == 0 {
 		*stat = syscall.Stat_t{Mode: uint32(r.number()), Ino: uint64(r.number()), Size: int64(r.number()),

@@ -143,7 +143,8 @@ func Responds() {
 	})
 }
 
-// Accesses notes what ("read", "write" or "sync") is done to the file name, unless that is "".
+// Accesses notes what ("read", "write", "sync" or "look") is done to the file name, unless that
+// is "".
 func Accesses(what, name string) {
 	if name != "" {
 		withoutEffects(func() { add(Item{What: what, Text: name, Stack: currentStack(0)}) })
