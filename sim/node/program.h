@@ -188,6 +188,9 @@ struct sim_client_step {
 struct sim_program_end {
     /* The cause of a crash, such as "KeyError at raft.py:120", or empty. */
     char crash[SIM_CAUSE_SIZE];
+    /* The text of an uncaught exception in C++, which `crash` lacks, or empty.
+     */
+    char crash_message[2 * SIM_CAUSE_SIZE];
     bool has_ended;  /* It has crashed, or its process ended unexpectedly. */
     bool is_silent;  /* It hung: it did not answer raftsim in time. */
     bool is_invalid; /* Its state is impossible, such as a log with a gap. */

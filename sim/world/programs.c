@@ -146,7 +146,9 @@ void cluster__take_failed_step(struct sim_cluster *cluster, uint32_t node,
                        : cluster__loses_unsynced(cluster) ? "a power failure"
                                                           : "a crash");
     } else if (end.crash[0] != '\0') {
-        cluster->headline = sim_phrase("Node %u crashed: %s", node, end.crash);
+        cluster->headline = sim_phrase(
+            "Node %u crashed: %s", node,
+            end.crash_message[0] != '\0' ? end.crash_message : end.crash);
     } else if (end.is_silent) {
         cluster->headline = sim_phrase("A step of node %u does not end", node);
     }

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/pool.h"
 #include "tools/command/process/stopwatch.h"
@@ -110,6 +111,14 @@ static void end_line(struct program_child *child)
     if (sscanf(line, " File \"%*[^\"]\", line %*u, in %63s", function) == 1) {
         snprintf(child->last_function, sizeof child->last_function, "%.40s",
                  function);
+    }
+    /* C++ prints this below the type of an uncaught exception. */
+    static const char what[] = "  what():  ";
+    if (strncmp(line, what, strlen(what)) == 0) {
+        struct sim_text message = sim_text_in(child->end.crash_message,
+                                              sizeof child->end.crash_message);
+        sim_text_put(&message, line + strlen(what));
+        terminal_make_plain(child->end.crash_message, TERMINAL_ONE_LINE);
     }
     if (line[0] != '\0' &&
         (is_error || (!child->states_error && !is_of_stack))) {
@@ -464,6 +473,7 @@ bool program_child_ask(struct program_child *child, const char *text,
                        size_t size, char **line)
 {
     child->states_error = false;
+    child->end.crash_message[0] = '\0';
     child->last_function[0] = '\0';
     if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
         traceback_clear(&child->stack);
