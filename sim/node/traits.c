@@ -51,7 +51,20 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
 #define OF_TYPE(name, granted, ...) traits.exempt.name = (granted);
 #define AFTER_EVENT(...)
 #include "sim/node/exemptions.def"
+#undef OF_TYPE
     return traits;
+}
+
+struct sim_exemption sim_exemption_of(const struct sim_node_type *type,
+                                      uint32_t number)
+{
+    const struct sim_type_exemptions exempt = sim_traits_of(type).exempt;
+#define OF_TYPE(name, granted, history, relaxes, ...)                          \
+    if (exempt.name && number-- == 0) {                                        \
+        return (struct sim_exemption){#name, relaxes};                         \
+    }
+#include "sim/node/exemptions.def"
+    return (struct sim_exemption){NULL, NULL};
 }
 
 uint32_t sim_features_of(const struct sim_node_type *type,

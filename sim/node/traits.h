@@ -73,6 +73,16 @@ struct sim_traits {
  * stands for a node of which nothing is known. */
 struct sim_traits sim_traits_of(const struct sim_node_type *type);
 
+/* An exemption that all nodes of a type have, as exemptions.def names it. */
+struct sim_exemption {
+    const char *name;    /* NULL ends a list. */
+    const char *relaxes; /* The name of a check or of a rule. */
+};
+
+/* Returns the type's exemption with this number, from 0 on. */
+struct sim_exemption sim_exemption_of(const struct sim_node_type *type,
+                                      uint32_t number);
+
 /* Returns the type's features in a run that imitates this version of the
  * simulated machine (0: the current one). */
 uint32_t sim_features_of(const struct sim_node_type *type,

@@ -213,6 +213,9 @@ static void read_node(struct sim_json *json, struct artifact *artifact)
                            : text_of(json, top, "node");
     const char *binary = newer_text_of(json, top, "binary");
     const char *server_file = newer_text_of(json, top, "server_file");
+    const struct sim_json_value *fully =
+        sim_json_member(json, top, "checked_fully");
+    artifact->was_checked_fully = fully != NULL && sim_json_true(fully);
     artifact->node = node == NULL ? NULL : sim_strdup(node);
     if (binary != NULL && binary[0] != '\0') {
         artifact->binary = plain_copy(binary, TERMINAL_ONE_LINE);
@@ -423,6 +426,19 @@ bool artifact_has_other_binary(const struct artifact *artifact,
     const char *binary = program_declared(type).binary;
     return artifact->binary != NULL && binary != NULL &&
            strcmp(artifact->binary, binary) != 0;
+}
+
+const char *artifact_exemption(const struct failure *failure,
+                               const struct sim_node_type *type)
+{
+    struct sim_exemption each = sim_exemption_of(type, 0);
+    for (uint32_t next = 1;
+         each.name != NULL && strcmp(each.relaxes, failure->check) != 0 &&
+         strcmp(each.relaxes, failure->rule) != 0;
+         next++) {
+        each = sim_exemption_of(type, next);
+    }
+    return each.name;
 }
 
 void artifact_clear(struct artifact *artifact)

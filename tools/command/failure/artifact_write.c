@@ -232,6 +232,9 @@ static void put_header(struct sim_json_writer *writer, const char *file,
         sim_json_put_text(writer, "node",
                           server->name != NULL ? server->name : options->node);
         sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
+        json_put_if_true(writer, "checked_fully",
+                         artifact_exemption(failure, limits->node_type) ==
+                             NULL);
     }
     if (program_declared(limits->node_type).binary != NULL) {
         sim_json_put_text(writer, "binary",

@@ -94,6 +94,31 @@ static bool is_check_off(const struct failure *failure,
            !root_cause_is_checked(failure->rule, type, result);
 }
 
+/* Returns why a run that has passed is no evidence of a fix, although its node
+ * can have the check, or NULL. */
+static const char *lack_of_evidence(const struct artifact *artifact,
+                                    const struct sim_node_type *type,
+                                    const struct sim_result *result,
+                                    const struct replay *replay)
+{
+    if (artifact->was_checked_fully &&
+        artifact_exemption(&artifact->failure, type) != NULL) {
+        return "UNDECIDED: the node now has an exemption from the check";
+    }
+    if (replay->same_hash) {
+        return "UNDECIDED: the run is the same, so only its check has changed";
+    }
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        enum sim_property property = (enum sim_property)i;
+        if (strcmp(artifact->failure.what, sim_property_name(property)) == 0 &&
+            sim_result_evaluated(result, property) == 0 &&
+            replay->has_recording && replay_diverged_at(replay) == 0) {
+            return "UNDECIDED: the check was never evaluated";
+        }
+    }
+    return NULL;
+}
+
 void replay_set_differs(const struct artifact *artifact,
                         const struct sim_result *result, struct replay *replay)
 {
@@ -157,6 +182,11 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     }
     if (followed != NULL) {
         replay->divergence = followed->parting;
+    }
+    if (replay->end == REPLAY_PASSED && !replay->is_check_off && !twice) {
+        replay->why_check_is_off = lack_of_evidence(
+            artifact, simulation->node_type, &outcome->result, replay);
+        replay->is_check_off = replay->why_check_is_off != NULL;
     }
 }
 

@@ -31,7 +31,9 @@ struct replay {
     bool same_hash;          /* The replay is identical to the saved run. */
     /* The simulated OS has another version, and the run passed or differs. */
     bool raftsim_changed;
-    bool is_check_off;   /* The check that failed is off for this node. */
+    bool is_check_off; /* The check that failed is off for this node. */
+    /* A headline that says in which way it is, if only the run shows that. */
+    const char *why_check_is_off;
     bool binary_changed; /* The Raft is another build than the saved one. */
     struct replay_search search;
     bool is_strict; /* --strict: replay_is_undecided() counts as failing. */

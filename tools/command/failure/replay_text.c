@@ -220,7 +220,9 @@ static const char *headline_of(const struct replay *replay)
     case REPLAY_STATE_OTHER_SEEDS_FAIL:
         return "UNDECIDED: other seeds fail differently";
     case REPLAY_STATE_CHECK_OFF:
-        return "UNDECIDED: the check is off for this node";
+        return replay->why_check_is_off != NULL
+                   ? replay->why_check_is_off
+                   : "UNDECIDED: the check is off for this node";
     case REPLAY_STATE_OUTDATED:
         return "UNDECIDED: raftsim has changed";
     case REPLAY_STATE_INTERRUPTED:
